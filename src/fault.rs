@@ -89,14 +89,12 @@ pub struct Item {
 wire! { struct Item { state, name, notes, why, line, run, about, then } }
 
 impl Item {
-    #[inline(never)]
     fn new(state: State, name: Phrase) -> Self {
         let (notes, run, then) = (Vec::new(), Vec::new(), Vec::new());
         Self { state, name, notes, why: Phrase::default(), line: None, run, about: None, then }
     }
 
     /// An object under its own name.
-    #[inline(never)]
     fn of(state: State, id: &ObjectRef) -> Self {
         Self {
             about: Some(id.clone()).filter(|id| !id.is_stand_in() && id.kind != Kind::Cluster),
@@ -104,14 +102,12 @@ impl Item {
         }
     }
 
-    #[inline(never)]
     fn note(mut self, note: Phrase) -> Self {
         self.notes.push(note);
         self
     }
 
     /// A command that shows how it is.
-    #[inline(never)]
     fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
         complete(cluster, &mut step);
         self.run.push(step);

@@ -50,7 +50,6 @@ impl Text {
     }
 
     /// The text in one language.
-    #[inline(never)]
     pub fn get(self, lang: Lang) -> &'static str {
         match lang {
             Lang::En => self.en(),
@@ -69,7 +68,6 @@ impl Text {
     }
 
     /// The same as an owned phrase.
-    #[inline(never)]
     pub fn phrase(self) -> Phrase {
         let (en, zh) = parted(self.0);
         Phrase { en: en.to_owned(), zh: zh.to_owned() }
@@ -105,7 +103,6 @@ impl Phrase {
 
     /// Two templates and the names of the values, joined, with `{name}` replaced by the value of that name; what
     /// [`phrase!`](crate::phrase) expands to.
-    #[inline(never)]
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
         let mut parts = joined.split(MARK);
         let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());

@@ -4,9 +4,6 @@
 //! bytes ─ingest→ blocks ─parse→ records ─model→ Cluster ─diagnose→ findings, incidents ─layout→ Scene ─ui→ page
 //! ```
 //! Each layer imports only what stands to its left; `tests/architecture.rs` reads the imports.
-//!
-//! `#[inline(never)]` stands on small functions with many callers: the optimiser would copy each into all of them, and the page would grow by
-//! tens of kilobytes.
 
 pub mod i18n;
 pub mod kind;

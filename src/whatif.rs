@@ -136,7 +136,6 @@ impl Moment {
     }
 
     /// Something that happens in that time, by a rule that is written down there.
-    #[inline(never)]
     fn new((from, to): (u32, u32), what: Phrase, rule: Phrase, source: &str) -> Self {
         Self { from, to, what, rule, source: source.to_owned(), ..Self::default() }
     }
@@ -162,7 +161,6 @@ impl Moment {
 
 impl Course {
     /// Something is assumed, and a command would show it.
-    #[inline(never)]
     fn assume(&mut self, what: Phrase, ask: Option<Step>) {
         if !self.assumptions.contains(&what) {
             self.assumptions.push(what);

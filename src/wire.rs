@@ -36,13 +36,11 @@ pub struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     /// Marks the bytes as invalid. Everything decoded afterwards is zero or empty.
-    #[inline(never)]
     pub fn fail(&mut self) {
         self.failed = true;
         self.rest = &[];
     }
 
-    #[inline(never)]
     fn take(&mut self, count: usize) -> &'a [u8] {
         if let Some((taken, rest)) = self.rest.split_at_checked(count) {
             self.rest = rest;
@@ -53,13 +51,11 @@ impl<'a> Reader<'a> {
     }
 
     /// One byte.
-    #[inline(never)]
     pub fn byte(&mut self) -> u8 {
         self.take(1).first().copied().unwrap_or_default()
     }
 
     /// A number in LEB128: seven bits in each byte, lowest first.
-    #[inline(never)]
     fn number(&mut self) -> u64 {
         let mut number = 0;
         for shift in (0..64).step_by(7) {
@@ -74,7 +70,6 @@ impl<'a> Reader<'a> {
     }
 }
 
-#[inline(never)]
 fn write_number(mut number: u64, out: &mut Vec<u8>) {
     while number >= 0x80 {
         out.push(number.to_le_bytes()[0] | 0x80);
@@ -134,13 +129,11 @@ impl Wire for bool {
 }
 
 impl Wire for String {
-    #[inline(never)]
     fn write(&self, out: &mut Vec<u8>) {
         self.len().write(out);
         out.extend_from_slice(self.as_bytes());
     }
 
-    #[inline(never)]
     fn read(from: &mut Reader<'_>) -> Self {
         let length = usize::read(from);
         Self::from_utf8(from.take(length).to_vec()).unwrap_or_default()

@@ -29,7 +29,6 @@ pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
 const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];
 
 /// The DNS servers, if all are shown and none is ready; otherwise empty.
-#[inline(never)]
 pub fn all_down(cluster: &Cluster) -> Vec<&Pod> {
     let pods = servers(cluster);
     let shown = pods.first().is_some_and(|pod| {

@@ -44,7 +44,6 @@ pub fn addresses(cluster: &Cluster) -> Values<'_> {
 }
 
 /// The values that several nodes share; `label` is the note for the first line.
-#[inline(never)]
 pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Phrase) -> Vec<DuplicateValue<'a>> {
     let mut by_value: Map<&str, Values<'a>> = Map::new();
     for (node, seen) in values {

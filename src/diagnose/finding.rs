@@ -79,14 +79,12 @@ wire! { struct Proof { first, rest } }
 
 impl Proof {
     /// A proof that starts with one line.
-    #[inline(never)]
     pub fn new(span: Span, note: Phrase) -> Self {
         Self { first: Evidence { span, note }, rest: Vec::new() }
     }
 
     /// The same with one more line.
     #[must_use]
-    #[inline(never)]
     pub fn and(mut self, span: Span, note: Phrase) -> Self {
         let next = Evidence { span, note };
         if self.iter().all(|have| have.span != next.span) {
@@ -155,7 +153,6 @@ impl Finding {
     }
 
     /// Begins one of that severity.
-    #[inline(never)]
     pub fn with_severity(severity: Severity, title: Phrase) -> Draft {
         let evidence = Proof::new(Span::default(), Phrase::default());
         Draft(Self {
@@ -200,7 +197,6 @@ impl Draft {
     }
 
     /// What it is about.
-    #[inline(never)]
     pub fn about(mut self, subject: &ObjectRef) -> Self {
         self.0.subject = subject.clone();
         self
@@ -213,21 +209,18 @@ impl Draft {
     }
 
     /// Why it matters, or how it is known.
-    #[inline(never)]
     pub fn why(mut self, why: Phrase) -> Self {
         self.0.why = why;
         self
     }
 
     /// What to do.
-    #[inline(never)]
     pub fn fix(mut self, fix: Phrase) -> Self {
         self.0.fix = fix;
         self
     }
 
     /// Adds a command that confirms or fixes it.
-    #[inline(never)]
     pub fn run(mut self, step: Step) -> Self {
         self.0.next.push(step);
         self
@@ -240,7 +233,6 @@ impl Draft {
     }
 
     /// Completes the finding with the lines that prove it.
-    #[inline(never)]
     pub fn proof(mut self, evidence: Proof) -> Finding {
         self.0.evidence = evidence;
         self.0

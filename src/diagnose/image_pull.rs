@@ -77,7 +77,6 @@ pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
 }
 
 /// The class of an error.
-#[inline(never)]
 pub fn classify_pull_error(message: &str) -> Option<Refusal> {
     let lower = message.to_ascii_lowercase();
     WORDS.iter().find(|(_, words)| words.iter().any(|word| lower.contains(word))).map(|(class, _)| *class)

@@ -62,7 +62,6 @@ pub fn control_plane(cluster: &Cluster, address: Option<&str>) -> Place {
 }
 
 /// A command there that only reads.
-#[inline(never)]
 pub fn on_control_plane(cluster: &Cluster, address: Option<&str>, command: &str, purpose: Phrase) -> Step {
     Step { command: command.to_owned(), place: control_plane(cluster, address), purpose, safe: true }
 }

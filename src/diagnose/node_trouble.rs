@@ -27,7 +27,6 @@ pub enum Trouble {
 }
 
 /// Why a node is not Ready, and the clearest line.
-#[inline(never)]
 pub fn node_trouble(cluster: &Cluster, node: &Node) -> Option<(Trouble, Span)> {
     if node.is_ready() != Some(false) {
         return None;
@@ -82,7 +81,6 @@ pub fn kubelet_facts<'a>(cluster: &'a Cluster, node: &'a Node, signature: &'stat
 }
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.
-#[inline(never)]
 pub fn nodes_from_logs(cluster: &Cluster, signature: &str) -> Vec<(Node, Span)> {
     let of_kubelet = |it: &&LogFact| it.namespace.is_none() && it.program.as_deref().is_some_and(|it| it.starts_with("kubelet"));
     let facts = cluster.logs.iter().filter(|it| it.signature == signature && it.count > 1 && cluster.nodes.is_empty()).filter(of_kubelet);
@@ -133,7 +131,6 @@ pub fn is_failing(pod: &Pod) -> bool {
 const TOGETHER_SECS: i64 = 120;
 
 /// The nodes that fell silent together, if they are at least two and more than half of all.
-#[inline(never)]
 pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
     let silent = |node: &&Node| matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)));
     let nodes: Vec<&Node> = cluster.nodes.values().filter(silent).filter(|node| ready_changed(node).is_some()).collect();

@@ -96,7 +96,6 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
 }
 
 /// The findings of the rule for one verdict.
-#[inline(never)]
 pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Finding> {
     let unlisted = unlisted(cluster);
     let told = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
@@ -209,7 +208,6 @@ pub struct Words {
 }
 
 /// The finding; its first line is the scheduler's.
-#[inline(never)]
 pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
     let group = &stuck.group;
     let first = stuck.pod;

@@ -14,7 +14,6 @@ use crate::phrase;
 
 /// The Ready nodes without a pod of that role, the product, and the proof. Only if all nodes and pods are listed, and most nodes have the
 /// pod: a DaemonSet may be meant for a few.
-#[inline(never)]
 fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     let mut pods = pods_of(cluster, role).filter(|pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::PerNode));
     let first = pods.next()?;
@@ -39,7 +38,6 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
 }
 
 /// The finding about them; `why` says what follows, given the product's name.
-#[inline(never)]
 pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Phrase) -> Option<Finding> {
     let (nodes, product, evidence) = lacking(cluster, role)?;
     let name = products::name(product);

@@ -23,7 +23,6 @@ pub struct Words {
 }
 
 /// Findings from the node condition, else from the kubelet log.
-#[inline(never)]
 pub fn check(cluster: &Cluster, rule: &'static str, condition: &str, words: &Words) -> Vec<Finding> {
     let mut found: Vec<Finding> = cluster.nodes.values().filter_map(|node| by_node(cluster, rule, condition, node, words)).collect();
     // A kubelet's log without a list of nodes.

@@ -12,7 +12,6 @@ pub fn failed_probe<'a>(pod: &'a Pod, probe: &str) -> Option<&'a Event> {
 }
 
 /// What the answer to a probe says about the cause.
-#[inline(never)]
 pub fn explain_probe_answer(message: &str) -> Phrase {
     let code = message.split_once("statuscode: ").map(|(_, code)| code.trim());
     let has = |words: &[&str]| words.iter().any(|word| message.contains(word));

@@ -79,7 +79,6 @@ pub fn in_namespace(object: &ObjectRef) -> String {
 }
 
 /// A kubectl command. `commands.rs` finds out whether it only reads.
-#[inline(never)]
 pub fn kubectl(command: impl AsRef<str>, purpose: Phrase) -> Step {
     Step { command: command.as_ref().to_owned(), place: Place::Kubectl, purpose, safe: true }
 }
@@ -93,7 +92,6 @@ pub fn describe(pod: &Pod) -> Step {
 }
 
 /// A command on a node.
-#[inline(never)]
 pub fn on_node(node: &str, command: impl AsRef<str>, purpose: Phrase) -> Step {
     Step { command: command.as_ref().to_owned(), place: Place::Node(node.to_owned()), purpose, safe: true }
 }

@@ -46,7 +46,6 @@ pub fn is_zero(workload: &Other) -> bool {
 }
 
 /// Whether a selector matches the pods of a workload; `None` if too few of their labels are known.
-#[inline(never)]
 pub fn selects_workload(selector: &[(&str, &str)], workload: &Other) -> Option<bool> {
     let of_template = |key: &str| workload.fields.get(format!("spec.template.metadata.labels.{key}").as_str()).map(|it| it.value.as_str());
     if workload.fields.keys().any(|path| path.starts_with("spec.template.metadata.labels.")) {

@@ -193,7 +193,6 @@ pub fn shorten_message(text: &str) -> String {
 }
 
 /// Two sentences in a row.
-#[inline(never)]
 pub fn join_sentences(first: &Phrase, then: &Phrase) -> Phrase {
     Phrase { en: format!("{} {}", first.en, then.en), zh: format!("{}{}", first.zh, then.zh) }
 }

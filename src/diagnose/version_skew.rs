@@ -15,7 +15,6 @@ pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
 }
 
 /// The nodes whose kubelet has such a minor number, and the proof, which starts with the first of them.
-#[inline(never)]
 pub fn kubelets<'a>(cluster: &'a Cluster, server: &Seen<String>, is_so: &dyn Fn(u32) -> bool) -> Option<(Vec<&'a Node>, Proof)> {
     let so = |node: &&Node| node.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(is_so);
     let nodes: Vec<&Node> = cluster.nodes.values().filter(so).collect();

@@ -66,7 +66,6 @@ pub fn groups(cluster: &Cluster, wanted: fn(&Pod) -> bool) -> Vec<Group<'_>> {
 }
 
 /// Pods by workload and the value of `alike`, sorted by name.
-#[inline(never)]
 pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
     let mut by_workload: Map<(Option<&str>, String, &str), Vec<&Pod>> = Map::new();
     let mut sets: Map<(Option<&str>, &str), usize> = Map::new();

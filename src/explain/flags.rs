@@ -89,7 +89,6 @@ pub fn explain_flags(component: &str, command: &[Seen<String>]) -> Vec<FlagNote>
     risks_first(notes)
 }
 
-#[inline(never)]
 fn risks_first(mut notes: Vec<FlagNote>) -> Vec<FlagNote> {
     order::sort_by_key(&mut notes, |note| note.verdict);
     notes
@@ -122,7 +121,6 @@ fn missed(flag: &Flag, command: &Command<'_>) -> Option<FlagNote> {
 }
 
 /// A note on a flag, still without its value.
-#[inline(never)]
 fn noted(name: &str, flag: Option<Flag>, opinion: Option<Opinion>) -> FlagNote {
     FlagNote {
         flag: name.to_owned(),

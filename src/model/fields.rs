@@ -41,7 +41,6 @@ impl Other {
     }
 
     /// A condition by its type, from a description or an API object.
-    #[inline(never)]
     pub fn condition(&self, kind: &str) -> Option<ObjectCondition<'_>> {
         if let Some(row) = self.fields.get(format!("Conditions.{kind}").as_str()) {
             let (status, reason) = row.value.split_once(' ').unwrap_or((&row.value, ""));

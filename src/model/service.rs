@@ -46,7 +46,6 @@ impl Other {
 
 impl Cluster {
     /// The line that shows that a Service has no ready endpoints.
-    #[inline(never)]
     pub fn no_endpoints(&self, service: &Other) -> Option<Span> {
         if let Some(endpoints) = self.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() }) {
             return endpoints.no_address();

@@ -29,7 +29,6 @@ pub enum Outcome<'a> {
 
 impl Other {
     /// The pods of a Deployment, StatefulSet, DaemonSet or ReplicaSet.
-    #[inline(never)]
     pub fn replicas(&self) -> Option<Replicas> {
         let updated = self.field_number(&[
             "UP-TO-DATE",
