@@ -16,6 +16,7 @@ pub mod tree;
 pub mod wire;
 
 pub mod compare;
+mod compat;
 pub mod conversation;
 pub mod diagnose;
 pub mod drill;

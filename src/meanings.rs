@@ -8,7 +8,7 @@ pub mod complaint;
 pub mod entry;
 mod finder;
 pub mod level;
-mod shipped;
+mod schema;
 mod wording;
 
 use std::sync::OnceLock;

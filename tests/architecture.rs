@@ -20,7 +20,9 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("link_codec", &[]),
     ("redact", &[]),
     ("ingest", &["link_codec", "redact"]),
-    ("meanings", &[]),
+    // Released paths re-export what has moved to `compat`.
+    ("meanings", &["compat"]),
+    ("compat", &["meanings"]),
     ("parse", &["ingest", "meanings"]),
     ("model", &["parse", "redact", "meanings"]),
     ("diagnose", &["model", "meanings"]),
@@ -370,4 +372,24 @@ fn the_reader_of_imports_reads_them() {
     assert_eq!(layer("src/model/pod.rs"), Some("model"));
     assert_eq!(layer("src/report.rs"), Some("report"));
     assert_eq!(layer("src/bin/porthole/main.rs"), None);
+}
+
+/// Cargo does not discover tests here (`autotests = false`), so a file that no `mod` names would never run.
+#[test]
+fn every_test_file_is_compiled() {
+    let files = sources("tests");
+    let is_declared = |path: &Path| {
+        let is_root = matches!(path.file_stem().and_then(|it| it.to_str()), Some("main" | "mod"));
+        let module = if is_root { path.parent().unwrap().to_owned() } else { path.with_extension("") };
+        let declaration = format!("mod {};", module.file_name().unwrap().to_string_lossy());
+        let folder = module.parent().unwrap();
+        let parents = [folder.join("main.rs"), folder.join("mod.rs"), folder.with_extension("rs")];
+        let by_path = |from: &str| format!("#[path = \"{}\"]", from.trim_start_matches("tests/"));
+        files.iter().any(|file| {
+            let is_parent = parents.iter().any(|it| it == Path::new(&file.path)) || file.text.contains(&by_path(&folder.to_string_lossy()));
+            is_parent && file.code.contains(&declaration) || file.text.contains(&by_path(&path.to_string_lossy()))
+        })
+    };
+    let forgotten = files.iter().filter(|file| file.path != "tests/main.rs" && !is_declared(Path::new(&file.path)));
+    report("no `mod` names these files", forgotten.map(|file| file.path.clone()).collect());
 }

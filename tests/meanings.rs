@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use porthole::diagnose::rules::RULES;
-use porthole::meanings::catalogue::{entries, entry, read};
+use porthole::meanings::catalogue::{entries, entry};
 use porthole::meanings::entry::{Command, Entry, EntryText, Harm, slots};
 use porthole::meanings::{Circumstances, find, slot_names};
+
+use crate::support::catalogue::{FOLDER, areas, definitions, parse};
 
 /// Slots that the page fills from the object and its place.
 const OF_OBJECT: &[&str] = &["object", "pod", "in", "all", "name", "namespace", "node"];
@@ -28,29 +30,49 @@ fn each(check: impl Fn(&Entry) -> Vec<String>) {
     );
 }
 
-/// The files of the catalogue as they are written, with their samples.
-fn written() -> Vec<(String, String)> {
-    let files = std::fs::read_dir("src/meanings/catalogue").unwrap().map(|file| file.unwrap().path());
-    let mut files: Vec<_> = files.map(|path| (path.display().to_string(), std::fs::read_to_string(path).unwrap())).collect();
-    files.sort();
-    files
+#[test]
+fn every_entry_has_a_pattern_and_a_sample() {
+    // The samples of entries that only rules read are in `tests/logs/signatures.txt`.
+    let bare = definitions().filter(|it| it.patterns.is_empty() || it.samples.is_empty() && !it.id.is_empty());
+    none(bare.map(|it| it.id).filter(|id| !WITHOUT_WORDING.contains(&id.as_str())).collect());
 }
 
 #[test]
-fn every_file_is_read_whole() {
-    let mut all = Vec::new();
-    for (name, text) in written() {
-        let count = text.lines().filter(|line| line.starts_with("- ")).count();
-        let entries = read(&text);
-        assert_eq!(entries.len(), count, "{name}: entries read, entries written");
-        // What only rules read has its samples in `tests/logs/signatures.txt`.
-        let bare = |entry: &Entry| entry.says.is_empty() || entry.sample.is_empty() && !entry.id.is_empty();
-        let without = entries.iter().filter(|entry| bare(entry) && !WITHOUT_WORDING.contains(&entry.id)).map(|it| it.id);
-        assert_eq!(without.collect::<Vec<_>>(), Vec::<&str>::new(), "{name}: without a wording or a sample");
-        all.extend(entries.into_iter().map(|entry| Entry { sample: Vec::new(), ..entry }));
+fn the_schema_rejects_unknown_keys_and_values() {
+    for (yaml, error) in [
+        ("- {id: a, severity: critcal}", "unknown variant `critcal`"),
+        ("- {id: a, severty: critical}", "unknown field `severty`"),
+        ("- {id: a}", "a needs a `severity`"),
+        ("- {severity: info}", "entry 1 needs an `id` or a `signal`"),
+        ("- {id: a, severity: info, fatal: maybe}", "expected a boolean"),
+        ("- {id: a, severity: info, program: unknown}", "unknown variant `unknown`"),
+        ("- {id: a, severity: info, en: {title: t, why: w}}", "missing field `fix`"),
+        ("- {id: a, severity: info, next: [{run: ls, ch: x}]}", "a command, or `run` or `node`"),
+        ("- id: a\n  severity: info\n  patterns: cause: effect", "mapping values are not allowed"),
+    ] {
+        let found = parse(yaml).expect_err(yaml);
+        assert!(found.contains(error), "{yaml}: {found}");
     }
-    let differs: Vec<_> = entries().iter().zip(&all).filter(|(a, b)| a != b).map(|(a, _)| a.id).take(3).collect();
-    assert!(entries() == all, "the programs carry something else than what is written: {differs:?}");
+}
+
+#[test]
+fn the_schema_accepts_the_keys_of_earlier_releases() {
+    let yaml = "- {id: a, severity: info, sign: s, rule: r, by: p, general: true, reason: [E], says: w, not: n, sample: x, program: known, level: info}";
+    let entry = &parse(yaml).unwrap()[0];
+    let lists = [&entry.superseded_by, &entry.programs, &entry.event_reasons, &entry.patterns, &entry.unless, &entry.samples];
+    assert_eq!(lists.map(|it| it.concat()), ["r", "p", "E", "w", "n", "x"]);
+    assert!(entry.signal == "s" && entry.fallback && entry.program.is_some() && entry.level.is_some());
+}
+
+#[test]
+#[expect(deprecated, reason = "the released reader has to keep working")]
+fn the_released_reader_agrees_with_the_embedded_catalogue() {
+    let files = areas().into_iter().map(|(area, _)| std::fs::read_to_string(format!("{FOLDER}/{area}.yaml")).unwrap());
+    let read: Vec<Entry> = files.flat_map(|text| porthole::meanings::catalogue::read(&text)).collect();
+    assert_eq!(read.len(), entries().len());
+    for (read, embedded) in read.into_iter().zip(entries()) {
+        assert_eq!(&Entry { sample: Vec::new(), ..read }, embedded);
+    }
 }
 
 #[test]
@@ -102,11 +124,11 @@ fn every_slot_that_is_used_is_in_every_wording() {
 #[test]
 fn samples_find_their_own_entry() {
     let mut breaches = Vec::new();
-    for entry in written().iter().flat_map(|(_, text)| read(text)) {
-        let (program, reason) = (entry.by.first().copied(), entry.reason.first().copied());
-        for text in &entry.sample {
+    for entry in definitions() {
+        let (program, reason) = (entry.programs.first().map(String::as_str), entry.event_reasons.first().map(String::as_str));
+        for text in &entry.samples {
             let found = find(text, Circumstances { program, reason, ..Circumstances::default() }).map(|it| it.entry.id);
-            if found != Some(entry.id) {
+            if found != Some(&entry.id) {
                 breaches.push(format!("{}: {found:?} is found for {text}", entry.id));
             }
         }
@@ -137,7 +159,8 @@ fn ids_are_stored_and_stand_for_one_thing() {
         .iter()
         .filter(|it| !kebab(if it.id.is_empty() { it.sign } else { it.id }))
         .map(|it| format!("{}: not in kebab-case", it.id));
-    let rules = entries().iter().filter(|it| is_rule(it.id)).map(|it| format!("{}: a rule has that id; name it with `rule:`", it.id));
+    let rules =
+        entries().iter().filter(|it| is_rule(it.id)).map(|it| format!("{}: a rule has that id; name it with `superseded_by:`", it.id));
     let unknown = entries().iter().flat_map(|it| {
         it.rule.split_whitespace().filter(|id| !is_rule(id) && entry(id).is_none()).map(|id| format!("{}: nothing is called `{id}`", it.id))
     });

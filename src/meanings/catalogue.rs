@@ -1,82 +1,64 @@
-//! The catalogue: one YAML file for each area in the folder `catalogue`, read once.
+//! The catalogue: one YAML file for each area in the folder `catalogue`, checked and embedded by `build.rs`.
 
-use std::sync::OnceLock;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::catalogue::read;
 use crate::meanings::entry::{Command, Entry, EntryText, Harm};
-use crate::meanings::shipped;
-use crate::tree::{Tree, Value, yaml};
+use crate::meanings::schema::{Definition, Next, Severity, Texts};
+
+/// `build.rs` wrote this JSON from the same type, so parsing cannot fail.
+static DEFINITIONS: LazyLock<Vec<Definition>> =
+    LazyLock::new(|| serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/catalogue.json"))).unwrap_or_default());
+static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| DEFINITIONS.iter().map(to_entry).collect());
+static BY_ID: LazyLock<BTreeMap<&str, &Entry>> = LazyLock::new(|| ENTRIES.iter().rev().map(|entry| (entry.id, entry)).collect());
 
 /// Every entry, in the order of the files' names.
 pub fn entries() -> &'static [Entry] {
-    static ENTRIES: OnceLock<Vec<Entry>> = OnceLock::new();
-    ENTRIES.get_or_init(|| read(&shipped::catalogue()))
+    &ENTRIES
 }
 
 /// The entry of an id.
 pub fn entry(id: &str) -> Option<&'static Entry> {
-    entries().iter().find(|it| it.id == id)
+    BY_ID.get(id).copied()
 }
 
-/// The entries of one file.
-pub fn read(text: &str) -> Vec<Entry> {
-    let mut tree = Tree::default();
-    yaml::read(text, 0, &mut tree);
-    let entries = tree.root(text).map(|root| root.children().map(one).collect());
-    entries.unwrap_or_default()
-}
-
-fn one(value: Value<'_>) -> Entry {
-    let words = |lang: &str| {
-        let of = |key: &str| value.get(lang).map_or("", |it| text(it, key));
-        EntryText { title: of("title"), why: of("why"), fix: of("fix") }
+fn to_entry(definition: &'static Definition) -> Entry {
+    let list = |items: &'static [String]| items.iter().map(String::as_str).collect();
+    let texts = |texts: Option<&'static Texts>| {
+        texts.map_or_else(EntryText::default, |it| EntryText { title: &it.title, why: &it.why, fix: &it.fix })
     };
     Entry {
-        id: text(value, "id"),
-        sign: text(value, "sign"),
-        rule: text(value, "rule"),
-        harm: match text(value, "severity") {
-            "critical" => Harm::Critical,
-            "warning" => Harm::Warning,
-            "info" => Harm::Info,
-            _ => Harm::None,
+        id: &definition.id,
+        sign: &definition.signal,
+        rule: definition.superseded_by.join(" ").leak(),
+        harm: match definition.severity {
+            Some(Severity::Critical) => Harm::Critical,
+            Some(Severity::Warning) => Harm::Warning,
+            Some(Severity::Info) => Harm::Info,
+            Some(Severity::Harmless) | None => Harm::None,
         },
-        fatal: value.get("fatal").is_some(),
-        by: list(value, "by"),
-        known: text(value, "program") == "known",
-        general: text(value, "general") == "true",
-        reason: list(value, "reason"),
-        info: text(value, "level") == "info",
-        says: list(value, "says"),
-        not: list(value, "not"),
-        en: words("en"),
-        zh: words("zh"),
-        next: value.get("next").into_iter().flat_map(Value::children).map(command).collect(),
-        sample: list(value, "sample"),
+        fatal: definition.fatal,
+        by: list(&definition.programs),
+        known: definition.requires_program || definition.program.is_some(),
+        general: definition.fallback,
+        reason: list(&definition.event_reasons),
+        info: definition.matches_info || definition.level.is_some(),
+        says: list(&definition.patterns),
+        not: list(&definition.unless),
+        en: texts(definition.en.as_ref()),
+        zh: texts(definition.zh.as_ref()),
+        next: definition.next.iter().map(to_command).collect(),
+        sample: Vec::new(),
     }
 }
 
-fn command(value: Value<'_>) -> Command {
-    match value.str() {
-        Some(run) => Command { run: kept(run), ..Command::default() },
-        None => {
-            let node = text(value, "node");
-            let run = if node.is_empty() { text(value, "run") } else { node };
-            Command { run, en: text(value, "en"), zh: text(value, "zh"), on_node: !node.is_empty() }
-        }
+fn to_command(next: &'static Next) -> Command {
+    match next {
+        Next::Bare(run) => Command { run, ..Command::default() },
+        Next::Run { run, en, zh } => Command { run, en, zh, on_node: false },
+        Next::Node { node, en, zh } => Command { run: node, en, zh, on_node: true },
     }
-}
-
-fn text(value: Value<'_>, key: &str) -> &'static str {
-    value.get(key).and_then(Value::str).map_or("", kept)
-}
-
-/// One text, or a list of them.
-fn list(value: Value<'_>, key: &str) -> Vec<&'static str> {
-    let Some(it) = value.get(key) else { return Vec::new() };
-    it.str().map_or_else(|| it.children().filter_map(Value::str).map(kept).collect(), |one| vec![kept(one)])
-}
-
-/// The catalogue is read once and kept for ever.
-fn kept(text: &str) -> &'static str {
-    String::leak(text.to_owned())
 }

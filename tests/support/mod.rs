@@ -1,5 +1,6 @@
 //! What several test files need: texts → report, and a report as lines a person can review.
 
+pub mod catalogue;
 pub mod fixture;
 #[cfg(feature = "cli")]
 pub mod program;

@@ -5,11 +5,11 @@
 
 - id: env-configmap-missing
   severity: critical
-  says:
+  patterns:
     - 'configmap "{configmap}" not found'
     - 'CreateContainerConfigError: "configmap "{configmap}" not found'
-  by: [kubelet, kubectl]
-  not: [MountVolume, references non-existent]
+  programs: [kubelet, kubectl]
+  unless: [MountVolume, references non-existent]
   en:
     title: 'the ConfigMap {configmap} does not exist'
     why: ConfigMaps are found only in the namespace of the pod.
@@ -20,16 +20,16 @@
     fix: 在该命名空间中创建 ConfigMap {configmap}，或在工作负载中修正名称。
   next:
     - kubectl get configmaps{in}
-  sample:
+  samples:
     - 'Error: configmap "app-config" not found'
 
 - id: env-secret-missing
   severity: critical
-  says:
+  patterns:
     - 'secret "{secret}" not found'
     - 'CreateContainerConfigError: "secret "{secret}" not found'
-  by: [kubelet, kubectl]
-  not: [MountVolume, references non-existent, '"/"']
+  programs: [kubelet, kubectl]
+  unless: [MountVolume, references non-existent, '"/"']
   en:
     title: 'the Secret {secret} does not exist'
     why: Secrets are found only in the namespace of the pod.
@@ -40,12 +40,12 @@
     fix: 在该命名空间中创建 Secret {secret}，或在工作负载中修正名称。
   next:
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'Error: secret "db-credentials" not found'
 
 - id: named-secret-missing
   severity: critical
-  says:
+  patterns:
     - 'secret "{namespace}"/"{secret}" not found'
     - 'secret ''{namespace}/{secret}'' not found'
     - 'load auth credentials: … ''{namespace}/{secret}'' not found'
@@ -59,12 +59,12 @@
     fix: 创建该 Secret，或在该对象中修正名称。多数程序只在该对象所在的命名空间中查找。
   next:
     - kubectl get secrets -A
-  sample:
+  samples:
     - 'Error while reading basic auth middleware: failed to load auth credentials: secret ''default/users'' not found'
 
 - id: env-configmap-key-missing
   severity: critical
-  says: "couldn't find key {key} in ConfigMap {where}/{configmap}"
+  patterns: "couldn't find key {key} in ConfigMap {where}/{configmap}"
   en:
     title: 'the ConfigMap {configmap} has no key {key}'
     why: A container takes an environment variable from it.
@@ -75,12 +75,12 @@
     fix: 补上键 {key}，或修正引用处的键名，注意区分大小写。若在引用处设置 `optional true`，缺少该键也能启动。
   next:
     - kubectl describe configmap {configmap} -n {where}
-  sample:
+  samples:
     - "Error: couldn't find key LOG_LEVEL in ConfigMap shop/app-config"
 
 - id: env-secret-key-missing
   severity: critical
-  says: "couldn't find key {key} in Secret {where}/{secret}"
+  patterns: "couldn't find key {key} in Secret {where}/{secret}"
   en:
     title: 'the Secret {secret} has no key {key}'
     why: A container takes an environment variable from it.
@@ -91,12 +91,12 @@
     fix: 补上键 {key}，或修正引用处的键名，注意区分大小写。
   next:
     - kubectl describe secret {secret} -n {where}
-  sample:
+  samples:
     - "Error: couldn't find key password in Secret shop/db-credentials"
 
 - id: services-not-yet-read
   severity: harmless
-  says: 'services have not yet been read at least once, cannot construct envvars'
+  patterns: 'services have not yet been read at least once, cannot construct envvars'
   en:
     title: 'harmless: the kubelet has just started and does not know the Services yet'
     why: Right after its start the kubelet reads their list, then starts the containers.
@@ -105,12 +105,12 @@
     title: '无害：kubelet 刚启动，尚未获取 Service 列表'
     why: kubelet 启动后会先获取 Service 列表，然后再启动容器。
     fix: 无需处理。如果持续数分钟，则说明 kubelet 无法访问 API 服务器，或版本比它新。
-  sample:
+  samples:
     - 'Error: services have not yet been read at least once, cannot construct envvars'
 
 - id: run-as-root-image
   severity: critical
-  says:
+  patterns:
     - 'container has runAsNonRoot and image will run as root'
     - "container's runAsUser breaks non-root policy"
     - 'which will be regarded as root identity and will break non-root policy'
@@ -126,12 +126,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.securityContext} {.spec.containers[*].securityContext}'
       en: which user the pod sets
       zh: Pod 设置的用户
-  sample:
+  samples:
     - 'Error: container has runAsNonRoot and image will run as root (pod: "web-7d4b9c6f5-x2x4z_shop(0f7a3f0e)", container: web)'
 
 - id: run-as-user-by-name
   severity: critical
-  says: 'container has runAsNonRoot and image has non-numeric user ({user}), cannot verify user is non-root'
+  patterns: 'container has runAsNonRoot and image has non-numeric user ({user}), cannot verify user is non-root'
   en:
     title: 'the image names its user as "{user}", and the kubelet needs a number'
     why: With runAsNonRoot the kubelet must know that this user is not root.
@@ -142,12 +142,12 @@
     fix: 把 runAsUser 设为该用户的数字 ID，或在 Dockerfile 的 USER 行中写数字。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: container has runAsNonRoot and image has non-numeric user (nginx), cannot verify user is non-root (pod: "web-7d4b9c6f5-x2x4z_shop(0f7a3f0e)", container: web)'
 
 - id: container-volume-unknown
   severity: critical
-  says: 'cannot find volume "{volume}" to mount into container "{container}"'
+  patterns: 'cannot find volume "{volume}" to mount into container "{container}"'
   en:
     title: 'the volume {volume} of container {container} is not ready in the kubelet'
     why: The kubelet wanted to start the container before its volume was mounted, most often right after a restart of the kubelet.
@@ -158,12 +158,12 @@
     fix: kubelet 会自动重试。如果一直报错，请删除该 Pod，由工作负载重建。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: cannot find volume "config" to mount into container "web"'
 
 - id: subpath-not-prepared
   severity: critical
-  says:
+  patterns:
     - 'failed to prepare subPath for volumeMount "{volume}" of container "{container}"'
     - 'failed to create subPath directory for volumeMount "{volume}" of container "{container}"'
   en:
@@ -176,15 +176,15 @@
     fix: 在卷中创建该目录或文件，或修正 subPath。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to prepare subPath for volumeMount "data" of container "db"'
 
 # The program cannot be started.
 
 - id: container-program-missing
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'exec: "{program}": executable file not found in $PATH'
     - 'exec: "{program}": stat {path}: no such file or directory'
     - 'executable file `{program}` not found in $PATH'
@@ -192,7 +192,7 @@
     - 'executable file not found in $PATH'
     - "Container command '{program}' not found or does not exist"
     - 'Container command not found or does not exist'
-  not: [exec failed, runtime exec failed, runtime validation, probe errored, probe failed, getting credentials]
+  unless: [exec failed, runtime exec failed, runtime validation, probe errored, probe failed, getting credentials]
   en:
     title: 'the image has no program {program|of that name}'
     why: The path is wrong, the image is another one than expected, or a volume that is mounted there hides the file.
@@ -205,17 +205,17 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].command} {.spec.containers[*].args}'
       en: what the containers are to run
       zh: 容器要运行的命令
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "/app/start.sh": stat /app/start.sh: no such file or directory: unknown'
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "gunicorn": executable file not found in $PATH: unknown'
 
 - id: container-argument-as-program
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'exec: "-{argument}": executable file not found in $PATH'
     - 'exec: "-{argument}": stat {path}: no such file or directory'
-  not: [exec failed, runtime exec failed, probe failed]
+  unless: [exec failed, runtime exec failed, probe failed]
   en:
     title: 'the container is to run the argument -{argument} as its program'
     why: The pod sets only `args`, and the image names no program of its own (ENTRYPOINT). Or `command` begins with the argument.
@@ -228,12 +228,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].command} {.spec.containers[*].args}'
       en: what the containers are to run
       zh: 容器要运行的命令
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "--config=/etc/web.yaml": executable file not found in $PATH: unknown'
 
 - id: gpu-runtime-absent
   severity: critical
-  says:
+  patterns:
     - 'could not select device driver "{driver}" with capabilities: [[gpu'
     - 'could not select device driver "" with capabilities: [[gpu'
     - 'Unknown runtime specified nvidia'
@@ -249,18 +249,18 @@
     - node: nvidia-smi
       en: whether the driver works
       zh: 驱动是否正常
-  sample:
+  samples:
     - 'docker: Error response from daemon: could not select device driver "" with capabilities: [[gpu]].'
 
 - id: container-program-with-arguments-in-one
   severity: critical
-  says:
+  patterns:
     - 'exec: "{program} {argument}": executable file not found in $PATH'
     - 'exec: "{program} {argument} {more}": executable file not found in $PATH'
     - 'exec: "{program} {argument} {more} {last}": executable file not found in $PATH'
     - 'exec: "{program} {argument}": stat {program} {argument}: no such file or directory'
     - 'exec: "{program} {argument} {more}": stat'
-  not: [exec failed, runtime exec failed]
+  unless: [exec failed, runtime exec failed]
   en:
     title: 'the whole command line "{program} {argument} …" is written as one word'
     why: In `command` the program and each of its arguments are items of their own.
@@ -273,18 +273,18 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].command}'
       en: how the command is written
       zh: 命令的写法
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "npm start": executable file not found in $PATH: unknown'
 
 - id: container-program-not-executable
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'exec: "{program}": permission denied'
     - 'exec {program}: permission denied'
     - 'exec user process caused: permission denied'
     - 'open executable: Permission denied'
-  not: [exec failed, runtime exec failed]
+  unless: [exec failed, runtime exec failed]
   en:
     title: '{program|the program} may not be executed'
     why: Typical of scripts from a Windows computer or from a ConfigMap.
@@ -295,13 +295,13 @@
     fix: '构建镜像时设置权限（`RUN chmod +x`）。若脚本来自 ConfigMap，请在卷上设置 `defaultMode: 0755`，或用 `sh` 启动脚本。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "/app/entrypoint.sh": permission denied: unknown'
     - 'standard_init_linux.go:228: exec user process caused: permission denied'
 
 - id: container-program-is-directory
   severity: critical
-  says:
+  patterns:
     - 'exec: "{program}": is a directory'
     - 'exec {program}: is a directory'
   en:
@@ -314,12 +314,12 @@
     fix: 在 `command` 中写出程序本身，并且不要把卷挂载到它上面。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: exec: "/app": is a directory: unknown'
 
 - id: container-program-interpreter-missing
   severity: critical
-  says:
+  patterns:
     - 'exec {program}: no such file or directory'
     - 'exec user process caused: no such file or directory'
     - 'exec user process caused "no such file or directory"'
@@ -333,14 +333,14 @@
     fix: 用 Unix 换行符保存脚本，并指定存在的 shell，通常是 `#!/bin/sh`。程序应针对镜像中的库构建，或静态构建（Go 使用 CGO_ENABLED=0）。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'exec /app/entrypoint.sh: no such file or directory'
     - 'standard_init_linux.go:228: exec user process caused: no such file or directory'
 
 - id: container-program-of-other-cpu
   severity: critical
-  rule: exec-format-error
-  says:
+  superseded_by: exec-format-error
+  patterns:
     - 'exec {program}: exec format error'
     - 'exec user process caused: exec format error'
     - 'exec user process caused "exec format error"'
@@ -359,13 +359,13 @@
     - run: kubectl get nodes -L kubernetes.io/arch
       en: the architecture of each node
       zh: 各节点的架构
-  sample:
+  samples:
     - 'exec /app/server: exec format error'
     - 'standard_init_linux.go:228: exec user process caused: exec format error'
 
 - id: windows-program-missing
   severity: critical
-  says:
+  patterns:
     - 'CreateProcess {container}: The system cannot find the file specified'
     - 'hcs::System::CreateProcess … The system cannot find the file specified'
     - 'hcsshim::System::CreateProcess: failure in a Windows system call: The system cannot find the file specified'
@@ -381,13 +381,13 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].command} {.spec.containers[*].args}'
       en: what the containers are to run
       zh: 容器要运行的命令
-  sample:
+  samples:
     - 'Error: failed to start containerd task "web": hcs::System::CreateProcess web: The system cannot find the file specified.: unknown'
 
 - id: windows-container-refused
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'hcs::CreateComputeSystem {id}: {reason...}'
     - 'hcsshim::CreateComputeSystem {id}: {reason...}'
     - 'encountered an error during CreateContainer: failure in a Windows system call: {reason...}'
@@ -403,13 +403,13 @@
     fix: 使用与节点 Windows 版本一致的镜像。如果该节点上的其他容器也失败，请排空节点并重启。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: hcs::CreateComputeSystem web: The directory name is invalid.: unknown'
     - 'RunContainerError: failed to create containerd task: failed to mount container storage: hcsshim::PrepareLayer - failed failed in Win32: The device is not ready. (0x15): unknown'
 
 - id: no-command
   severity: critical
-  says:
+  patterns:
     - 'spec: … no command specified'
     - 'Error response from daemon: No command specified'
     - 'invalid empty entrypoint and cmd in image config'
@@ -423,12 +423,12 @@
     fix: 为容器设置 `command`，或在 Dockerfile 中设置 CMD。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to generate container "8d5e3f9c1b7a" spec: failed to generate container spec: no command specified'
 
 - id: working-directory-missing
   severity: critical
-  says:
+  patterns:
     - 'chdir to cwd ("{path}") set in config.json failed: no such file or directory'
     - 'chdir to cwd ("{path}") set in config.json failed: permission denied'
     - 'mkdir-ing cwd {path}'
@@ -442,12 +442,12 @@
     fix: 修正工作负载中的 workingDir 或 Dockerfile 中的 WORKDIR，并让用户能够读取和进入该目录。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: chdir to cwd ("/app") set in config.json failed: permission denied: unknown'
 
 - id: working-directory-relative
   severity: critical
-  says: 'Cwd must be an absolute path'
+  patterns: 'Cwd must be an absolute path'
   en:
     title: the container's working directory does not begin with /
     why: workingDir is a relative path, or a variable in it was not replaced.
@@ -458,17 +458,17 @@
     fix: 请写完整路径。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'OCI runtime create failed: Cwd must be an absolute path: unknown'
 
 - id: container-user-unknown
   severity: critical
-  says:
+  patterns:
     - 'unable to find user {user}: no matching entries in passwd file'
     - 'unable to find user {user}: invalid argument'
     - 'failed to apply OCI options: no users found'
     - 'unable to find group {user}: no matching entries in group file'
-  by: [kubelet, containerd, crio, runc, docker, dockerd]
+  programs: [kubelet, containerd, crio, runc, docker, dockerd]
   en:
     title: 'the image does not know the user {user|of the container}'
     why: USER in the Dockerfile gives a name that is missing in /etc/passwd or /etc/group of the image.
@@ -479,15 +479,15 @@
     fix: 在 Dockerfile 中创建该用户，或在 USER 或 runAsUser 中使用数字 ID。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: unable to find user app: no matching entries in passwd file: unknown'
 
 # Mounts.
 
 - id: mount-file-over-directory
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … not a directory'
     - 'Are you trying to mount a directory onto a file (or vice-versa)?'
     - 'create mountpoint for {path} mount: … not a directory'
@@ -504,12 +504,12 @@
     fix: 挂载单个文件时，在 `subPath` 中写文件名，并在 `mountPath` 中写文件的完整路径。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/var/lib/kubelet/pods/0f7a/volume-subpaths/config/web/0" to rootfs at "/etc/app/app.yaml": create mountpoint for /etc/app/app.yaml mount: cannot create subdirectories in "/run/rootfs/etc/app": not a directory: unknown'
 
 - id: mount-into-read-only
   severity: critical
-  says:
+  patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … read-only file system'
     - 'create mountpoint for {path} mount: … read-only file system'
   en:
@@ -522,12 +522,12 @@
     fix: 把各个卷挂载到并列的路径，而不是一个在另一个之内；或事先在外层卷中创建该目录。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~projected/kube-api-access-7k2xq" to rootfs at "/var/run/secrets/kubernetes.io/serviceaccount": create mountpoint for /var/run/secrets/kubernetes.io/serviceaccount mount: make mountpoint "/var/run/secrets/kubernetes.io/serviceaccount": mkdirat: read-only file system: unknown'
 
 - id: subpath-of-changed-configmap
   severity: critical
-  says:
+  patterns:
     - 'error mounting "/var/lib/kubelet/pods/{source}/volume-subpaths/{volume}" to rootfs at "{path}": … no such file or directory'
     - 'mounting "/var/lib/kubelet/pods/{source}/volume-subpaths/{volume}" to rootfs at "{path}" … no such file or directory'
   en:
@@ -540,12 +540,12 @@
     fix: 删除该 Pod，由工作负载重建并使用新文件。挂载整个卷而不使用 subPath 可以避免此问题。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/var/lib/kubelet/pods/0f7a/volume-subpaths/config/web/0" to rootfs at "/etc/app/app.yaml": mount src=/proc/self/fd/9, dst=/etc/app/app.yaml: no such file or directory: unknown'
 
 - id: mount-source-missing
   severity: critical
-  says:
+  patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … no such file or directory'
     - 'failed to generate spec: failed to stat "{source}": no such file or directory'
     - 'failed to generate spec: lstat {source}: no such file or directory'
@@ -560,12 +560,12 @@
     fix: '在节点上创建该路径，或为 hostPath 卷设置 `type: DirectoryOrCreate`。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to generate container "8d5e3f9c1b7a" spec: failed to generate spec: failed to stat "/mnt/data": no such file or directory'
 
 - id: host-path-not-writable
   severity: critical
-  says:
+  patterns:
     - 'failed to mkdir "{source}": mkdir … read-only file system'
     - 'failed to mkdir "{source}": {reason...}'
   en:
@@ -578,12 +578,12 @@
     fix: 改用节点可写的路径（多在 /var 之下），或使用 PersistentVolumeClaim。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to generate container "8d5e3f9c1b7a" spec: failed to generate spec: failed to mkdir "/data": mkdir /data: read-only file system'
 
 - id: mount-not-shared
   severity: critical
-  says:
+  patterns:
     - 'path "{path}" is mounted on "{mount}" but it is not a shared mount'
     - 'path "{path}" is mounted on "{mount}" but it is not a shared or slave mount'
   en:
@@ -598,12 +598,12 @@
     - node: findmnt -o TARGET,PROPAGATION {mount}
       en: whether the mount is shared
       zh: 该挂载点是否共享
-  sample:
+  samples:
     - 'Error: failed to generate container "8d5e3f9c1b7a" spec: failed to generate spec: path "/var/lib/kubelet" is mounted on "/" but it is not a shared mount'
 
 - id: idmap-mount-unsupported
   severity: critical
-  says:
+  patterns:
     - 'failed to set MOUNT_ATTR_IDMAP on {path}'
     - "maybe the filesystem used doesn't support idmap mounts on this kernel?"
   en:
@@ -618,15 +618,15 @@
     - run: kubectl get nodes -o wide
       en: which kernel each node has
       zh: 各节点的内核版本
-  sample:
+  samples:
     - "Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: failed to set MOUNT_ATTR_IDMAP on /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~nfs/data: invalid argument (maybe the filesystem used doesn't support idmap mounts on this kernel?)"
 
 # Memory, cgroups, devices.
 
 - id: limit-below-runtime
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'container init was OOM-killed (memory limit too low?)'
     - '(possibly OOM-killed)'
     - "can't copy bootstrap data to pipe: write init-p: broken pipe"
@@ -649,12 +649,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].resources}'
       en: which limits are set
       zh: 设置的限制
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: container init was OOM-killed (memory limit too low?): unknown'
 
 - id: cgroup-no-space
   severity: critical
-  says:
+  patterns:
     - 'unable to apply cgroup configuration: … no space left on device'
     - 'mkdir /sys/fs/cgroup/… no space left on device'
   en:
@@ -669,12 +669,12 @@
     - node: cat /proc/cgroups
       en: how many control groups there are
       zh: 控制组的数量
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: unable to apply cgroup configuration: mkdir /sys/fs/cgroup/memory/kubepods/burstable/pod0f7a/8d5e: no space left on device: unknown'
 
 - id: cgroup-threaded
   severity: critical
-  says:
+  patterns:
     - 'with domain controllers -- it is in threaded mode'
     - 'with domain controllers -- it is in an invalid state'
   en:
@@ -687,12 +687,12 @@
     fix: 重启节点。在嵌套环境中，请为外层容器使用独立的 cgroup 命名空间。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'unable to apply cgroup configuration: cannot enter cgroupv2 "/sys/fs/cgroup/kubepods" with domain controllers -- it is in threaded mode'
 
 - id: cgroup-cpus-refused
   severity: critical
-  says: '/cpuset.cpus: permission denied'
+  patterns: '/cpuset.cpus: permission denied'
   en:
     title: 'the container cannot have its CPUs: the cgroup above it lacks them'
     why: The CPUs of the node have changed since the kubelet assigned them. With Kata Containers the virtual machine has fewer CPUs.
@@ -705,13 +705,13 @@
     - node: cat /sys/devices/system/cpu/online
       en: which CPUs are online
       zh: 在线的 CPU
-  sample:
+  samples:
     - 'applying cgroup configuration for process caused "failed to write 0-1 to cpuset.cpus: write /sys/fs/cgroup/cpuset/kubepods/pod0f7a/web/cpuset.cpus: permission denied"'
 
 - id: cgroup-driver-differs
   severity: critical
-  rule: kubelet-cgroup-driver-mismatch
-  says:
+  superseded_by: kubelet-cgroup-driver-mismatch
+  patterns:
     - 'expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got'
     - 'cri-o configured with systemd cgroup manager, but did not receive slice as parent'
     - 'cri-o configured with cgroupfs cgroup manager, but received systemd slice as parent'
@@ -727,12 +727,12 @@
     - node: grep -rn -i cgroup /var/lib/kubelet/config.yaml /etc/containerd/config.toml /etc/crio
       en: which driver each of them uses
       zh: 两者各自使用的驱动
-  sample:
+  samples:
     - 'OCI runtime create failed: expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got "/kubepods/burstable/pod0f7a/8d5e" instead: unknown'
 
 - id: container-device-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to apply OCI options: lstat {device}: no such file or directory'
     - 'error gathering device information while adding custom device "{device}": no such file or directory'
     - 'failed to apply OCI options: stat {device}: no such file or directory'
@@ -749,12 +749,12 @@
       en: whether the device is there
       zh: 设备是否存在
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to generate container "6d1f0a7c2b" spec: failed to apply OCI options: lstat /dev/nvidia0: no such file or directory'
 
 - id: nvidia-driver-differs
   severity: critical
-  says:
+  patterns:
     - 'nvml error: driver/library version mismatch'
     - 'Failed to initialize NVML: Driver/library version mismatch'
   en:
@@ -769,19 +769,19 @@
     - node: cat /proc/driver/nvidia/version
       en: which driver is loaded
       zh: 当前加载的驱动版本
-  sample:
+  samples:
     - 'error running prestart hook #0: exit status 1, stdout: , stderr: nvidia-container-cli: initialization error: nvml error: driver/library version mismatch: unknown'
 
 - id: nvidia-driver-missing
   severity: critical
-  says:
+  patterns:
     - 'nvidia-container-cli: initialization error: load library failed: libnvidia-ml.so.1'
     - 'nvidia-container-cli: initialization error: nvml error: driver not loaded'
     - 'nvidia-container-cli: initialization error: {reason...}'
     - 'nvidia-container-cli.real: initialization error: {reason...}'
     - 'couldn''t communicate with the NVIDIA driver'
     - 'nvidia-container-cli: mount error: stat failed: /proc/driver/nvidia'
-  not: version mismatch
+  unless: version mismatch
   en:
     title: 'the node has no working NVIDIA driver'
     why: It is not installed or not loaded, or has to be built again after a kernel update.
@@ -794,14 +794,14 @@
     - node: nvidia-smi
       en: whether the driver works
       zh: 驱动是否正常
-  sample:
+  samples:
     - "error running prestart hook #0: exit status 1, stdout: , stderr: Auto-detected mode as 'legacy' nvidia-container-cli: initialization error: load library failed: libnvidia-ml.so.1: cannot open shared object file: no such file or directory: unknown"
     - 'stderr: nvidia-container-cli.real: initialization error: driver error: failed to process request: unknown'
     - 'NVIDIA-SMI has failed because it couldn''t communicate with the NVIDIA driver.'
 
 - id: cdi-device-unknown
   severity: critical
-  says:
+  patterns:
     - 'unresolvable CDI devices {device}'
     - 'CDI devices ({device...}) requested but CDI support is explicitly disabled'
   en:
@@ -816,12 +816,12 @@
     - node: ls -l /etc/cdi /var/run/cdi
       en: which devices are described
       zh: 已描述的设备
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: could not apply required modification to OCI specification: error modifying OCI spec: failed to inject CDI devices: unresolvable CDI devices nvidia.com/gpu=0: unknown'
 
 - id: devices-unhealthy
   severity: critical
-  says:
+  patterns:
     - 'no healthy devices present; cannot allocate unhealthy devices {device}'
     - 'previously allocated devices are no longer healthy; cannot allocate unhealthy devices {device}'
   en:
@@ -836,12 +836,12 @@
     - run: kubectl get pods -A -o wide
       en: whether the device plugin runs on that node
       zh: 该节点上的设备插件是否在运行
-  sample:
+  samples:
     - 'Allocate failed due to no healthy devices present; cannot allocate unhealthy devices nvidia.com/gpu, which is unexpected'
 
 - id: devices-too-few
   severity: critical
-  says:
+  patterns:
     - 'requested number of devices unavailable for {device}. Requested: {wanted}, Available: {left}'
     - 'cannot allocate unregistered device {device}'
   en:
@@ -854,14 +854,14 @@
     fix: 删除被拒绝的 Pod，由工作负载重建。如果反复出现，请检查该节点上的设备插件。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Allocate failed due to requested number of devices unavailable for nvidia.com/gpu. Requested: 1, Available: 0, which is unexpected'
 
 # Security settings.
 
 - id: apparmor-profile-missing
   severity: critical
-  says:
+  patterns:
     - 'apparmor profile not found {profile}'
     - 'AppArmor profile "{profile}" specified but not loaded'
     - 'unable to apply apparmor profile'
@@ -879,12 +879,12 @@
     - node: aa-status
       en: which profiles are loaded
       zh: 已加载的配置文件
-  sample:
+  samples:
     - 'Error: failed to get container spec opts: failed to generate apparmor spec opts: apparmor profile not found shop-web'
 
 - id: apparmor-tools-missing
   severity: critical
-  says:
+  patterns:
     - 'exec: "apparmor_parser": executable file not found in $PATH'
   en:
     title: 'the node has AppArmor, but not the program apparmor_parser, so no container starts'
@@ -898,12 +898,12 @@
     - node: cat /sys/module/apparmor/parameters/enabled
       en: whether the kernel uses AppArmor
       zh: 内核是否启用了 AppArmor
-  sample:
+  samples:
     - 'Error: failed to create containerd container: get apparmor_parser version: exec: "apparmor_parser": executable file not found in $PATH'
 
 - id: node-inside-lxc
   severity: critical
-  says:
+  patterns:
     - 'open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd … permission denied'
     - 'open /proc/sys/net/ipv4/ip_unprivileged_port_start: permission denied'
   en:
@@ -918,12 +918,12 @@
     - node: systemd-detect-virt
       en: whether the node is a container itself
       zh: 节点本身是不是容器
-  sample:
+  samples:
     - 'OCI runtime create failed: runc create failed: unable to start container process: error during container init: open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd 8: permission denied: unknown'
 
 - id: apparmor-not-enabled
   severity: critical
-  says:
+  patterns:
     - 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
     - 'profile "{profile}" specified but AppArmor is disabled on the host'
     - 'apparmor is not supported'
@@ -939,12 +939,12 @@
     - run: kubectl get nodes -o wide
       en: which system each node has
       zh: 各节点的操作系统
-  sample:
+  samples:
     - 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
 
 - id: seccomp-profile-missing
   severity: critical
-  says:
+  patterns:
     - 'cannot load seccomp profile "{profile}"'
     - 'unable to load local profile "{profile}"'
     - 'setup seccomp: {reason...}'
@@ -961,12 +961,12 @@
     - node: ls -lR /var/lib/kubelet/seccomp
       en: which profiles the node has
       zh: 节点上的配置文件
-  sample:
+  samples:
     - 'Error: failed to get container spec opts: failed to generate seccomp spec opts: cannot load seccomp profile "/var/lib/kubelet/seccomp/profiles/audit.json": open /var/lib/kubelet/seccomp/profiles/audit.json: no such file or directory'
 
 - id: seccomp-filter-refused
   severity: critical
-  says:
+  patterns:
     - 'error loading seccomp filter into kernel'
     - 'seccomp: config provided but seccomp not supported'
   en:
@@ -981,15 +981,15 @@
     - run: kubectl get nodes -o wide
       en: which kernel each node has
       zh: 各节点的内核版本
-  sample:
+  samples:
     - 'unable to init seccomp: error loading seccomp filter into kernel: error loading seccomp filter: errno 524'
 
 - id: capability-unknown
   severity: critical
-  says:
+  patterns:
     - 'unknown capability "{capability}" to add'
     - 'unknown capability "{capability}"'
-  by: [kubelet, containerd, crio, runc, docker, dockerd]
+  programs: [kubelet, containerd, crio, runc, docker, dockerd]
   en:
     title: 'there is no capability {capability}'
     why: In Kubernetes the names are written without CAP_, such as NET_ADMIN.
@@ -1000,12 +1000,12 @@
     fix: 在工作负载中修正名称。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: unknown capability "CAP_NET_ADMINS" to add'
 
 - id: capabilities-refused
   severity: critical
-  says: 'unable to apply caps: operation not permitted'
+  patterns: 'unable to apply caps: operation not permitted'
   en:
     title: 'the container asks for capabilities that the node cannot give'
     why: This is usual with rootless runtimes and with Kubernetes inside a container.
@@ -1016,12 +1016,12 @@
     fix: 从工作负载中去掉该权能，或在具有完整权限的节点上运行。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'unable to start container process: error during container init: unable to apply caps: operation not permitted: unknown'
 
 - id: capability-of-file
   severity: critical
-  says:
+  patterns:
     - 'exec {program}: operation not permitted'
     - 'line {number}: {program}: Operation not permitted'
   en:
@@ -1034,12 +1034,12 @@
     fix: 在 securityContext.capabilities.add 中加入 NET_BIND_SERVICE，或使用程序文件不带权能的镜像。
   next:
     - kubectl get {object} -o yaml
-  sample:
+  samples:
     - 'exec /usr/bin/dumb-init: operation not permitted'
 
 - id: sysctl-forbidden
   severity: critical
-  says:
+  patterns:
     - 'forbidden sysctl: "{sysctl}" not allowlisted'
     - 'forbidden sysctl: "{sysctl}" not whitelisted'
     - 'forbidden sysctl: {reason...}'
@@ -1055,15 +1055,15 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.securityContext.sysctls}'
       en: which settings the pod asks for
       zh: Pod 要求的内核参数
-  sample:
+  samples:
     - 'forbidden sysctl: "net.core.somaxconn" not allowlisted'
 
 - id: selinux-label-refused
   severity: critical
-  says:
+  patterns:
     - 'write /proc/self/attr/keycreate: {reason...}'
     - "can't set process label"
-  by: [kubelet, containerd, crio, runc, docker, dockerd]
+  programs: [kubelet, containerd, crio, runc, docker, dockerd]
   en:
     title: 'SELinux on the node refuses the label of the container'
     why: The SELinux policy for containers is missing or too old, or seLinuxOptions of the pod name an unknown label.
@@ -1076,14 +1076,14 @@
     - node: ausearch -m avc -ts recent
       en: what SELinux refused
       zh: SELinux 拒绝的操作
-  sample:
+  samples:
     - 'unable to start container process: error during container init: write /proc/self/attr/keycreate: permission denied: unknown'
 
 # The runtime itself.
 
 - id: container-name-taken
   severity: critical
-  says:
+  patterns:
     - 'Conflict. The container name "{container}" is already in use by container "{holder}"'
     - 'Conflict. The container name "{container}" is already in use by container'
   en:
@@ -1098,12 +1098,12 @@
     - node: docker ps -a --no-trunc
       en: the containers, and whether the old one runs
       zh: 所有容器，以及旧容器是否在运行
-  sample:
+  samples:
     - 'Error response from daemon: Conflict. The container name "/k8s_web_web-1_shop_0f7a_3" is already in use by container "4b0c". You have to remove (or rename) that container to be able to reuse that name.'
 
 - id: container-name-reserved
   severity: warning
-  says:
+  patterns:
     - 'failed to reserve container name "{container}": name "{container}" is reserved for "{id}"'
     - 'failed to reserve container name {container}; check if another CreateContainer request is in progress'
     - 'failed to reserve container name'
@@ -1120,12 +1120,12 @@
     - node: cat /proc/pressure/io /proc/pressure/memory
       en: whether the node waits for its disk or memory
       zh: 节点是否在等待磁盘或内存
-  sample:
+  samples:
     - 'Error: failed to reserve container name "web_web-7d4b9c6f5-x2x4z_shop_0f7a3f0e_0": name "web_web-7d4b9c6f5-x2x4z_shop_0f7a3f0e_0" is reserved for "8d5e3f9c1b7a"'
 
 - id: container-create-timeout
   severity: critical
-  says:
+  patterns:
     - 'Error: failed to create containerd task: … context deadline exceeded'
     - 'failed to create shim task: context deadline exceeded'
     - 'RunContainerError: "context deadline exceeded'
@@ -1143,12 +1143,12 @@
     - node: cat /proc/pressure/io /proc/pressure/memory
       en: whether the node waits for its disk or memory
       zh: 节点是否在等待磁盘或内存
-  sample:
+  samples:
     - 'failed to "StartContainer" for "web" with RunContainerError: "context deadline exceeded"'
 
 - id: runtime-handler-missing
   severity: critical
-  says:
+  patterns:
     - 'no runtime for "{handler}" is configured'
     - 'failed to find runtime handler {handler} from runtime list'
     - 'failed to find runtime handler "{handler}"'
@@ -1163,12 +1163,12 @@
     fix: 在节点上安装并配置 {handler}，或通过 RuntimeClass 的 `scheduling.nodeSelector` 把 Pod 限制在具备它的节点上。
   next:
     - kubectl get runtimeclasses
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to get sandbox runtime: no runtime for "kata" is configured'
 
 - id: runtime-binary-missing
   severity: critical
-  says:
+  patterns:
     - 'runtime "{runtime}" binary not installed "{program}"'
     - 'exec: "{program}": executable file not found in $PATH: … failed to start shim'
     - 'failed to start shim: start failed: … executable file not found'
@@ -1186,13 +1186,13 @@
     - node: containerd --version; runc --version
       en: whether both are installed
       zh: 两者是否已安装
-  sample:
+  samples:
     - 'failed to start shim: failed to resolve runtime path: runtime "io.containerd.runsc.v1" binary not installed "containerd-shim-runsc-v1": file does not exist: unknown'
     - 'OCI runtime create failed: unable to retrieve OCI runtime error (open /run/containerd/io.containerd.runtime.v2.task/k8s.io/8d5e/log.json: no such file or directory): fork/exec /usr/local/bin/runc: no such file or directory: unknown'
 
 - id: shim-version-differs
   severity: critical
-  says: 'unsupported shim version'
+  patterns: 'unsupported shim version'
   en:
     title: containerd on the node is older than its shim, so no container starts
     why: An update replaced containerd-shim-runc-v2, but not the running containerd.
@@ -1205,12 +1205,12 @@
     - node: containerd --version
       en: which release is installed
       zh: 已安装的版本
-  sample:
+  samples:
     - 'failed to start shim: start failed: unsupported shim version (3): not implemented'
 
 - id: container-snapshot-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to create containerd container: … snapshot {snapshot} does not exist: not found'
     - 'failed to create containerd container: error unpacking image'
     - 'parent snapshot {snapshot} does not exist: not found'
@@ -1226,12 +1226,12 @@
     - node: crictl images
       en: which images the node has
       zh: 节点上已有的镜像
-  sample:
+  samples:
     - 'Error: failed to create containerd container: error creating container rootfs: parent snapshot sha256:7d1f does not exist: not found'
 
 - id: container-root-not-mounted
   severity: critical
-  says:
+  patterns:
     - 'failed to mount rootfs component: {reason...}'
   en:
     title: 'the node cannot put together the file system of the container'
@@ -1245,12 +1245,12 @@
     - node: df -T /var/lib/containerd /var/lib/containers
       en: which file system the runtime uses
       zh: 运行时使用的文件系统
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: failed to mount rootfs component: invalid argument: unknown'
 
 - id: pod-sandbox-gone
   severity: warning
-  says:
+  patterns:
     - 'failed to get sandbox container task: no running task found'
   en:
     title: 'the sandbox of the pod ended, so its containers cannot start in it'
@@ -1262,12 +1262,12 @@
     fix: 偶尔出现无需处理。否则请检查节点内存和容器运行时的日志。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to get sandbox container task: no running task found: task 8d5e3f9c1b7a not found: not found'
 
 - id: pod-cgroup-not-made
   severity: critical
-  says:
+  patterns:
     - 'unable to ensure pod container exists: {reason...}'
   en:
     title: 'the kubelet cannot create the control group of the pod'
@@ -1279,12 +1279,12 @@
     fix: 在该节点上重启 kubelet。如果再次出现，请用 `kubectl drain` 移走 Pod，然后重启节点。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'unable to ensure pod container exists: failed to create container for [kubepods burstable pod0f7a3f0e] : dbus: connection closed by user'
 
 - id: pod-directories-not-made
   severity: critical
-  says:
+  patterns:
     - 'error making pod data directories: {reason...}'
   en:
     title: 'the kubelet cannot create the directories of the pod'
@@ -1298,12 +1298,12 @@
     - node: df -h /var/lib/kubelet; df -i /var/lib/kubelet
       en: how much space and how many inodes are left
       zh: 剩余的空间和 inode
-  sample:
+  samples:
     - 'error making pod data directories: mkdir /var/lib/kubelet/pods/0f7a3f0e: no space left on device'
 
 - id: volume-relabel-failed
   severity: critical
-  says:
+  patterns:
     - 'relabel failed {path}: lsetxattr'
     - 'failed to set file label on {path}: {reason...}'
   en:
@@ -1316,12 +1316,12 @@
     fix: 使用支持在挂载时设置标签（seLinuxMount）的驱动，或用 `context=` 选项挂载该卷。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: relabel failed /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~nfs/data: lsetxattr /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~nfs/data/x: operation not supported'
 
 - id: shim-gone
   severity: warning
-  says:
+  patterns:
     - 'ttrpc: closed: unknown'
   en:
     title: 'the process that watches over the container has ended'
@@ -1333,13 +1333,13 @@
     fix: kubelet 会重新启动容器。如果反复出现，请检查节点的内存。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to start containerd task "web": ttrpc: closed: unknown'
 
 - id: container-start-refused
   severity: critical
-  rule: crashloop config-error
-  says:
+  superseded_by: [crashloop, config-error]
+  patterns:
     - 'runtime create failed: {reason...}'
     - 'runtime start failed: {reason...}'
     - 'container create failed: {reason...}'
@@ -1349,7 +1349,7 @@
     - 'oci runtime error: {reason...}'
     - 'create shim task: {reason...}'
     - 'create containerd task: {reason...}'
-  not: ['hcs::', hcsshim, exec failed, runtime exec failed, FailedCreatePodSandBox, 'ttrpc: closed', unsupported shim version]
+  unless: ['hcs::', hcsshim, exec failed, runtime exec failed, FailedCreatePodSandBox, 'ttrpc: closed', unsupported shim version]
   en:
     title: 'the runtime could not start the container'
     why: 'The container ended before its program began: {reason|see its events}.'
@@ -1360,13 +1360,13 @@
     fix: 修正消息中提到的问题，多为命令、挂载或资源限制。kubelet 会自动重试。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: invalid rootfs: not an absolute path, or a symlink: unknown'
 
 - id: named-object-missing
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'secrets "{missing}" not found'
     - 'secret {space}/{missing} does not exist'
     - 'secret {space}/{missing} not found'
@@ -1375,7 +1375,7 @@
     - 'secret not found'
     - 'Couldn''t get secret {missing}'
     - 'configmap not found'
-  not: ['Error from server', 'Issuing certificate', 'provision volume', 'Volume.', 'presenting challenge', 'webhook']
+  unless: ['Error from server', 'Issuing certificate', 'provision volume', 'Volume.', 'presenting challenge', 'webhook']
   en:
     title: an object that the program needs does not exist ({missing|see the message})
     why: It was never created, is in another namespace, or its name is misspelled.
@@ -1384,13 +1384,13 @@
     title: 程序所需的对象不存在（{missing|见消息}）
     why: 该对象从未创建、位于其他命名空间，或名称有误。
     fix: 在程序查找的位置创建该对象，或更正引用它的对象中的名称。
-  sample:
+  samples:
     - 'the credentials are missing: secret shop/storage-key does not exist'
 
 - id: container-not-made
   severity: warning
-  rule: config-error crashloop
-  says:
+  superseded_by: [config-error, crashloop]
+  patterns:
     - 'Error: CreateContainerConfigError'
     - 'Error: CreateContainerError'
     - 'Error: RunContainerError'
@@ -1408,12 +1408,12 @@
     fix: 查看紧接在它之前的“Failed”事件，或容器状态中的消息。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: CreateContainerConfigError'
 
 - id: device-hook-failed
   severity: critical
-  says:
+  patterns:
     - 'Internal PreStartContainer hook failed: {reason...}'
     - 'Internal PreCreateContainer hook failed: {reason...}'
     - 'device plugin PreStartContainer rpc failed with err: {reason...}'
@@ -1429,15 +1429,15 @@
     - run: kubectl get pods -A -o wide
       en: whether the device plugin runs on that node
       zh: 该节点上的设备插件是否在运行
-  sample:
+  samples:
     - 'Internal PreStartContainer hook failed: device plugin PreStartContainer rpc failed with err: rpc error: code = Unavailable desc = connection error'
 
 # Probes.
 
 - id: probe-path-missing
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 404'
     - 'HTTP probe failed with statuscode: 404'
   en:
@@ -1451,13 +1451,13 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Readiness probe failed: HTTP probe failed with statuscode: 404'
 
 - id: probe-login-needed
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 401'
     - '{probe} probe failed: HTTP probe failed with statuscode: 403'
   en:
@@ -1470,13 +1470,13 @@
     fix: 把探针指向无需登录的路径，或用 `httpHeaders` 发送凭据。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: HTTP probe failed with statuscode: 401'
 
 - id: probe-bad-request
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 400'
     - '{probe} probe failed: … malformed HTTP response'
     - '{probe} probe failed: … malformed HTTP status code'
@@ -1490,13 +1490,13 @@
     fix: '在探针上设置 `scheme: HTTPS`，或改用 `grpc` 或 `tcpSocket` 探针。有些程序会拒绝未知的主机名，这时请在 `httpHeaders` 中设置 `Host`。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Readiness probe failed: HTTP probe failed with statuscode: 400'
 
 - id: probe-server-error
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 5{code}'
     - 'HTTP probe failed with statuscode: 5{code}'
   en:
@@ -1510,13 +1510,13 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: HTTP probe failed with statuscode: 503'
 
 - id: probe-other-status
   severity: warning
-  rule: readiness-failing liveness-failing
-  says: '{probe} probe failed: HTTP probe failed with statuscode: {code}'
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns: '{probe} probe failed: HTTP probe failed with statuscode: {code}'
   en:
     title: 'the probe gets the answer {code}, which counts as a failure'
     why: For the {probe} probe only answers from 200 to 399 count as success.
@@ -1527,13 +1527,13 @@
     fix: 把探针指向在程序健康时返回 200 的路径。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Readiness probe failed: HTTP probe failed with statuscode: 429'
 
 - id: probe-refused
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - '{probe} probe failed: error: failed to connect service at "{address}": … connection refused'
     - '{probe} probe failed: timeout: failed to connect service "{address}" within … connection refused'
     - '{probe} probe failed: … dial tcp {address}: … connection refused'
@@ -1549,15 +1549,15 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": dial tcp 10.244.1.17:8080: connect: connection refused'
     - 'Readiness probe failed: dial tcp 10.244.1.17:5432: connect: connection refused'
     - 'Liveness probe failed: Get http://10.244.1.17:8080/healthz: dial tcp 10.244.1.17:8080: getsockopt: connection refused'
 
 - id: probe-timeout
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - '{probe} probe failed: Get "{url}": context deadline exceeded'
     - '{probe} probe failed: Get "{url}": net/http: request canceled'
     - '{probe} probe failed: Get "{url}": net/http: timeout awaiting response headers'
@@ -1566,7 +1566,7 @@
     - '{probe} probe failed: dial tcp {address}: i/o timeout'
     - '{probe} probe failed: timeout: health rpc did not complete within {limit}'
     - '{probe} probe failed: timeout: failed to connect service "{url}" within {limit}'
-  not: [connection refused]
+  unless: [connection refused]
   en:
     title: 'the program does not answer the probe in time'
     why: The {probe} probe waits one second unless `timeoutSeconds` says otherwise. The program is busy, throttled by its CPU limit, or hangs.
@@ -1580,14 +1580,14 @@
       en: how much CPU it uses
       zh: 它使用了多少 CPU
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Readiness probe failed: Get "http://10.244.1.17:8080/healthz": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
     - 'Readiness probe failed: Get http://10.244.1.17:8080/healthz: net/http: request canceled (Client.Timeout exceeded while awaiting headers)'
 
 - id: probe-no-route
   severity: critical
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - 'probe failed: … no route to host'
     - 'probe failed: … network is unreachable'
   en:
@@ -1600,13 +1600,13 @@
     fix: 检查该节点上网络插件的 Pod，以及 firewalld 等防火墙规则。
   next:
     - kubectl get pods -n kube-system -o wide
-  sample:
+  samples:
     - 'Readiness probe failed: Get "http://10.244.1.17:8080/healthz": dial tcp 10.244.1.17:8080: connect: no route to host'
 
 - id: probe-connection-closed
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - '{probe} probe failed: Get "http{url}": EOF'
     - '{probe} probe failed: … connection reset by peer'
     - '{probe} probe failed: … server closed idle connection'
@@ -1622,14 +1622,14 @@
     fix: 查看该时刻的日志，并确认该端口是否使用 HTTP。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": EOF'
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": read tcp 10.244.1.1:41852->10.244.1.17:8080: read: connection reset by peer'
 
 - id: probe-tls
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - 'probe failed: … server gave HTTP response to HTTPS client'
     - 'probe failed: … tls: first record does not look like a TLS handshake'
   en:
@@ -1642,12 +1642,12 @@
     fix: '从探针中去掉 `scheme: HTTPS`，或改用启用了 TLS 的端口。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Readiness probe failed: Get "https://10.244.1.17:8080/healthz": http: server gave HTTP response to HTTPS client'
 
 - id: probe-grpc-unimplemented
   severity: critical
-  says: 'this server does not implement the grpc health protocol (grpc.health.v1.Health)'
+  patterns: 'this server does not implement the grpc health protocol (grpc.health.v1.Health)'
   en:
     title: 'the program has no gRPC health service, which the probe asks for'
     why: A `grpc` probe calls grpc.health.v1.Health.
@@ -1658,13 +1658,13 @@
     fix: 在程序中注册健康检查服务（各语言的 gRPC 库都有提供），或改用 `tcpSocket` 探针。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: error: this server does not implement the grpc health protocol (grpc.health.v1.Health): unknown service grpc.health.v1.Health'
 
 - id: probe-grpc-not-serving
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - 'service unhealthy (responded with "{status}")'
     - 'probe failed: error: health rpc probe failed: {reason...}'
   en:
@@ -1677,13 +1677,13 @@
     fix: 查看程序的日志，并核对探针的 `service` 与程序注册的名称。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Readiness probe failed: service unhealthy (responded with "NOT_SERVING")'
 
 - id: probe-command-timeout
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - 'probe failed: command timed out: "{command...}" timed out after {limit}'
     - 'probe failed: command "{command...}" timed out'
     - 'probe errored: … failed to exec in container: timeout {limit} exceeded'
@@ -1700,12 +1700,12 @@
     fix: 调高 `timeoutSeconds`，或改用更轻量的检查，例如 `httpGet` 或 `tcpSocket`。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: command timed out: "/bin/sh -c /app/check.sh" timed out after 1s'
 
 - id: probe-program-missing
   severity: critical
-  says:
+  patterns:
     - 'probe errored… exec: "{program}": executable file not found in $PATH'
     - 'probe errored… exec: "{program}": stat {path}: no such file or directory'
     - 'probe failed: OCI runtime exec failed… exec: "{program}": executable file not found in $PATH'
@@ -1721,12 +1721,12 @@
     fix: 改用 `httpGet`、`tcpSocket` 或 `grpc` 探针（无需镜像中有任何工具），或把 {program} 加入镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Readiness probe errored and resulted in unknown state: rpc error: code = Unknown desc = failed to exec in container: failed to start exec "3e9f": OCI runtime exec failed: exec failed: unable to start container process: exec: "curl": executable file not found in $PATH: unknown'
 
 - id: probe-port-name-unknown
   severity: critical
-  says:
+  patterns:
     - 'probe errored… strconv.Atoi: parsing "{port}": invalid syntax'
     - 'probe errored… port {port} not found'
   en:
@@ -1741,12 +1741,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.containers[*].ports}'
       en: which ports are declared
       zh: 声明了哪些端口
-  sample:
+  samples:
     - 'Readiness probe errored: strconv.Atoi: parsing "http": invalid syntax'
 
 - id: probe-container-gone
   severity: info
-  says:
+  patterns:
     - 'probe errored… container not running'
     - 'probe errored… no running task found'
     - 'probe errored… container is in CONTAINER_EXITED state'
@@ -1762,13 +1762,13 @@
     fix: 探针无需处理。如果容器反复结束，请查看上次运行的日志。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'Readiness probe errored and resulted in unknown state: rpc error: code = NotFound desc = failed to exec in container: failed to load task: no running task found: task 8d5e not found: not found'
 
 - id: probe-file-missing
   severity: warning
-  rule: readiness-failing liveness-failing
-  says:
+  superseded_by: [readiness-failing, liveness-failing]
+  patterns:
     - "{probe} probe failed: cat: can't open '{file}': No such file or directory"
     - '{probe} probe failed: cat: {file}: No such file or directory'
     - '{probe} probe failed: stat: {file}: No such file or directory'
@@ -1782,13 +1782,13 @@
     fix: 查看程序的日志，了解它在等待什么。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - "Readiness probe failed: cat: can't open '/tmp/ready': No such file or directory"
 
 - id: probe-said-no
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - 'Readiness probe failed: {reason...}'
     - 'Liveness probe failed: {reason...}'
     - 'Startup probe failed: {reason...}'
@@ -1804,14 +1804,14 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Readiness probe failed: waiting for the first replication to finish'
 
 - id: probe-answered-with-error
   severity: warning
-  level: info
-  rule: readiness-failing liveness-failing running-not-ready crashloop
-  says:
+  matches_info: true
+  superseded_by: [readiness-failing, liveness-failing, running-not-ready, crashloop]
+  patterns:
     - 'HTTP/{version}" 5{code} {bytes} "{referer}" "kube-probe/'
   en:
     title: the program answers the kubelet's probe with an error (5{code})
@@ -1824,13 +1824,13 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
-  sample:
+  samples:
     - '10.244.1.1 - - [23/Nov/2026:20:11:02 +0000] "GET /ready HTTP/1.1" 503 19 "-" "kube-probe/1.33"'
 
 - id: probe-request-failed
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - '{probe} probe failed: Get "http{url}": {reason...}'
   en:
     title: the HTTP request of a probe failed
@@ -1843,14 +1843,14 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": http2: server sent GOAWAY and closed the connection'
     - 'Readiness probe failed: Get http://10.244.1.17:8080/rea'
 
 - id: probe-failed-silently
   severity: warning
-  rule: readiness-failing liveness-failing crashloop exit-137-oom apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - 'Readiness probe failed:'
     - 'Liveness probe failed:'
     - 'Startup probe failed:'
@@ -1865,12 +1865,12 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Readiness probe failed:'
 
 - id: probe-redirect
   severity: info
-  says: 'probe warning: Probe terminated redirects, Response body: {reason...}'
+  patterns: 'probe warning: Probe terminated redirects, Response body: {reason...}'
   en:
     title: 'the probe is redirected to another host, and counts that as success'
     why: So it never checks the program itself. Mostly the redirect leads to HTTPS or to a login page.
@@ -1881,13 +1881,13 @@
     fix: 把探针指向直接应答的路径。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Liveness probe warning: Probe terminated redirects, Response body: <a href="https://shop.example.com/login">Found</a>.'
 
 - id: container-killed-by-probe
   severity: warning
-  rule: liveness-failing
-  says:
+  superseded_by: liveness-failing
+  patterns:
     - 'Container {container} failed liveness probe, will be restarted'
     - 'Container {container} failed startup probe, will be restarted'
     - 'Init container {container} failed liveness probe'
@@ -1906,12 +1906,12 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'Container web failed liveness probe, will be restarted'
 
 - id: container-definition-changed
   severity: info
-  says:
+  patterns:
     - 'Container {container} definition changed, will be restarted'
     - 'Init container {container} definition changed'
   en:
@@ -1924,15 +1924,15 @@
     fix: 如果是有意为之，则无需处理。否则请修改工作负载，不然下一个 Pod 仍会使用旧镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Container web definition changed, will be restarted'
 
 # Hooks.
 
 - id: hook-start-failed
   severity: critical
-  reason: [FailedPostStartHook, Killing, PostStartHookError]
-  says:
+  event_reasons: [FailedPostStartHook, Killing, PostStartHookError]
+  patterns:
     - 'Exec lifecycle hook ({command...}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
     - 'PostStartHook failed'
     - 'FailedPostStartHook'
@@ -1948,14 +1948,14 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - "Exec lifecycle hook ([/bin/sh -c /app/register.sh]) for Container \"web\" in Pod \"web-7d4b9c6f5-x2x4z_shop(0f7a3f0e)\" failed - error: command '/bin/sh -c /app/register.sh' exited with 126: , message: \"\""
     - 'PostStartHook failed'
 
 - id: hook-http-failed
   severity: critical
-  reason: [FailedPostStartHook]
-  says: 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
+  event_reasons: [FailedPostStartHook]
+  patterns: 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
   en:
     title: 'the program does not answer the lifecycle hook {path} of container {container}'
     why: At the start the program often does not listen yet.
@@ -1966,20 +1966,20 @@
     fix: 修正回调的端口和路径，或改用会等待程序就绪的 exec 回调。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'HTTP lifecycle hook (/register) for Container "web" in Pod "web-7d4b9c6f5-x2x4z_shop(0f7a3f0e)" failed - error: Get "http://10.244.1.17:8080/register": dial tcp 10.244.1.17:8080: connect: connection refused'
 
 - id: hook-stop-failed
   severity: warning
-  reason: [FailedPreStopHook]
-  says:
+  event_reasons: [FailedPreStopHook]
+  patterns:
     - 'Exec lifecycle hook ({command...}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
     - 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
     - 'PreStopHook failed'
     - 'FailedPreStopHook'
   en:
     title: 'the preStop hook failed; the container is ended all the same'
-    why: It ended with an error or took longer than the grace period, so open requests may have been cut off. A hook that ends the program itself is cut off with it (137): that is harmless.
+    why: 'It ended with an error or took longer than the grace period, so open requests may have been cut off. A hook that ends the program itself is cut off with it (137): that is harmless.'
     fix: Check that its command exists in the image, and that terminationGracePeriodSeconds is long enough for hook and program together.
   zh:
     title: 'preStop 回调失败；容器仍会被终止'
@@ -1987,7 +1987,7 @@
     fix: 确认镜像中有回调所需的命令，并且 terminationGracePeriodSeconds 足够回调和程序共同使用。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'PreStopHook failed'
     - 'Exec lifecycle hook ([/bin/sh -c nginx -s quit; sleep 20]) for Container "web" in Pod "web-7d4b9c6f5-x2x4z_shop(0f7a3f0e)" failed - error: command ''/bin/sh -c nginx -s quit; sleep 20'' exited with 137: , message: ""'
 
@@ -1995,8 +1995,8 @@
 
 - id: container-back-off
   severity: warning
-  rule: crashloop exit-137-oom liveness-failing exec-format-error init-blocking restarts-recent config-error cni-agent-crashloop-blast apiserver-crashloop etcd-crashloop kcm-crashloop scheduler-crashloop leader-election-churn controlplane-container-exits coredns-loop coredns-not-ready
-  says:
+  superseded_by: [crashloop, exit-137-oom, liveness-failing, exec-format-error, init-blocking, restarts-recent, config-error, cni-agent-crashloop-blast, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  patterns:
     - 'Back-off restarting failed container {container} in pod {place}'
     - 'back-off {time} restarting failed container={container} pod={place}'
     - 'Back-off restarting failed container'
@@ -2012,15 +2012,15 @@
   next:
     - kubectl logs {pod} --previous
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Back-off restarting failed container web in pod web-7d4b9c6f5-x2x4z_shop(0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11)'
     - 'back-off 5m0s restarting failed container=web pod=web-7d4b9c6f5-x2x4z_shop(0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11)'
     - 'Back-off restarting failed container'
 
 - id: container-oom-killed
   severity: critical
-  rule: exit-137-oom exit-137-node-oom
-  says:
+  superseded_by: [exit-137-oom, exit-137-node-oom]
+  patterns:
     - 'Reason: OOMKilled'
     - 'was OOMKilled'
     - 'is OOMKilled'
@@ -2040,12 +2040,12 @@
     - run: kubectl top pods{all} --containers
       en: how much memory the containers use
       zh: 各容器的内存用量
-  sample:
+  samples:
     - 'my pod is OOMKilled again and again'
 
 - id: container-state-lost
   severity: warning
-  says:
+  patterns:
     - 'The container could not be located when the pod was terminated'
     - 'The container could not be located when the pod was deleted. The container used to be Running'
     - 'ContainerStatusUnknown'
@@ -2060,12 +2060,12 @@
   next:
     - kubectl get events{all}
     - kubectl describe {object}
-  sample:
+  samples:
     - 'The container could not be located when the pod was terminated'
 
 - id: pod-grace-period-exceeded
   severity: warning
-  says:
+  patterns:
     - 'Container runtime did not kill the pod within specified grace period'
     - 'ExceededGracePeriod'
   en:
@@ -2078,12 +2078,12 @@
     fix: 检查节点的容器运行时和 Pod 的卷，尤其是 NFS 挂载。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Container runtime did not kill the pod within specified grace period.'
 
 - id: pod-kill-failed
   severity: warning
-  says:
+  patterns:
     - 'error killing pod: {reason...}'
     - 'failed to "KillContainer" for "{container}" with KillContainerError: {reason...}'
     - 'failed to "KillPodSandbox" for "{container}" with KillPodSandboxError: {reason...}'
@@ -2098,12 +2098,12 @@
     fix: kubelet 会自动重试。如果一直失败，请查看容器运行时的日志，或在该节点上重启容器运行时；正在运行的容器不受影响。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'error killing pod: failed to "KillContainer" for "web" with KillContainerError: "rpc error: code = DeadlineExceeded desc = context deadline exceeded"'
 
 - id: pod-deadline-exceeded
   severity: warning
-  says: 'Pod was active on the node longer than the specified deadline'
+  patterns: 'Pod was active on the node longer than the specified deadline'
   en:
     title: 'the pod was ended: it ran longer than its time limit allows'
     why: activeDeadlineSeconds of the pod had passed.
@@ -2114,15 +2114,15 @@
     fix: 调高 activeDeadlineSeconds，或查明任务为何耗时过长。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'Pod was active on the node longer than the specified deadline'
 
 # Eviction.
 
 - id: evicted-for-memory
   severity: warning
-  rule: node-evicts-pods
-  says:
+  superseded_by: node-evicts-pods
+  patterns:
     - 'The node was low on resource: memory… Container {container} was using {used}, request is {request}'
     - 'The node was low on resource: memory'
   en:
@@ -2138,13 +2138,13 @@
       en: how full the nodes are
       zh: 各节点的资源用量
     - kubectl describe {object}
-  sample:
+  samples:
     - 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 71824Ki. Container web was using 1843200Ki, request is 256Mi, has larger consumption of memory.'
 
 - id: evicted-for-disk
   severity: warning
-  rule: node-evicts-pods
-  says:
+  superseded_by: node-evicts-pods
+  patterns:
     - 'The node was low on resource: ephemeral-storage'
     - 'The node was low on resource: inodes'
     - 'The node was low on resource: imagefs'
@@ -2163,13 +2163,13 @@
     - run: kubectl get events{all} --field-selector reason=Evicted
       en: which other pods were evicted
       zh: 还有哪些 Pod 被驱逐
-  sample:
+  samples:
     - 'The node was low on resource: ephemeral-storage. Threshold quantity: 4293918720, available: 3801088Ki. Container web was using 9175040Ki, request is 0, has larger consumption of ephemeral-storage.'
 
 - id: evicted-for-pids
   severity: warning
-  rule: node-evicts-pods
-  says: 'The node was low on resource: pids'
+  superseded_by: node-evicts-pods
+  patterns: 'The node was low on resource: pids'
   en:
     title: 'the pod was evicted: its node had no process ids left'
     why: Some program on the node starts processes or threads without end, or leaves ended ones unreaped.
@@ -2180,13 +2180,13 @@
     fix: 找出遗留大量进程或线程的程序并重启；只有确有需要时才调高 podPidsLimit。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'The node was low on resource: pids. Threshold quantity: 3276, available: 1200.'
 
 - id: emptydir-limit-exceeded
   severity: warning
-  rule: pod-evicted
-  says: 'Usage of EmptyDir volume "{volume}" exceeds the limit "{limit}"'
+  superseded_by: pod-evicted
+  patterns: 'Usage of EmptyDir volume "{volume}" exceeds the limit "{limit}"'
   en:
     title: 'the pod was evicted: its volume {volume} holds more than {limit}'
     why: The limit is the sizeLimit of the emptyDir, not the node's disk.
@@ -2197,12 +2197,12 @@
     fix: 调高该卷的 sizeLimit，或清理程序写入的内容。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Usage of EmptyDir volume "cache" exceeds the limit "500Mi".'
 
 - id: ephemeral-limit-exceeded
   severity: warning
-  says:
+  patterns:
     - 'Container {container} exceeded its local ephemeral storage limit "{limit}"'
     - 'Pod ephemeral local storage usage exceeds the total limit of containers {limit}'
   en:
@@ -2215,13 +2215,13 @@
     fix: 调高 limits.ephemeral-storage，或减少写入；未轮转的日志是常见原因。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Container web exceeded its local ephemeral storage limit "1Gi".'
     - 'Pod ephemeral local storage usage exceeds the total limit of containers 2Gi.'
 
 - id: kubelet-preempts-pod
   severity: warning
-  says:
+  patterns:
     - 'Preempted in order to admit critical pod'
     - 'Pod was preempted by Kubelet to accommodate a critical pod'
   en:
@@ -2234,14 +2234,14 @@
     fix: 该 Pod 无需处理，工作负载会创建新的。如果反复出现，说明节点过满或过小。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'Preempted in order to admit critical pod'
 
 # The kubelet does not admit a pod that the scheduler gave it.
 
 - id: node-out-of-resource
   severity: critical
-  says:
+  patterns:
     - "Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
     - "Pod was rejected: Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
   en:
@@ -2254,12 +2254,12 @@
     fix: 删除被拒绝的 Pod，工作负载已创建了新的。如果 Pod 设置了 nodeName，请交由调度器选择节点。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - "Pod was rejected: Node didn't have enough resource: cpu, requested: 500, used: 3750, capacity: 3920"
 
 - id: node-affinity-refuses
   severity: warning
-  says:
+  patterns:
     - 'Predicate NodeAffinity failed'
     - 'Predicate {predicate} failed: {reason...}'
   en:
@@ -2274,12 +2274,12 @@
     - run: kubectl get nodes --show-labels
       en: which labels each node has
       zh: 各节点的标签
-  sample:
+  samples:
     - "Pod was rejected: Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector"
 
 - id: topology-affinity-refuses
   severity: critical
-  says:
+  patterns:
     - 'Resources cannot be allocated with Topology locality'
     - 'TopologyAffinityError'
   en:
@@ -2292,12 +2292,12 @@
     fix: 减少请求量，或放宽节点上的 topologyManagerPolicy。删除被拒绝的 Pod。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Resources cannot be allocated with Topology locality'
 
 - id: whole-cores-refuse
   severity: critical
-  says:
+  patterns:
     - 'SMT Alignment Error: requested {wanted} cpus not multiple cpus per core = {core}'
     - 'SMT Alignment Error: not enough free physical CPUs'
   en:
@@ -2310,12 +2310,12 @@
     fix: 请求每个核心线程数的整数倍，通常是偶数个 CPU。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'SMT Alignment Error: requested 3 cpus not multiple cpus per core = 2'
 
 - id: admission-unexpected
   severity: critical
-  says:
+  patterns:
     - 'Allocate failed due to {reason...}, which is unexpected'
     - 'Update plugin resources failed due to {reason...}, which is unexpected'
     - 'Pod was rejected: {reason...}'
@@ -2330,14 +2330,14 @@
     fix: 删除被拒绝的 Pod，由工作负载重建。如果新的 Pod 也被拒绝，请检查该节点的设备插件和 kubelet。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Allocate failed due to rpc error: code = Unavailable desc = transport is closing, which is unexpected'
 
 # Resizing in place.
 
 - id: resize-infeasible
   severity: warning
-  says:
+  patterns:
     - "Node didn't have enough capacity: {resource}, requested: {wanted}, capacity: {capacity}"
     - 'Resize is infeasible for Guaranteed Pods alongside CPU Manager policy'
     - 'Resize is infeasible for Guaranteed Pods alongside Memory Manager policy'
@@ -2351,15 +2351,15 @@
     fix: 减少请求量，或修改工作负载，让新的 Pod 调度到更大的节点上。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - "Node didn't have enough capacity: memory, requested: 68719476736, capacity: 16384008192"
 
 - id: resize-deferred
   severity: info
-  says:
+  patterns:
     - "Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
     - 'Pod resize Deferred: {reason...}'
-  reason: [ResizeDeferred, Deferred, PodResizePending]
+  event_reasons: [ResizeDeferred, Deferred, PodResizePending]
   en:
     title: 'the pod waits for room on its node to be resized'
     why: Other pods use it at the moment. The kubelet tries again by itself.
@@ -2370,5 +2370,5 @@
     fix: 可以等待就无需处理，否则请移走其他 Pod。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'Pod resize Deferred: {"containers":[{"name":"web"}]}'

@@ -5,10 +5,10 @@
 
 - id: etcd-database-full
   severity: critical
-  sign: etcd-nospace-alarm
-  rule: etcd-nospace-alarm
-  level: info
-  says:
+  signal: etcd-nospace-alarm
+  superseded_by: etcd-nospace-alarm
+  matches_info: true
+  patterns:
     - 'etcdserver: mvcc: database space exceeded'
     - 'etcdserver: no space'
     - 'message exceeded backend quota; raising alarm'
@@ -27,14 +27,14 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd'
       en: the members, to run etcdctl in
       zh: 可在其中执行 etcdctl 的成员
-  sample:
+  samples:
     - 'etcdserver: mvcc: database space exceeded'
 
 - id: etcd-disk-slow
   severity: critical
-  sign: etcd-slow-fsync
-  rule: etcd-slow-fsync
-  says:
+  signal: etcd-slow-fsync
+  superseded_by: etcd-slow-fsync
+  patterns:
     - 'slow fdatasync'
     - 'sync duration of {time}, expected less than'
     - 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
@@ -52,15 +52,15 @@
     - node: 'cat /proc/pressure/io'
       en: how much time is lost waiting for disks
       zh: 等待磁盘所耗的时间
-  sample:
+  samples:
     - 'slow fdatasync'
 
 - id: etcd-requests-slow
   severity: warning
-  sign: etcd-slow-fsync
-  by: [etcd]
-  rule: etcd-slow-fsync
-  says:
+  signal: etcd-slow-fsync
+  programs: [etcd]
+  superseded_by: etcd-slow-fsync
+  patterns:
     - 'apply request took too long'
     - 'apply entries took too long'
     - 'read-only range request … took too long … to execute'
@@ -77,13 +77,13 @@
     - node: 'cat /proc/pressure/io'
       en: how much time is lost waiting for disks
       zh: 等待磁盘所耗的时间
-  sample:
+  samples:
     - 'apply request took too long'
 
 - id: etcd-leader-slow
   severity: warning
-  sign: etcd-readindex-slow
-  says:
+  signal: etcd-readindex-slow
+  patterns:
     - 'waiting for ReadIndex response took too long, retrying'
     - 'timed out waiting for read index response'
     - 'ignored out-of-date read index response'
@@ -99,13 +99,13 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
       en: the members and their nodes
       zh: 各成员及其节点
-  sample:
+  samples:
     - 'waiting for ReadIndex response took too long, retrying'
 
 - id: etcd-quorum-missing
   severity: critical
-  rule: etcd-quorum-lost
-  says:
+  superseded_by: etcd-quorum-lost
+  patterns:
     - 'serving /health false; no leader'
     - 'etcdserver: no leader'
     - 'raft.node: {member} lost leader'
@@ -127,13 +127,13 @@
     - node: 'crictl ps -a --name etcd'
       en: whether etcd runs on this node
       zh: 该节点上的 etcd 是否在运行
-  sample:
+  samples:
     - 'serving /health false; no leader'
 
 - id: etcd-election
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'is starting a new election at term {term}'
     - 'became candidate at term {term}'
     - 'lost leader {leader} at term {term}'
@@ -152,21 +152,21 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd'
       en: whether a member restarts
       zh: 是否有成员在重启
-  sample:
+  samples:
     - '8e9e05c52164694d is starting a new election at term 12'
 
 - id: etcd-timeout
   severity: critical
-  sign: apiserver-request-timeout-etcd
-  rule: apiserver-request-timeout-etcd
-  says:
+  signal: apiserver-request-timeout-etcd
+  superseded_by: apiserver-request-timeout-etcd
+  patterns:
     - 'etcdserver: request timed out'
     - 'etcdserver: request timed out, possibly due to previous leader failure'
     - 'etcdserver: request timed out, possibly due to connection lost'
     - 'etcdserver: request timed out, waiting for the applied index took too long'
     - 'etcdserver: too many requests'
     - 'retrying of unary invoker failed'
-  not:
+  unless:
     - 'required revision has been compacted'
   en:
     title: etcd did not answer in time, so the API server could not store or read
@@ -178,13 +178,13 @@
     fix: 查看 etcd 的日志，其中会指出磁盘过慢或对端缺失。
   next:
     - kubectl logs -n kube-system -l component=etcd --tail=50
-  sample:
+  samples:
     - 'etcdserver: request timed out, possibly due to previous leader failure'
 
 - id: etcd-peer-lost
   severity: warning
-  rule: etcd-cert-expired
-  says:
+  superseded_by: etcd-cert-expired
+  patterns:
     - 'prober detected unhealthy status'
     - 'lost TCP streaming connection with remote peer'
     - 'lost the TCP streaming connection with peer {peer}'
@@ -204,14 +204,14 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
       en: which members run
       zh: 哪些成员在运行
-  sample:
+  samples:
     - 'health check for peer aaaa000000000002 could not connect: dial tcp 10.0.0.12:2380: connect: connection refused'
 
 - id: etcd-already-bootstrapped
   severity: critical
-  sign: etcd-initial-cluster-state-existing-wrong
-  rule: etcd-initial-cluster-state-existing-wrong
-  says:
+  signal: etcd-initial-cluster-state-existing-wrong
+  superseded_by: etcd-initial-cluster-state-existing-wrong
+  patterns:
     - 'member {member} has already been bootstrapped'
     - 'has already been bootstrapped'
   en:
@@ -226,14 +226,14 @@
     - node: 'ls -la /var/lib/etcd/member'
       en: whether its data is there
       zh: 数据是否存在
-  sample:
+  samples:
     - 'discovery failed: member 8e9e05c52164694d has already been bootstrapped'
 
 - id: etcd-initial-cluster
   severity: critical
-  sign: etcd-initial-cluster-state-existing-wrong
-  rule: etcd-initial-cluster-state-existing-wrong
-  says:
+  signal: etcd-initial-cluster-state-existing-wrong
+  superseded_by: etcd-initial-cluster-state-existing-wrong
+  patterns:
     - 'error validating peerURLs {urls...}'
     - 'member count is unequal'
     - 'couldn''t find local name "{name_of}" in the initial cluster configuration'
@@ -250,14 +250,14 @@
     - node: 'grep -e initial -e ''--name'' /etc/kubernetes/manifests/etcd.yaml'
       en: what etcd is given
       zh: 传给 etcd 的参数
-  sample:
+  samples:
     - 'error validating peerURLs {ClusterID:cdf818194e3a8c32 Members:[&{ID:8e9e05c52164694d}]}: member count is unequal'
 
 - id: etcd-cluster-id
   severity: critical
-  sign: etcd-initial-cluster-state-existing-wrong
-  rule: etcd-initial-cluster-state-existing-wrong
-  says:
+  signal: etcd-initial-cluster-state-existing-wrong
+  superseded_by: etcd-initial-cluster-state-existing-wrong
+  patterns:
     - 'cluster ID mismatch'
     - 'request sent was ignored … cluster ID mismatch'
     - 'request cluster ID mismatch'
@@ -269,13 +269,13 @@
     title: 两个 etcd 成员属于不同的集群
     why: 其中一个被当作新集群启动，多半因为使用了 --initial-cluster-state=new，或从快照恢复。
     fix: 确定哪一个拥有正确的数据，将另一个以空数据目录作为新成员加入，并保留旧目录的备份。
-  sample:
+  samples:
     - 'request sent was ignored by remote peer due to cluster ID mismatch'
 
 - id: etcd-removed
   severity: critical
-  sign: etcd-member-removed
-  says:
+  signal: etcd-member-removed
+  patterns:
     - 'the member has been permanently removed from the cluster'
     - 'rejected stream from remote peer because it was removed'
     - 'data-dir used by this member must be removed'
@@ -287,15 +287,15 @@
     title: 该 etcd 成员已被移出集群，不能直接恢复
     why: 有人或 kubeadm reset 对它执行了 `member remove`。
     fix: 如果仍需要它，以空数据目录作为新成员重新添加。
-  sample:
+  samples:
     - 'the member has been permanently removed from the cluster'
 
 - id: etcd-damaged
   severity: critical
-  sign: etcd-data-corrupt
-  rule: etcd-data-corrupt
-  level: info
-  says:
+  signal: etcd-data-corrupt
+  superseded_by: etcd-data-corrupt
+  matches_info: true
+  patterns:
     - 'etcdserver: corrupt cluster'
     - 'alarm raised … CORRUPT'
     - 'found data inconsistency with peers'
@@ -319,14 +319,14 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd'
       en: whether other members are healthy
       zh: 其他成员是否健康
-  sample:
+  samples:
     - 'walpb: crc mismatch'
 
 - id: etcd-clocks
   severity: warning
-  sign: etcd-clock-drift
-  rule: etcd-clock-drift
-  says:
+  signal: etcd-clock-drift
+  superseded_by: etcd-clock-drift
+  patterns:
     - 'prober found high clock drift'
     - 'the clock difference against peer {peer} is too high'
   en:
@@ -341,17 +341,17 @@
     - node: 'timedatectl'
       en: whether the clock is right and synchronised
       zh: 时钟是否准确并已同步
-  sample:
+  samples:
     - 'prober found high clock drift'
 
 - id: etcd-rejected-client
   severity: warning
-  rule: etcd-cert-expired
-  says:
+  superseded_by: etcd-cert-expired
+  patterns:
     - 'rejected connection … error="remote error: tls: bad certificate"'
     - 'rejected connection from "{client}" (error "{reason...}'
     - 'rejected connection … error="{reason...}'
-  not: ['EOF']
+  unless: ['EOF']
   en:
     title: etcd refused a connection because of its certificate
     why: The client showed a certificate that has expired or comes from another CA, or a program asks port 2379 without any.
@@ -364,13 +364,13 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired
       zh: 哪些证书已过期
-  sample:
+  samples:
     - 'rejected connection from "10.0.0.12:41312" (error "remote error: tls: bad certificate", ServerName "")'
 
 - id: etcd-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'rejected connection … error="EOF"'
     - 'it isn''t recommended to use default name'
     - 'simple token is not cryptographically signed'
@@ -391,12 +391,12 @@
     title: 无害：etcd 的常规报告
     why: 其中一些由负载均衡器和健康检查建立又关闭连接引起。
     fix: 无需处理。
-  sample:
+  samples:
     - 'simple token is not cryptographically signed'
 
 - id: etcd-learner
   severity: warning
-  says:
+  patterns:
     - 'can only promote a learner member which is in sync with leader'
     - 'rejecting promote learner: learner is not ready'
     - 'too many learner members in cluster'
@@ -409,12 +409,12 @@
     title: 新的 etcd 成员仍在复制数据，尚不能参与投票
     why: 数据量大或磁盘慢时需要数分钟。
     fix: 稍后重试；如果先前的尝试遗留了学习者，用 `etcdctl member remove` 将其移除。
-  sample:
+  samples:
     - 'etcdserver: can only promote a learner member which is in sync with leader'
 
 - id: etcd-member-change-refused
   severity: warning
-  says:
+  patterns:
     - 're-configuration failed due to not enough started members'
     - 'rejecting member add request; not enough healthy members'
     - 'rejecting member remove request; not enough healthy members'
@@ -432,16 +432,16 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
       en: which members run
       zh: 哪些成员在运行
-  sample:
+  samples:
     - 'etcdserver: re-configuration failed due to not enough started members'
 
 # kube-apiserver.
 
 - id: apiserver-etcd-refused
   severity: critical
-  sign: apiserver-etcd-unreachable
-  rule: apiserver-etcd-unreachable
-  says:
+  signal: apiserver-etcd-unreachable
+  superseded_by: apiserver-etcd-unreachable
+  patterns:
     - 'dial tcp {etcd}:2379: connect: connection refused'
     - 'dial tcp {etcd}:2379: i/o timeout'
     - 'dial tcp {etcd}:2379: connect: no route to host'
@@ -450,7 +450,7 @@
     - 'grpc: addrConn.createTransport failed to connect to {server...}:2379'
     - 'createTransport failed to connect to … dial tcp {etcd}:2379: connect: connection refused'
     - 'createTransport failed to connect to … dial tcp {etcd}:12379: connect: connection refused'
-  not: ['operation was canceled', 'context canceled', 'phase check-etcd']
+  unless: ['operation was canceled', 'context canceled', 'phase check-etcd']
   en:
     title: etcd does not answer, and without it the API server cannot work
     why: etcd is down, restarts, or refuses the certificate.
@@ -463,17 +463,17 @@
     - node: 'crictl ps -a --name etcd'
       en: whether etcd runs
       zh: etcd 是否在运行
-  sample:
+  samples:
     - '"command failed" err="unable to create storage backend: config (&{...}), err (context deadline exceeded)"'
 
 - id: apiserver-etcd-certificate
   severity: critical
-  sign: apiserver-etcd-unreachable
-  rule: apiserver-etcd-unreachable
-  says:
+  signal: apiserver-etcd-unreachable
+  superseded_by: apiserver-etcd-unreachable
+  patterns:
     - 'createTransport failed to connect to {server...}:2379 … authentication handshake failed: remote error: tls: {reason...}"'
     - 'createTransport failed to connect to {server...}:2379 … authentication handshake failed: x509: {reason...}"'
-  not: [has expired]
+  unless: [has expired]
   en:
     title: 'API server and etcd do not accept each other''s certificate: {reason}'
     why: etcd runs, but the connection ends there. After `remote error`, etcd has refused the API server's certificate; after `x509`, it was the other way round.
@@ -486,12 +486,12 @@
     - node: 'grep -- --etcd /etc/kubernetes/manifests/kube-apiserver.yaml'
       en: which files it uses
       zh: 使用的文件
-  sample:
+  samples:
     - 'grpc: addrConn.createTransport failed to connect to {https://10.0.0.10:2379 0  <nil>}. Err :connection error: desc = "transport: authentication handshake failed: remote error: tls: bad certificate". Reconnecting...'
 
 - id: apiserver-token-expired
   severity: warning
-  says:
+  patterns:
     - 'Unable to authenticate the request … service account token has expired'
     - 'invalid bearer token, service account token has expired'
     - 'Unable to authenticate the request … token is expired'
@@ -504,12 +504,12 @@
     title: 某个程序使用的服务账号令牌已过期
     why: Pod 的令牌有效期为一小时；该客户端没有读取新令牌，或者令牌被复制到集群外使用。
     fix: 重启该程序，并升级其 Kubernetes 客户端库，新版会重新读取令牌文件；审计日志可查出是哪个客户端。
-  sample:
+  samples:
     - '"Unable to authenticate the request" err="[invalid bearer token, service account token has expired]"'
 
 - id: apiserver-token-foreign
   severity: warning
-  says:
+  patterns:
     - 'go-jose: error in cryptographic primitive'
     - 'square/go-jose: error in cryptographic primitive'
     - 'go-jose/go-jose: error in cryptographic primitive'
@@ -518,7 +518,7 @@
     - 'invalid bearer token, service account {account} has been deleted'
     - 'Token has been invalidated'
     - 'Unable to authenticate the request … invalid bearer token'
-  not: ['has expired']
+  unless: ['has expired']
   en:
     title: a client shows a token that this cluster does not accept
     why: 'The token of a service account was signed with another key, or its pod or account is gone. The token of a kubelet that joins has expired, or is not known here.'
@@ -531,14 +531,14 @@
     - node: 'openssl sha256 /etc/kubernetes/pki/sa.pub'
       en: the same on every control plane?
       zh: 各控制平面上是否相同
-  sample:
+  samples:
     - '"Unable to authenticate the request" err="[invalid bearer token, square/go-jose: error in cryptographic primitive]"'
 
 - id: apiserver-client-certificate
   severity: critical
-  sign: client-cert-expired
-  rule: client-cert-expired
-  says: 'Unable to authenticate the request … x509: certificate has expired'
+  signal: client-cert-expired
+  superseded_by: client-cert-expired
+  patterns: 'Unable to authenticate the request … x509: certificate has expired'
   en:
     title: a client of the API server presents a certificate that has expired
     why: Mostly a kubelet, the scheduler or the controller manager with a certificate that nobody renewed, or an old kubeconfig of a person.
@@ -551,12 +551,12 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired
       zh: 哪些证书已过期
-  sample:
+  samples:
     - '"Unable to authenticate the request" err="[x509: certificate has expired or is not yet valid: current time 2026-03-18T10:11:12Z is after 2026-03-10T08:30:00Z, verifying certificate SN=4892371, SKID=, AKID=5A:1F failed: x509: certificate has expired or is not yet valid]"'
 
 - id: apiserver-start-hook
   severity: critical
-  says: 'PostStartHook "{hook}" failed: {reason...}'
+  patterns: 'PostStartHook "{hook}" failed: {reason...}'
   en:
     title: 'the API server ends while it starts: {hook} failed'
     why: 'It gives this reason: {reason}. Mostly etcd answers too slowly.'
@@ -565,12 +565,12 @@
     title: 'API 服务器在启动过程中退出：{hook} 失败'
     why: 原因：{reason}。多半是 etcd 响应过慢。
     fix: 先检查 etcd 及其磁盘，再检查控制平面的负载。
-  sample:
+  samples:
     - 'PostStartHook "rbac/bootstrap-roles" failed: unable to initialize roles: timed out waiting for the condition'
 
 - id: apiserver-client-unknown-ca
   severity: warning
-  says: 'Unable to authenticate the request … x509: certificate signed by unknown authority'
+  patterns: 'Unable to authenticate the request … x509: certificate signed by unknown authority'
   en:
     title: a client presents a certificate of another cluster or of an old CA
     why: Its kubeconfig is older than the present CA, or was made for another cluster.
@@ -579,13 +579,13 @@
     title: 客户端出示的证书来自其他集群或旧的 CA
     why: 其 kubeconfig 早于当前的 CA，或是为其他集群生成的。
     fix: 为该客户端重新生成 kubeconfig。
-  sample:
+  samples:
     - '"Unable to authenticate the request" err="[x509: certificate signed by unknown authority, verifying certificate SN=4892371, SKID=, AKID=5A:1F failed: x509: certificate signed by unknown authority]"'
 
 - id: apiserver-aggregated-api
   severity: warning
-  rule: apiservice-unavailable
-  says:
+  superseded_by: apiservice-unavailable
+  patterns:
     - '{service} failed with: failing or missing response from {url}: {reason...}'
     - '{service} failed with: no response from {url}: {reason...}'
     - 'failing or missing response from {url}: {reason...}'
@@ -603,13 +603,13 @@
     - run: 'kubectl get apiservices'
       en: which one is not available
       zh: 哪一个不可用
-  sample:
+  samples:
     - 'v1beta1.metrics.k8s.io failed with: failing or missing response from https://10.96.12.34:443/apis/metrics.k8s.io/v1beta1: Get "https://10.96.12.34:443/apis/metrics.k8s.io/v1beta1": dial tcp 10.96.12.34:443: connect: connection refused'
 
 - id: apiserver-openapi
   severity: info
-  rule: apiservice-unavailable
-  says:
+  superseded_by: apiservice-unavailable
+  patterns:
     - 'loading OpenAPI spec for "{service}" failed with: {reason...}'
     - 'failed to download {service}: failed to retrieve openAPI spec'
     - 'Error updating APIService "{service}" with err: {reason...}'
@@ -625,12 +625,12 @@
     - run: 'kubectl get apiservices'
       en: whether it is available
       zh: 是否可用
-  sample:
+  samples:
     - 'loading OpenAPI spec for "v1beta1.metrics.k8s.io" failed with: failed to retrieve openAPI spec, http error: ResponseCode: 503, Body: service unavailable'
 
 - id: apiserver-encryption-key
   severity: critical
-  says:
+  patterns:
     - 'data from the storage is not transformable'
     - 'no matching prefix found'
     - 'unable to transform key "{key}": {reason...}'
@@ -644,12 +644,12 @@
     title: API 服务器无法解密 etcd 中的对象：缺少正确的加密密钥
     why: 这些对象使用的密钥不在当前的 --encryption-provider-config 中，或各控制平面的配置不一致。
     fix: 将原来的密钥恢复到配置中，并在所有控制平面上保持一致，然后重启 API 服务器；没有该密钥就无法读取数据。
-  sample:
+  samples:
     - 'Internal error occurred: unable to transform key "/registry/secrets/shop/tls": no matching prefix found'
 
 - id: apiserver-flag-unknown
   severity: critical
-  says:
+  patterns:
     - 'Error: unknown flag: {flag}'
     - '"command failed" err="unknown flag: {flag}'
   en:
@@ -664,12 +664,12 @@
     - node: 'grep -rn -- {flag} /etc/kubernetes/manifests'
       en: where it is set
       zh: 设置位置
-  sample:
+  samples:
     - 'Error: unknown flag: --insecure-port'
 
 - id: apiserver-admission-plugin-unknown
   severity: critical
-  says:
+  patterns:
     - '-admission-plugins plugin "{plugin}" is unknown'
     - 'unknown admission plugin: {plugin}'
   en:
@@ -684,12 +684,12 @@
     - node: grep -n admission-plugins /etc/kubernetes/manifests/kube-apiserver.yaml
       en: which plugins are set
       zh: 已设置的插件
-  sample:
+  samples:
     - '"command failed" err="enable-admission-plugins plugin \"PodSecurityPolicy\" is unknown"'
 
 - id: apiserver-token-options
   severity: critical
-  says:
+  patterns:
     - 'service-account-issuer is a required flag'
     - 'service-account-key-file is a required flag'
   en:
@@ -700,12 +700,12 @@
     title: kube-apiserver 无法启动：缺少服务账号令牌的选项
     why: 自 1.20 起必须设置这些选项。
     fix: 设置 --service-account-issuer（通常为 https://kubernetes.default.svc.cluster.local）、--service-account-signing-key-file 和 --service-account-key-file，密钥与 kube-controller-manager 使用的一致。
-  sample:
+  samples:
     - '"command failed" err="[service-account-issuer is a required flag, --service-account-signing-key-file and --service-account-issuer are required flags]"'
 
 - id: apiserver-port-taken
   severity: critical
-  says:
+  patterns:
     - 'failed to create listener: failed to listen on {address}: listen tcp {again}: bind: address already in use'
     - 'failed to listen on {address}: listen tcp … address already in use'
   en:
@@ -720,12 +720,12 @@
     - node: 'ss -ltnp'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - '"command failed" err="failed to create listener: failed to listen on 0.0.0.0:6443: listen tcp 0.0.0.0:6443: bind: address already in use"'
 
 - id: apiserver-no-address
   severity: critical
-  says:
+  patterns:
     - 'Unable to find suitable network address'
     - 'no default routes found in "/proc/net/route"'
     - 'unable to select an IP from default routes'
@@ -742,13 +742,13 @@
     - node: 'ip route'
       en: the routes that there are
       zh: 现有的路由
-  sample:
+  samples:
     - 'Unable to find suitable network address.error=''no default routes found in "/proc/net/route" or "/proc/net/ipv6_route"''. Try to set the AdvertiseAddress directly or provide a valid BindAddress to fix this.'
 
 - id: apiserver-missing-file
   severity: critical
-  rule: apiserver-flag-file-not-mounted
-  says:
+  superseded_by: apiserver-flag-file-not-mounted
+  patterns:
     - 'open /etc/kubernetes/pki/{file}: no such file or directory'
     - 'stat /etc/kubernetes/pki/{file}: no such file or directory'
   en:
@@ -763,12 +763,12 @@
     - node: 'ls -l /etc/kubernetes/pki'
       en: which files are there
       zh: 现有的文件
-  sample:
+  samples:
     - 'open /etc/kubernetes/pki/apiserver.crt: no such file or directory'
 
 - id: apiserver-node-authorizer
   severity: harmless
-  says: 'no relationship found between node ''{node}'' and this object'
+  patterns: 'no relationship found between node ''{node}'' and this object'
   en:
     title: 'harmless if it ends soon: the kubelet asked for an object that no pod on its node uses'
     why: Right after a pod is scheduled or deleted, its request can come too early or too late.
@@ -777,13 +777,13 @@
     title: 如果很快消失则无害：kubelet 请求了其节点上没有 Pod 使用的对象
     why: 在 Pod 刚调度或刚删除时，请求可能过早或过晚。
     fix: 无需处理；如果某个 Pod 因此卡住，查看它的事件。
-  sample:
+  samples:
     - 'secrets "tls" is forbidden: User "system:node:node-1" cannot get resource "secrets" in API group "" in the namespace "shop": no relationship found between node ''node-1'' and this object'
 
 - id: mount-not-authorized
   severity: warning
-  reason: [FailedMount]
-  says: 'MountVolume.SetUp failed for volume "{volume}" : {what...} is forbidden: User "system:node:{machine}" … no relationship found between node'
+  event_reasons: [FailedMount]
+  patterns: 'MountVolume.SetUp failed for volume "{volume}" : {what...} is forbidden: User "system:node:{machine}" … no relationship found between node'
   en:
     title: 'the kubelet may not read what the volume {volume} needs: {what}'
     why: A kubelet may read only what the pods on its own node use. For a moment after a pod is scheduled or deleted, the API server does not count it yet, or no more.
@@ -794,12 +794,12 @@
     fix: 如果几分钟后 Pod 仍在等待，核对消息中的节点名与 Pod 实际所在的节点，然后删除该 Pod 让它重建。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "settings" : configmaps "shop-settings" is forbidden: User "system:node:wrk-1" cannot get resource "configmaps" in API group "" in the namespace "shop": no relationship found between node ''wrk-1'' and this object'
 
 - id: apiserver-range-full
   severity: critical
-  says:
+  patterns:
     - 'failed to allocate a serviceIP: range is full'
     - 'failed to allocate a nodePort: range is full'
     - 'failed to allocate IP … range is full'
@@ -816,13 +816,13 @@
     - run: 'kubectl get svc -A'
       en: which Services there are
       zh: 现有的 Service
-  sample:
+  samples:
     - 'Internal error occurred: failed to allocate a serviceIP: range is full'
 
 - id: apiserver-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Resetting endpoints for master service "kubernetes"'
     - 'http: TLS handshake error from {client}: EOF'
     - 'http: TLS handshake error from {client}: read tcp … connection reset by peer'
@@ -851,13 +851,13 @@
     title: 无害：客户端或健康检查提前关闭了连接，或 API 服务器在做清理
     why: 负载均衡器每隔几秒就会这样做。
     fix: 无需处理。
-  sample:
+  samples:
     - 'Resetting endpoints for master service "kubernetes" to [10.0.0.10]'
     - 'http: TLS handshake error from 10.0.0.5:40212: EOF'
 
 - id: apiserver-ip-check
   severity: critical
-  says:
+  patterns:
     - 'Unable to perform initial IP allocation check: {reason...}'
     - 'Unable to perform initial Kubernetes service initialization: {reason...}'
   en:
@@ -872,13 +872,13 @@
     - node: 'crictl ps -a --name etcd'
       en: whether etcd runs
       zh: etcd 是否在运行
-  sample:
+  samples:
     - 'Unable to perform initial IP allocation check: unable to refresh the service IP block: Get https://localhost:6443/api/v1/services: dial tcp 127.0.0.1:6443: i/o timeout'
 
 - id: apiserver-health-check
   severity: warning
-  rule: readyz-check-failed
-  says: '[-]{check} failed: reason withheld'
+  superseded_by: readyz-check-failed
+  patterns: '[-]{check} failed: reason withheld'
   en:
     title: the health check {check} of the API server fails
     why: 'etcd: its database does not answer. poststarthook: the server is still starting, or a step of its start does not succeed.'
@@ -889,12 +889,12 @@
     fix: 查看 API 服务器的日志和 etcd。
   next:
     - kubectl logs -n kube-system -l component=kube-apiserver --tail=50
-  sample:
+  samples:
     - '[-]etcd failed: reason withheld'
 
 - id: apiserver-informers-late
   severity: warning
-  says:
+  patterns:
     - 'informers not started yet: [{types...}]'
     - 'informer 没有同步'
   en:
@@ -909,17 +909,17 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: which checks fail
       zh: 未通过的检查
-  sample:
+  samples:
     - '[-]informer-sync failed: 2 informers not started yet: [*v1.Secret *v1.ConfigMap]'
 
 # Controllers and scheduler.
 
 - id: leader-lost
   severity: critical
-  sign: leader-election-lost
-  level: info
-  rule: leader-election-churn leader-lock-unreachable
-  says:
+  signal: leader-election-lost
+  matches_info: true
+  superseded_by: [leader-election-churn, leader-lock-unreachable]
+  patterns:
     - 'lost leadership, restarting kube-vip'
     - 'leaderelection lost'
     - 'leader election lost'
@@ -939,20 +939,20 @@
     - run: 'kubectl get pods -n kube-system'
       en: which components restart
       zh: 哪些组件在重启
-  sample:
+  samples:
     - '"leaderelection lost"'
 
 - id: leader-lock-unreachable
   severity: warning
-  rule: leader-election-churn
-  says:
+  superseded_by: leader-election-churn
+  patterns:
     - 'endpoints/kube-controller-manager: {reason...}'
     - 'error retrieving resource lock {lock}: {reason...}'
     - 'Failed to update lock: {reason...}'
     - 'Failed to update lease optimistically, falling back to slow path'
     - 'Failed to update lock optimistically'
     - 'error initially creating leader election record: {reason...}'
-  not: ['the object has been modified', 'not found', 'already exists', 'is forbidden']
+  unless: ['the object has been modified', 'not found', 'already exists', 'is forbidden']
   en:
     title: 'the program cannot read or renew its lease: the API server answers too slowly or not at all'
     why: 'After ten seconds without success it gives up its role as leader and restarts: {reason|see the line}.'
@@ -965,13 +965,13 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether API server and etcd are healthy
       zh: API 服务器和 etcd 是否健康
-  sample:
+  samples:
     - 'error retrieving resource lock kube-system/kube-scheduler: Get "https://10.0.0.10:6443/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler?timeout=5s": context deadline exceeded'
 
 - id: leader-normal
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'attempting to acquire leader lease'
     - 'successfully acquired lease'
     - 'lock is held by {holder} and has not yet expired'
@@ -985,13 +985,13 @@
     title: 无害：多个副本中只有一个是领导者，其余待命
     why: 控制器以一主多备的方式运行，其中一个停止时工作仍能继续。
     fix: 无需处理。
-  sample:
+  samples:
     - 'attempting to acquire leader lease kube-system/kube-scheduler...'
 
 - id: node-cidr-exhausted
   severity: critical
-  rule: node-pod-cidr-missing
-  says:
+  superseded_by: node-pod-cidr-missing
+  patterns:
     - 'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range'
     - 'no remaining CIDRs left to allocate'
     - 'status is now: CIDRNotAvailable'
@@ -1008,14 +1008,14 @@
     - run: 'kubectl get nodes -o custom-columns=''NAME:.metadata.name,PODS:.spec.podCIDR'''
       en: which node has which range
       zh: 各节点的网段
-  sample:
+  samples:
     - '"Error updating node" err="CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range"'
 
 - id: kcm-all-nodes-silent
   severity: critical
-  rule: node-all-notready-same-time
-  level: info
-  says:
+  superseded_by: node-all-notready-same-time
+  matches_info: true
+  patterns:
     - 'Controller detected that all Nodes are not-Ready. Entering master disruption mode'
     - 'is now in state FullDisruption'
   en:
@@ -1030,12 +1030,12 @@
     - run: 'kubectl get nodes'
       en: which nodes are silent
       zh: 哪些节点失联
-  sample:
+  samples:
     - 'Controller detected that all Nodes are not-Ready. Entering master disruption mode.'
 
 - id: kcm-signing-key
   severity: critical
-  says:
+  patterns:
     - 'failed to start certificate controller: {reason...}'
     - 'error reading CA cert file "{file}": {reason...}'
     - 'Error starting "{controller}": {reason...}'
@@ -1050,12 +1050,12 @@
     fix: 修正参数或恢复文件，Pod 随后会自动重启。
   next:
     - kubectl logs -n kube-system -l component=kube-controller-manager --tail=50
-  sample:
+  samples:
     - 'error starting controllers: error reading key for service account token controller: data does not contain any valid RSA or ECDSA private keys'
 
 - id: gc-cache-sync
   severity: warning
-  says:
+  patterns:
     - 'unable to sync caches for garbage collector'
     - 'timed out waiting for dependency graph builder sync during GC sync'
     - 'failed to sync all monitors'
@@ -1071,18 +1071,18 @@
     - run: 'kubectl get apiservices'
       en: which API is not available
       zh: 哪个 API 不可用
-  sample:
+  samples:
     - 'unable to sync caches for garbage collector controller'
 
 - id: ccm-load-balancer
   severity: critical
-  says:
+  patterns:
     - 'Error syncing load balancer: failed to ensure load balancer: {reason...}'
     - 'error processing service {service} (will retry): failed to ensure load balancer: {reason...}'
     - 'Error creating load balancer (will retry): {reason...}'
     - 'error creating load balancer: {reason...}'
     - 'Error updating load balancer with new hosts … error: {reason...}'
-  not: ['is not yet active', 'RetryableErrorDueToAnotherOperation', 'status: PENDING_', 'missing prefix hcloud']
+  unless: ['is not yet active', 'RetryableErrorDueToAnotherOperation', 'status: PENDING_', 'missing prefix hcloud']
   en:
     title: 'the cloud did not set up the load balancer: {reason}'
     why: 'Usual reasons: a used-up quota, missing rights, or an annotation with a wrong value.'
@@ -1095,12 +1095,12 @@
     - run: kubectl get events -A --field-selector involvedObject.kind=Service
       en: for which Services, and the whole answer
       zh: 涉及的 Service 和完整答复
-  sample:
+  samples:
     - 'Error syncing load balancer: failed to ensure load balancer: googleapi: Error 403: Quota ''FORWARDING_RULES'' exceeded. Limit: 15.0 in region europe-west1.'
 
 - id: ccm-load-balancer-stays
   severity: warning
-  says:
+  patterns:
     - 'Error syncing load balancer: failed to delete load balancer: {reason...}'
     - 'Error deleting load balancer (will retry): {reason...}'
     - 'Error deleting load balancer: {reason...}'
@@ -1112,12 +1112,12 @@
     title: 云平台没有删除负载均衡器：{reason}
     why: 负载均衡器删除之前，Service 一直处于删除中。
     fix: 在云平台中移除仍在使用该负载均衡器或其安全组的对象；控制器会自动重试。
-  sample:
+  samples:
     - 'Error syncing load balancer: failed to delete load balancer: DependencyViolation: resource sg-0abc has a dependent object'
 
 - id: ccm-no-nodes
   severity: critical
-  says: 'There are no available nodes for LoadBalancer'
+  patterns: 'There are no available nodes for LoadBalancer'
   en:
     title: the load balancer has no node to send traffic to
     why: Every node is NotReady or excluded by the label node.kubernetes.io/exclude-from-external-load-balancers, as control planes are.
@@ -1130,12 +1130,12 @@
     - run: 'kubectl get nodes --show-labels'
       en: which nodes are Ready, and their labels
       zh: 哪些节点就绪及其标签
-  sample:
+  samples:
     - 'There are no available nodes for LoadBalancer'
 
 - id: ccm-node-gone
   severity: info
-  says:
+  patterns:
     - 'because it does not exist in the cloud provider'
     - 'Deleting Node {node} because it''s not present according to cloud provider'
   en:
@@ -1150,12 +1150,12 @@
     - run: 'kubectl get nodes'
       en: which nodes are left
       zh: 剩余的节点
-  sample:
+  samples:
     - 'Deleting node node-1 because it does not exist in the cloud provider'
 
 - id: ccm-node-uninitialised
   severity: critical
-  says:
+  patterns:
     - 'failed to initialize node {node} at cloudprovider: {reason...}'
     - 'error syncing ''{node}'': failed to get provider ID for node'
     - 'failed to get provider ID for node {node} at cloudprovider: {reason...}'
@@ -1176,12 +1176,12 @@
     - run: 'kubectl get pods -n kube-system'
       en: whether a cloud-controller-manager runs
       zh: 云控制器管理器是否在运行
-  sample:
+  samples:
     - 'error syncing ''node-1'': failed to get provider ID for node node-1 at cloudprovider: failed to get instance ID from cloud provider: instance not found, requeuing'
 
 - id: cloud-provider-built-in
   severity: critical
-  says: 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
+  patterns: 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
   en:
     title: this release of Kubernetes no longer contains the cloud provider {provider}
     why: Since 1.31 it is a program of its own, the cloud-controller-manager.
@@ -1190,12 +1190,12 @@
     title: 该版本的 Kubernetes 不再内置云平台 {provider}
     why: 自 1.31 起，云平台支持由独立的 cloud-controller-manager 提供。
     fix: 为 kubelet 和 kube-controller-manager 设置 --cloud-provider=external，并安装 {provider} 的 cloud-controller-manager。
-  sample:
+  samples:
     - 'cloud provider "aws" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider'
 
 - id: ccm-route-failed
   severity: critical
-  says:
+  patterns:
     - 'Could not create route {route} {cidr} for node {node} after {time}: {reason...}'
     - 'Node created without a route'
     - 'RouteController failed to create a route'
@@ -1210,14 +1210,14 @@
     fix: 提高路由表上限或删除旧路由，并检查控制器的权限。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Could not create route 0f7a3f0e 10.244.7.0/24 for node node-1 after 112ms: RouteLimitExceeded: The maximum number of routes has been reached.'
 
 # kube-proxy.
 
 - id: kube-proxy-iptables-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to execute iptables-restore … err="{reason...}'
     - 'Failed to execute iptables-restore: {reason...}'
     - 'Failed to execute iptables-restore'
@@ -1237,13 +1237,13 @@
     - run: 'kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide'
       en: on which nodes it runs
       zh: 运行在哪些节点上
-  sample:
+  samples:
     - '"Failed to execute iptables-restore" err="exit status 2: ip6tables-restore v1.8.7 (nf_tables): unknown option \"--xor-mark\""'
 
 - id: proxy-iptables-unavailable
   severity: critical
-  rule: kube-proxy-iptables-failed
-  says:
+  superseded_by: kube-proxy-iptables-failed
+  patterns:
     - 'iptables is not available on this host : {reason...}'
     - 'iptables is not available on this host'
     - 'No iptables support for family'
@@ -1265,12 +1265,12 @@
     - node: 'uname -r; ls /lib/modules'
       en: the running kernel, and those with modules
       zh: 正在运行的内核和已安装模块的内核
-  sample:
+  samples:
     - '"Error running ProxyServer" err="iptables is not available on this host : error listing chain \"POSTROUTING\" in table \"nat\": exit status 3: modprobe: FATAL: Module ip_tables not found in directory /lib/modules/6.1.0"'
 
 - id: kernel-module-missing
   severity: critical
-  says: 'modprobe: FATAL: Module {module} not found in directory'
+  patterns: 'modprobe: FATAL: Module {module} not found in directory'
   en:
     title: the node's kernel has no module {module}
     why: A slim kernel leaves it out, or the kernel was updated without a reboot, so that its modules are gone.
@@ -1279,12 +1279,12 @@
     title: 节点内核没有模块 {module}
     why: 精简内核不含该模块，或内核更新后尚未重启，旧模块已被删除。
     fix: 如果更新过内核，重启节点；否则安装附加内核模块包（linux-modules-extra、kernel-modules-extra）。
-  sample:
+  samples:
     - 'modprobe: FATAL: Module rbd not found in directory /lib/modules/5.15.0-89-generic'
 
 - id: iptables-permission
   severity: critical
-  says:
+  patterns:
     - 'can''t initialize iptables table `{table}'': Permission denied'
     - 'iptables: Permission denied (you must be root)'
     - 'Could not fetch rule set generation id: Permission denied (you must be root)'
@@ -1300,12 +1300,12 @@
     - run: 'kubectl get {object} -o yaml'
       en: its securityContext
       zh: 其 securityContext
-  sample:
+  samples:
     - 'iptables v1.6.2: can''t initialize iptables table `nat'': Permission denied'
 
 - id: proxy-conntrack-denied
   severity: critical
-  says:
+  patterns:
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
     - 'could not set conntrack parameters from kube-proxy configuration: {reason...}'
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: read-only file system'
@@ -1321,12 +1321,12 @@
     - run: 'kubectl get configmap kube-proxy -n kube-system -o yaml'
       en: its present configuration
       zh: 当前配置
-  sample:
+  samples:
     - '"Error running ProxyServer" err="could not set conntrack parameters from kube-proxy configuration: open /proc/sys/net/netfilter/nf_conntrack_max: permission denied"'
 
 - id: proxy-ipvs-modules
   severity: warning
-  says:
+  patterns:
     - 'IPVS proxier will not be used because the following required kernel modules are not loaded: {modules...}'
     - 'can''t use the IPVS proxier: {modules...}'
     - 'can''t use ipvs proxier: {modules...}'
@@ -1346,12 +1346,12 @@
     - node: 'lsmod | grep -e ip_vs -e nf_conntrack'
       en: which modules are loaded
       zh: 已加载的模块
-  sample:
+  samples:
     - 'can''t determine whether to use ipvs proxy, error: IPVS proxier will not be used because the following required kernel modules are not loaded: [ip_vs_rr ip_vs_wrr ip_vs_sh]'
 
 - id: kube-vip-ipvs
   severity: warning
-  says:
+  patterns:
     - 'querying backends … file does not exist'
     - 'ensure IPVS kernel modules are loaded'
     - 'starting IPVS … no such file or directory'
@@ -1367,13 +1367,13 @@
     - node: lsmod | grep ip_vs
       en: whether the module is loaded
       zh: 模块是否已加载
-  sample:
+  samples:
     - 'level=error msg="Error querying backends file does not exist"'
 
 - id: proxy-node-unknown
   severity: warning
-  by: [kube-proxy]
-  says:
+  programs: [kube-proxy]
+  patterns:
     - 'Failed to retrieve node info: nodes "{node}" not found'
     - 'Failed to retrieve node info" err="nodes "{node}" not found'
     - 'Can''t determine this node''s IP, assuming 127.0.0.1'
@@ -1390,12 +1390,12 @@
     - run: 'kubectl get nodes -o wide'
       en: the names of the nodes
       zh: 节点名称
-  sample:
+  samples:
     - 'Failed to retrieve node info: nodes "node-1" not found'
 
 - id: proxy-bridge-netfilter
   severity: warning
-  says:
+  patterns:
     - 'Missing br-netfilter module or unset sysctl br-nf-call-iptables, proxy may not work as intended'
     - 'Missing br-netfilter module or unset sysctl'
   en:
@@ -1410,12 +1410,12 @@
     - node: 'sysctl net.bridge.bridge-nf-call-iptables'
       en: should be 1
       zh: 应为 1
-  sample:
+  samples:
     - 'Missing br-netfilter module or unset sysctl br-nf-call-iptables, proxy may not work as intended'
 
 - id: proxy-xtables-lock
   severity: info
-  says: 'Another app is currently holding the xtables lock'
+  patterns: 'Another app is currently holding the xtables lock'
   en:
     title: another program is changing the firewall rules at the same moment
     why: kube-proxy and network plugins try again. If it comes all the time, rules are very many or a program hangs.
@@ -1428,13 +1428,13 @@
     - node: 'ps -eo etime,pid,cmd | grep -i iptables'
       en: how long they run
       zh: 它们的运行时间
-  sample:
+  samples:
     - 'Another app is currently holding the xtables lock; still 5s 0us time ahead to have a chance to grab the lock...'
 
 - id: proxy-port-open
   severity: warning
-  by: [kube-proxy]
-  says:
+  programs: [kube-proxy]
+  patterns:
     - 'can''t open port, skipping it … port="{port...}'
     - 'can''t open "nodePort for {service}'
     - 'can''t open port {port} for service'
@@ -1450,13 +1450,13 @@
     - node: 'ss -ltnp'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - 'can''t open "nodePort for shop/web:http" (:30080/tcp), skipping this nodePort: listen tcp :30080: bind: address already in use'
 
 - id: proxy-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'nodePortAddresses is unset; NodePort connections will be accepted on all local IPs'
     - 'Kube-proxy configuration may be incomplete or incorrect'
     - 'Unknown proxy mode, assuming iptables proxy'
@@ -1478,16 +1478,16 @@
     title: 无害：kube-proxy 说明它所使用的默认设置
     why: Service 可正常工作。
     fix: 无需处理。
-  sample:
+  samples:
     - '"Kube-proxy configuration may be incomplete or incorrect" err="nodePortAddresses is unset; NodePort connections will be accepted on all local IPs. Consider using `--nodeport-addresses primary`"'
 
 # CoreDNS.
 
 - id: dns-loop
   severity: critical
-  sign: coredns-loop
-  rule: coredns-loop
-  says:
+  signal: coredns-loop
+  superseded_by: coredns-loop
+  patterns:
     - 'plugin/loop: Loop ({address} -> {port}) detected for zone'
     - 'plugin/loop: Loop'
     - 'plugin/loop: Seen … more than twice, loop detected'
@@ -1503,12 +1503,12 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: where it forwards to
       zh: 转发目标
-  sample:
+  samples:
     - 'plugin/loop: Loop (127.0.0.1:55953 -> :53) detected for zone ".", see https://coredns.io/plugins/loop#troubleshooting. Query: "HINFO 4547991504243258144.3688648895315093531."'
 
 - id: coredns-upstream-timeout
   severity: warning
-  says:
+  patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: i/o timeout'
     - 'plugin/errors: {code} {name_asked} {type}: dial tcp {upstream}: i/o timeout'
     - 'plugin/errors: {code} {name_asked} {type}: dial udp {upstream}: i/o timeout'
@@ -1526,14 +1526,14 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: where it forwards to
       zh: 转发目标
-  sample:
+  samples:
     - 'plugin/errors: 2 registry.example.com. A: read udp 10.244.0.3:41852->10.0.0.2:53: i/o timeout'
     - 'plugin/errors: 2 registry.example.com. A: unreachable backend: read udp 10.244.0.3:41852->10.0.0.2:53: i/o timeout'
 
 - id: dns-loop-test-unanswered
   severity: warning
-  rule: coredns-upstream-timeout
-  says:
+  superseded_by: coredns-upstream-timeout
+  patterns:
     - 'plugin/errors: {code} {name_asked} HINFO: read udp {pod_address}->{upstream}: i/o timeout'
     - 'plugin/errors: {code} {name_asked} HINFO: unreachable backend: read udp {pod_address}->{upstream}: i/o timeout'
   en:
@@ -1548,13 +1548,13 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: where it forwards to
       zh: 转发目标
-  sample:
+  samples:
     - 'plugin/errors: 2 6120884371905523146.1480277390164485527. HINFO: read udp 10.233.71.4:52110->10.5.0.2:53: i/o timeout'
 
 - id: dns-upstream-refused
   severity: critical
-  rule: coredns-upstream-timeout
-  says:
+  superseded_by: coredns-upstream-timeout
+  patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: read: connection refused'
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: read: no route to host'
     - 'plugin/errors: {code} {name_asked} {type}: dial udp {upstream}: connect: network is unreachable'
@@ -1571,12 +1571,12 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: where it forwards to
       zh: 转发目标
-  sample:
+  samples:
     - 'plugin/errors: 2 registry.example.com. A: read udp 10.244.0.3:41852->10.0.0.2:53: read: connection refused'
 
 - id: dns-no-nameservers
   severity: critical
-  says:
+  patterns:
     - 'plugin/forward: no nameservers found'
     - 'plugin/forward: no valid upstream addresses found'
   en:
@@ -1591,12 +1591,12 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: where it forwards to
       zh: 转发目标
-  sample:
+  samples:
     - 'plugin/forward: no nameservers found'
 
 - id: dns-no-next-plugin
   severity: critical
-  says:
+  patterns:
     - 'no next plugin found'
   en:
     title: nothing in the Corefile answers this name
@@ -1610,12 +1610,12 @@
     - run: kubectl get configmap coredns -n kube-system -o yaml
       en: the Corefile
       zh: Corefile 的内容
-  sample:
+  samples:
     - 'plugin/errors: 2 shop.example.com. A: plugin/loop: no next plugin found'
 
 - id: coredns-corefile-bad
   severity: critical
-  says:
+  patterns:
     - 'Corefile:{line} - Error during parsing: {reason...}'
     - 'Error during parsing: Unknown directive ''{reason...}'''
     - 'plugin/reload: Corefile changed but reload failed: {reason...}'
@@ -1633,13 +1633,13 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: the Corefile
       zh: Corefile 的内容
-  sample:
+  samples:
     - '/etc/coredns/Corefile:6 - Error during parsing: Unknown directive ''proxy'''
 
 - id: dnsmasq-queries-full
   severity: warning
-  level: info
-  says: 'Maximum number of concurrent DNS queries reached (max: {max})'
+  matches_info: true
+  patterns: 'Maximum number of concurrent DNS queries reached (max: {max})'
   en:
     title: 'dnsmasq drops DNS queries: {max} at once is its limit'
     why: The DNS servers behind it answer slowly or not at all, so queries pile up; rarely there are that many.
@@ -1650,13 +1650,13 @@
     fix: 先检查上游服务器，再调高 --dns-forward-max 或增加 DNS Pod。
   next:
     - kubectl get pods -n kube-system -l k8s-app=kube-dns
-  sample:
+  samples:
     - 'Maximum number of concurrent DNS queries reached (max: 150)'
 
 - id: coredns-api-unreachable
   severity: critical
-  sign: coredns-api-unreachable
-  says: 'plugin/kubernetes: Failed to watch … Get "https://{server}/api … dial tcp {reason...}'
+  signal: coredns-api-unreachable
+  patterns: 'plugin/kubernetes: Failed to watch … Get "https://{server}/api … dial tcp {reason...}'
   en:
     title: CoreDNS does not reach the API server, so names of Services do not resolve
     why: 'From its pod there is no way to {server}: kube-proxy or the pod network of its node do not work.'
@@ -1669,14 +1669,14 @@
     - run: 'kubectl get pods -n kube-system -o wide'
       en: network plugin and kube-proxy on that node
       zh: 该节点上的网络插件和 kube-proxy
-  sample:
+  samples:
     - 'plugin/kubernetes: Failed to watch *v1.Namespace: failed to list *v1.Namespace: Get "https://10.96.0.1:443/api/v1/namespaces": dial tcp 10.96.0.1:443: i/o timeout'
 
 - id: dns-api-waiting
   severity: info
-  rule: coredns-api-unreachable
-  level: info
-  says:
+  superseded_by: coredns-api-unreachable
+  matches_info: true
+  patterns:
     - 'plugin/kubernetes: starting server with unsynced Kubernetes API'
     - 'plugin/kubernetes: waiting for Kubernetes API before starting server'
     - 'plugin/ready: Still waiting on: "kubernetes"'
@@ -1693,12 +1693,12 @@
     - run: 'kubectl get pods -n kube-system -o wide'
       en: network plugin and kube-proxy on that node
       zh: 该节点上的网络插件和 kube-proxy
-  sample:
+  samples:
     - 'plugin/kubernetes: starting server with unsynced Kubernetes API'
 
 - id: dns-log-file
   severity: info
-  says: 'log: exiting because of error: log: cannot create log: {reason...}'
+  patterns: 'log: exiting because of error: log: cannot create log: {reason...}'
   en:
     title: the program ended because it could not write an error to a log file
     why: Its image has no /tmp. The error itself stands in the lines before.
@@ -1707,12 +1707,12 @@
     title: 程序无法把错误写入日志文件，因此退出
     why: 其镜像中没有 /tmp。真正的错误在前面几行。
     fix: 解决前面几行所指的问题。
-  sample:
+  samples:
     - 'log: exiting because of error: log: cannot create log: open /tmp/coredns.coredns-0.unknownuser.log.ERROR.20190722-083538.1: no such file or directory'
 
 - id: dns-port-denied
   severity: critical
-  says:
+  patterns:
     - 'Listen: listen tcp :53: bind: permission denied'
     - 'listen udp :53: bind: permission denied'
     - 'listen tcp :53: bind: permission denied'
@@ -1728,12 +1728,12 @@
     - run: 'kubectl get deploy coredns -n kube-system -o yaml'
       en: its securityContext
       zh: 其 securityContext
-  sample:
+  samples:
     - 'Listen: listen tcp :53: bind: permission denied'
 
 - id: dns-port-taken
   severity: critical
-  says:
+  patterns:
     - 'listen tcp :53: bind: address already in use'
     - 'listen udp :53: bind: address already in use'
     - 'listen tcp 0.0.0.0:53: bind: address already in use'
@@ -1750,12 +1750,12 @@
     - node: 'ss -lunp sport = :53'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - 'listen udp :53: bind: address already in use'
 
 - id: dns-overloaded
   severity: warning
-  says:
+  patterns:
     - 'Local health request to "{url}" took more than 1s'
     - 'Local health request to "{url}" failed: {reason...}'
     - 'plugin/forward: concurrent queries exceeded maximum'
@@ -1772,13 +1772,13 @@
     - run: 'kubectl top pods -n kube-system -l k8s-app=kube-dns'
       en: how much CPU it uses
       zh: CPU 用量
-  sample:
+  samples:
     - 'Local health request to "http://:8080/health" took more than 1s: 2.371s'
 
 - id: dns-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'No files matching import glob pattern'
     - 'Going into lameduck mode for'
     - 'plugin/health: Going into lameduck'
@@ -1794,18 +1794,18 @@
     title: 无害：CoreDNS 在启动、停止或自检
     why: 额外配置文件是可选的，可以不存在。
     fix: 无需处理。
-  sample:
+  samples:
     - '[WARNING] No files matching import glob pattern: /etc/coredns/custom/*.server'
 
 # kubeadm: checks before it starts.
 
 - id: kubeadm-port-used
   severity: critical
-  says:
+  patterns:
     - '[ERROR Port-{port}]: Port {port_again} is in use'
     - '[ERROR Port-{port}]'
     - 'Port {port} is in use'
-  not: [trying, instead, another]
+  unless: [trying, instead, another]
   en:
     title: 'port {port} is already in use: this machine has been part of a cluster, or another one runs here'
     why: Mostly an earlier `init` or `join` left its processes running.
@@ -1818,12 +1818,12 @@
     - node: 'ss -ltnp'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - '[ERROR Port-10250]: Port 10250 is in use'
 
 - id: kubeadm-file-exists
   severity: critical
-  says:
+  patterns:
     - '[ERROR FileAvailable-{check}]: {file} already exists'
     - '[ERROR DirAvailable-{check}]: {file} is not empty'
     - '[ERROR FileAvailable-{check}]: {file}'
@@ -1839,16 +1839,16 @@
     - node: 'ls -la /etc/kubernetes /var/lib/etcd'
       en: what is there
       zh: 现有的内容
-  sample:
+  samples:
     - '[ERROR FileAvailable--etc-kubernetes-kubelet.conf]: /etc/kubernetes/kubelet.conf already exists'
 
 - id: kubeadm-sysctl
   severity: critical
-  says:
+  patterns:
     - '[ERROR FileContent--proc-sys-{check}]: {file} contents are not set to {value}'
     - '[ERROR FileContent--proc-sys-{check}]: {file} does not exist'
     - '{file} contents are not set to {value}'
-  not: ['WARNING']
+  unless: ['WARNING']
   en:
     title: 'a kernel setting for the pod network is missing: {file}'
     why: Nodes have to forward packets and let iptables see those of the pod bridge.
@@ -1861,15 +1861,15 @@
     - node: 'sysctl net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables'
       en: both should be 1
       zh: 两者都应为 1
-  sample:
+  samples:
     - '[ERROR FileContent--proc-sys-net-ipv4-ip_forward]: /proc/sys/net/ipv4/ip_forward contents are not set to 1'
 
 - id: kubeadm-program-missing
   severity: critical
-  says:
+  patterns:
     - '[ERROR FileExisting-{program}]: {program_again} not found in system path'
     - '{program} not found in system path'
-  not: ['WARNING']
+  unless: ['WARNING']
   en:
     title: the program {program} is not installed on this machine
     why: The kubelet or kube-proxy needs it.
@@ -1878,12 +1878,12 @@
     title: 本机没有安装程序 {program}
     why: kubelet 或 kube-proxy 需要它。
     fix: 安装对应的软件包（conntrack、socat、iptables；crictl 属于 cri-tools，ip 属于 iproute2）后重试；使用 sudo 时，还要确认其目录在 root 的 PATH 中。
-  sample:
+  samples:
     - '[ERROR FileExisting-conntrack]: conntrack not found in system path'
 
 - id: kubeadm-swap
   severity: critical
-  says:
+  patterns:
     - '[ERROR Swap]: running with swap on is not supported'
     - '[ERROR Swap]: {reason...}'
     - 'running with swap on is not supported. Please disable swap'
@@ -1899,12 +1899,12 @@
     - node: 'swapon --show'
       en: whether swap is on
       zh: 是否启用了交换分区
-  sample:
+  samples:
     - '[ERROR Swap]: running with swap on is not supported. Please disable swap'
 
 - id: kubeadm-too-small
   severity: critical
-  says:
+  patterns:
     - '[ERROR NumCPU]: the number of available CPUs {have} is less than the required {need}'
     - '[ERROR Mem]: the system RAM ({have} MB) is less than the minimum {need} MB'
   en:
@@ -1915,16 +1915,16 @@
     title: 主机配置不足以运行控制平面：现有 {have}，需要 {need}
     why: 控制平面至少需要 2 个 CPU 和 1700 MB 内存。
     fix: 增加主机配置；仅用于测试时，可用 `--ignore-preflight-errors=NumCPU,Mem` 跳过检查。
-  sample:
+  samples:
     - '[ERROR NumCPU]: the number of available CPUs 1 is less than the required 2'
 
 - id: kubeadm-cri
   severity: critical
-  says:
+  patterns:
     - '[ERROR CRI]: container runtime is not running: {reason...}'
     - '[ERROR CRI]: could not connect to the container runtime: {reason...}'
     - '[ERROR CRI]: unable to check if the container runtime … is running: {reason...}'
-  not: ['unknown service runtime']
+  unless: ['unknown service runtime']
   en:
     title: the container runtime does not answer kubeadm
     why: containerd, CRI-O or cri-dockerd is not installed, not running, or uses another socket.
@@ -1937,12 +1937,12 @@
     - node: 'systemctl status containerd crio cri-docker --no-pager'
       en: which runtime runs
       zh: 哪个运行时在运行
-  sample:
+  samples:
     - '[ERROR CRI]: container runtime is not running: output: time="2026-11-02T07:57:42Z" level=fatal msg="connect: no such file or directory"'
 
 - id: kubeadm-several-runtimes
   severity: critical
-  says: 'Found multiple CRI endpoints on the host'
+  patterns: 'Found multiple CRI endpoints on the host'
   en:
     title: two container runtimes are installed, and kubeadm does not know which to use
     why: Mostly containerd beside cri-dockerd.
@@ -1951,12 +1951,12 @@
     title: 安装了两个容器运行时，kubeadm 不知道使用哪一个
     why: 多半是 containerd 与 cri-dockerd 并存。
     fix: 加上 --cri-socket，例如 `--cri-socket unix:///run/containerd/containerd.sock`。
-  sample:
+  samples:
     - 'Found multiple CRI endpoints on the host. Please define which one do you wish to use by setting the ''criSocket'' field in the kubeadm configuration file: unix:///var/run/containerd/containerd.sock, unix:///var/run/cri-dockerd.sock'
 
 - id: kubeadm-not-root
   severity: critical
-  says:
+  patterns:
     - '[ERROR IsPrivilegedUser]: user is not running as root'
     - 'user is not running as root'
   en:
@@ -1967,12 +1967,12 @@
     title: kubeadm 必须以 root 身份运行
     why: 它需要写入 /etc/kubernetes 并启动服务。
     fix: 在命令前加上 `sudo`。
-  sample:
+  samples:
     - '[ERROR IsPrivilegedUser]: user is not running as root'
 
 - id: kubeadm-image-pull
   severity: critical
-  says:
+  patterns:
     - '[ERROR ImagePull]: failed to pull image {image}: output: {reason...}'
     - '[ERROR ImagePull]: failed to pull image {image}: rpc error: {reason...}'
     - '[ERROR ImagePull]: failed to pull image "{image}": {reason...}'
@@ -1988,12 +1988,12 @@
     - node: 'kubeadm config images list'
       en: which images it needs
       zh: 所需的镜像
-  sample:
+  samples:
     - '[ERROR ImagePull]: failed to pull image registry.k8s.io/kube-apiserver:v1.30.2: output: dial tcp: i/o timeout, error: exit status 1'
 
 - id: kubeadm-kubelet-version
   severity: critical
-  says:
+  patterns:
     - '[ERROR KubeletVersion]: {reason...}'
     - 'the kubelet version is higher than the control plane version'
     - 'this version of kubeadm only supports deploying clusters with the control plane version >= {least}'
@@ -2010,12 +2010,12 @@
     - run: 'kubectl get nodes'
       en: the version of each node
       zh: 各节点的版本
-  sample:
+  samples:
     - 'the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster.'
 
 - id: kubeadm-coredns-plugins
   severity: warning
-  says:
+  patterns:
     - 'there are unsupported plugins in the CoreDNS Corefile'
     - 'CoreDNSUnsupportedPlugins'
     - 'CoreDNSMigration'
@@ -2032,12 +2032,12 @@
     - run: 'kubectl get configmap coredns -n kube-system -o yaml'
       en: the Corefile
       zh: Corefile 的内容
-  sample:
+  samples:
     - '[ERROR CoreDNSUnsupportedPlugins]: there are unsupported plugins in the CoreDNS Corefile'
 
 - id: kubeadm-check-other
   severity: critical
-  says: '[ERROR {check}]: {reason...}'
+  patterns: '[ERROR {check}]: {reason...}'
   en:
     title: the kubeadm check {check} failed
     why: 'kubeadm looks at the machine first and has stopped here: {reason}.'
@@ -2046,12 +2046,12 @@
     title: kubeadm 的检查项 {check} 未通过
     why: kubeadm 会先检查主机，并在此停止：{reason}。
     fix: 解决该问题后重新执行同一命令。
-  sample:
+  samples:
     - '[ERROR Service-Docker]: docker service is not active, please run ''systemctl start docker.service'''
 
 - id: kubeadm-warnings
   severity: harmless
-  says:
+  patterns:
     - '[WARNING Hostname]: hostname "{host}" could not be reached'
     - '[WARNING Hostname]: hostname "{host}": lookup'
     - '[WARNING {check}]:'
@@ -2068,15 +2068,15 @@
     title: 暂时无害：这只是 kubeadm 的警告，过程会继续
     why: 如果涉及主机名：它不在 DNS 中；如需其他主机按名称访问，写入 /etc/hosts。
     fix: 只要命令成功，就无需处理。
-  sample:
+  samples:
     - '[WARNING Hostname]: hostname "cp-1" could not be reached'
 
 # kubeadm: init, join, upgrade.
 
 - id: kubeadm-kubelet-silent
   severity: critical
-  rule: kubeadm-failed kubeadm-check-etcd
-  says:
+  superseded_by: [kubeadm-failed, kubeadm-check-etcd]
+  patterns:
     - '[kubelet-check] The kubelet is not healthy after {time}'
     - '[kubelet-check] The HTTP call equal to ''curl -sSL http://{address}/healthz'' failed with error'
     - 'It seems like the kubelet isn''t running or healthy'
@@ -2094,13 +2094,13 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: why it ends
       zh: 退出原因
-  sample:
+  samples:
     - '[kubelet-check] The kubelet is not healthy after 4m0.000513s'
 
 - id: kubeadm-control-plane-silent
   severity: critical
-  rule: kubeadm-failed
-  says:
+  superseded_by: kubeadm-failed
+  patterns:
     - '[control-plane-check] {component} is not healthy after {time}'
     - 'error execution phase wait-control-plane: {reason...}'
     - 'couldn''t initialize a Kubernetes cluster'
@@ -2119,12 +2119,12 @@
     - node: 'crictl ps -a'
       en: which container ended
       zh: 哪个容器已退出
-  sample:
+  samples:
     - '[control-plane-check] kube-apiserver is not healthy after 4m0.000248s'
 
 - id: kubeadm-token-old
   severity: critical
-  says:
+  patterns:
     - 'token id "{token}" is invalid for this cluster or it has expired'
     - 'there is no JWS signed token in the cluster-info ConfigMap'
     - 'could not find a JWS signature in the cluster-info ConfigMap'
@@ -2141,12 +2141,12 @@
     - node: 'kubeadm token list'
       en: which tokens are valid
       zh: 有效的令牌
-  sample:
+  samples:
     - 'error execution phase preflight: couldn''t validate the identity of the API Server: token id "abcdef" is invalid for this cluster or it has expired. Use "kubeadm token create" on the control-plane node to create a new valid token'
 
 - id: kubeadm-etcd-client-file
   severity: critical
-  says:
+  patterns:
     - 'failed to create etcd client for external etcd: open {file}'
     - 'failed to create etcd client for external etcd'
   en:
@@ -2159,12 +2159,12 @@
     fix: 修正 ConfigMap kubeadm-config 中 etcd.external 下的 certFile 和 keyFile，或把文件复制到本节点。
   next:
     - kubectl get configmap kubeadm-config -n kube-system -o yaml
-  sample:
+  samples:
     - '[upgrade/apply] FATAL: failed to create etcd client for external etcd: open /etc/ssl/etcd/ssl/node-1.pem: no such file or directory'
 
 - id: kubeadm-ca-hash
   severity: critical
-  says:
+  patterns:
     - 'none of the public keys "{hash}" are pinned'
     - 'none of the public keys … are pinned'
     - 'cluster CA found in cluster-info ConfigMap is invalid'
@@ -2176,12 +2176,12 @@
     title: 加入命令中的 CA 哈希与集群不符
     why: 该命令来自其他集群或重建前的集群，或者地址指向了错误的集群。
     fix: 在控制平面上执行 `kubeadm token create --print-join-command` 生成新的加入命令。
-  sample:
+  samples:
     - 'cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "sha256:0f7a" are pinned'
 
 - id: kubeadm-api-unreachable
   severity: critical
-  says:
+  patterns:
     - 'couldn''t validate the identity of the API Server: … dial tcp {server}: {reason...}'
     - 'failed to request the cluster-info ConfigMap: … dial tcp {server}: {reason...}'
     - 'couldn''t validate the identity of the API Server: … context deadline exceeded'
@@ -2200,12 +2200,12 @@
     - run: 'kubectl get nodes -o wide'
       en: addresses of the control planes
       zh: 控制平面的地址
-  sample:
+  samples:
     - 'couldn''t validate the identity of the API Server: failed to request the cluster-info ConfigMap: Get "https://10.0.0.10:6443/api/v1/namespaces/kube-public/configmaps/cluster-info?timeout=10s": dial tcp 10.0.0.10:6443: connect: no route to host'
 
 - id: kubeadm-certs-secret
   severity: critical
-  says:
+  patterns:
     - 'Secret "kubeadm-certs" was not found in the "kube-system" Namespace'
     - 'error downloading certs: {reason...}'
   en:
@@ -2216,12 +2216,12 @@
     title: 集群中已不再保存供新控制平面使用的证书
     why: '`--upload-certs` 上传的证书只保留两小时。'
     fix: 在现有控制平面上执行 `kubeadm init phase upload-certs --upload-certs`，并把新密钥传给 --certificate-key。
-  sample:
+  samples:
     - 'error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run `kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one'
 
 - id: kubeadm-no-endpoint
   severity: critical
-  says: 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
+  patterns: 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
   en:
     title: the cluster has no common address for several control planes
     why: It was created without --control-plane-endpoint, so every kubeconfig names the first machine.
@@ -2234,12 +2234,12 @@
     - run: 'kubectl get configmap kubeadm-config -n kube-system -o yaml'
       en: the present configuration
       zh: 当前配置
-  sample:
+  samples:
     - 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
 
 - id: kubeadm-check-etcd
   severity: critical
-  says:
+  patterns:
     - 'error execution phase check-etcd: {reason...}'
     - 'etcd cluster is not healthy: {reason...}'
     - 'timeout waiting for etcd cluster to be available'
@@ -2256,12 +2256,12 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
       en: which members run
       zh: 正在运行的成员
-  sample:
+  samples:
     - 'error execution phase check-etcd: etcd cluster is not healthy: failed to dial endpoint https://10.0.0.12:2379 with maintenance client: context deadline exceeded'
 
 - id: kubeadm-name-taken
   severity: critical
-  says: 'a Node with name "{node}" and status "{status}" already exists in the cluster'
+  patterns: 'a Node with name "{node}" and status "{status}" already exists in the cluster'
   en:
     title: there is already a node named {node} in the cluster
     why: Two machines have the same host name, often because one was cloned, or this one joins again under its old name.
@@ -2274,12 +2274,12 @@
     - run: 'kubectl get nodes -o wide'
       en: which machine has the name
       zh: 哪台主机使用该名称
-  sample:
+  samples:
     - 'a Node with name "node-1" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node'
 
 - id: kubeadm-crisocket
   severity: critical
-  says:
+  patterns:
     - 'error uploading crisocket: {reason...}'
     - 'Error writing Crisocket information for the control-plane node: {reason...}'
   en:
@@ -2294,12 +2294,12 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: why it does not register
       zh: 未注册的原因
-  sample:
+  samples:
     - 'error execution phase kubelet-start: error uploading crisocket: nodes "node-1" not found'
 
 - id: kubeadm-upgrade-version
   severity: warning
-  says:
+  patterns:
     - 'Specified version to upgrade to "{version}" {reason...}'
     - 'FATAL: the --version argument is invalid due to these fatal errors'
   en:
@@ -2314,12 +2314,12 @@
     - run: 'kubectl version'
       en: the version of the cluster
       zh: 集群版本
-  sample:
+  samples:
     - 'Specified version to upgrade to "v1.32.0" is higher than the kubeadm version "v1.31.4". Upgrade kubeadm first using the tool you used to install kubeadm'
 
 - id: kubeadm-upgrade-node-not-ready
   severity: critical
-  says:
+  patterns:
     - 'there are NotReady control-planes in the cluster: [{node}'
     - 'there are NotReady Nodes in the cluster: [{node}'
   en:
@@ -2334,12 +2334,12 @@
     - run: kubectl describe node {node}
       en: why it is not ready, under Conditions
       zh: 未就绪的原因（见 Conditions）
-  sample:
+  samples:
     - '[ERROR ControlPlaneNodesReady]: there are NotReady control-planes in the cluster: [cp-1]'
 
 - id: kubeadm-upgrade-job
   severity: critical
-  says: 'Job "upgrade-health-check-{end}" in the namespace "kube-system" did not complete in {time}'
+  patterns: 'Job "upgrade-health-check-{end}" in the namespace "kube-system" did not complete in {time}'
   en:
     title: the test pod of kubeadm did not run within {time}, so it does not upgrade
     why: No node has room for it, the image cannot be pulled, or nodes are not ready.
@@ -2352,12 +2352,12 @@
     - run: kubectl get events -n kube-system --sort-by=.metadata.creationTimestamp
       en: what hinders the pod
       zh: 该 Pod 受阻的原因
-  sample:
+  samples:
     - '[ERROR CreateJob]: Job "upgrade-health-check-qh24w" in the namespace "kube-system" did not complete in 15s: no condition of type Complete'
 
 - id: kubeadm-upgrade-stuck
   severity: critical
-  says:
+  patterns:
     - 'static Pod hash for component {component} on Node {node} did not change after {time}'
     - 'couldn''t upgrade control plane. kubeadm has tried to recover everything into the earlier state'
   en:
@@ -2372,12 +2372,12 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: what hinders it
       zh: 受阻的原因
-  sample:
+  samples:
     - 'couldn''t upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component kube-apiserver on Node cp-1 did not change after 5m0s: timed out waiting for the condition'
 
 - id: kubeadm-config-old
   severity: critical
-  says:
+  patterns:
     - 'your configuration file uses an old API spec: "{version}"'
     - 'your configuration file uses a deprecated API spec: "{version}"'
   en:
@@ -2388,13 +2388,13 @@
     title: kubeadm 配置文件使用旧格式（{version}）
     why: 当前版本的 kubeadm 已不支持，或即将不再支持该格式。
     fix: 用 `kubeadm config migrate` 转换；如果当前版本拒绝，使用前一个版本的 kubeadm。
-  sample:
+  samples:
     - 'your configuration file uses an old API spec: "kubeadm.k8s.io/v1beta2" (kind: "ClusterConfiguration"). Please use kubeadm v1.22 instead and run ''kubeadm config migrate --old-config old.yaml --new-config new.yaml'''
 
 - id: kubeadm-phase-failed
   severity: critical
-  rule: kubeadm-failed
-  says:
+  superseded_by: kubeadm-failed
+  patterns:
     - 'error execution phase {phase}: {reason...}'
     - '[upgrade/{phase}] FATAL: {reason...}'
   en:
@@ -2409,7 +2409,7 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: what the kubelet says
       zh: kubelet 的日志
-  sample:
+  samples:
     - 'error execution phase addon/coredns: unable to create RBAC clusterrole'
 
 # k3s and RKE2.
@@ -2417,8 +2417,8 @@
 - id: k3s-node-password-rejected
   severity: critical
   fatal: true
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Node password rejected, duplicate hostname or contents of ''{file}'' may not match server node-passwd entry'
     - 'Node password rejected, duplicate hostname'
     - 'Waiting to retrieve agent configuration; server is not ready: Node password rejected'
@@ -2442,13 +2442,13 @@
     - run: 'kubectl get secrets -n kube-system'
       en: the passwords on record
       zh: 已保存的密码
-  sample:
+  samples:
     - 'Waiting to retrieve agent configuration; server is not ready: Node password rejected, duplicate hostname or contents of ''/etc/rancher/node/password'' may not match server node-passwd entry, try enabling a unique node name with the --with-node-id flag'
 
 - id: k3s-token-differs
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'bootstrap data already found and encrypted with different token'
     - 'bootstrap data already found and encrypted with different'
   en:
@@ -2459,13 +2459,13 @@
     title: 服务器使用的令牌与创建集群时不同
     why: 数据存储中的内容用最初的令牌加密，新令牌无法读取。
     fix: 使用最初的令牌启动；仍在运行的服务器上可在 /var/lib/rancher/k3s/server/token 找到（RKE2 为 /var/lib/rancher/rke2/server/token）。
-  sample:
+  samples:
     - 'starting kubernetes: preparing server: bootstrap data already found and encrypted with different token'
 
 - id: k3s-token-form
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'failed to normalize server token; must be in format'
     - 'failed to normalize token; must be in format'
   en:
@@ -2476,13 +2476,13 @@
     title: 服务器令牌的格式有误
     why: 服务器需要完整令牌（K10…::server:密码）或纯密码，而不是带点号的引导令牌。
     fix: 从正在运行的服务器的 /var/lib/rancher/k3s/server/token 复制令牌。
-  sample:
+  samples:
     - 'Failed to reconcile with temporary etcd: failed to normalize server token; must be in format K10<CA-HASH>::<USERNAME>:<PASSWORD> or <PASSWORD>'
 
 - id: k3s-ca-differs
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'token CA hash does not match the Cluster CA certificate hash'
     - 'token does not match the server'
     - 'failed to validate token: {reason...}'
@@ -2496,12 +2496,12 @@
     title: 令牌属于另一个集群：其中的 CA 与该服务器不符
     why: 复制令牌之后服务器被重装，或者 URL 指向了另一个集群。
     fix: 从 URL 所指的服务器重新复制令牌。
-  sample:
+  samples:
     - 'failed to validate token: token CA hash does not match the Cluster CA certificate hash: 0f7a != 3f6b'
 
 - id: dqlite-members-damaged
   severity: critical
-  says:
+  patterns:
     - 'open cluster.yaml node store: {reason...}'
     - 'open cluster.yaml node store: error converting YAML to JSON: {reason...}'
   en:
@@ -2516,12 +2516,12 @@
     - node: head /var/snap/microk8s/current/var/kubernetes/backend/cluster.yaml /var/snap/microk8s/current/var/kubernetes/backend/info.yaml
       en: both files
       zh: 两个文件的内容
-  sample:
+  samples:
     - 'Error: open cluster.yaml node store: error converting YAML to JSON: yaml: line 2: mapping values are not allowed in this context'
 
 - id: dqlite-data-damaged
   severity: critical
-  says:
+  patterns:
     - 'raft_start(): io: {reason...}'
     - 'raft_start(): {reason...}'
     - 'vfsWalRestore: Assertion'
@@ -2537,14 +2537,14 @@
     - node: ls -l /var/snap/microk8s/current/var/kubernetes/backend
       en: the files of the datastore
       zh: 数据存储的文件
-  sample:
+  samples:
     - 'Error: start node: raft_start(): io: load closed segment 0000000000000512-0000000000000640: entries batch 9 starting at byte 4096: entries count in preamble is zero'
 
 - id: k3s-server-unreachable
   severity: critical
   fatal: true
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'failed to get CA certs: Get "{url}": {reason...}'
     - 'Failed to validate connection to cluster at {url}: failed to get CA certs: {reason...}'
     - 'Failed to retrieve agent config: {reason...}'
@@ -2562,13 +2562,13 @@
     title: 该节点无法访问服务器
     why: 服务器已停止、端口 6443（RKE2 为 9345）被防火墙拦截，或 URL 有误：{reason}。
     fix: 放行这些端口，或修正配置中的服务器 URL（K3S_URL，或 config.yaml 中的 server:）。
-  sample:
+  samples:
     - 'failed to get CA certs: Get "https://10.0.0.10:6443/cacerts": dial tcp 10.0.0.10:6443: connect: connection refused'
 
 - id: k3s-waiting
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Waiting to retrieve agent configuration; server is not ready: {reason...}'
     - 'Waiting to retrieve kube-proxy configuration; server is not ready: {reason...}'
     - 'Waiting for control-plane node {node} startup: {reason...}'
@@ -2589,12 +2589,12 @@
     - node: 'journalctl -u k3s -u k3s-agent -u rke2-server -u rke2-agent -p warning -n 50 --no-pager'
       en: its warnings and errors
       zh: 其警告和错误
-  sample:
+  samples:
     - 'Waiting for control-plane node cp-1 startup: nodes "cp-1" not found'
 
 - id: k3s-duplicate-etcd-name
   severity: critical
-  says:
+  patterns:
     - 'etcd cluster join failed: duplicate node name found, please use a unique name for this node'
     - 'duplicate node name found, please use a unique name for this node'
   en:
@@ -2609,12 +2609,12 @@
     - run: 'kubectl get nodes'
       en: which servers are on record
       zh: 已记录的服务器
-  sample:
+  samples:
     - 'etcd cluster join failed: duplicate node name found, please use a unique name for this node'
 
 - id: k3s-config-mismatch
   severity: critical
-  says:
+  patterns:
     - 'critical configuration value mismatch between servers: {values...}'
     - 'critical configuration mismatched: {values...}'
   en:
@@ -2625,13 +2625,13 @@
     title: 集群各服务器的配置不一致：{values}
     why: 网段、DNS 域名以及禁用的组件在每台服务器上都必须相同。
     fix: 将该服务器的配置改为与第一台相同，然后重新启动。
-  sample:
+  samples:
     - 'critical configuration value mismatch between servers: ClusterDomain'
 
 - id: k3s-memory-cgroup
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'failed to find memory cgroup, you may need to add'
     - 'Failed to find memory cgroup, you may need to add'
     - 'failed to find memory cgroup (v2)'
@@ -2647,13 +2647,13 @@
     - node: 'cat /proc/cmdline'
       en: the present settings
       zh: 当前设置
-  sample:
+  samples:
     - 'failed to find memory cgroup, you may need to add "cgroup_memory=1 cgroup_enable=memory" to your linux cmdline (/boot/cmdline.txt on a Raspberry Pi)'
 
 - id: k3s-slow-sql
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Slow SQL (started: {start}) (total time: {time})'
     - 'Slow SQL'
     - 'database is locked … kine'
@@ -2669,12 +2669,12 @@
     - node: 'cat /proc/pressure/io'
       en: how much time is lost waiting for disks
       zh: 等待磁盘所耗的时间
-  sample:
+  samples:
     - 'Slow SQL (started: 2026-11-02 08:09:10.123 +0000 UTC) (total time: 2.412s): SELECT * FROM kine'
 
 - id: k3s-tunnel
   severity: warning
-  says:
+  patterns:
     - 'Remotedialer proxy error; reconnecting… to {server}: {reason...}'
     - 'Remotedialer proxy error; reconnecting... {reason...}'
     - 'Failed to connect to proxy. Empty dialer response'
@@ -2689,13 +2689,13 @@
     title: 该节点与服务器之间的隧道中断
     why: '`kubectl logs`、exec 和 Webhook 都经过该隧道；它会自动重连，重启后出现一次属于正常。'
     fix: 如果反复出现，检查节点与服务器之间的 6443 端口（RKE2 为 9345），以及中间负载均衡器的超时设置。
-  sample:
+  samples:
     - 'Remotedialer proxy error" error="websocket: close 1006 (abnormal closure): unexpected EOF'
 
 - id: k3s-part-ended
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'kubelet exited: {reason...}'
     - 'apiserver exited: {reason...}'
     - 'flannel exited: {reason...}'
@@ -2703,7 +2703,7 @@
     - 'controller-manager exited: {reason...}'
     - 'cloud-controller-manager exited: {reason...}'
     - 'containerd exited: {reason...}'
-  not: ['apiserver exited: <nil>']
+  unless: ['apiserver exited: <nil>']
   en:
     title: 'k3s or RKE2 ended because one of its parts failed: {reason}'
     why: All parts run in one process or depend on each other, so the whole service restarts.
@@ -2716,12 +2716,12 @@
     - node: 'journalctl -u k3s -u k3s-agent -u rke2-server -u rke2-agent -n 50 --no-pager'
       en: the lines before it
       zh: 此前的日志
-  sample:
+  samples:
     - 'flannel exited: failed to register flannel network: operation not supported'
 
 - id: k3s-datastore
   severity: critical
-  says:
+  patterns:
     - 'Failed to test data store connection: {reason...}'
     - 'Failed to get member list from etcd cluster. Will assume this member is already added'
     - 'starting kubernetes: preparing server: {reason...}'
@@ -2739,12 +2739,12 @@
     - node: 'journalctl -u k3s -u rke2-server -n 50 --no-pager'
       en: the lines before it
       zh: 此前的日志
-  sample:
+  samples:
     - 'starting kubernetes: preparing server: failed to start cluster: dial tcp 10.0.0.30:3306: connect: connection refused'
 
 - id: k3s-config-denied
   severity: warning
-  says:
+  patterns:
     - 'Unable to read /etc/rancher/k3s/k3s.yaml, please start server with --write-kubeconfig-mode'
     - 'open /etc/rancher/k3s/k3s.yaml: permission denied'
     - 'open /etc/rancher/rke2/rke2.yaml: permission denied'
@@ -2756,12 +2756,12 @@
     title: 只有 root 能读取 k3s 或 RKE2 的 kubeconfig
     why: 该文件拥有集群的全部权限，因此不对其他用户开放。
     fix: 用 sudo 运行 kubectl，或为当前用户复制一份：`sudo install -m 600 -o "$(id -u)" /etc/rancher/k3s/k3s.yaml ~/.kube/k3s.yaml`，并将 KUBECONFIG 指向该副本。
-  sample:
+  samples:
     - 'WARN[0000] Unable to read /etc/rancher/k3s/k3s.yaml, please start server with --write-kubeconfig-mode or --write-kubeconfig-group to modify kube config permissions'
 
 - id: microk8s-stopped
   severity: critical
-  says:
+  patterns:
     - 'microk8s is not running. Use microk8s inspect for a deeper inspection'
     - 'microk8s is not running, try microk8s start'
     - 'FAIL: Service {unit} is not running'
@@ -2777,12 +2777,12 @@
     - node: 'journalctl -u snap.microk8s.daemon-kubelite -n 50 --no-pager'
       en: why it ends
       zh: 退出原因
-  sample:
+  samples:
     - 'microk8s is not running. Use microk8s inspect for a deeper inspection.'
 
 - id: environment-dropped-by-sudo
   severity: critical
-  says: 'preserving the entire environment is not supported'
+  patterns: 'preserving the entire environment is not supported'
   en:
     title: sudo ignores `-E` here, so the command runs without your variables
     why: This is sudo-rs, the default since Ubuntu 25.10. Scripts such as those of MicroK8s then miss their files.
@@ -2791,12 +2791,12 @@
     title: 此处的 sudo 会忽略 `-E`，命令运行时没有你的环境变量
     why: 这是 sudo-rs，Ubuntu 25.10 起的默认版本。MicroK8s 等的脚本因此找不到文件。
     fix: 用 `update-alternatives --set sudo /usr/bin/sudo.ws` 换回原来的 sudo，或逐个写出变量，如 `sudo NAME=value COMMAND`。
-  sample:
+  samples:
     - 'sudo: preserving the entire environment is not supported, ''-E'' is ignored'
 
 - id: microk8s-permissions
   severity: warning
-  says: 'Insufficient permissions to access MicroK8s'
+  patterns: 'Insufficient permissions to access MicroK8s'
   en:
     title: this user may not use MicroK8s
     why: Access is for root and the members of the group microk8s.
@@ -2805,12 +2805,12 @@
     title: 当前用户无权使用 MicroK8s
     why: 只有 root 和 microk8s 组的成员可以访问。
     fix: 将用户加入该组（`sudo usermod -a -G microk8s $USER`），然后重新登录。
-  sample:
+  samples:
     - 'Insufficient permissions to access MicroK8s.'
 
 - id: microk8s-forward-drop
   severity: warning
-  says: 'IPtables FORWARD policy is DROP. Consider enabling traffic forwarding'
+  patterns: 'IPtables FORWARD policy is DROP. Consider enabling traffic forwarding'
   en:
     title: the machine's firewall drops the traffic of pods
     why: The policy of the chain FORWARD is DROP, mostly set by Docker or ufw. Pods then reach neither other nodes nor the internet.
@@ -2823,12 +2823,12 @@
     - node: 'sudo iptables -P FORWARD ACCEPT'
       en: lets the traffic through
       zh: 放行流量
-  sample:
+  samples:
     - 'WARNING:  IPtables FORWARD policy is DROP. Consider enabling traffic forwarding with: sudo iptables -P FORWARD ACCEPT'
 
 - id: microk8s-join-failed
   severity: critical
-  says:
+  patterns:
     - 'Connection failed. Invalid token'
     - 'Connection failed. The hostname ({host}) of the joining node does not resolve to the IP'
   en:
@@ -2839,12 +2839,12 @@
     title: 节点无法加入 MicroK8s 集群：{host|令牌}未被接受
     why: 加入令牌只能使用一次且有效期很短，并且首个节点必须能解析新节点的主机名。
     fix: 重新执行 `microk8s add-node` 获取新令牌，并在两台主机的 /etc/hosts 中写入主机名。
-  sample:
+  samples:
     - 'Connection failed. Invalid token (500).'
 
 - id: kind-cluster-exists
   severity: warning
-  says: 'node(s) already exist for a cluster with the name "{cluster}"'
+  patterns: 'node(s) already exist for a cluster with the name "{cluster}"'
   en:
     title: there is already a kind cluster named {cluster}
     why: An earlier one was never deleted, perhaps after a failed attempt.
@@ -2853,12 +2853,12 @@
     title: 已存在名为 {cluster} 的 kind 集群
     why: 先前的集群没有删除，可能是上次创建失败后遗留的。
     fix: 直接使用它，用 `--name` 另取名称，或在不再需要时用 `kind delete cluster` 删除旧集群。
-  sample:
+  samples:
     - 'ERROR: failed to create cluster: node(s) already exist for a cluster with the name "kind"'
 
 - id: kind-create-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to create cluster: failed to init node with kubeadm'
     - 'ERROR: failed to create cluster: {reason...}'
     - 'could not find a log line that matches "Reached target'
@@ -2870,12 +2870,12 @@
     title: kind 无法创建集群：{reason|节点没有启动成功}
     why: 多半是 Docker 内存不足、inotify 配额过小，或宿主机的 cgroup 与节点镜像不匹配。
     fix: 调高 fs.inotify.max_user_watches 和 max_user_instances，为 Docker 分配更多内存，并使用最新版 kind；`--retain` 可保留节点以便查看日志。
-  sample:
+  samples:
     - 'ERROR: failed to create cluster: could not find a log line that matches "Reached target .*Multi-User System.*|detected cgroup v1"'
 
 - id: kind-image-missing
   severity: warning
-  says: 'image: "{image}" not present locally'
+  patterns: 'image: "{image}" not present locally'
   en:
     title: the image {image} is not on this machine, so kind cannot load it
     why: '`kind load docker-image` copies from the local Docker only.'
@@ -2884,12 +2884,12 @@
     title: 本机没有镜像 {image}，kind 无法加载
     why: '`kind load docker-image` 只能从本机 Docker 复制。'
     fix: 先用 Docker 构建或拉取 {image}。
-  sample:
+  samples:
     - 'ERROR: image: "shop/web:1.4" not present locally'
 
 - id: kind-cluster-missing
   severity: warning
-  says: 'no nodes found for cluster "{cluster}"'
+  patterns: 'no nodes found for cluster "{cluster}"'
   en:
     title: there is no kind cluster named {cluster} on this machine
     why: It was deleted, or has another name.
@@ -2898,12 +2898,12 @@
     title: 本机没有名为 {cluster} 的 kind 集群
     why: 集群已被删除，或使用了其他名称。
     fix: 用 `kind get clusters` 查看，并通过 `--name` 指定正确的名称。
-  sample:
+  samples:
     - 'ERROR: no nodes found for cluster "kind"'
 
 - id: k3d-node-not-up
   severity: critical
-  says:
+  patterns:
     - 'Failed Cluster Start: … Node {node} failed to get ready'
     - 'Failed waiting for log message … from node ''{node}'''
     - 'node ''{node}'' failed to get ready: Node'
@@ -2915,13 +2915,13 @@
     title: k3d 无法创建集群：{node} 没有启动成功
     why: 原因在该容器的日志中，多为 inotify 实例配额过小或缺少内核模块。旧版 k3d 与新版 Docker 搭配时，即使节点正常也会报错。
     fix: 升级 k3d。如仍失败，加上 `--no-rollback` 重新执行以保留容器，再用 `docker logs` 查看该容器的日志。
-  sample:
+  samples:
     - 'ERRO[0040] Failed Cluster Start: Failed to start server k3d-shop-server-0: Node k3d-shop-server-0 failed to get ready: error waiting for log line `k3s is up and running` from node ''k3d-shop-server-0'': stopped returning log lines'
 
 - id: k3d-create-failed
   severity: critical
-  rule: k3d-node-not-up
-  says:
+  superseded_by: k3d-node-not-up
+  patterns:
     - 'Failed to create cluster >>> Rolling Back'
     - 'Cluster creation FAILED, '
   en:
@@ -2932,12 +2932,12 @@
     title: k3d 无法创建集群
     why: 这只是最后的结论，原因在它上方标有 ERRO 的几行中。
     fix: 查看那几行。如果没有写明原因，加上 `--no-rollback` 重新执行以保留容器，再用 `docker logs` 查看其日志。
-  sample:
+  samples:
     - 'ERRO[0026] Failed to create cluster >>> Rolling Back'
 
 - id: minikube-docker
   severity: critical
-  says:
+  patterns:
     - 'Exiting due to PROVIDER_DOCKER_NOT_RUNNING'
     - 'Exiting due to PROVIDER_DOCKER_{reason}:'
     - 'Exiting due to DRV_NOT_HEALTHY'
@@ -2952,12 +2952,12 @@
     title: minikube 找不到可用的运行环境：Docker 或虚拟机驱动不可用
     why: Docker 没有启动，或当前用户无权使用。
     fix: 启动 Docker 并用 `docker ps` 测试，或用 `--driver` 指定其他驱动。
-  sample:
+  samples:
     - 'Exiting due to PROVIDER_DOCKER_NOT_RUNNING: "docker version --format <no value>-<no value>:<no value>" exit status 1'
 
 - id: minikube-root
   severity: warning
-  says:
+  patterns:
     - 'Exiting due to DRV_AS_ROOT'
     - 'driver should not be used with root privileges'
   en:
@@ -2968,12 +2968,12 @@
     title: minikube 拒绝以 root 身份使用 Docker
     why: docker 驱动供普通用户使用。
     fix: 以属于 docker 组的普通用户运行；在测试机上可用 `--force` 强制执行。
-  sample:
+  samples:
     - 'Exiting due to DRV_AS_ROOT: The "docker" driver should not be used with root privileges.'
 
 - id: minikube-resources
   severity: critical
-  says:
+  patterns:
     - 'Exiting due to RSRC_INSUFFICIENT_CORES: {reason...}'
     - 'Exiting due to RSRC_{what}: {reason...}'
     - 'Exiting due to RSRC_INSUFFICIENT_CONTAINER_MEMORY: {reason...}'
@@ -2985,12 +2985,12 @@
     title: 主机或其上的 Docker 资源不足，无法运行 minikube
     why: minikube 的说明：{reason}。
     fix: 为 Docker Desktop 或虚拟机分配至少 2 个 CPU、2 GB 内存，并留出磁盘空间。
-  sample:
+  samples:
     - 'Exiting due to RSRC_INSUFFICIENT_CORES: Docker has less than 2 CPUs available, but Kubernetes requires at least 2 to be available'
 
 - id: minikube-start-failed
   severity: critical
-  says:
+  patterns:
     - 'Exiting due to GUEST_START: {reason...}'
     - 'Exiting due to GUEST_PROVISION: {reason...}'
     - 'Exiting due to K8S_APISERVER_MISSING: {reason...}'
@@ -3012,12 +3012,12 @@
     title: minikube 未能启动集群
     why: 它的说明：{reason|API 服务器没有应答}。多半是旧版本的残留，或内存不足。
     fix: 查看 `minikube logs`；如果该集群中没有需要保留的内容，`minikube delete` 后重新启动最快。
-  sample:
+  samples:
     - 'Exiting due to GUEST_START: failed to start node: wait 6m0s for node: wait for healthy API server: apiserver healthz never reported healthy: context deadline exceeded'
 
 - id: minikube-no-virtualisation
   severity: critical
-  says:
+  patterns:
     - 'VT-x is not available'
     - 'VT-x is disabled in the BIOS'
     - 'AMD-V is disabled in the BIOS'
@@ -3031,13 +3031,13 @@
     title: 本机没有为虚拟机提供硬件虚拟化
     why: BIOS 中关闭了 VT-x 或 AMD-V、Hyper-V 占用了它，或本机自身就是虚拟机。
     fix: 在 BIOS 中启用，或改用不需要它的方式：`minikube start --driver=docker`。
-  sample:
+  samples:
     - 'VBoxManage: error: VT-x is not available (VERR_VMX_NO_VMX)'
     - 'StartHost failed, but will try again: creating host: create: precreate: This computer doesn''t have VT-X/AMD-v enabled. Enabling it in the BIOS is mandatory'
 
 - id: minikube-kubeconfig
   severity: critical
-  says: 'Exiting due to {code}: … Failed kubeconfig update: {reason...}'
+  patterns: 'Exiting due to {code}: … Failed kubeconfig update: {reason...}'
   en:
     title: minikube cannot read or write the kubeconfig
     why: 'It says: {reason}. Mostly KUBECONFIG names a directory or a file of another tool, or the file belongs to root after a start with sudo.'
@@ -3046,13 +3046,13 @@
     title: minikube 无法读写 kubeconfig
     why: 它的说明：{reason}。多半是 KUBECONFIG 指向了目录或其他工具的文件，或者用 sudo 启动后该文件属于 root。
     fix: 取消 KUBECONFIG，或让它指向自己的文件；用 `chown` 取回 ~/.kube 的所有权，然后重新启动。
-  sample:
+  samples:
     - 'Exiting due to HOST_KUBECONFIG_PERMISSION: Failed kubeconfig update: writing kubeconfig: Error writing file /home/dev/.kube/config: open /home/dev/.kube/config: permission denied'
     - 'Exiting due to GUEST_START: failed to start node: Failed kubeconfig update: read kubeconfig from "/home/dev/.kube": read /home/dev/.kube: is a directory'
 
 - id: minikube-no-registry
   severity: warning
-  says:
+  patterns:
     - 'is having trouble accessing {address}'
   en:
     title: minikube's machine does not reach {address}, so images may not be pulled
@@ -3062,12 +3062,12 @@
     title: minikube 的机器无法访问 {address}，可能拉取不到镜像
     why: 网络需要代理，或屏蔽了该镜像仓库。
     fix: 在 `minikube start` 之前设置 HTTP_PROXY、HTTPS_PROXY 和 NO_PROXY，或使用 `--image-mirror-country`。
-  sample:
+  samples:
     - '! This container is having trouble accessing https://registry.k8s.io'
 
 - id: minikube-exit
   severity: warning
-  says: 'Exiting due to {code}: {reason...}'
+  patterns: 'Exiting due to {code}: {reason...}'
   en:
     title: 'minikube stopped: {reason}'
     why: Its code for this is {code}.
@@ -3076,12 +3076,12 @@
     title: minikube 已停止：{reason}
     why: 对应的错误代码为 {code}。
     fix: 解决消息所指的问题；`minikube logs` 可提供更多信息。
-  sample:
+  samples:
     - 'Exiting due to SVC_UNREACHABLE: service not available: no running pod for service web found'
 
 - id: minikube-profile-missing
   severity: warning
-  says:
+  patterns:
     - 'Profile "{profile}" not found. Run "minikube profile list" to view all profiles'
     - 'The control-plane node {profile} host is not running: state=Stopped'
     - 'The control plane node must be running for this command'
@@ -3093,13 +3093,13 @@
     title: minikube 集群没有运行或不存在
     why: 它已被停止、删除，或使用了其他配置名称。
     fix: 用 `minikube start` 启动；`minikube profile list` 可列出全部。
-  sample:
+  samples:
     - 'Profile "minikube" not found. Run "minikube profile list" to view all profiles.'
 
 - id: talos-not-bootstrapped
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'etcd is waiting to join the cluster'
     - 'failed to build initial etcd cluster: {reason...}'
     - 'service "etcd" not in expected state "Running": current state [Preparing]'
@@ -3115,12 +3115,12 @@
     - run: talosctl get members
       en: which nodes it knows
       zh: 它已发现的节点
-  sample:
+  samples:
     - '[talos] etcd is waiting to join the cluster, if this node is the first node in the cluster, please run `talosctl bootstrap` against one of the following IPs:'
 
 - id: talos-not-configured
   severity: critical
-  says:
+  patterns:
     - 'method Bootstrap not implemented'
     - 'method Kubeconfig not implemented'
     - 'API is not implemented in maintenance mode'
@@ -3133,12 +3133,12 @@
     title: Talos 节点仍处于维护模式，尚未应用机器配置
     why: 在此之前它只支持少数调用，并使用自签名证书。如果已应用配置，则 talosconfig 属于另一个集群。
     fix: 用 `talosctl apply-config --insecure` 应用配置，这会把 Talos 安装到其中指定的磁盘。重启后，每个集群只在一个控制平面节点上执行一次 bootstrap。
-  sample:
+  samples:
     - 'rpc error: code = Unimplemented desc = method Bootstrap not implemented'
 
 - id: talosctl-no-node
   severity: warning
-  says:
+  patterns:
     - 'error constructing client: failed to determine endpoints'
     - 'nodes are not set for the command: please use `--nodes` flag'
   en:
@@ -3153,12 +3153,12 @@
     - run: talosctl config info
       en: what is configured
       zh: 当前配置
-  sample:
+  samples:
     - 'error constructing client: failed to determine endpoints'
 
 - id: talos-api-silent
   severity: critical
-  says:
+  patterns:
     - 'dial tcp 127.0.0.1:7445: connect: connection refused'
     - 'dial tcp [::1]:7445: connect: connection refused'
   en:
@@ -3173,12 +3173,12 @@
     - run: talosctl get kubeprismstatuses
       en: whether it runs
       zh: 它是否在运行
-  sample:
+  samples:
     - 'Get "https://127.0.0.1:7445/api?timeout=32s": dial tcp 127.0.0.1:7445: connect: connection refused'
 
 - id: talos-no-disk
   severity: critical
-  says:
+  patterns:
     - 'no disks matched the expression: {expression...}'
     - 'no disks matched selector for volume'
     - 'no disks matched for volume'
@@ -3191,12 +3191,12 @@
     title: Talos 找不到符合配置的磁盘
     why: 选择器指定的大小、类型或路径与本机磁盘不符，或磁盘已满或已被占用。
     fix: 将选择器与 `talosctl get disks` 的输出对照。
-  sample:
+  samples:
     - 'no disks matched the expression: disk.size > 100u * GB'
 
 - id: talos-etcd-has-data
   severity: warning
-  says: 'etcd data directory is not empty'
+  patterns: 'etcd data directory is not empty'
   en:
     title: this cluster was bootstrapped before
     why: '`talosctl bootstrap` works once, on one node. This node already has etcd data.'
@@ -3205,12 +3205,12 @@
     title: 该集群此前已执行过引导
     why: '`talosctl bootstrap` 只能在一个节点上执行一次；该节点已有 etcd 数据。'
     fix: 如果集群正常运行，无需处理；要重新开始，先重置节点。
-  sample:
+  samples:
     - 'rpc error: code = AlreadyExists desc = etcd data directory is not empty'
 
 - id: talos-etcd-member-down
   severity: critical
-  says: 'etcd member {member} is not started, all members must be running to perform an upgrade'
+  patterns: 'etcd member {member} is not started, all members must be running to perform an upgrade'
   en:
     title: Talos upgrades no control plane node while an etcd member is down
     why: Otherwise etcd could lose its majority.
@@ -3219,13 +3219,13 @@
     title: 有 etcd 成员未运行时，Talos 不升级控制平面节点
     why: 否则 etcd 可能失去多数成员。
     fix: 恢复成员 {member}；如果对应机器已永久移除，将其从 etcd 中删除。
-  sample:
+  samples:
     - 'etcd member 9c1d2e is not started, all members must be running to perform an upgrade'
 
 - id: talos-service-restarts
   severity: critical
-  level: info
-  says: 'Error running {runner}({unit}), going to restart forever: {reason...}'
+  matches_info: true
+  patterns: 'Error running {runner}({unit}), going to restart forever: {reason...}'
   en:
     title: the Talos service {unit} ends again and again
     why: 'It says: {reason}.'
@@ -3238,12 +3238,12 @@
     - run: talosctl logs {unit}
       en: its last words
       zh: 其最后的输出
-  sample:
+  samples:
     - 'Error running Containerd(kubelet), going to restart forever: task "kubelet" failed: exit code 1'
 
 - id: k0s-token
   severity: critical
-  says:
+  patterns:
     - 'failed to decode join token: {reason...}'
     - 'failed to load join token: {reason...}'
     - 'failed to join existing etcd cluster: {reason...}'
@@ -3255,14 +3255,14 @@
     title: 该节点无法加入 k0s 集群：{reason}
     why: 令牌文件不完整或已过期，或者无法访问控制器的 9443 端口。
     fix: 在控制器上用 `k0s token create` 生成新令牌并完整复制，不要带换行。
-  sample:
+  samples:
     - 'failed to decode join token: illegal base64 data at input byte 4'
 
 # OpenShift.
 
 - id: openshift-scc
   severity: critical
-  says:
+  patterns:
     - 'unable to validate against any security context constraint'
     - 'security context constraint: [provider'
   en:
@@ -3277,13 +3277,13 @@
     - run: 'kubectl get scc'
       en: which constraints there are
       zh: 现有的约束
-  sample:
+  samples:
     - 'pods "web-" is forbidden: unable to validate against any security context constraint: [provider "anyuid": Forbidden: not usable by user or serviceaccount, spec.containers[0].securityContext.runAsUser: Invalid value: 0: must be in the ranges: [1000680000, 1000689999]]'
 
 - id: openshift-route-canonical
   severity: critical
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'route is not available at canonical host {host}'
     - 'Route is not available at canonical host {host}'
     - 'OAuthServerRouteEndpointAccessibleController{state}: Get "https://{host}/healthz": {reason...}'
@@ -3300,13 +3300,13 @@
     - run: 'kubectl get pods -n openshift-ingress -o wide'
       en: whether the routers run
       zh: 路由器是否在运行
-  sample:
+  samples:
     - 'RouteStatusDegraded: route is not available at canonical host oauth-openshift.apps.shop.example.com: []'
 
 - id: openshift-etcd-members
   severity: critical
-  rule: openshift-operator-degraded etcd-quorum-lost
-  says:
+  superseded_by: [openshift-operator-degraded, etcd-quorum-lost]
+  patterns:
     - 'EtcdMembersDegraded: {reason...}'
     - 'EtcdEndpointsDegraded: {reason...}'
     - 'members are available, {members...} is unhealthy'
@@ -3322,13 +3322,13 @@
     - run: 'kubectl get pods -n openshift-etcd -o wide'
       en: which member fails
       zh: 哪个成员有故障
-  sample:
+  samples:
     - 'EtcdMembersDegraded: 2 of 3 members are available, cp-1 is unhealthy'
 
 - id: openshift-nodes-not-ready
   severity: critical
-  rule: openshift-operator-degraded node-not-ready
-  says:
+  superseded_by: [openshift-operator-degraded, node-not-ready]
+  patterns:
     - 'NodeControllerDegraded: The master nodes not ready: node "{node}" not ready since {reason...}'
     - 'NodeControllerDegraded: The master nodes not ready: {reason...}'
   en:
@@ -3346,13 +3346,13 @@
     - run: 'kubectl get csr'
       en: whether certificates wait for approval
       zh: 是否有证书等待批准
-  sample:
+  samples:
     - 'NodeControllerDegraded: The master nodes not ready: node "cp-1" not ready since 2026-11-02 08:00:00 +0000 UTC because NodeStatusUnknown (Kubelet stopped posting node status.)'
 
 - id: openshift-static-pod
   severity: critical
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'StaticPodsDegraded: {reason...}'
     - 'NodeInstallerDegraded: {reason...}'
     - 'GuardControllerDegraded: {reason...}'
@@ -3369,19 +3369,19 @@
     - run: 'kubectl get pods -A -o wide'
       en: which control-plane pod fails
       zh: 哪个控制平面 Pod 有故障
-  sample:
+  samples:
     - 'StaticPodsDegraded: pod/kube-apiserver-cp-1 container "kube-apiserver" is waiting: CrashLoopBackOff: back-off 5m0s restarting failed container=kube-apiserver'
 
 - id: openshift-machine-config
   severity: critical
-  rule: openshift-node-config-degraded
-  says:
+  superseded_by: openshift-node-config-degraded
+  patterns:
     - 'unexpected on-disk state validating against {config}: content mismatch for file "{file}"'
     - 'content mismatch for file "{file}"'
     - 'unexpected on-disk state validating against {config}'
     - 'Unexpected on-disk state'
     - 'content mismatch for file: "{file}"'
-  not: osImageURL
+  unless: osImageURL
   en:
     title: a file on the node was changed by hand, so OpenShift stops updating it
     why: The machine config daemon compares {file|the files} with the rendered configuration and finds a difference.
@@ -3394,12 +3394,12 @@
     - run: 'kubectl get machineconfigpools'
       en: which pool is degraded
       zh: 哪个池处于降级状态
-  sample:
+  samples:
     - 'unexpected on-disk state validating against rendered-worker-0f7a3f0e: content mismatch for file "/etc/chrony.conf"'
 
 - id: openshift-rendered-config-missing
   severity: critical
-  says:
+  patterns:
     - 'machineconfig.machineconfiguration.openshift.io "{config}" not found'
     - 'machineconfigs.machineconfiguration.openshift.io "{config}" not found'
   en:
@@ -3414,13 +3414,13 @@
     - run: 'kubectl get machineconfigpools'
       en: the configuration of each pool
       zh: 各个池的配置
-  sample:
+  samples:
     - 'Node cp-1 is reporting: "machineconfig.machineconfiguration.openshift.io \"rendered-master-3f6b\" not found"'
 
 - id: openshift-pool-degraded
   severity: critical
-  rule: openshift-operator-degraded openshift-node-config-degraded
-  says:
+  superseded_by: [openshift-operator-degraded, openshift-node-config-degraded]
+  patterns:
     - 'MachineConfigPool {pool} is not ready, retrying. Status: {reason...}'
     - 'error MachineConfigPool {pool} is not ready'
     - 'required MachineConfigPool {pool} is paused'
@@ -3437,13 +3437,13 @@
     - run: 'kubectl describe machineconfigpool {pool}'
       en: the node and the reason
       zh: 节点和原因
-  sample:
+  samples:
     - 'Failed to resync 4.14.8 because: error during syncRequiredMachineConfigPools: [context deadline exceeded, error MachineConfigPool master is not ready, retrying. Status: (pool degraded: true total: 3, ready 2, updated: 2, unavailable: 1)]'
 
 - id: openshift-registry-storage
   severity: warning
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'unable to sync storage configuration: exactly one storage type should be configured'
     - 'The registry is removed … storage'
     - 'storage backend not configured'
@@ -3459,13 +3459,13 @@
     - run: 'kubectl get configs.imageregistry.operator.openshift.io cluster -o yaml'
       en: its present settings
       zh: 当前设置
-  sample:
+  samples:
     - 'Unable to apply resources: unable to sync storage configuration: exactly one storage type should be configured at the same time, got 0: []'
 
 - id: openshift-ingress-canary
   severity: warning
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'Canary route checks for the default ingress controller are failing'
     - 'CanaryChecksRepetitiveFailures'
     - 'Canary route is not admitted by the default ingress controller'
@@ -3481,12 +3481,12 @@
     - run: 'kubectl get pods -n openshift-ingress -o wide'
       en: whether the routers run
       zh: 路由器是否在运行
-  sample:
+  samples:
     - 'The "default" ingress controller reports Degraded=True: DegradedConditions: One or more other status conditions indicate a degraded state: CanaryChecksSucceeding=False (CanaryChecksRepetitiveFailures: Canary route checks for the default ingress controller are failing)'
 
 - id: openshift-admin-ack
   severity: warning
-  says:
+  patterns:
     - 'remove several APIs which require admin consideration'
     - 'requires an administrator acknowledgement'
     - 'removes several APIs which require admin consideration'
@@ -3502,13 +3502,13 @@
     - run: 'kubectl get apirequestcounts'
       en: which old APIs are in use
       zh: 仍在使用的旧 API
-  sample:
+  samples:
     - 'Kubernetes 1.25 and therefore OpenShift 4.12 remove several APIs which require admin consideration. Please see the knowledge article for details and instructions.'
 
 - id: openshift-operator-unavailable
   severity: critical
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'Cluster operator {operator} is not available'
     - 'Cluster operator {operator} is degraded'
     - 'Cluster operator {operator} has not yet successfully rolled out'
@@ -3527,14 +3527,14 @@
     - run: 'kubectl describe clusteroperator {operator}'
       en: its conditions and their reasons
       zh: 其状况和原因
-  sample:
+  samples:
     - 'Cluster operator authentication is not available'
 
 - id: openshift-operator-reports
   severity: critical
-  general: true
-  rule: openshift-operator-degraded
-  says:
+  fallback: true
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'Cluster operator {operator} Degraded is True with {reason...}'
     - 'Cluster operator {operator} Available is False with {reason...}'
   en:
@@ -3549,13 +3549,13 @@
     - run: 'kubectl describe clusteroperator {operator}'
       en: its conditions and their reasons
       zh: 其状况和原因
-  sample:
+  samples:
     - 'Cluster operator network Degraded is True with RolloutHung: DaemonSet "openshift-sdn/sdn" rollout is not making progress'
 
 - id: openshift-bootstrap-failed
   severity: critical
-  rule: openshift-ingress-degraded openshift-operator-reports openshift-static-pod openshift-etcd-members
-  says:
+  superseded_by: [openshift-ingress-degraded, openshift-operator-reports, openshift-static-pod, openshift-etcd-members]
+  patterns:
     - 'Bootstrap failed to complete:'
     - 'failed to wait for bootstrapping to complete'
   en:
@@ -3566,12 +3566,12 @@
     title: 新的 OpenShift 集群没有按时启动
     why: 多半是控制平面主机没有获得配置或镜像，或者 api 和 api-int 域名没有指向它们。
     fix: 用 `openshift-install gather bootstrap` 收集日志，先查看引导主机上 bootkube 的日志。
-  sample:
+  samples:
     - 'Bootstrap failed to complete: timed out waiting for the condition'
 
 - id: openshift-login
   severity: warning
-  says:
+  patterns:
     - 'error: Login failed (401 Unauthorized)'
     - 'Login failed (401 Unauthorized)'
     - 'couldn''t get {url}: unexpected response status 401'
@@ -3583,12 +3583,12 @@
     title: OpenShift 不接受该用户名或密码
     why: 用户名或密码有误，或者登录所用的身份提供商中没有该用户。
     fix: 核对两者；也可以使用 Web 控制台中“复制登录命令”提供的令牌。
-  sample:
+  samples:
     - 'error: Login failed (401 Unauthorized)'
 
 - id: openshift-project-forbidden
   severity: warning
-  says:
+  patterns:
     - 'You are not allowed to request a project at this time'
     - 'You may not request a new project via this API'
   en:
@@ -3599,16 +3599,16 @@
     title: 在该 OpenShift 集群中，普通用户不能创建项目
     why: 管理员关闭了自助创建功能。
     fix: 请管理员为你创建项目。
-  sample:
+  samples:
     - 'Error from server (Forbidden): You may not request a new project via this API.'
 
 # etcdctl and further messages of the control plane.
 
 - id: etcdctl-unhealthy
   severity: critical
-  sign: etcd-endpoint-unhealthy
-  rule: etcd-endpoint-unhealthy
-  says:
+  signal: etcd-endpoint-unhealthy
+  superseded_by: etcd-endpoint-unhealthy
+  patterns:
     - '{endpoint} is unhealthy: failed to commit proposal: {reason...}'
     - '{endpoint} is unhealthy: {reason...}'
     - 'failed to get the status of endpoint {endpoint} ({reason...})'
@@ -3626,13 +3626,13 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
       en: which members run
       zh: 哪些成员在运行
-  sample:
+  samples:
     - 'https://10.0.0.12:2379 is unhealthy: failed to commit proposal: context deadline exceeded'
 
 - id: etcd-data-dir
   severity: critical
-  by: [etcd]
-  says:
+  programs: [etcd]
+  patterns:
     - 'cannot access data directory: {reason...}'
     - 'open /var/lib/etcd/member/snap/db: permission denied'
     - 'cannot open database at {file}: {reason...}'
@@ -3649,13 +3649,13 @@
     - node: 'ls -la /var/lib/etcd'
       en: owner and rights
       zh: 所有者和权限
-  sample:
+  samples:
     - 'cannot access data directory: open /var/lib/etcd/.touch: permission denied'
 
 - id: etcd-database-not-opened
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'db file is flocked by another process, or taking too long'
     - 'another etcd process is using "{file}" and holds the file lock'
   en:
@@ -3668,12 +3668,12 @@
     fix: 查找使用同一数据目录的另一个 etcd 并将其停止。如果没有，检查磁盘速度。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'db file is flocked by another process, or taking too long'
 
 - id: etcd-snapshot-restore
   severity: warning
-  says:
+  patterns:
     - 'data-dir "{directory}" not empty or could not be read'
     - 'snapshot missing hash but --skip-hash-check=false'
     - 'expected sha256 {expected}, got {got}'
@@ -3685,13 +3685,13 @@
     title: etcd 快照没有恢复成功
     why: 目标目录中已有数据，或者该文件不是完整的快照：直接复制的 db 文件末尾没有校验和。
     fix: 恢复到新的空目录；使用 `etcdctl snapshot save` 生成的文件，如果是直接复制的数据库，加上 --skip-hash-check。
-  sample:
+  samples:
     - 'Error: data-dir "/var/lib/etcd" not empty or could not be read'
 
 - id: etcd-flag-gone
   severity: critical
-  by: [etcd, etcdctl]
-  says: 'flag provided but not defined: {flag}'
+  programs: [etcd, etcdctl]
+  patterns: 'flag provided but not defined: {flag}'
   en:
     title: 'etcd does not start: this release has no option {flag}'
     why: '--enable-v2 is gone since etcd 3.6, and all --experimental-… options since 3.7.'
@@ -3704,12 +3704,12 @@
     - node: 'grep -n -e ''--'' /etc/kubernetes/manifests/etcd.yaml'
       en: the options in use
       zh: 当前使用的选项
-  sample:
+  samples:
     - 'flag provided but not defined: -enable-v2'
 
 - id: apiserver-authorizer-webhook
   severity: warning
-  says:
+  patterns:
     - 'Failed to make webhook authenticator request: {reason...}'
     - 'Failed to make webhook authorizer request: {reason...}'
   en:
@@ -3722,12 +3722,12 @@
     fix: 恢复该服务，或在 Webhook 配置文件中修正其地址。
   next:
     - kubectl logs -n kube-system -l component=kube-apiserver --tail=50
-  sample:
+  samples:
     - 'Failed to make webhook authenticator request: Post "https://auth.example.com/authenticate": dial tcp 10.0.0.70:443: connect: connection refused'
 
 - id: apiserver-audit-backend
   severity: warning
-  says: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
+  patterns: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
   en:
     title: 'audit events are lost: the log or service that takes them fails'
     why: '{reason|Its disk is full or its address does not answer}. Requests of the API go on.'
@@ -3736,13 +3736,13 @@
     title: 审计事件正在丢失：接收它们的日志或服务出错
     why: '{reason|磁盘已满或地址没有应答}。API 请求不受影响。'
     fix: 为审计日志腾出空间，或恢复其接收服务。
-  sample:
+  samples:
     - 'Error in audit plugin ''webhook'' affecting 400 audit events: Post "https://audit.example.com/": dial tcp 10.0.0.71:443: i/o timeout'
 
 - id: apiserver-slow-request
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Timeout or abort while handling: method={method} URI="{path}"'
     - 'timeout or abort while handling: method={method} URI="{path}"'
     - 'Post-timeout activity - time-elapsed: {time}, {method} "{path}"'
@@ -3759,12 +3759,12 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether API server and etcd are healthy
       zh: API 服务器和 etcd 是否健康
-  sample:
+  samples:
     - 'Timeout or abort while handling: method=GET URI="/api/v1/pods" audit-ID="0f7a"'
 
 - id: scheduler-config-invalid
   severity: critical
-  says:
+  patterns:
     - 'couldn''t get or decode the kube-scheduler config: {reason...}'
     - 'strict decoding error: unknown field "{field}" … KubeSchedulerConfiguration'
     - 'no kind "KubeSchedulerConfiguration" is registered for version "{version}"'
@@ -3778,12 +3778,12 @@
     title: 组件无法启动：其配置文件中的版本或字段不受该版本支持
     why: '{version|某个字段}已被移除或从未存在。'
     fix: 将 apiVersion 改为当前版本，或删除该字段。
-  sample:
+  samples:
     - 'no kind "KubeSchedulerConfiguration" is registered for version "kubescheduler.config.k8s.io/v1beta2" in scheme "k8s.io/kubernetes/pkg/scheduler/apis/config/scheme/scheme.go:30"'
 
 - id: component-kubeconfig-missing
   severity: critical
-  says:
+  patterns:
     - 'stat /etc/kubernetes/{file}: no such file or directory'
     - 'open /etc/kubernetes/{file}: no such file or directory'
     - 'error loading config file "/etc/kubernetes/{file}": open /etc/kubernetes/{file_again}: no such file or directory'
@@ -3800,13 +3800,13 @@
     - node: 'ls -l /etc/kubernetes'
       en: which files are there
       zh: 现有的文件
-  sample:
+  samples:
     - 'stat /etc/kubernetes/scheduler.conf: no such file or directory'
 
 - id: nodes-disrupted-events
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Node {node} event: Removing Node {node_again} from Controller'
     - 'event: Removing Node'
   en:
@@ -3821,14 +3821,14 @@
     - run: 'kubectl get nodes'
       en: which nodes are left
       zh: 剩余的节点
-  sample:
+  samples:
     - 'Node node-1 event: Removing Node node-1 from Controller'
 
 # Still more of the control plane.
 
 - id: ccm-in-tree-removed
   severity: critical
-  says:
+  patterns:
     - 'unknown cloud provider "{provider}"'
     - 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
   en:
@@ -3839,12 +3839,12 @@
     title: 该版本的 Kubernetes 不再内置云平台 {provider}
     why: 自 1.31 起，云平台支持由独立的 cloud-controller-manager 提供。
     fix: 为 kubelet 和 kube-controller-manager 设置 --cloud-provider=external，并安装 {provider} 的 cloud-controller-manager。
-  sample:
+  samples:
     - 'cloud provider could not be initialized: unknown cloud provider "aws"'
 
 - id: etcd-login
   severity: warning
-  says:
+  patterns:
     - 'etcdserver: user name is empty'
     - 'etcdserver: authentication failed, invalid user ID or password'
     - 'etcdserver: permission denied'
@@ -3857,12 +3857,12 @@
     title: etcd 要求登录，而客户端没有提供或提供了错误的凭据
     why: 该 etcd 启用了身份认证。
     fix: 为 etcdctl 传入 --user，或在客户端配置中写明凭据；Kubernetes 自身使用证书，不需要 etcd 用户。
-  sample:
+  samples:
     - 'etcdserver: user name is empty'
 
 - id: etcd-peer-exists
   severity: warning
-  says:
+  patterns:
     - 'etcdserver: Peer URLs already exists'
     - 'etcdserver: member ID already exist'
     - 'etcdserver: member not found'
@@ -3874,12 +3874,12 @@
     title: etcd 的成员列表与该变更不符
     why: 该成员已在记录中，或已不存在；多半是先前的尝试添加过它。
     fix: 用 `etcdctl member list` 查看，移除从未启动的残留条目。
-  sample:
+  samples:
     - 'etcdserver: Peer URLs already exists'
 
 - id: kubeadm-cert-ca
   severity: critical
-  says:
+  patterns:
     - 'is not signed by corresponding CA'
     - 'certificate {certificate} is not signed by corresponding CA'
     - 'failure loading {certificate} certificate: {reason...}'
@@ -3895,12 +3895,12 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificate belongs to which CA
       zh: 各证书对应的 CA
-  sample:
+  samples:
     - '[certs] certificate apiserver not signed by CA certificate ca: certificate apiserver is not signed by corresponding CA'
 
 - id: kubeadm-cert-not-yet-valid
   severity: critical
-  says: 'the certificate is not valid yet'
+  patterns: 'the certificate is not valid yet'
   en:
     title: 'a certificate is valid only from a later time on: a clock is wrong'
     why: This machine's clock is behind, or it was ahead when the certificate was made.
@@ -3913,23 +3913,23 @@
     - node: timedatectl
       en: whether the clock is right and synchronized
       zh: 时钟是否准确、是否已同步
-  sample:
+  samples:
     - 'failure loading ca certificate: the certificate is not valid yet: NotBefore: 2026-01-02 03:04:05 +0000 UTC, NotAfter: 2036-01-02 03:04:05 +0000 UTC'
 
 - id: kubeadm-done
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Your Kubernetes control-plane has initialized successfully'
     - 'This node has joined the cluster'
     - 'Your cluster was upgraded to'
     - '[preflight] Running pre-flight checks'
-  sample:
+  samples:
     - 'Your Kubernetes control-plane has initialized successfully!'
 
 - id: component-rights-not-there-yet
   severity: info
-  says: 'forbidden: User "system:kube-{component}" cannot {verb} resource "{resource}"'
+  patterns: 'forbidden: User "system:kube-{component}" cannot {verb} resource "{resource}"'
   en:
     title: 'kube-{component} has no rights yet'
     why: Normal for some seconds while the API server starts and sets up its default roles.
@@ -3940,20 +3940,20 @@
     fix: 无需处理。如果持续存在，则 kube-{component} 比 API 服务器新，或默认角色被改动过；重启 API 服务器会恢复它们。
   next:
     - kubectl get clusterroles,clusterrolebindings -l kubernetes.io/bootstrapping=rbac-defaults
-  sample:
+  samples:
     - 'Failed to list *v1.Node: nodes is forbidden: User "system:kube-scheduler" cannot list resource "nodes" in API group "" at the cluster scope'
 
 - id: component-login-lookup
   severity: harmless
-  says:
+  patterns:
     - 'Continuing without authentication configuration'
     - 'To require authentication configuration lookup to succeed'
-  sample:
+  samples:
     - 'Continuing without authentication configuration. This may treat all requests as anonymous.'
 
 - id: k3s-interface
   severity: critical
-  says:
+  patterns:
     - 'failed to find interface with specified node ip'
     - 'failed to find the interface'
     - 'unable to select an IP from default routes'
@@ -3969,12 +3969,12 @@
     - node: 'ip -br address'
       en: cards and addresses of the machine
       zh: 本机的网卡和地址
-  sample:
+  samples:
     - 'failed to find interface with specified node ip'
 
 - id: rke-plane-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to bring up Control Plane: {reason...}'
     - 'Failed to bring up Worker Plane: {reason...}'
     - '[etcd] Failed to bring up Etcd Plane: {reason...}'
@@ -3988,12 +3988,12 @@
     title: RKE 未能启动集群的某个部分：{reason}
     why: 主机没有应答，或其上的容器退出。
     fix: 在对应主机上查看消息所指的容器（`docker logs`），然后重新执行 `rke up`。
-  sample:
+  samples:
     - '[controlPlane] Failed to bring up Control Plane: [Failed to verify healthcheck: Failed to check https://localhost:6443/healthz for service [kube-apiserver] on host [10.0.0.10]: connection refused]'
 
 - id: rke-ssh
   severity: critical
-  says:
+  patterns:
     - 'Failed to set up SSH tunneling for host [{host}]: {reason...}'
     - 'Unable to access node with address [{host}] using SSH. {reason...}'
     - 'Cluster must have at least one etcd plane host: failed to connect to the following etcd host(s) [{host...}]'
@@ -4005,13 +4005,13 @@
     title: RKE 无法通过 SSH 访问主机 {host} 上的 Docker
     why: 密钥、用户或端口有误，该主机上的 Docker 没有运行，或 SSH 服务器不允许转发（“administratively prohibited”）。
     fix: 用 RKE 的 SSH 用户登录该主机并执行 `docker ps`。该用户必须属于 docker 组，且 sshd 需要 AllowTcpForwarding yes。
-  sample:
+  samples:
     - 'Failed to set up SSH tunneling for host [10.0.0.11]: Can''t retrieve Docker Info: error during connect: Get "http://%2Fvar%2Frun%2Fdocker.sock/v1.24/info": Unable to access the service on /var/run/docker.sock. The service might be still starting up. Error: ssh: rejected: connect failed (open failed)'
 
 - id: kops-machine-missing
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'machine "{machine}" has not yet joined cluster'
     - 'kops-controller DNS not setup yet (placeholder IP found'
   en:
@@ -4026,12 +4026,12 @@
     - node: journalctl -u kops-configuration -u kubelet -n 50 --no-pager
       en: what it fails at
       zh: 失败的步骤
-  sample:
+  samples:
     - 'machine "i-0596d5c309b1463f8" has not yet joined cluster'
 
 - id: rancher-node-silent
   severity: critical
-  says:
+  patterns:
     - 'can not build dialer to [{node}]'
     - 'Failed to set up SSH tunneling for host [{host}]: … can not build dialer to [{node}]'
   en:
@@ -4042,12 +4042,12 @@
     title: Rancher 与该节点上的代理之间没有连接
     why: 连接由代理发起。代理没有运行，或无法访问 Rancher 服务器。
     fix: 在该节点上查看镜像为 rancher/rancher-agent 的容器的日志（`docker logs`）。多半是无法解析服务器 URL，或其证书不受信任。
-  sample:
+  samples:
     - 'error during connect: Get "http://%2Fvar%2Frun%2Fdocker.sock/v1.24/info": can not build dialer to [c-hq8kn:m-p2ngv]'
 
 - id: rancher-agent
   severity: critical
-  says:
+  patterns:
     - 'https://{server}/ping is not accessible ({reason...})'
     - 'Failed to connect to proxy. Response status: {status...}'
   en:
@@ -4060,14 +4060,14 @@
     fix: 从集群中的 Pod 访问该 URL；修正 Rancher 的 server-url 或代理的 CA 校验和。
   next:
     - kubectl logs -n cattle-system -l app=cattle-cluster-agent --tail=50
-  sample:
+  samples:
     - 'ERROR: https://rancher.example.com/ping is not accessible (Could not resolve host: rancher.example.com)'
 
 - id: rancher-plan-waits
   severity: warning
-  rule: rancher-ca-checksum
-  level: info
-  says:
+  superseded_by: rancher-ca-checksum
+  matches_info: true
+  patterns:
     - 'waiting for agent to check in and apply initial plan'
     - 'waiting for plan to be applied'
     - 'error applying plan -- check rancher-system-agent.service'
@@ -4084,13 +4084,13 @@
     - node: journalctl -u rancher-system-agent -n 50
       en: what the agent fails at
       zh: agent 的报错
-  sample:
+  samples:
     - 'configuring etcd node(s) custom-0c95ee7a13b8: waiting for plan to be applied'
 
 - id: rancher-roles-missing
   severity: warning
-  level: info
-  says: 'Either cluster is not ready for registering'
+  matches_info: true
+  patterns: 'Either cluster is not ready for registering'
   en:
     title: Rancher does not accept the node yet
     why: The cluster is still being set up, or none of its nodes has one of the roles etcd, controlplane and worker.
@@ -4099,23 +4099,23 @@
     title: Rancher 尚未接受该节点
     why: 集群仍在创建，或缺少 etcd、controlplane、worker 中某个角色的节点。
     fix: 继续注册节点，直到每个角色至少有一个节点。
-  sample:
+  samples:
     - 'Waiting for node to register. Either cluster is not ready for registering, cluster is currently provisioning, or etcd, controlplane and worker node have to be registered'
 
 - id: controller-noise
   severity: harmless
-  says:
+  patterns:
     - 'received secret to process that was older than the last secret'
     - 'handler secret-watch: secret received was too old, requeuing'
     - 'Could not construct reference to'
     - 'Cluster CA certificate is not trusted by the host CA bundle, but the token does not include a CA hash'
-  sample:
+  samples:
     - '[K8s] received secret to process that was older than the last secret operated on. (98 vs 100)'
     - 'Could not construct reference to: ''&v1.Node{}'' due to: ''no kind is registered''. Will not report event'
 
 - id: rancher-strict-ca
   severity: critical
-  says: 'Strict CA verification is enabled but encountered error finding root CA'
+  patterns: 'Strict CA verification is enabled but encountered error finding root CA'
   en:
     title: the Rancher agent has no CA certificate with which to check the server
     why: The setting agent-tls-mode is strict, and Rancher has no certificate in its setting cacerts.
@@ -4124,12 +4124,12 @@
     title: Rancher agent 缺少用于验证服务器的 CA 证书
     why: agent-tls-mode 设为 strict，而 Rancher 的 cacerts 设置为空。
     fix: 使用公共 CA 的证书时，在 Rancher 中把 agent-tls-mode 设为 system-store；否则在 cacerts 中填入自己的 CA。
-  sample:
+  samples:
     - 'Strict CA verification is enabled but encountered error finding root CA'
 
 - id: ansible-task-failed
   severity: critical
-  says:
+  patterns:
     - 'fatal: [{host}]: FAILED! => … "msg": "{reason...}"'
     - 'failed: [{host}] (item= … "msg": "{reason...}'
   en:
@@ -4140,12 +4140,12 @@
     title: Ansible 在 {host} 上中止：{reason}
     why: 上方的 TASK 行写明了步骤。
     fix: 解决该问题后重新运行 playbook，已完成的部分保持不变。
-  sample:
+  samples:
     - 'fatal: [10.0.0.11]: FAILED! => {"changed": false, "msg": "Destination /boot/firmware/cmdline.txt does not exist !", "rc": 257}'
 
 - id: ansible-part-missing
   severity: critical
-  says:
+  patterns:
     - 'couldn''t resolve module/action ''{part}'''
     - 'the role ''{part}'' was not found'
   en:
@@ -4156,12 +4156,12 @@
     title: Ansible 找不到 {part}
     why: 此处没有安装对应的 collection 或 role，或者名称写错。
     fix: 执行 `ansible-galaxy install -r requirements.yml`，安装其中列出的 role 和 collection。
-  sample:
+  samples:
     - 'ERROR! couldn''t resolve module/action ''kubernetes.core.k8s''. This often indicates a misspelling, missing collection, or incorrect module path.'
 
 - id: ansible-unreachable
   severity: critical
-  says: 'fatal: [{host}]: UNREACHABLE! => … "msg": "{reason...}"'
+  patterns: 'fatal: [{host}]: UNREACHABLE! => … "msg": "{reason...}"'
   en:
     title: Ansible cannot log in to {host}
     why: 'SSH says: {reason}'
@@ -4170,12 +4170,12 @@
     title: Ansible 无法登录 {host}
     why: SSH 的报错：{reason}
     fix: 确认使用清单中的地址、用户和密钥（ansible_host、ansible_user）能通过 `ssh` 登录该主机。
-  sample:
+  samples:
     - 'fatal: [10.0.0.11]: UNREACHABLE! => {"changed": false, "msg": "Failed to connect to the host via ssh: Permission denied (publickey).", "unreachable": true}'
 
 - id: kubespray-limit
   severity: critical
-  says: 'Kubespray does not support ''--limit'' without a populated facts cache'
+  patterns: 'Kubespray does not support ''--limit'' without a populated facts cache'
   en:
     title: Kubespray has no facts of the hosts that `--limit` leaves out
     why: It needs those of all hosts, from an earlier run without a limit.
@@ -4184,12 +4184,12 @@
     title: Kubespray 缺少被 `--limit` 排除的主机的 facts
     why: 它需要所有主机的 facts，这些数据来自之前不带限制的运行。
     fix: 先不带 `--limit` 运行 `ansible-playbook playbooks/facts.yml`，再重新执行原命令。
-  sample:
+  samples:
     - 'Kubespray does not support ''--limit'' without a populated facts cache for the excluded hosts.'
 
 - id: kubekey-binary-missing
   severity: critical
-  says: 'get KubeBinary key {program} by pipeline cache failed'
+  patterns: 'get KubeBinary key {program} by pipeline cache failed'
   en:
     title: KubeKey has no {program} to install
     why: It was not downloaded, or the offline artifact does not contain it.
@@ -4198,12 +4198,12 @@
     title: KubeKey 没有可安装的 {program}
     why: 它没有被下载，或离线制品中不包含它。
     fix: 使用 KubeKey 的最新版本；离线制品要用安装时的同一版本制作。
-  sample:
+  samples:
     - '[SyncCriDockerdBinaries] exec failed after 2 retries: get KubeBinary key cri-dockerd by pipeline cache failed'
 
 - id: kubekey-etcd-unhealthy
   severity: critical
-  says: 'etcd health check failed: Failed to exec command'
+  patterns: 'etcd health check failed: Failed to exec command'
   en:
     title: 'KubeKey does not go on: the etcd that it installed is not healthy'
     why: Mostly data or certificates of an earlier attempt are still on the machines, port 2379 or 2380 between them is blocked, or their clocks differ.
@@ -4216,12 +4216,12 @@
     - node: journalctl -u etcd -n 50 --no-pager
       en: why it is not healthy
       zh: 不健康的原因
-  sample:
+  samples:
     - 'etcd health check failed: Failed to exec command: sudo -E /bin/bash -c "etcdctl cluster-health"'
 
 - id: rancher-ca-checksum
   severity: critical
-  says:
+  patterns:
     - 'Initial connection to Kubernetes cluster failed with error … certificate signed by unknown authority'
     - 'error while connecting to Kubernetes cluster with nullified CA data'
     - 'cacerts checksum ({seen}) does not match given --ca-checksum'
@@ -4234,16 +4234,16 @@
     title: Rancher 的 CA 证书与该节点注册时的不同
     why: Rancher 的证书已更换，或途中的代理出示了自己的证书。
     fix: 从 Rancher 重新复制注册命令并执行。如果证书更换有误，请恢复旧证书。
-  sample:
+  samples:
     - '[ERROR] Configured cacerts checksum (2711819a) does not match given --ca-checksum (215197b7)'
 
 - id: kubesphere-token-unknown
   severity: warning
-  by: [ks-apiserver]
-  says:
+  programs: [ks-apiserver]
+  patterns:
     - 'Unable to authenticate the request due to error: token not found in cache'
     - 'token not found in cache'
-  not: ['access token', 'refresh token']
+  unless: ['access token', 'refresh token']
   en:
     title: KubeSphere rejects the login token
     why: 'Mostly the login has expired. On a member cluster: its jwtSecret is not that of the host cluster, or its accessTokenMaxAge is not 0.'
@@ -4254,18 +4254,18 @@
     fix: 重新登录。在成员集群上，修正 ConfigMap kubesphere-config 中的这两个值，并重启 ks-apiserver。
   next:
     - kubectl get configmap kubesphere-config -n kubesphere-system -o yaml
-  sample:
+  samples:
     - 'Unable to authenticate the request due to error: token not found in cache'
 
 - id: openshift-ingress-degraded
   severity: critical
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'ingresscontroller "{controller}" is degraded: {reason...}'
     - 'The "{controller}" ingress controller reports {reason...}'
     - 'Authentication requires functional ingress which requires {reason...}'
     - 'secret "v4-0-config-system-router-certs" not found'
-  not: ['CanaryChecks']
+  unless: ['CanaryChecks']
   en:
     title: the routers of OpenShift (ingress controller {controller|default}) are unhealthy
     why: '{reason|Too few router pods run}. Often no node is free for them: each needs a node of its own.'
@@ -4278,12 +4278,12 @@
     - run: 'kubectl get pods -n openshift-ingress -o wide'
       en: whether the routers run
       zh: 路由器是否在运行
-  sample:
+  samples:
     - 'Some ingresscontrollers are degraded: ingresscontroller "default" is degraded: DegradedConditions: One or more other status conditions indicate a degraded state: PodsScheduled=False'
 
 - id: openshift-image-stream
   severity: warning
-  says:
+  patterns:
     - 'imagestreamtags.image.openshift.io "{tag}" not found'
     - 'Output image could not be resolved'
     - 'unable to locate any images in image streams, local docker images with name "{tag}"'
@@ -4300,13 +4300,13 @@
     - run: 'kubectl get imagestreams{all}'
       en: which tags there are
       zh: 现有的标签
-  sample:
+  samples:
     - 'Error from server (NotFound): imagestreamtags.image.openshift.io "web:latest" not found'
 
 - id: openshift-update-blocked
   severity: warning
-  rule: openshift-operator-degraded
-  says:
+  superseded_by: openshift-operator-degraded
+  patterns:
     - 'Unable to apply {version}: {reason...}'
     - 'Cluster operator {operator} should not be upgraded between minor versions: {reason...}'
     - 'Multiple errors are preventing progress'
@@ -4324,14 +4324,14 @@
     - run: 'kubectl get clusteroperators'
       en: which operators are unhealthy
       zh: 哪些 Operator 状态异常
-  sample:
+  samples:
     - 'Cluster operator storage should not be upgraded between minor versions: VSphereOlderVersionDetected'
 
 # Versions and ports.
 
 - id: etcd-version-mix
   severity: critical
-  says:
+  patterns:
     - 'request sent was ignored by remote peer due to server version incompatibility'
     - 'cluster version of remote member is not compatible; too low'
     - 'cluster version of remote member is not compatible; too high'
@@ -4348,12 +4348,12 @@
     - run: 'kubectl get pods -n kube-system -l component=etcd -o custom-columns=''NAME:.metadata.name,IMAGE:.spec.containers[0].image'''
       en: the version of each member
       zh: 各成员的版本
-  sample:
+  samples:
     - 'cluster version of remote member is not compatible; too low'
 
 - id: component-port-taken
   severity: critical
-  says:
+  patterns:
     - 'listen tcp :10257: bind: address already in use'
     - 'listen tcp :10259: bind: address already in use'
     - 'listen tcp 127.0.0.1:10257: bind: address already in use'
@@ -4373,12 +4373,12 @@
     - node: 'ss -ltnp'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - 'listen tcp 127.0.0.1:2379: bind: address already in use'
 
 - id: node-no-addresses
   severity: critical
-  says:
+  patterns:
     - 'no preferred addresses found; known addresses: [{addresses...}]'
     - 'no preferred addresses found; known addresses: []'
   en:
@@ -4393,12 +4393,12 @@
     - run: 'kubectl get nodes -o wide'
       en: whether the nodes have an INTERNAL-IP
       zh: 节点是否有 INTERNAL-IP
-  sample:
+  samples:
     - 'Error from server: no preferred addresses found; known addresses: []'
 
 - id: sysctl-read-only
   severity: critical
-  says:
+  patterns:
     - 'can''t set sysctl {setting} to {value}: {reason...}'
     - 'open /proc/sys/net/ipv4/conf/all/route_localnet: read-only file system'
   en:
@@ -4409,5 +4409,5 @@
     title: 程序无权修改内核参数 {setting|（所需的）}
     why: 容器中的 /proc/sys 为只读：容器不是特权模式，或节点本身就是容器。
     fix: 以特权模式运行 kube-proxy 或网络插件，或预先在宿主机上设置该参数。
-  sample:
+  samples:
     - 'can''t set sysctl net/ipv4/conf/all/route_localnet to 1: open /proc/sys/net/ipv4/conf/all/route_localnet: read-only file system'

@@ -5,7 +5,7 @@
 
 - id: db-password-refused
   severity: critical
-  says:
+  patterns:
     - 'unauthorized: unauthorized access'
     - 'PossibleAuthenticationFailureException'
     - 'ORA-01017: invalid username/password'
@@ -44,7 +44,7 @@
   next:
     - kubectl describe {object}
     - kubectl get secrets{all}
-  sample:
+  samples:
     - 'FATAL:  password authentication failed for user "shop"'
     - 'ERROR 1045 (28000): Access denied for user ''shop''@''10.244.1.7'' (using password: YES)'
     - 'redis.exceptions.AuthenticationError: WRONGPASS invalid username-password pair or user is disabled.'
@@ -52,7 +52,7 @@
 
 - id: db-password-absent
   severity: critical
-  says:
+  patterns:
     - 'NOAUTH Authentication required'
     - 'fe_sendauth: no password supplied'
     - 'client password must be a string'
@@ -73,13 +73,13 @@
     fix: 把数据库 Secret 中的密码以程序读取的变量名传入。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'NOAUTH Authentication required.'
     - 'fe_sendauth: no password supplied'
 
 - id: db-user-missing
   severity: critical
-  says:
+  patterns:
     - 'role "{user}" does not exist'
     - 'Role "{user}" is not permitted to log in'
     - 'UserNotFound: Could not find user "{user}"'
@@ -94,12 +94,12 @@
     fix: 在程序中设置用户名，或创建该用户：PostgreSQL 用 CREATE ROLE … LOGIN，MongoDB 用 db.createUser。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'FATAL:  role "root" does not exist'
 
 - id: db-missing
   severity: critical
-  says:
+  patterns:
     - 'listener does not currently know of service requested'
     - 'database "{database}" does not exist'
     - 'Unknown database ''{database}'''
@@ -124,13 +124,13 @@
     fix: 创建它（CREATE DATABASE），或修正程序连接设置中的名称。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'FATAL:  database "orders" does not exist'
     - 'ERROR 1049 (42000): Unknown database ''orders'''
 
 - id: db-table-missing
   severity: critical
-  says:
+  patterns:
     - 'relation "{table}" does not exist'
     - 'Table ''{table}'' doesn''t exist'
     - 'no such table: {table}'
@@ -154,13 +154,13 @@
     title: 数据库缺少表、列或索引 {table}
     why: 程序已连接，但数据库结构比程序旧：没有执行迁移，或在其他数据库或 schema 中执行。
     fix: 以 Job 或 Init 容器执行程序的迁移，并核对数据库名称。
-  sample:
+  samples:
     - 'ERROR:  relation "orders" does not exist at character 15'
     - 'Table ''shop.orders'' doesn''t exist'
 
 - id: db-first-migration
   severity: harmless
-  says:
+  patterns:
     - 'relation "migration_model" does not exist'
     - 'relation "public.migration_model" does not exist'
     - 'relation "databasechangelog" does not exist'
@@ -175,11 +175,11 @@
     title: 首次启动时属于正常：程序在检查其数据表是否已存在
     why: Keycloak 等使用 Liquibase 的程序随后会创建这些表。
     fix: 无需处理。如果程序退出，原因见它自己的日志。
-  sample: 'ERROR:  relation "migration_model" does not exist at character 25'
+  samples: 'ERROR:  relation "migration_model" does not exist at character 25'
 
 - id: db-host-not-allowed
   severity: critical
-  says:
+  patterns:
     - 'no pg_hba.conf entry for host "{client}", user "{user}"'
     - 'no pg_hba.conf entry for replication connection from host "{client}", user "{user}"'
     - 'Host ''{client}'' is not allowed to connect to this'
@@ -196,12 +196,12 @@
     title: 数据库不允许从该地址登录：{client|其他主机}
     why: 常见原因是其规则中没有 Pod 网段，或要求 TLS 而客户端没有使用。
     fix: 加入 Pod 网段（pg_hba.conf 或 MySQL 用户的 host），或使用 TLS 连接。RabbitMQ 请新建用户，不要用 guest；Redis 请设置密码。
-  sample:
+  samples:
     - 'FATAL:  no pg_hba.conf entry for host "10.244.1.7", user "shop", database "shop", no encryption'
 
 - id: db-right-missing
   severity: warning
-  says:
+  patterns:
     - 'permission denied for table {table}'
     - 'permission denied for schema {table}'
     - 'permission denied for relation {table}'
@@ -224,12 +224,12 @@
     title: 登录成功，但该用户无权使用：{table|所需对象}
     why: 先前的授权不包含其他用户之后创建的表。
     fix: 只授予所需权限，例如对该表 GRANT SELECT, INSERT。PostgreSQL 15 及以上版本需要对 schema 授予 CREATE。
-  sample:
+  samples:
     - 'ERROR:  permission denied for schema public'
 
 - id: db-login-method
   severity: critical
-  says:
+  patterns:
     - 'Authentication method ''caching_sha2_password'' … cannot be loaded'
     - 'Authentication plugin ''{plugin}'' cannot be loaded'
     - 'Client does not support authentication protocol requested by server'
@@ -246,12 +246,12 @@
     title: 客户端不支持数据库要求的登录方式
     why: 旧驱动不支持较新的密码格式 caching_sha2_password 和 SCRAM，或服务器只接受 TLS 连接。
     fix: 升级驱动或客户端。如果提示“insecure transport”，请使用 TLS 连接；提示“Public Key Retrieval”时也可以，或在可信网络中设置 allowPublicKeyRetrieval=true。
-  sample:
+  samples:
     - 'java.sql.SQLNonTransientConnectionException: Public Key Retrieval is not allowed'
 
 - id: pg-dump-too-old
   severity: critical
-  says:
+  patterns:
     - 'pg_dump: server version: {server} …; pg_dump version: {client}'
     - 'pg_dump: aborting because of server version mismatch'
     - 'pg_dump: error: aborting because of server version mismatch'
@@ -266,13 +266,13 @@
     fix: 使用客户端大版本不低于服务器的镜像，并让两者一起升级。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'pg_dump: server version: 17.2 (Debian 17.2-1.pgdg120+1); pg_dump version: 16.6'
     - 'pg_dump: error: aborting because of server version mismatch'
 
 - id: db-address-invalid
   severity: critical
-  says:
+  patterns:
     - 'Invalid scheme, expected connection string to start with'
     - 'Could not parse SQLAlchemy URL from'
     - 'Can''t load plugin: sqlalchemy.dialects:{driver}'
@@ -293,12 +293,12 @@
     fix: 修正 Pod 的 Secret 或 env 中的连接字符串。Base64 编码的值末尾不能带换行符。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MongoParseError: Invalid scheme, expected connection string to start with "mongodb://" or "mongodb+srv://"'
 
 - id: db-connections-full
   severity: warning
-  says:
+  patterns:
     - 'sorry, too many clients already'
     - 'remaining connection slots are reserved for'
     - 'too many connections for role "{user}"'
@@ -316,12 +316,12 @@
     title: 数据库不再接受新连接
     why: 每个副本都有自己的连接池：“副本数 × 池大小”超过了服务器上限。
     fix: 减小连接池，或在前面加 PgBouncer 之类的连接池代理。只有内存足够时才调高 max_connections。
-  sample:
+  samples:
     - 'FATAL:  sorry, too many clients already'
 
 - id: db-starting
   severity: harmless
-  says:
+  patterns:
     - 'the database system is starting up'
     - 'the database system is not yet accepting connections'
     - 'LOADING Redis is loading the dataset in memory'
@@ -336,12 +336,12 @@
     title: 短时出现无害：数据库正在启动或停止
     why: 崩溃之后或数据较多时需要几分钟。
     fix: 无需处理。如果持续出现，查看数据库日志，并配置时间足够的启动探针。
-  sample:
+  samples:
     - 'FATAL:  the database system is starting up'
 
 - id: db-client-gone
   severity: info
-  says:
+  patterns:
     - 'terminating connection due to administrator command'
     - 'unexpected EOF on client connection with an open transaction'
     - 'could not receive data from client: Connection reset by peer'
@@ -358,12 +358,12 @@
     title: 数据库的某个客户端没有正常断开
     why: Pod 重启、健康检查和被切断的空闲连接都会造成。
     fix: 零星出现无需处理。大量出现时，检查客户端的重启情况和空闲超时。
-  sample:
+  samples:
     - 'LOG:  unexpected EOF on client connection with an open transaction'
 
 - id: db-connection-lost
   severity: warning
-  says:
+  patterns:
     - 'server closed the connection unexpectedly'
     - 'MySQL server has gone away'
     - 'Lost connection to MySQL server'
@@ -383,12 +383,12 @@
     fix: 检查数据库 Pod 是否重启。如果没有，让连接池检测连接，并在空闲超时之前更新。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'com.mysql.cj.jdbc.exceptions.CommunicationsException: Communications link failure'
 
 - id: db-request-too-large
   severity: critical
-  says:
+  patterns:
     - 'Got a packet bigger than ''max_allowed_packet'''
     - 'is invalid. Size must be between 0 and'
   en:
@@ -399,12 +399,12 @@
     title: 程序一次发送给数据库的数据超过其允许的大小
     why: MySQL 的限制是 max_allowed_packet，MongoDB 每个文档为 16 MB。
     fix: 拆分数据。MySQL 可在服务器和客户端调高该限制。
-  sample:
+  samples:
     - 'ERROR 1153 (08S01): Got a packet bigger than ''max_allowed_packet'' bytes'
 
 - id: db-jdbc-no-connection
   severity: critical
-  says: 'Could not create connection to database server'
+  patterns: 'Could not create connection to database server'
   en:
     title: the program gets no connection to its MySQL server
     why: The line that begins with `Caused by` tells why.
@@ -415,12 +415,12 @@
     fix: 核对连接的主机、端口和用户；MySQL 8 请使用 Connector/J 8。
   next:
     - kubectl get svc -A
-  sample:
+  samples:
     - 'java.sql.SQLNonTransientConnectionException: Could not create connection to database server. Attempted reconnect 3 times. Giving up.'
 
 - id: rabbitmq-start-hidden
   severity: critical
-  says: 'Couldn''t start RabbitMQ in background'
+  patterns: 'Couldn''t start RabbitMQ in background'
   en:
     title: RabbitMQ did not start in time, and its image hides why
     why: Bitnami's start script gives it one to three minutes and does not print its log. Usual reasons are a slow node or disk, a volume that it may not write to, and memory.
@@ -431,12 +431,12 @@
     fix: 在 Chart 中将 image.debug 设为 true（即 BITNAMI_DEBUG=true），再查看下一次启动的日志。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'rabbitmq 20:11:42.76 ERROR ==> Couldn''t start RabbitMQ in background.'
 
 - id: nacos-no-database
   severity: critical
-  says:
+  patterns:
     - 'Nacos Server did not start because dumpservice bean construction failure'
     - '[db-error] master db'
     - '[master-db] master db not found'
@@ -450,14 +450,14 @@
     fix: 在集群内核对 Pod 的 MYSQL_SERVICE_… 变量，并把该版本 Nacos 的建表脚本导入数据库。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'ERROR Nacos Server did not start because dumpservice bean construction failure :'
     - 'ERROR [db-error] master db  down.'
 
 - id: nacos-start-failed
   severity: critical
-  rule: nacos-no-database nacos-no-members
-  says:
+  superseded_by: [nacos-no-database, nacos-no-members]
+  patterns:
     - 'Nacos failed to start, please see {file} for more details'
     - 'Startup errors : '
   en:
@@ -472,14 +472,14 @@
     - run: kubectl exec {pod} -- tail -n 50 /home/nacos/logs/nacos.log
       en: the last errors
       zh: 最后的错误
-  sample:
+  samples:
     - '2026-11-23 20:11:02,645 ERROR Nacos failed to start, please see /home/nacos/logs/nacos.log for more details.'
 
 # Data directories.
 
 - id: nacos-no-members
   severity: critical
-  says:
+  patterns:
     - 'UnknownHostException: jmenv.tbsite.net'
     - 'jmenv.tbsite.net'
     - 'unable to find local peer: {peer}'
@@ -493,12 +493,12 @@
     fix: Nacos：在 NACOS_SERVERS 中列出所有 Pod，格式为 nacos-0.HEADLESS-SERVICE.NAMESPACE.svc.cluster.local:8848；单节点时设置 MODE=standalone。RocketMQ：设置 NAMESRV_ADDR。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'com.alibaba.nacos.api.exception.NacosException: java.net.UnknownHostException: jmenv.tbsite.net'
 
 - id: db-data-locked
   severity: critical
-  says:
+  patterns:
     - 'lock file "{file}" already exists'
     - 'Unable to lock ./ibdata1'
     - 'Can''t lock aria control file ''{file}'''
@@ -525,7 +525,7 @@
     - run: kubectl get pods{all} -o wide
       en: whether two pods run
       zh: 是否有两个 Pod 在运行
-  sample:
+  samples:
     - 'FATAL:  lock file "postmaster.pid" already exists'
     - '[ERROR] [MY-012574] [InnoDB] Unable to lock ./ibdata1 error: 11'
     - 'opening storage failed: lock DB directory: resource temporarily unavailable'
@@ -533,7 +533,7 @@
 
 - id: db-data-other-release
   severity: critical
-  says:
+  patterns:
     - 'database files are incompatible with server'
     - 'The data directory was initialized by PostgreSQL version {old}, which is not compatible with this version {new}'
     - 'in 18+, these Docker images are configured to store database data'
@@ -557,14 +557,14 @@
     fix: 把镜像改回旧版本，数据完好。然后在备份后按文档升级：逐个主版本升级，或导出再导入。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'DETAIL:  The data directory was initialized by PostgreSQL version 14, which is not compatible with this version 16.3.'
     - '[ERROR] [MY-014061] [InnoDB] Invalid MySQL server downgrade: Cannot downgrade from 80407 to 80035. Downgrade is only permitted between patch releases.'
     - 'Can''t handle RDB format version 12'
 
 - id: mongodb-files-refused
   severity: critical
-  says:
+  patterns:
     - 'Failed to start up WiredTiger under any compatibility version'
     - 'Terminating.: {reason...}'
   en:
@@ -577,12 +577,12 @@
     fix: 将 fsGroup 设为镜像的用户，并避免使用 NFS。如果只是更换了镜像，请改回原来的版本。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to start up WiredTiger under any compatibility version. This may be due to an unsupported upgrade or downgrade.'
 
 - id: db-data-other-owner
   severity: critical
-  says:
+  patterns:
     - 'Read security file failed'
     - 'data directory "{directory}" has group or world access'
     - 'data directory "{directory}" has wrong ownership'
@@ -618,13 +618,13 @@
     fix: '以镜像预设的用户运行容器，设置匹配的 fsGroup 和 fsGroupChangePolicy: OnRootMismatch，并把数据放在卷的子目录中（PostgreSQL 设置 PGDATA）。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'FATAL:  data directory "/var/lib/postgresql/data" has wrong ownership'
     - 'Cookie file /var/lib/rabbitmq/.erlang.cookie must be accessible by owner only'
 
 - id: rabbitmq-cookie-directory
   severity: critical
-  says: 'Cookie file {file} is of type directory'
+  patterns: 'Cookie file {file} is of type directory'
   en:
     title: 'a directory stands where RabbitMQ expects its cookie file'
     why: A Secret or ConfigMap is mounted at {file} as a directory.
@@ -633,11 +633,11 @@
     title: RabbitMQ 的 cookie 文件位置上是一个目录
     why: Secret 或 ConfigMap 以目录形式挂载到了 {file}。
     fix: 用 `subPath` 挂载该键，或删除该挂载并设置 RABBITMQ_ERLANG_COOKIE。
-  sample:
+  samples:
     - 'Cookie file /var/lib/rabbitmq/.erlang.cookie is of type directory'
 - id: db-data-not-empty
   severity: critical
-  says:
+  patterns:
     - 'directory "{directory}" exists but is not empty'
     - 'specified but the data directory has files in it'
     - 'Found directory {directory}, ''lost+found'' is not in the form of topic-partition'
@@ -653,13 +653,13 @@
     fix: 使用子目录：volumeMount 的 subPath、PostgreSQL 的 PGDATA、Kafka 的 log.dirs。删除任何文件之前先查看内容。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'initdb: error: directory "/var/lib/postgresql/data" exists but is not empty'
     - '[ERROR] [MY-010457] [Server] --initialize specified but the data directory has files in it. Aborting.'
 
 - id: db-first-password-missing
   severity: critical
-  says:
+  patterns:
     - 'Database is uninitialized and superuser password is not specified'
     - 'Database is uninitialized and password option is not specified'
     - 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user'
@@ -677,13 +677,13 @@
     fix: 把密码放入 Secret，并以消息指出的变量传入。MYSQL_USER 不能是 root。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: Database is uninitialized and superuser password is not specified.'
     - '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified'
 
 - id: pg-checkpoint-missing
   severity: critical
-  says:
+  patterns:
     - 'could not locate required checkpoint record'
     - 'could not find redo location referenced by checkpoint record'
     - 'WAL ends before end of online backup'
@@ -697,12 +697,12 @@
     title: PostgreSQL 无法从备份启动：缺少该备份所需的 WAL
     why: restore_command 或归档没有提供这些文件。崩溃后残留的 backup_label 文件也会造成同样的结果。
     fix: 确认归档可以读取，且包含备份开始以来的 WAL。只有在没有进行恢复时，才能删除 backup_label。
-  sample:
+  samples:
     - 'FATAL:  could not locate required checkpoint record'
 
 - id: db-data-damaged
   severity: critical
-  says:
+  patterns:
     - 'Ignoring the redo log due to missing'
     - '[InnoDB] Assertion failure'
     - 'could not locate a valid checkpoint record'
@@ -741,12 +741,12 @@
     - run: kubectl get pvc,volumesnapshots{all}
       en: volumes and their snapshots
       zh: 卷及其快照
-  sample:
+  samples:
     - 'PANIC:  could not locate a valid checkpoint record'
 
 - id: redis-log-damaged
   severity: critical
-  says:
+  patterns:
     - 'Bad file format reading the append only file {file}: make a backup'
     - 'Bad file format reading the append only file'
     - 'Unexpected end of file reading the append only file {file}'
@@ -761,13 +761,13 @@
     title: Redis 无法启动：写入日志（AOF）已损坏
     why: 节点或 Pod 被强制终止，或磁盘写满时，日志被截断；通常只影响最后的写入。
     fix: 先备份 /data 中的文件。然后在挂载该卷的 Pod 中对所指文件执行 `redis-check-aof --fix`，它会截掉损坏处之后的内容。
-  sample:
+  samples:
     - 'Bad file format reading the append only file appendonly.aof.27.incr.aof: make a backup of your AOF file, then use ./redis-check-aof --fix <filename.manifest>'
 
 - id: db-volume-full
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Detected low-disk space condition, avoid starting the instance'
     - 'could not extend file "{file}": No space left on device'
     - 'could not write to file "{file}": No space left on device'
@@ -784,7 +784,7 @@
     - 'FORBIDDEN/12/index read-only'
     - 'Insufficient disk space detected in one or more pods'
     - 'Got error 28 from storage engine'
-  not: 'limit alarm cleared'
+  unless: 'limit alarm cleared'
   en:
     title: 'the database''s volume is full: it takes no more writes'
     why: Old data, write logs that a dead replica or failing archive still holds back, or simply growth.
@@ -795,14 +795,14 @@
     fix: 扩大 PVC；StorageClass 启用 allowVolumeExpansion 时可在线扩容。然后通过数据库删除旧数据，切勿直接删文件。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'ERROR:  could not extend file "base/16384/16397": No space left on device'
     - 'index [orders] blocked by: [TOO_MANY_REQUESTS/12/disk usage exceeded flood-stage watermark, index has read-only-allow-delete block]'
 
 - id: es-disk-watermark
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'high disk watermark [{limit}] exceeded on'
     - 'low disk watermark [{limit}] exceeded on'
   en:
@@ -815,14 +815,14 @@
     fix: 删除旧索引（ILM），扩大 PVC 或增加节点。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'high disk watermark [90%] exceeded on [x7Fq][es-0][/usr/share/elasticsearch/data] free: 1.9gb[9.8%], shards will be relocated away from this node'
 
 # Kernel limits and memory.
 
 - id: es-memory-maps
   severity: critical
-  says:
+  patterns:
     - 'max virtual memory areas vm.max_map_count [{current}] is too low, increase to at least [{needed}]'
     - 'vm.max_map_count [{current}] is too low'
   en:
@@ -837,12 +837,12 @@
     - node: sysctl vm.max_map_count
       en: the present limit
       zh: 当前上限
-  sample:
+  samples:
     - 'max virtual memory areas vm.max_map_count [65530] is too low, increase to at least [262144]'
 
 - id: es-bootstrap-checks
   severity: critical
-  says:
+  patterns:
     - 'bootstrap check failure [{number}] of [{count}]: {reason...}'
     - 'the default discovery settings are unsuitable for production use; {reason...}'
   en:
@@ -853,12 +853,12 @@
     title: Elasticsearch 拒绝启动：{reason}
     why: 下方几行列出每项检查。
     fix: '按检查结果逐项修正。单节点请设置 discovery.type: single-node。'
-  sample:
+  samples:
     - 'bootstrap check failure [1] of [1]: the default discovery settings are unsuitable for production use; at least one of [discovery.seed_hosts, discovery.seed_providers, cluster.initial_master_nodes] must be configured'
 
 - id: es-checks-summary
   severity: warning
-  says: 'bootstrap checks failed'
+  patterns: 'bootstrap checks failed'
   en:
     title: Elasticsearch refuses to start, because a check of its host or settings failed
     why: The lines below name each check.
@@ -867,12 +867,12 @@
     title: Elasticsearch 拒绝启动：主机或设置检查未通过
     why: 下方几行列出每项检查。
     fix: '按检查结果逐项修正。单节点请设置 discovery.type: single-node。'
-  sample:
+  samples:
     - 'ERROR: [1] bootstrap checks failed'
 
 - id: es-shard-limit
   severity: critical
-  says:
+  patterns:
     - 'shards, but this cluster currently has [{now}]/[{most}]'
   en:
     title: 'Elasticsearch takes no new index: {now} of {most} shards are in use'
@@ -882,12 +882,12 @@
     title: Elasticsearch 不再接受新索引：分片已使用 {now}，上限为 {most}
     why: 每个节点最多 1000 个分片，大量小索引会将其用尽。
     fix: 删除旧索引，减少分片数或使用索引生命周期策略。调高 cluster.max_shards_per_node 只能暂时缓解。
-  sample:
+  samples:
     - 'this action would add [2] total shards, but this cluster currently has [1000]/[1000] maximum shards open;'
 
 - id: es-document-refused
   severity: warning
-  says:
+  patterns:
     - 'failed to parse field [{field}] of type [{type}]'
     - 'Limit of total fields [{limit}] has been exceeded'
   en:
@@ -898,20 +898,20 @@
     title: Elasticsearch 拒绝与索引不符的文档
     why: 字段 {field|（见消息）} 最初是另一种类型，或者索引的不同字段过多。
     fix: 同一字段始终使用相同类型，并减少不同字段。修正在下一个新索引中生效。
-  sample:
+  samples:
     - 'failed to parse field [status] of type [long] in document with id ''7'''
 
 - id: es-noise
   severity: harmless
-  says:
+  patterns:
     - 'exception during geoip databases update'
     - 'this node is locked into cluster UUID … and will not attempt further cluster bootstrapping'
-  sample: 'exception during geoip databases update'
+  samples: 'exception during geoip databases update'
 
 - id: es-data-unavailable
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'all shards failed'
     - 'status changed from [YELLOW] to [RED]'
     - 'status changed from [GREEN] to [RED]'
@@ -925,12 +925,12 @@
     fix: 恢复缺失的节点。`GET _cluster/allocation/explain` 会说明原因。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'Cluster health status changed from [YELLOW] to [RED] (reason: [shards failed])'
 
 - id: opensearch-security-not-set-up
   severity: warning
-  says:
+  patterns:
     - 'OpenSearch Security not initialized'
     - 'Open Distro Security not initialized'
     - 'Not yet initialized (you may need to run securityadmin)'
@@ -945,12 +945,12 @@
     fix: 如果一直如此，确认集群已有主节点。securityadmin.sh 可以重建该索引，但会覆盖此后修改过的用户和角色。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'OpenSearch Security not initialized.'
 
 - id: kibana-not-ready
   severity: warning
-  says:
+  patterns:
     - 'Kibana server is not ready yet'
     - 'Action failed with … Retrying attempt {number} in {time} seconds'
     - 'License information could not be obtained from Elasticsearch'
@@ -964,12 +964,12 @@
     fix: 等待几分钟，然后查看 Kibana 的日志，其中有原因。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'Kibana server is not ready yet'
 
 - id: db-shared-memory-full
   severity: critical
-  says:
+  patterns:
     - 'could not resize shared memory segment "{segment}" to {size} bytes: No space left on device'
     - 'workers are out of shared memory'
   en:
@@ -980,13 +980,13 @@
     title: 程序的共享内存（/dev/shm）不足
     why: 容器默认只有 64 MB，PostgreSQL 的并行查询和 PyTorch 的数据加载进程会超出。卷并没有写满。
     fix: '在 /dev/shm 挂载 medium: Memory 的 emptyDir，并把其大小计入内存上限。'
-  sample:
+  samples:
     - 'ERROR:  could not resize shared memory segment "/PostgreSQL.1804289383" to 8388608 bytes: No space left on device'
     - 'RuntimeError: DataLoader worker (pid 210) is killed by signal: Bus error. It is possible that dataloader''s workers are out of shared memory.'
 
 - id: db-memory-full
   severity: warning
-  says:
+  patterns:
     - 'OOM command not allowed when used memory > ''maxmemory'''
     - 'Memory limit (total) exceeded'
     - '(total) memory limit exceeded'
@@ -995,7 +995,7 @@
     - 'circuit_breaking_exception'
     - 'memory resource limit alarm set on node {node}'
     - 'max_coordinating_and_primary_bytes='
-  not: 'alarm cleared'
+  unless: 'alarm cleared'
   en:
     title: the database has reached its own memory limit and refuses requests
     why: Clients get errors or have to wait.
@@ -1008,12 +1008,12 @@
     - run: kubectl top pods{all}
       en: what uses memory and CPU
       zh: 内存和 CPU 的占用情况
-  sample:
+  samples:
     - 'OOM command not allowed when used memory > ''maxmemory''.'
 
 - id: redis-kernel-hints
   severity: harmless
-  says:
+  patterns:
     - 'Memory overcommit must be enabled'
     - 'overcommit_memory is set to 0'
     - 'you have Transparent Huge Pages (THP) support enabled'
@@ -1028,12 +1028,12 @@
     title: 小型缓存可忽略：Redis 建议调整节点的内核设置
     why: 只有数据量大时，后台保存才可能因内存不足而失败。
     fix: 用作缓存时无需处理。数据量大时，在节点上设置 vm.overcommit_memory=1。
-  sample:
+  samples:
     - 'WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail under low memory condition.'
 
 - id: db-cpu-too-old
   severity: critical
-  says:
+  patterns:
     - 'requires a CPU with AVX support'
     - 'requires ARMv8.2-A or higher'
     - 'Illegal instruction'
@@ -1043,7 +1043,7 @@
     - 'exit code 132'
     - 'exited with code 132'
     - 'Instruction check fail. The CPU does not support {feature} instruction set'
-  not: ['segfault at', kernel]
+  unless: ['segfault at', kernel]
   en:
     title: the node's CPU lacks instructions that the program was built for
     why: MongoDB from 5.0 needs AVX, images based on RHEL 9 x86-64-v2. Virtual machines often show an old CPU model although the host has more.
@@ -1052,15 +1052,15 @@
     title: 节点的 CPU 缺少程序所需的指令集
     why: MongoDB 自 5.0 起需要 AVX，基于 RHEL 9 的镜像需要 x86-64-v2。虚拟机常常呈现较旧的 CPU 型号，尽管宿主机支持。
     fix: 把虚拟机的 CPU 类型设为 host，让 Pod 在其他节点上运行，或使用更早的版本或镜像（MongoDB 4.4）。
-  sample:
+  samples:
     - 'Illegal instruction (core dumped)'
     - 'Fatal glibc error: CPU does not support x86-64-v2'
     - 'WARNING: MongoDB 5.0+ requires a CPU with AVX support, and your current system does not appear to have that!'
 
 - id: sonarqube-search-ended
   severity: critical
-  rule: es-memory-maps
-  says: 'Process exited with exit value [{process}]: {code}'
+  superseded_by: es-memory-maps
+  patterns: 'Process exited with exit value [{process}]: {code}'
   en:
     title: 'SonarQube ends, because its process {process} did (exit value {code})'
     why: The process es is its Elasticsearch. Usual reasons are vm.max_map_count on the node, too little memory, and a volume that it may not write to.
@@ -1071,14 +1071,14 @@
     fix: '查看这一行之前的日志，或容器中的 logs/{process}.log。在每个节点上执行 `sysctl -w vm.max_map_count=524288` 即可满足 SonarQube。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '2026.11.23 20:11:02 WARN  app[][o.s.a.p.AbstractManagedProcess] Process exited with exit value [es]: 78'
 
 # Replicas, leaders, quorum.
 
 - id: db-write-to-replica
   severity: critical
-  says:
+  patterns:
     - 'You can''t write against a read only replica'
     - 'MongoServerError: not primary'
     - 'cannot execute {command...} in a read-only transaction'
@@ -1102,13 +1102,13 @@
     - run: kubectl get svc,endpoints{all}
       en: which Service leads to the primary
       zh: 哪个 Service 指向主库
-  sample:
+  samples:
     - 'ERROR:  cannot execute INSERT in a read-only transaction'
     - 'READONLY You can''t write against a read only replica.'
 
 - id: db-no-leader
   severity: critical
-  says:
+  patterns:
     - 'master not discovered yet'
     - 'master not discovered or elected yet'
     - 'MasterNotDiscoveredException'
@@ -1127,7 +1127,7 @@
     - 'no primary is available'
     - 'cluster_state:fail'
     - 'Timeout on wait for view after joining group'
-  not: 'etcd'
+  unless: 'etcd'
   en:
     title: 'the database cluster has no leader: too few members can talk to each other'
     why: It takes no writes until more than half of them reach each other.
@@ -1140,13 +1140,13 @@
     - run: kubectl get pods{all} -o wide
       en: which members are missing
       zh: 缺少哪些成员
-  sample:
+  samples:
     - 'master not discovered or elected yet, an election requires at least 2 nodes with ids from [a1, b2, c3]'
     - 'CLUSTERDOWN The cluster is down'
 
 - id: db-members-too-few
   severity: warning
-  says:
+  patterns:
     - 'Insufficient number of drives online'
     - 'NOT_ENOUGH_REPLICAS'
     - 'NotEnoughReplicasException'
@@ -1177,13 +1177,13 @@
     - run: kubectl get pods{all} -o wide
       en: which members are missing
       zh: 缺少哪些成员
-  sample:
+  samples:
     - 'org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.'
     - 'InvalidReplicationFactorException: Replication factor: 3 larger than available brokers: 1.'
 
 - id: db-member-of-other-cluster
   severity: critical
-  says:
+  patterns:
     - 'The Cluster ID {here} doesn''t match stored clusterId'
     - 'Configured brokerId {here} doesn''t match stored brokerId'
     - 'Configured broker.id {here} doesn''t match stored broker.id'
@@ -1209,13 +1209,13 @@
     fix: 确认哪一方保存着有效数据并保留它。只有数据在别处有副本的成员才可清空，让它重新同步。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'kafka.common.InconsistentClusterIdException: The Cluster ID MGgNXvf7SjC4WRhDclLxUQ doesn''t match stored clusterId Some(RmjKbi6NQNyiFcWY4rsUbA) in meta.properties.'
     - 'CRITICAL: system ID mismatch, node db-1 belongs to a different cluster: 7527332087491039359 != 7527757238893566933'
 
 - id: galera-not-last
   severity: critical
-  says:
+  patterns:
     - 'It may not be safe to bootstrap the cluster from this node'
     - 'failed to open gcomm backend connection'
     - 'failed to reach primary view'
@@ -1235,12 +1235,12 @@
     - run: kubectl get pods{all} -o wide
       en: which members run
       zh: 哪些成员在运行
-  sample:
+  samples:
     - '[ERROR] WSREP: It may not be safe to bootstrap the cluster from this node. It was not the last one to leave the cluster and may not contain all the updates.'
 
 - id: galera-copy-failed
   severity: critical
-  says:
+  patterns:
     - 'SST script aborted with error {code}'
     - 'Failed to read uuid:seqno from joiner script'
     - 'Application state transfer failed'
@@ -1257,12 +1257,12 @@
     fix: 原因见前面几行和 donor 的日志。排除后重启该成员。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '[ERROR] [MY-000000] [WSREP] SST script aborted with error 1 (Operation not permitted)'
 
 - id: db-replica-too-far-behind
   severity: warning
-  says:
+  patterns:
     - 'requested WAL segment {segment} has already been removed'
     - 'Cannot replicate because the master purged required binary logs'
     - 'Got fatal error 1236 from'
@@ -1284,12 +1284,12 @@
     fix: 如果有仅存于该副本的写入，先将其保存。然后让它重新完整同步（多数 Operator 会在删除其 Pod 和 PVC 后自动进行），并在主库保留更多日志，或使用复制槽。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 000000010000000200000069 has already been removed'
 
 - id: pg-slot-missing
   severity: info
-  says: 'replication slot "{slot}" does not exist'
+  patterns: 'replication slot "{slot}" does not exist'
   en:
     title: the PostgreSQL primary has no replication slot {slot}
     why: After a change of the primary, Patroni and operators make the slots of replicas anew. A slot for logical replication (Debezium, subscriptions) may be lost.
@@ -1300,12 +1300,12 @@
     fix: 等待一分钟。如果一直如此，请创建该复制槽；新建逻辑复制槽后，需要重新同步数据。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'FATAL:  could not start WAL streaming: ERROR:  replication slot "pg_1" does not exist'
 
 - id: pg-standby-settings
   severity: critical
-  says:
+  patterns:
     - 'recovery aborted because of insufficient parameter settings'
     - 'hot standby is not possible because {setting} = '
   en:
@@ -1318,12 +1318,12 @@
     fix: 调高时先改副本再改主节点，调低时顺序相反。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'FATAL:  recovery aborted because of insufficient parameter settings'
 
 - id: patroni-copy-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to bootstrap from {part} ''{member}'''
     - 'Error when fetching backup: pg_basebackup exited with code'
     - 'Error creating replica using method {method}'
@@ -1337,12 +1337,12 @@
     fix: 前面几行说明了具体原因。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'ERROR: failed to bootstrap from leader ''pg-0'''
 
 - id: patroni-init-failed
   severity: critical
-  says:
+  patterns:
     - 'PatroniFatalException: … Failed to bootstrap cluster'
     - 'removing initialize key after failed attempt to bootstrap the cluster'
   en:
@@ -1355,13 +1355,13 @@
     fix: 原因见此前 PostgreSQL 输出的几行。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'patroni.exceptions.PatroniFatalException: ''Failed to bootstrap cluster'''
 
 - id: patroni-waits-for-leader
   severity: info
-  level: info
-  says: 'waiting for leader to bootstrap'
+  matches_info: true
+  patterns: 'waiting for leader to bootstrap'
   en:
     title: PostgreSQL waits for a leader, and no member has become one yet
     why: Normal while the first member sets itself up. If all members keep waiting, none has data any more, but Patroni still holds the old state of the cluster.
@@ -1372,13 +1372,13 @@
     fix: 查看其他成员的日志。如果都在等待，请从备份恢复为新集群，或执行 `patronictl remove` 后以空集群启动。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '2026-01-05 10:00:01,123 INFO: waiting for leader to bootstrap'
 
 - id: patroni-no-dcs
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'self because DCS is not accessible'
   en:
     title: 'PostgreSQL takes no more writes: Patroni does not reach the API server or etcd'
@@ -1388,12 +1388,12 @@
     title: PostgreSQL 不再接受写入：Patroni 无法访问 API 服务器或 etcd
     why: 没有该存储，它无法判断是否已有其他成员成为领导者。
     fix: 检查该 Pod 能否访问 API 服务器。恢复后该成员会自行恢复。
-  sample:
+  samples:
     - 'demoting self because DCS is not accessible and I was a leader'
 
 - id: zalando-no-role
   severity: critical
-  says:
+  patterns:
     - 'pod labels error: still failing'
     - 'pod label wait timeout'
   en:
@@ -1406,12 +1406,12 @@
     fix: 查看数据库 Pod 的日志。
   next:
     - kubectl get pods{all} -L spilo-role
-  sample:
+  samples:
     - 'could not create cluster: pod labels error: still failing after 200 retries'
 
 - id: redis-cannot-save
   severity: critical
-  says:
+  patterns:
     - 'MISCONF Redis is configured to save RDB snapshots'
     - 'MISCONF Valkey is configured to save RDB snapshots'
     - 'Failed opening the temp RDB file {file} (in server root dir {directory}) for saving: {reason...}'
@@ -1432,12 +1432,12 @@
     fix: 解决该原因：扩大 PVC，删除 Pod 以重新挂载卷，设置 fsGroup，或调高内存上限。纯缓存可以关闭保存（save ""）。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
 
 - id: redis-master-unknown
   severity: critical
-  says:
+  patterns:
     - 'Unable to connect to MASTER: Invalid argument'
     - 'Connecting to MASTER :0'
   en:
@@ -1450,12 +1450,12 @@
     fix: 确认多数 Sentinel 正在运行且认定同一主节点，然后重启该 Pod。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '# Unable to connect to MASTER: Invalid argument'
 
 - id: redis-sentinel-no-master
   severity: warning
-  says:
+  patterns:
     - '+sdown master {name} {address}'
     - '+odown master {name} {address}'
   en:
@@ -1468,12 +1468,12 @@
     fix: 确认 Redis Pod 正在运行。如果所有 Pod 同时重启过，请一并重启 Sentinel，使其忘掉旧地址。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - '1:X 09 Jan 2020 07:29:14.972 # +sdown master mymaster 10.0.3.4 6379'
 
 - id: redis-replica-cut-off
   severity: warning
-  says:
+  patterns:
     - 'Error condition on socket for SYNC: {reason...}'
     - 'MASTERDOWN Link with MASTER is down'
     - 'I/O error reading bulk count from MASTER: {reason...}'
@@ -1490,12 +1490,12 @@
     fix: Sentinel 或 Operator 会在一两分钟内更正；否则请重启该副本。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'Error condition on socket for SYNC: No route to host'
 
 - id: redis-cluster-client
   severity: critical
-  says:
+  patterns:
     - '(error) MOVED {slot} {address}'
     - 'Error: MOVED {slot} {address}'
     - 'JedisMovedDataException'
@@ -1508,13 +1508,13 @@
     title: Redis 以集群方式运行，而程序把它当作单个服务器
     why: 该键在另一个成员上，客户端没有跟随重定向。CROSSSLOT 表示一条命令使用了多个成员上的键。
     fix: 在客户端启用集群模式，或使用 `redis-cli -c`。对于 CROSSSLOT，为同一条命令中的键使用相同的 hash tag。
-  sample:
+  samples:
     - '(error) MOVED 3999 10.2.1.8:6379'
 
 - id: mongodb-not-in-state
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'The Agent in the Pod ''{member}'' hasn''t reached the goal state yet'
     - 'ReplicaSet is not yet ready, retrying in'
   en:
@@ -1527,12 +1527,12 @@
     fix: 查看该 Pod 中 mongod 和 mongodb-agent 容器的日志。
   next:
     - kubectl logs {member} --all-containers --tail=50
-  sample:
+  samples:
     - 'The Agent in the Pod ''shop-db-0'' hasn''t reached the goal state yet (goal: 1, agent: -1)'
 
 - id: mongodb-not-initiated
   severity: critical
-  says:
+  patterns:
     - 'no replset config has been received'
     - 'NotYetInitialized'
     - 'No host described in new configuration'
@@ -1545,13 +1545,13 @@
     title: MongoDB 副本集从未初始化
     why: 成员在运行，但没有配置它们属于同一个副本集，或者为成员填写的地址不指向其自身的 Pod。
     fix: 在其中一个成员上执行一次 rs.initiate()，或查看负责此事的 Operator 的日志。
-  sample:
+  samples:
     - 'MongoServerError: no replset config has been received'
 
 - id: db-no-server-found
   severity: critical
-  rule: connection-refused connection-refused-localhost connection-timed-out no-route-to-host host-unknown pod-name-unknown dns-no-answer db-password-refused db-missing connection-not-made
-  says:
+  superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing, connection-not-made]
+  patterns:
     - 'Unable to contact any seeds'
     - 'Could not reach any contact point'
     - 'Timed out waiting for a node assignment'
@@ -1600,14 +1600,14 @@
     fix: 确认 Pod 在运行，且地址指向其 Service。然后检查集群对外公布的地址。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - '[Producer clientId=shop] Connection to node -1 (kafka/10.96.0.30:9092) could not be established. Node may not be available.'
     - 'pymongo.errors.ServerSelectionTimeoutError: mongo-0.mongo: timed out'
     - 'RabbitMQ.Client.Exceptions.BrokerUnreachableException: None of the specified endpoints were reachable'
 
 - id: cassandra-no-seeds
   severity: critical
-  says:
+  patterns:
     - 'The seed provider lists no seeds'
     - 'Seed provider couldn''t lookup host {host}'
   en:
@@ -1620,12 +1620,12 @@
     fix: 修正 CASSANDRA_SEEDS，并在无头 Service 上设置 publishNotReadyAddresses。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - 'Exception encountered during startup: The seed provider lists no seeds.'
 
 - id: zookeeper-silent
   severity: warning
-  says:
+  patterns:
     - 'Client session timed out, have not heard from server in {time} for'
     - 'Coordination::Exception: Connection loss'
     - 'KeeperErrorCode = ConnectionLoss'
@@ -1644,12 +1644,12 @@
     fix: 恢复其 Pod；如果该程序仍使用旧地址，再将其重启。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - 'WARN Client session timed out, have not heard from server in 8003ms for sessionid 0x100a7 (org.apache.zookeeper.ClientCnxn)'
 
 - id: wordpress-no-database
   severity: critical
-  says:
+  patterns:
     - 'Error establishing a database connection'
   en:
     title: WordPress cannot open its database
@@ -1661,14 +1661,14 @@
     fix: 核对 WORDPRESS_DB_HOST、_USER、_PASSWORD、_NAME 与数据库是否一致。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - 'Error establishing a database connection'
 
 # One product each.
 
 - id: db-config-wrong
   severity: critical
-  says:
+  patterns:
     - 'configuration file "{file}" contains errors'
     - 'unrecognized configuration parameter "{option}" in file "{file}"'
     - 'unknown variable ''{option}'''
@@ -1682,7 +1682,7 @@
     - 'Found option without preceding group in config file'
     - 'failed_to_prepare_configuration'
     - 'exited with reason: {{error,not_json}}'
-  not: 'VM'
+  unless: 'VM'
   en:
     title: 'the database does not start: {option|a line of its configuration} is wrong'
     why: The setting is misspelled, names a file that cannot be used, or this release does not have it any more, as after an update of the image.
@@ -1693,12 +1693,12 @@
     fix: 在 ConfigMap 或 args 中修正或删除它，前后几行会指明文件和行号。然后重启 Pod。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'mysqld: [ERROR] unknown variable ''query_cache_size=0''.'
 
 - id: nats-nobody-answers
   severity: warning
-  says:
+  patterns:
     - 'no responders available for request'
     - 'nats: no response from stream'
     - 'JetStream not enabled'
@@ -1712,12 +1712,12 @@
     fix: 确认应答程序正在运行，且使用相同的主题和账号；对于 JetStream，在服务器上启用 jetstream.enabled。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'nats: no responders available for request'
 
 - id: kafka-not-formatted
   severity: critical
-  says:
+  patterns:
     - 'No `meta.properties` found in {directory}'
     - 'No readable meta.properties files found'
     - 'Error: KAFKA_PROCESS_ROLES is not set'
@@ -1736,12 +1736,12 @@
     fix: 按镜像文档设置 process.roles、固定的集群 ID 和 advertised.listeners。卷为空时先执行 `kafka-storage.sh format`。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'org.apache.kafka.common.KafkaException: No `meta.properties` found in /var/lib/kafka/data (have you run `kafka-storage.sh` to format the directory?)'
 
 - id: kafka-directory-failed
   severity: critical
-  says:
+  patterns:
     - 'because all log dirs in {directory} have failed'
     - 'Error while writing to checkpoint file {directory}'
     - 'Stopping serving logs in dir {directory}'
@@ -1756,12 +1756,12 @@
     fix: 找到最早的错误。扩大 PVC 或设置 fsGroup；磁盘损坏时，让该 broker 从其他 broker 重新同步数据。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'ERROR Shutdown broker because all log dirs in /var/lib/kafka/data have failed (kafka.log.LogManager)'
 
 - id: kafka-stops
   severity: critical
-  says: 'Encountered fatal fault: {reason...}'
+  patterns: 'Encountered fatal fault: {reason...}'
   en:
     title: 'Kafka stops: {reason}'
     why: A broker or controller ends at such a fault.
@@ -1772,12 +1772,12 @@
     fix: 随后几行中的异常给出原因。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - '[2026-01-05 10:00:00,000] ERROR Encountered fatal fault: Error starting LogManager (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)'
 
 - id: kafka-old-session
   severity: warning
-  says:
+  patterns:
     - 'Error while creating ephemeral at {path}, node already exists'
   en:
     title: ZooKeeper still holds the former session of this Kafka broker
@@ -1789,12 +1789,12 @@
     fix: 等待下一次重启。如果一直如此，请为每个 broker 设置不同的 id。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'ERROR Error while creating ephemeral at /brokers/ids/0, node already exists and owner ''72'' does not match current session ''73'' (kafka.zk.KafkaZkClient)'
 
 - id: kafka-topic-missing
   severity: warning
-  says:
+  patterns:
     - 'UNKNOWN_TOPIC_OR_PARTITION'
     - 'UnknownTopicOrPartitionException'
     - 'Topic {topic} not present in metadata after {time} ms'
@@ -1808,12 +1808,12 @@
     title: Kafka 中还没有该主题：{topic|所请求的主题}
     why: 从未创建、名称写错，或刚刚创建；后一种情况下警告会自行消失。
     fix: 创建该主题（使用 Strimzi 时为 KafkaTopic）。如果已存在，检查其分区是否有领导者：所有 broker 都应运行。
-  sample:
+  samples:
     - 'org.apache.kafka.common.errors.TimeoutException: Topic orders not present in metadata after 60000 ms.'
 
 - id: kafka-connect-plugin-missing
   severity: critical
-  says: 'Failed to find any class that implements Connector and which name matches {class}'
+  patterns: 'Failed to find any class that implements Connector and which name matches {class}'
   en:
     title: Kafka Connect has no plugin {class}
     why: The image lacks it, or it is not under plugin.path.
@@ -1824,12 +1824,12 @@
     fix: 构建包含该插件的镜像（Strimzi 中使用 KafkaConnect 的 `build`），或修正类名。
   next:
     - kubectl get kafkaconnects{all}
-  sample:
+  samples:
     - 'org.apache.kafka.connect.errors.ConnectException: Failed to find any class that implements Connector and which name matches io.debezium.connector.postgresql.PostgresConnector, available connectors are:'
 
 - id: rocketmq-topic-unknown
   severity: critical
-  says:
+  patterns:
     - 'No route info of this topic, {topic}'
     - 'No route info of this topic: {topic}'
   en:
@@ -1840,12 +1840,12 @@
     title: 'RocketMQ 中没有主题 {topic} 的路由信息'
     why: 主题未创建，或没有 Broker 注册到客户端所用的 NameServer。
     fix: 在 Broker 日志中确认已注册，再创建主题（`mqadmin updateTopic`），或开启 autoCreateTopicEnable。
-  sample:
+  samples:
     - 'org.apache.rocketmq.client.exception.MQClientException: No route info of this topic, orders'
 
 - id: kafka-consumer-slow
   severity: warning
-  says:
+  patterns:
     - 'CommitFailedException'
     - 'consumer poll timeout has expired'
     - 'Offset commit cannot be completed since the consumer is not part of an active group'
@@ -1861,12 +1861,12 @@
     title: Kafka 拒绝了客户端：处理过慢，或消息过大
     why: 消费者必须在 max.poll.interval.ms（5 分钟）内再次拉取。消息默认上限为 1 MB。
     fix: 减少单次拉取的记录数（max.poll.records）或加快处理。消息较大时，调高主题的 max.message.bytes 和生产者的 max.request.size。
-  sample:
+  samples:
     - 'org.apache.kafka.clients.consumer.CommitFailedException: Offset commit cannot be completed since the consumer is not part of an active group for auto partition assignment'
 
 - id: zookeeper-id-wrong
   severity: critical
-  says:
+  patterns:
     - 'My id {id} not in the peer list'
     - 'serverid {id} is not a number'
     - 'No snapshot found, but there are log entries'
@@ -1880,12 +1880,12 @@
     title: ZooKeeper 无法启动：配置与其卷不符
     why: 文件 myid 中的数字必须是某个 server.N 的编号。从 3.4 升级后，缺少快照也会被拒绝。
     fix: 修正 myid 或服务器列表；在 StatefulSet 中它是 Pod 序号加一。缺少快照时，仅在一次启动中设置 snapshot.trust.empty=true。
-  sample:
+  samples:
     - 'java.lang.RuntimeException: My id 4 not in the peer list'
 
 - id: rabbitmq-waits-for-peers
   severity: critical
-  says:
+  patterns:
     - 'timeout_waiting_for_tables'
     - 'Waiting for Mnesia tables for {time} ms, {number} retries left'
     - 'Error while waiting for Mnesia tables'
@@ -1901,13 +1901,13 @@
     fix: '设置 podManagementPolicy: Parallel，让所有成员同时启动。`rabbitmqctl force_boot` 可让一个成员单独启动，但可能丢失其他成员的消息。'
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '[warning] Error while waiting for Mnesia tables: {timeout_waiting_for_tables,[''rabbit@mq-1''],[rabbit_user]}'
 
 - id: neo4j-waits-for-members
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Attempting to connect to the other cluster members before continuing'
     - 'waiting for a total of {number} core members'
     - 'Waiting for bootstrap by other instance'
@@ -1921,12 +1921,12 @@
     fix: '让所有成员同时启动，并在其无头 Service 中设置 `publishNotReadyAddresses: true`。'
   next:
     - kubectl get pods,endpointslices{all}
-  sample:
+  samples:
     - 'INFO  Attempting to connect to the other cluster members before continuing...'
 
 - id: neo4j-setting-unknown
   severity: critical
-  says: 'Unrecognized setting. No declared setting with name: {setting}'
+  patterns: 'Unrecognized setting. No declared setting with name: {setting}'
   en:
     title: Neo4j does not know the setting {setting}
     why: Its image reads every variable NEO4J_… as a setting, also those that Kubernetes adds for a Service named neo4j.
@@ -1937,12 +1937,12 @@
     fix: '在 Pod 中设置 `enableServiceLinks: false`、重命名该变量，或修正设置名称。'
   next:
     - kubectl get svc{all}
-  sample:
+  samples:
     - 'Failed to read config: Unrecognized setting. No declared setting with name: PORT.7687.TCP.PORT'
 
 - id: neo4j-memory-too-big
   severity: critical
-  says: 'Invalid memory configuration - exceeds physical memory'
+  patterns: 'Invalid memory configuration - exceeds physical memory'
   en:
     title: Neo4j is set to use more memory than it has
     why: Heap and page cache together must fit into the container's limit.
@@ -1953,12 +1953,12 @@
     fix: 调低 server.memory.heap.max_size 和 server.memory.pagecache.size，或调高上限。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'ERROR Invalid memory configuration - exceeds physical memory. Check the configured values for server.memory.pagecache.size and server.memory.heap.max_size'
 
 - id: rabbitmq-peers-not-read
   severity: critical
-  says:
+  patterns:
     - 'Failed to fetch a list of nodes from Kubernetes API: {reason...}'
     - 'Failed to get nodes from k8s - {reason...}'
     - 'rabbit_peer_discovery_k8s:make_request'
@@ -1972,12 +1972,12 @@
     fix: 为该服务账号授予 endpoints 的 `get` 权限，或修正其配置中的 Service 名称。
   next:
     - kubectl get services,rolebindings{all}
-  sample:
+  samples:
     - 'Failed to fetch a list of nodes from Kubernetes API: 403'
 
 - id: rabbitmq-own-name
   severity: critical
-  says: 'epmd error for host {host}: {reason...}'
+  patterns: 'epmd error for host {host}: {reason...}'
   en:
     title: 'RabbitMQ does not start: it cannot reach its own pod as {host}'
     why: 'The port mapper epmd gives this error: {reason}. The name comes from the headless Service, and port 4369 must be open.'
@@ -1988,12 +1988,12 @@
     fix: '为无头 Service 设置 `publishNotReadyAddresses: true`，在 Pod 中检查 DNS，并在 NetworkPolicy 中放行 4369 端口。'
   next:
     - kubectl get svc,endpointslices{all}
-  sample:
+  samples:
     - 'ERROR: epmd error for host rabbit-0.rabbit.shop: timeout (timed out)'
 
 - id: rabbitmq-node-down
   severity: warning
-  says:
+  patterns:
     - 'unable to perform an operation on node'
     - 'unable to connect to node … nodedown'
     - 'Could not auto-cluster with node … nodedown'
@@ -2009,12 +2009,12 @@
   next:
     - kubectl logs {pod}
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'Error: unable to perform an operation on node ''rabbit@mq-0.mq.shop''. Please see diagnostics information and suggestions below.'
 
 - id: rabbitmq-cookie-differs
   severity: critical
-  says:
+  patterns:
     - 'Connection attempt from disallowed node {member}'
     - 'Connection attempt from node {member} rejected. Invalid challenge reply'
     - 'please check the Erlang cookie'
@@ -2029,13 +2029,13 @@
     fix: 让所有成员重新使用相同的 cookie：在 Secret 中恢复旧值，然后重启 Pod。
   next:
     - kubectl get secrets{all}
-  sample:
+  samples:
     - '** Connection attempt from disallowed node ''rabbitmqcli-1384-rabbit@mq-1'' **'
     - '* Authentication failed (rejected by the remote node), please check the Erlang cookie'
 
 - id: rabbitmq-declared-otherwise
   severity: warning
-  says:
+  patterns:
     - 'PRECONDITION_FAILED - inequivalent arg ''{argument}'' for {what...} in vhost'
     - 'PRECONDITION_FAILED - delivery acknowledgement on channel {channel} timed out'
     - 'PRECONDITION_FAILED - unknown delivery tag'
@@ -2050,12 +2050,12 @@
     title: RabbitMQ 关闭了通道，程序的声明与现有的不一致：{what|队列}
     why: 程序声明队列时的选项（{argument|如类型}）与现有队列不同，使用了不存在的队列，或确认消息过迟。
     fix: 在所有程序中使用相同选项。队列选项不能修改：新建队列并迁移消息。
-  sample:
+  samples:
     - 'PRECONDITION_FAILED - inequivalent arg ''durable'' for queue ''orders'' in vhost ''/'': received ''false'' but current is ''true'''
 
 - id: db-pod-not-in-headless
   severity: warning
-  says: '{headless} does not contain the IP of this pod: {ip}'
+  patterns: '{headless} does not contain the IP of this pod: {ip}'
   en:
     title: 'DNS does not list this pod under {headless}, and its start script waits for that'
     why: Normal for some seconds. If it lasts, the headless Service selects other labels, or lists only ready pods.
@@ -2066,12 +2066,12 @@
     fix: '将其选择算符与 Pod 的标签对照，并设置 `publishNotReadyAddresses: true`。'
   next:
     - kubectl get svc,endpointslices{all}
-  sample:
+  samples:
     - 'WARN  ==> cache-headless.shop.svc.cluster.local does not contain the IP of this pod: 10.244.1.9'
 
 - id: minio-drives-not-usable
   severity: critical
-  says:
+  patterns:
     - 'Unable to initialize backend: {reason...}'
     - 'Expected number of all hosts … to be remote'
     - 'Unable to validate credentials inherited from the shell environment'
@@ -2089,12 +2089,12 @@
     fix: 为卷设置 fsGroup；不要用新镜像启动它无法读取的数据；修正 Secret 中的凭据。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'ERROR Unable to initialize backend: Unable to write to the backend: file access denied'
 
 - id: s3-key-refused
   severity: critical
-  says:
+  patterns:
     - 'SignatureDoesNotMatch'
     - 'InvalidAccessKeyId'
     - 'Unable to locate credentials'
@@ -2122,12 +2122,12 @@
     fix: 检查 Secret 以及变量 AWS_ACCESS_KEY_ID 和 AWS_SECRET_ACCESS_KEY，或服务账号上的角色注解。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'botocore.exceptions.NoCredentialsError: Unable to locate credentials'
 
 - id: s3-access-denied
   severity: critical
-  says:
+  patterns:
     - 'from ListObjects on {bucket}: Access Denied'
     - 'AccessDenied: Access Denied'
     - '(AccessDenied) when calling'
@@ -2139,12 +2139,12 @@
     title: 对象存储拒绝访问该存储桶
     why: 密钥有效，但其用户或角色缺少权限。如果还缺少列出权限，S3 对不存在的文件也会这样应答。
     fix: 允许对存储桶执行 s3:ListBucket，对其内容执行 s3:GetObject 和 s3:PutObject。
-  sample:
+  samples:
     - 'An error occurred (AccessDenied) when calling the GetObject operation: Access Denied'
 
 - id: s3-object-missing
   severity: warning
-  says:
+  patterns:
     - 'The specified key does not exist'
     - 'NoSuchKey'
     - 'Failed to fetch model. No model found in {file}'
@@ -2156,12 +2156,12 @@
     title: 对象存储中没有{file|所请求的}文件
     why: 文件从未上传或已被删除，或者路径或存储桶写错。
     fix: 列出存储桶的内容并核对路径，注意大小写和开头的斜杠。
-  sample:
+  samples:
     - 'failed to get file: The specified key does not exist.'
 
 - id: s3-endpoint-invalid
   severity: critical
-  says:
+  patterns:
     - 'does not follow ip address or domain name standards'
     - 'url cannot have fully qualified paths'
   en:
@@ -2172,12 +2172,12 @@
     title: 对象存储的地址不是单纯的主机名
     why: 缺少主机名、主机名中有下划线，或多了协议或路径。
     fix: 写成 `host:port`，不带 https:// 和路径。
-  sample:
+  samples:
     - 'error syncing ''shop/store'': Endpoint: :9000 does not follow ip address or domain name standards.'
 
 - id: s3-region-wrong
   severity: critical
-  says:
+  patterns:
     - 'BucketRegionError: incorrect region'
     - 'the region ''{region}'' is wrong; expecting'
     - 'the region is wrong; expecting'
@@ -2190,13 +2190,13 @@
     title: 存储桶所在区域与设置的 {region|区域} 不同
     why: 请求按区域签名，而存储只接受自己的区域。
     fix: 在程序设置中填写存储桶的实际区域。MinIO 未更改时为 us-east-1。
-  sample:
+  samples:
     - 'BucketRegionError: incorrect region, the bucket is not in ''eu-west-1'' region at endpoint '''''
     - 'AuthorizationHeaderMalformed: The authorization header is malformed; the region ''eu'' is wrong; expecting ''us-east-1'''
 
 - id: minio-console-port
   severity: critical
-  says: 'S3 API Requests must be made to API port'
+  patterns: 'S3 API Requests must be made to API port'
   en:
     title: the program calls the port of MinIO's web console, not that of its API
     why: MinIO listens on two ports, and S3 clients need the API's.
@@ -2207,12 +2207,12 @@
     fix: 在程序设置中修正端口；未更改时 API 端口为 9000。
   next:
     - kubectl get services{all}
-  sample:
+  samples:
     - 'S3 API Requests must be made to API port.'
 
 - id: clickhouse-too-many-parts
   severity: warning
-  says:
+  patterns:
     - 'Too many parts ({number}'
     - 'Table is in readonly mode (replica path: {path}'
     - 'Table is in readonly mode'
@@ -2224,12 +2224,12 @@
     title: ClickHouse 不再接受该表的写入
     why: 要么大量小批量写入产生的数据片段来不及合并，要么该表与 ZooKeeper 或 Keeper 失去连接而变为只读。
     fix: 增大写入批次（至少 1000 行，或使用 async_insert）。只读模式时检查 Keeper 的 Pod。
-  sample:
+  samples:
     - 'DB::Exception: Too many parts (300 with average size of 1.2 MiB) in table ''shop.events''. Merges are processing significantly slower than inserts.'
 
 - id: prometheus-config-wrong
   severity: critical
-  says:
+  patterns:
     - 'Error loading config (--config.file={file})'
     - 'error loading config from "{file}"'
   en:
@@ -2242,12 +2242,12 @@
     fix: 修正所指的行，可先用 `promtool check config FILE` 检查。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'msg="Error loading config (--config.file=/etc/prometheus/prometheus.yml)" err="parsing YAML file: yaml: line 12: did not find expected key"'
 
 - id: prometheus-reload-failed
   severity: critical
-  says:
+  patterns:
     - 'Error reloading config'
     - 'errors occurred while applying the new configuration'
     - 'Failed to apply configuration'
@@ -2259,18 +2259,18 @@
     title: Prometheus 无法应用新配置
     why: 前面的日志行指明了出错的部分。
     fix: 修正该部分，可先用 `promtool check config FILE` 检查。
-  sample:
+  samples:
     - 'msg="Error reloading config" err="one or more errors occurred while applying the new configuration"'
 
 - id: prometheus-data-damaged
   severity: critical
-  says:
+  patterns:
     - 'opening storage failed: {reason...}'
     - 'opening storage failed: block dir: "{block}": {reason...}'
     - 'opening storage failed: block dir: "{block}": … no such file or directory'
     - 'opening storage failed: … no such file or directory'
     - 'opening storage failed: … invalid magic number'
-  not: ['permission denied', 'no space left', 'lock DB']
+  unless: ['permission denied', 'no space left', 'lock DB']
   en:
     title: 'Prometheus does not start: its stored data is incomplete or damaged'
     why: A node that crashed or a full disk leaves blocks and chunks half written.
@@ -2281,12 +2281,12 @@
     fix: 把所指的数据块或文件移出数据目录后重新启动，只会丢失其中的样本。移动前先确认卷有剩余空间。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'msg="Error opening storage" err="opening storage failed: block dir: \"/prometheus/01F6J0P4KB\": open /prometheus/01F6J0P4KB/meta.json: no such file or directory"'
 
 - id: prometheus-log-damaged
   severity: warning
-  says:
+  patterns:
     - 'encountered WAL error, attempting repair'
     - 'Encountered WAL read error, attempting repair'
     - 'opening storage failed: repair corrupted WAL'
@@ -2300,12 +2300,12 @@
     fix: 确认卷有剩余空间。如果 Prometheus 仍然退出，请将 `wal` 移出其数据目录，最近几小时的数据会因此丢失。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'component=tsdb msg="Encountered WAL read error, attempting repair" err="read records: corruption in segment 12 at 4096: unexpected checksum 1, expected 2"'
 
 - id: prometheus-samples-refused
   severity: warning
-  says:
+  patterns:
     - 'Error on ingesting out-of-order samples'
     - 'Error on ingesting samples with different value but same timestamp'
     - 'out of order sample'
@@ -2320,13 +2320,13 @@
     title: Prometheus 丢弃了某个目标的样本
     why: 两个目标提供相同的时间序列（重复抓取，或副本标签相同），或样本数超过限制。
     fix: 找出重复列出的目标，并为各副本加上不同的标签。
-  sample:
+  samples:
     - 'msg="Error on ingesting samples with different value but same timestamp" scrape_pool=shop num_dropped=12'
 
 - id: vault-sealed
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Vault is sealed'
     - 'security barrier not initialized'
     - 'core: vault is sealed'
@@ -2347,12 +2347,12 @@
     - run: kubectl exec {pod} -- vault status
       en: whether it is sealed
       zh: 是否处于密封状态
-  sample:
+  samples:
     - 'Error making API request. Code: 503. Errors: * Vault is sealed'
 
 - id: vault-login-refused
   severity: critical
-  says:
+  patterns:
     - 'error authenticating: … permission denied'
     - 'service account name not authorized'
     - 'namespace not authorized'
@@ -2373,12 +2373,12 @@
     fix: 核对角色的 bound_service_account_names 和 _namespaces 与该 Pod。Vault 自身的账号需要 system:auth-delegator。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '* service account name not authorized'
 
 - id: vault-path-forbidden
   severity: critical
-  says:
+  patterns:
     - 'Code: 403. Errors: … permission denied'
   en:
     title: Vault does not allow this path to the token
@@ -2388,12 +2388,12 @@
     title: Vault 不允许该令牌访问此路径
     why: 登录成功，但其角色的策略没有覆盖该路径。
     fix: 在策略中加入该路径。KV 引擎为版本 2 时，引擎名之后有 data/。
-  sample:
+  samples:
     - 'Code: 403. Errors: * permission denied'
 
 - id: vault-secret-missing
   severity: critical
-  says:
+  patterns:
     - 'no secret exists at {path}'
   en:
     title: Vault has no secret at {path}
@@ -2403,12 +2403,12 @@
     title: Vault 在 {path} 处没有密钥数据
     why: 从未写入、已被删除，或路径有误：KV 引擎为版本 2 时，引擎名之后有 data/。
     fix: 用 `vault kv get` 核对路径，并在注解或模板中修正。
-  sample:
+  samples:
     - '[WARN] (view) vault.read(secret/data/db): no secret exists at secret/data/db (retry attempt 1 after "250ms")'
 
 - id: keycloak-settings-wrong
   severity: critical
-  says:
+  patterns:
     - 'hostname is not configured; either configure hostname'
     - 'Strict hostname resolution configured but no hostname setting provided'
     - 'Key material not provided to setup HTTPS'
@@ -2423,13 +2423,13 @@
     fix: 设置 KC_HOSTNAME。位于终止 TLS 的 Ingress 之后时，再设 KC_HTTP_ENABLED=true 和 KC_PROXY_HEADERS=xforwarded。构建选项：在镜像中执行 `kc.sh build`，或去掉 --optimized。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'ERROR: hostname is not configured; either configure hostname, or set hostname-strict to false'
 
 - id: keycloak-no-command
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'kc.sh [OPTIONS] [COMMAND]'
     - 'Use this command-line tool to manage your Keycloak cluster'
   en:
@@ -2442,12 +2442,12 @@
     fix: '为容器添加 `args: ["start"]`。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Use this command-line tool to manage your Keycloak cluster.'
 
 - id: keycloak-https-required
   severity: warning
-  says:
+  patterns:
     - 'error=…ssl_required'
     - 'We are sorry... HTTPS required'
   en:
@@ -2458,12 +2458,12 @@
     title: Keycloak 拒绝非 HTTPS 的登录
     why: 位于终止 TLS 的代理之后时，它会把 HTTPS 当作 HTTP。
     fix: 设置 KC_PROXY_HEADERS=xforwarded，并让代理覆盖 X-Forwarded 标头。
-  sample:
+  samples:
     - 'WARN [org.keycloak.events] type="LOGIN_ERROR", realmId="master", clientId="null", error="ssl_required"'
 
 - id: keycloak-wrong-password
   severity: harmless
-  says:
+  patterns:
     - 'error=…invalid_user_credentials'
     - 'error=…user_not_found'
   en:
@@ -2474,12 +2474,12 @@
     title: 无害：有人向 Keycloak 提供了错误的用户名或密码
     why: Keycloak 会记录每次失败的登录。
     fix: 无需处理。如果是程序以此方式登录，请修正其 Secret。
-  sample:
+  samples:
     - 'WARN [org.keycloak.events] type="LOGIN_ERROR", realmId="shop", error="invalid_user_credentials"'
 
 - id: login-return-address
   severity: critical
-  says:
+  patterns:
     - 'error=…invalid_redirect_uri'
     - 'Invalid parameter: redirect_uri'
     - 'Unregistered redirect_uri ("{address}")'
@@ -2492,12 +2492,12 @@
     title: 登录服务器不接受回调地址：{address|见应用设置}
     why: 该地址必须与登记的完全一致。位于代理之后时，常误以 http:// 开头。
     fix: 在 Keycloak 或 Dex 中为该客户端登记此地址（redirectURIs）。如果协议有误，请修正应用自身的地址设置。
-  sample:
+  samples:
     - 'Bad Request Unregistered redirect_uri ("http://shop.example.com/callback").'
 
 - id: dex-callback-differs
   severity: critical
-  says: 'expected callback URL "{expected}" did not match the URL in the config "{got}"'
+  patterns: 'expected callback URL "{expected}" did not match the URL in the config "{got}"'
   en:
     title: redirectURI of the Dex connector is not the callback address of Dex
     why: It must be that of Dex itself (issuer plus /callback), not that of the application; {expected} and {got} differ.
@@ -2506,12 +2506,12 @@
     title: Dex 连接器的 redirectURI 不是 Dex 的回调地址
     why: 应为 Dex 自身的地址（issuer 加 /callback），不是应用的地址；{expected} 与 {got} 不一致。
     fix: 在连接器中修正，并在其后端的身份提供商处同样修正。
-  sample:
+  samples:
     - 'connector returned error when creating callback: expected callback URL "https://dex.example.com/callback" did not match the URL in the config "https://shop.example.com/oauth2/callback"'
 
 - id: login-group-missing
   severity: warning
-  says:
+  patterns:
     - 'user "{user}" not in required orgs or teams'
     - 'user "{user}" is not in any of the required groups'
     - 'You are not a member of any of the required groups to authenticate'
@@ -2523,12 +2523,12 @@
     title: Dex 不允许 {user|该用户}登录：不属于任何要求的组
     why: 连接器中列出了允许登录的组织或组。
     fix: 将用户加入其中一个组，或将其组加入连接器。
-  sample:
+  samples:
     - 'failed to authenticate: github: user "jane" not in required orgs or teams'
 
 - id: db-query-ended
   severity: warning
-  says:
+  patterns:
     - 'canceling statement due to statement timeout'
     - 'canceling statement due to conflict with recovery'
     - 'canceling statement due to lock timeout'
@@ -2549,13 +2549,13 @@
     title: 数据库放弃了一个等待过久的查询
     why: 另一个事务长时间占用相关行或文件，或两个事务互相等待。
     fix: 偶尔出现属正常现象：程序应重试该事务。如果持续出现，排查长事务和缺失的索引。SQLite 只允许一个写入者，并且需要本地磁盘。
-  sample:
+  samples:
     - 'ERROR:  canceling statement due to statement timeout'
     - 'sqlite3.OperationalError: database is locked'
 
 - id: db-row-refused
   severity: info
-  says:
+  patterns:
     - 'duplicate key value violates unique constraint "{constraint}"'
     - 'Duplicate entry ''{value}'' for key ''{constraint}'''
     - 'violates foreign key constraint "{constraint}"'
@@ -2571,12 +2571,12 @@
     title: 数据库拒绝了违反约束的行：{constraint|表约束}
     why: 程序写入的值已存在，或缺少必填值。
     fix: 检查写入它的程序。启动时，两个副本插入相同的初始数据也会造成一次。
-  sample:
+  samples:
     - 'ERROR:  duplicate key value violates unique constraint "orders_pkey"'
 
 - id: pg-collation-changed
   severity: warning
-  says:
+  patterns:
     - 'collation version mismatch'
     - 'has a collation version mismatch'
     - 'was created using collation version {old}, but the operating system provides version {new}'
@@ -2588,12 +2588,12 @@
     title: 该镜像的文本排序规则与创建索引时不同
     why: 新的基础镜像使用了不同的 C 库，文本索引可能漏掉数据。
     fix: 重建索引（REINDEX DATABASE），再执行 ALTER DATABASE … REFRESH COLLATION VERSION。固定使用同一种镜像（Debian 或 Alpine）。
-  sample:
+  samples:
     - 'WARNING:  database "shop" has a collation version mismatch'
 
 - id: pg-extension-missing
   severity: critical
-  says:
+  patterns:
     - 'extension "{extension}" is not available'
     - 'could not open extension control file "{extension}"'
     - 'could not access file "{extension}": No such file'
@@ -2608,13 +2608,13 @@
     title: PostgreSQL 缺少扩展：{extension|见原文}
     why: 镜像中不包含它，或已安装但没有在该数据库中创建。
     fix: 改用包含它的镜像（如 postgis、pgvector），再在数据库中执行 CREATE EXTENSION。
-  sample:
+  samples:
     - 'ERROR:  extension "vector" is not available'
 
 - id: cnpg-volumes-gone
   severity: critical
-  level: info
-  says: 'refusing to create the primary instance while the latest generated serial is not zero'
+  matches_info: true
+  patterns: 'refusing to create the primary instance while the latest generated serial is not zero'
   en:
     title: 'CloudNativePG starts no new primary: this cluster had data, and its volumes are gone'
     why: Often the claims were deleted, or the first setup was interrupted.
@@ -2625,13 +2625,13 @@
     fix: 如果卷仍存在，恢复其 PVC；否则新建从备份恢复的 Cluster。如果其中没有数据，删除并重新创建该 Cluster。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'refusing to create the primary instance while the latest generated serial is not zero'
 
 - id: cnpg-instance-silent
   severity: info
-  level: info
-  says: 'Cannot extract Pod status'
+  matches_info: true
+  patterns: 'Cannot extract Pod status'
   en:
     title: an instance does not answer the CloudNativePG operator yet
     why: PostgreSQL in it is still starting or recovering, which takes long after a crash or with much data.
@@ -2642,15 +2642,15 @@
     fix: 请等待。如果持续存在，查看该实例的日志。
   next:
     - kubectl get clusters.postgresql.cnpg.io -A
-  sample:
+  samples:
     - 'Cannot extract Pod status'
 
 - id: pg-transaction-ids-used-up
   severity: critical
-  says:
+  patterns:
     - 'to avoid wraparound data loss in database "{database}"'
     - 'to avoid wraparound data loss in database with OID'
-  not: MultiXactId
+  unless: MultiXactId
   en:
     title: 'PostgreSQL refuses writes: {database|one of its databases} has used up its transaction IDs'
     why: Old rows were not frozen in time. Usually a transaction left open, a forgotten prepared one or an unused replication slot held VACUUM up.
@@ -2659,15 +2659,15 @@
     title: PostgreSQL 拒绝写入：事务 ID 已用尽（{database|某个数据库}）
     why: 旧的行没有及时冻结。通常是未结束的事务、遗忘的预备事务或闲置的复制槽阻碍了 VACUUM。
     fix: 先清理它们（见 `pg_stat_activity`、`pg_prepared_xacts`、`pg_replication_slots`），再以超级用户在该数据库中执行 `VACUUM`，不要用 `VACUUM FULL`。通常无需停库，即使旧版本的提示这样要求。
-  sample:
+  samples:
     - 'ERROR:  database is not accepting commands that assign new transaction IDs to avoid wraparound data loss in database "shop"'
     - 'ERROR:  database is not accepting commands to avoid wraparound data loss in database "shop"'
     - 'ERROR:  database is not accepting commands to avoid wraparound data loss in database with OID 16384'
 
 - id: pg-transaction-ids-low
   severity: warning
-  rule: pg-transaction-ids-used-up
-  says:
+  superseded_by: pg-transaction-ids-used-up
+  patterns:
     - 'database "{database}" must be vacuumed within {left} transactions'
     - 'database with OID {oid} must be vacuumed within {left} transactions'
   en:
@@ -2678,14 +2678,14 @@
     title: PostgreSQL 即将拒绝写入：事务 ID 快要用尽（{database|某个数据库}）
     why: VACUUM 跟不上。通常是未结束的事务、遗忘的预备事务或闲置的复制槽阻碍了它。
     fix: 清理它们（见 `pg_stat_activity`、`pg_prepared_xacts`、`pg_replication_slots`），再以超级用户在该数据库中执行 `VACUUM`。
-  sample:
+  samples:
     - 'WARNING:  database "shop" must be vacuumed within 10985967 transactions'
     - 'WARNING:  database with OID 16384 must be vacuumed within 10985967 transactions'
 
 - id: pg-archive-failing
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'WAL archive check failed for server {server}'
     - 'Expected empty archive'
     - 'archive command failed with exit code {code}'
@@ -2703,16 +2703,16 @@
     fix: 检查备份存储的地址和密钥。新集群需要空的路径：请换用其他名称，不要删除旧备份。
   next:
     - kubectl get pods,pvc{all}
-  sample:
+  samples:
     - 'WAL archive check failed for server shop-db: Expected empty archive'
 
 - id: pgbackrest-failed
   severity: critical
-  says:
+  patterns:
     - 'ERROR: [0{code}]: {reason...}'
     - 'ERROR [0{code}]: : {reason...}'
     - 'command terminated with exit code {exit}: ERROR: [0{code}]: {reason...}'
-  not: ['unable to acquire lock', '[0x']
+  unless: ['unable to acquire lock', '[0x']
   en:
     title: 'pgBackRest failed: {reason}'
     why: Until it works again, PostgreSQL has no new backup, and write logs that are not archived pile up on the volume.
@@ -2723,12 +2723,12 @@
     fix: 排除该原因，然后在数据库容器中运行 `pgbackrest --stanza=NAME check`。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'command terminated with exit code 47: ERROR: [047]: unable to create path ''/pgbackrest/db'': [30] Read-only file system'
 
 - id: pgbackrest-busy
   severity: info
-  says: 'unable to acquire lock on file ''{file}'': Resource temporarily unavailable'
+  patterns: 'unable to acquire lock on file ''{file}'': Resource temporarily unavailable'
   en:
     title: another run of pgBackRest is still at work
     why: Only one may change the backups at a time.
@@ -2739,12 +2739,12 @@
     fix: 无需处理，Operator 会重试。如果持续数小时，请在该 Pod 中查找卡住的 pgbackrest 进程。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'ERROR: [050]: unable to acquire lock on file ''/tmp/pgbackrest/db-backup.lock'': Resource temporarily unavailable'
 
 - id: cnpg-unrecoverable
   severity: critical
-  says:
+  patterns:
     - 'Cluster is unrecoverable and needs manual intervention'
   en:
     title: CloudNativePG gave up on this cluster
@@ -2756,17 +2756,17 @@
     fix: 如果 PVC 仍存在，检查 Pod 无法启动的原因。否则创建从备份恢复的新 Cluster。
   next:
     - kubectl get pods,pvc{all}
-  sample:
+  samples:
     - 'Cluster is unrecoverable and needs manual intervention'
 
 - id: sqlite-not-writable
   severity: critical
-  says:
+  patterns:
     - 'unable to open database file'
     - 'attempt to write a readonly database'
     - 'disk I/O error'
     - 'Unable to open the database file'
-  not: 'kubelet'
+  unless: 'kubelet'
   en:
     title: the program cannot write its SQLite file
     why: The directory is missing, belongs to another user or is read-only; SQLite also needs to create files beside it.
@@ -2777,5 +2777,5 @@
     fix: 在该目录挂载卷并设置匹配的 fsGroup，使用块存储而不是 NFS。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'sqlite3.OperationalError: unable to open database file'

@@ -5,7 +5,7 @@
 
 - id: argo-path-missing
   severity: critical
-  says:
+  patterns:
     - 'desc = {path}: app path does not exist'
     - 'Manifest generation error (cached): {path}: app path does not exist'
     - 'app path does not exist'
@@ -19,12 +19,12 @@
     fix: 修正 Application 的 spec.source.path 或 targetRevision。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = apps/web: app path does not exist'
 
 - id: argo-revision-missing
   severity: critical
-  says:
+  patterns:
     - 'Manifest generation error (cached): … unable to resolve ''{revision}'' to a commit SHA'
     - 'unable to resolve ''{revision}'' to a commit SHA'
     - 'unable to resolve git revision {revision}'
@@ -38,12 +38,12 @@
     fix: 将 targetRevision 改为存在的分支、标签或提交。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'rpc error: code = Internal desc = unable to resolve git revision release-9: unable to resolve ''release-9'' to a commit SHA'
 
 - id: git-commit-gone
   severity: critical
-  says: 'remote error: upload-pack: not our ref {commit}'
+  patterns: 'remote error: upload-pack: not our ref {commit}'
   en:
     title: the Git repository no longer has the commit {commit}
     why: Its history was rewritten (force push), or a submodule names a commit that was never pushed.
@@ -52,12 +52,12 @@
     title: Git 仓库中已没有提交 {commit}
     why: 仓库历史被改写（强制推送），或某个子模块指向从未推送的提交。
     fix: 同步该分支的最新提交。在 Argo CD 中使用 Hard Refresh。
-  sample:
+  samples:
     - '`git fetch origin 4f2a9c1e0b --tags --force --prune` failed exit status 128: fatal: remote error: upload-pack: not our ref 4f2a9c1e0b'
 
 - id: argo-command-too-long
   severity: critical
-  says:
+  patterns:
     - 'git … failed timeout after {time}'
     - 'helm … failed timeout after {time}'
     - 'kustomize … failed timeout after {time}'
@@ -69,15 +69,15 @@
     title: 命令执行过久，Argo CD 在 {time} 后将其终止
     why: 仓库很大，或者 Git 服务器、Chart 仓库响应缓慢。
     fix: 将 repo server 的环境变量 ARGOCD_EXEC_TIMEOUT 设为更长的时间，例如 5m。
-  sample:
+  samples:
     - 'Failed to fetch default: `git fetch origin --tags --force --prune` failed timeout after 1m30s'
 
 - id: git-ssh-closed
   severity: warning
-  says:
+  patterns:
     - 'kex_exchange_identification: Connection closed by remote host'
     - 'kex_exchange_identification: read: Connection reset by peer'
-  not: ['error: kex']
+  unless: ['error: kex']
   en:
     title: the SSH server closed the connection before the login
     why: Too many connections came at once, the server blocks this address, or a firewall stands in between.
@@ -86,12 +86,12 @@
     title: SSH 服务器在登录之前就关闭了连接
     why: 同时的连接过多，服务器屏蔽了该地址，或中间有防火墙。
     fix: 稍后重试。如果一直如此，降低拉取频率或改用 https。
-  sample:
+  samples:
     - 'kex_exchange_identification: Connection closed by remote host fatal: Could not read from remote repository.'
 
 - id: argo-forbidden
   severity: critical
-  says:
+  patterns:
     - 'permission denied: {resource}, {action}, {what}, sub: {user}'
     - 'code = PermissionDenied desc = permission denied: {resource}, {action}, {what}, sub: {user}'
     - 'code = PermissionDenied desc = permission denied: {resource}, {action}, {what}'
@@ -105,12 +105,12 @@
     fix: 在 ConfigMap argocd-rbac-cm 的 policy.csv 中添加 `p, {user|USER}, {resource}, {action}, {what}, allow`，或在 AppProject 中添加角色。
   next:
     - kubectl get configmap argocd-rbac-cm -n argocd -o yaml
-  sample:
+  samples:
     - 'rpc error: code = PermissionDenied desc = permission denied: applications, create, default/web, sub: ci, iat: 2026-03-02T08:00:00Z'
 
 - id: argo-repository-not-permitted
   severity: critical
-  says: 'application repo {repository} is not permitted in project ''{project}'''
+  patterns: 'application repo {repository} is not permitted in project ''{project}'''
   en:
     title: the project {project} does not allow the repository {repository}
     why: An AppProject lists the repositories that its applications may use.
@@ -121,12 +121,12 @@
     fix: 将该地址加入 AppProject 的 sourceRepos，写法须与 Application 中完全一致。
   next:
     - kubectl get appprojects.argoproj.io -A
-  sample:
+  samples:
     - 'application repo https://git.example.com/shop/deploy.git is not permitted in project ''shop'''
 
 - id: argo-destination-not-permitted
   severity: critical
-  says:
+  patterns:
     - 'application destination server ''{server}'' and namespace ''{target}'' do not match any of the allowed destinations in project ''{project}'''
     - 'application destination {destination...} is not permitted in project ''{project}'''
     - 'namespace {target} is not permitted in project ''{project}'''
@@ -140,12 +140,12 @@
     fix: 修正 destination，或将其加入 AppProject 的 destinations。
   next:
     - kubectl get appprojects.argoproj.io -A
-  sample:
+  samples:
     - 'application destination server ''https://kubernetes.default.svc'' and namespace ''shop'' do not match any of the allowed destinations in project ''team-a'''
 
 - id: argo-kind-not-permitted
   severity: critical
-  says:
+  patterns:
     - 'resource {resource} is not permitted in project {project}'
     - 'resource {resource} "{name}" is not permitted in project {project}'
   en:
@@ -158,12 +158,12 @@
     fix: 从应用中移除该对象，或由管理员将其加入 clusterResourceWhitelist。
   next:
     - kubectl get appprojects.argoproj.io -A
-  sample:
+  samples:
     - 'resource rbac.authorization.k8s.io:ClusterRole is not permitted in project shop'
 
 - id: argo-project-missing
   severity: critical
-  says:
+  patterns:
     - 'Application referencing project {project} which does not exist'
     - 'application references project {project} which does not exist'
   en:
@@ -176,12 +176,12 @@
     fix: 在 Argo CD 所在的命名空间创建该 AppProject，或修正 spec.project。
   next:
     - kubectl get appprojects.argoproj.io -A
-  sample:
+  samples:
     - 'Application referencing project shop which does not exist'
 
 - id: argo-appset-failed
   severity: critical
-  says:
+  patterns:
     - 'error generating params from generator: {reason...}'
     - 'error generating application from params: {reason...}'
     - 'contains applications with duplicate name: {reason...}'
@@ -196,16 +196,16 @@
     fix: '修正生成器或模板。'
   next:
     - kubectl describe applicationsets.argoproj.io -A
-  sample:
+  samples:
     - 'ApplicationSet shop contains applications with duplicate name: web-prod'
 
 - id: argo-application-invalid
   severity: critical
-  says:
+  patterns:
     - 'InvalidSpecError: {reason...}'
     - 'application spec for {application} is invalid: {reason...}'
     - 'application destination spec for {application} is invalid: {reason...}'
-  not: ['repository not accessible']
+  unless: ['repository not accessible']
   en:
     title: 'the Application is not valid, so Argo CD does nothing with it: {reason}'
     why: Its source, destination or project cannot be used as it is written.
@@ -214,12 +214,12 @@
     title: Application 无效，Argo CD 不会处理它：{reason}
     why: 其来源、目标或项目的写法无法使用。
     fix: 修正 spec 中的相应部分。
-  sample:
+  samples:
     - 'InvalidSpecError: application destination can''t have both name and server defined'
 
 - id: argo-repository-unreadable
   severity: critical
-  says:
+  patterns:
     - 'Manifest generation error (cached): failed to list refs: {reason...}'
     - 'failed to list refs: {reason...}'
     - 'repository not accessible: {reason...}'
@@ -237,19 +237,19 @@
     fix: 在 Argo CD 设置中检查该仓库的凭据。凭据必须与地址匹配。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = failed to list refs: authentication required'
     - 'repository not accessible: authentication required'
 
 - id: argo-manifests-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to load target state: … exit status 1: Error: {reason...}'
     - 'Manifest generation error (cached): {reason...}'
     - 'failed exit status 1: Error: {reason...}'
     - 'failed exit status 1: Error: {reason...} Use --debug flag to render out'
     - 'Failed to load target state: … exit status 1: Error: {reason...} Use --debug flag to render out'
-  by: [argocd, argo, application]
+  programs: [argocd, argo, application]
   en:
     title: 'Argo CD cannot build the manifests: {reason}'
     why: helm or kustomize ended with this error, so the application stays as it is.
@@ -260,13 +260,13 @@
     fix: 修正 Chart、values 或 kustomization。在本地执行同一命令也会失败。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = Manifest generation error (cached): `kustomize build <path to cached source>/apps/web` failed exit status 1: Error: accumulating resources'
 
 - id: argo-comparison-failed
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'Failed to load target state: {reason...}'
     - 'Failed to load live state: {reason...}'
     - 'ComparisonError: {reason...}'
@@ -279,12 +279,12 @@
     title: 'Argo CD 无法将应用与其来源进行比较'
     why: '在此之前，应用状态为 Unknown，也不会同步。'
     fix: '修复消息所指的问题，然后刷新应用。'
-  sample:
+  samples:
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = source referenced "values", but no source has a ''ref'' field defined'
 
 - id: argo-lua-failed
   severity: critical
-  says:
+  patterns:
     - 'attempt to index a non-table object({type}) with key ''{key}'''
     - 'attempt to call a non-function object'
   en:
@@ -295,13 +295,13 @@
     title: Lua 脚本执行失败：其中不存在 {key|所调用的函数}
     why: 在 Argo CD 中，这是健康检查或操作的脚本。除非为该类型设置了 useOpenLibs，否则脚本不能使用 string 等库。
     fix: 在 ConfigMap argocd-cm 中修正脚本，或将 resource.customizations.useOpenLibs.GROUP_KIND 设为 "true"。
-  sample:
+  samples:
     - '<string>:6: attempt to index a non-table object(nil) with key ''find'''
 
 - id: argo-repo-server-silent
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'failed to generate manifest for source {number} of {count}: rpc error: code = Unavailable'
     - 'failed to generate manifest for source {number} of {count}: rpc error: code = DeadlineExceeded'
   en:
@@ -314,12 +314,12 @@
     fix: 检查它的重启次数。增加内存或副本，或在 argocd-cmd-params-cm 中调高 controller.repo.server.timeout.seconds。
   next:
     - kubectl get pods -n argocd -l app.kubernetes.io/name=argocd-repo-server
-  sample:
+  samples:
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unavailable desc = error reading from server: EOF'
 
 - id: argo-would-delete-all
   severity: critical
-  says:
+  patterns:
     - 'auto-sync will wipe out all resources'
   en:
     title: Argo CD does not sync, because that would delete everything the application has
@@ -331,12 +331,12 @@
     fix: 修正来源。如果确实要全部删除，请设置 syncPolicy.automated.allowEmpty。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'Skipping sync attempt to 4f2a: auto-sync will wipe out all resources'
 
 - id: argo-sync-waits
   severity: info
-  says:
+  patterns:
     - 'waiting for completion of hook {what}'
     - 'waiting for healthy state of {what}'
   en:
@@ -349,12 +349,12 @@
     fix: 检查它的 Pod。`argocd app terminate-op NAME` 可终止同步。
   next:
     - kubectl get jobs,pods -A
-  sample:
+  samples:
     - 'waiting for completion of hook batch/Job/web-migrate'
 
 - id: argo-operation-running
   severity: warning
-  says:
+  patterns:
     - 'another operation is already in progress'
   en:
     title: a sync of this application is still running
@@ -364,12 +364,12 @@
     title: 该应用的上一次同步仍在进行
     why: 未完成的钩子或未变为健康的对象会使它停住。
     fix: 等待，或用 `argocd app terminate-op NAME` 终止。
-  sample:
+  samples:
     - 'rpc error: code = FailedPrecondition desc = another operation is already in progress'
 
 - id: argo-sync-window
   severity: warning
-  says:
+  patterns:
     - 'blocked by sync window'
   en:
     title: 'a sync window of the project forbids the sync right now'
@@ -381,12 +381,12 @@
     fix: '等待同步窗口开放，或修改 AppProject 的 syncWindows。'
   next:
     - kubectl get appprojects.argoproj.io -A
-  sample:
+  samples:
     - 'rpc error: code = PermissionDenied desc = cannot sync: blocked by sync window'
 
 - id: argo-not-logged-in
   severity: warning
-  says:
+  patterns:
     - 'Argo CD server address unspecified'
     - 'code = Unauthenticated desc = no session information'
     - 'code = Unauthenticated desc = invalid session'
@@ -398,12 +398,12 @@
     title: argocd 命令尚未登录
     why: 未指定服务器，或会话已过期。
     fix: 执行 `argocd login SERVER`，或加上 `--core` 使用 kubeconfig。
-  sample:
+  samples:
     - 'rpc error: code = Unauthenticated desc = no session information'
 
 - id: argo-address-differs
   severity: critical
-  says: 'Invalid redirect URL: the protocol and host'
+  patterns: 'Invalid redirect URL: the protocol and host'
   en:
     title: 'Argo CD refuses the login: the address in the browser is not the one in its settings'
     why: It compares the address with `url` in argocd-cm, http or https and port included.
@@ -414,11 +414,11 @@
     fix: 将 `url` 设为用户访问的地址，或把该地址加入 additionalUrls。
   next:
     - kubectl get configmap argocd-cm -n argocd -o yaml
-  sample: 'Invalid redirect URL: the protocol and host (including port) must match and the path must be within allowed URLs if provided'
+  samples: 'Invalid redirect URL: the protocol and host (including port) must match and the path must be within allowed URLs if provided'
 
 - id: argo-state-unknown
   severity: warning
-  says:
+  patterns:
     - 'error getting cached app state: cache: key is missing'
     - 'error getting cached app state: … application refresh deadline exceeded'
   en:
@@ -431,11 +431,11 @@
     fix: 检查 application controller 及其内存；重启它会重新填充缓存。
   next:
     - kubectl get pods -n argocd
-  sample: 'Unable to load data: error getting cached app state: cache: key is missing'
+  samples: 'Unable to load data: error getting cached app state: cache: key is missing'
 
 - id: argo-field-unknown
   severity: critical
-  says:
+  patterns:
     - 'state to live state: … {field}: field not declared in schema'
     - 'creating typedLive: {field}: field not declared in schema'
     - 'value from live resource: {field}: field not declared in schema'
@@ -447,12 +447,12 @@
     title: Argo CD 不认识字段 {field}，无法比较对象
     why: Argo CD 内置的 schema 与该 Kubernetes 版本不匹配。
     fix: 安装支持该 Kubernetes 版本的 Argo CD。
-  sample:
+  samples:
     - 'Failed to compare desired state to live state: failed to calculate diff: error calculating structured merge diff: error building typed value from live resource: .status.terminatingReplicas: field not declared in schema'
 
 - id: argo-plugin-missing
   severity: critical
-  says:
+  patterns:
     - 'config management plugin not supported. plugin name {plugin}'
     - 'could not find cmp-server plugin with name "{plugin}" supporting the given repository'
   en:
@@ -467,12 +467,12 @@
     - run: kubectl get pods -A -l app.kubernetes.io/name=argocd-repo-server
       en: whether the repo-server has a second container
       zh: repo-server 是否有第二个容器
-  sample:
+  samples:
     - 'Manifest generation error (cached): config management plugin not supported. plugin name my-plugin'
 
 - id: argo-cluster-unreachable
   severity: critical
-  says:
+  patterns:
     - 'failed to get cluster info for "{server}": {reason...}'
     - 'there are no clusters with this name: {server}'
     - 'error getting credentials: cluster "{server}" not found'
@@ -493,12 +493,12 @@
     - run: kubectl get apiservices
       en: whether one of them is not available
       zh: 是否有不可用的 API 服务
-  sample:
+  samples:
     - 'Failed to load live state: failed to get cluster info for "https://10.0.0.12:6443": error synchronizing cache state : failed to sync cluster https://10.0.0.12:6443: failed to load initial state of resource Pod'
 
 - id: argo-namespace-unmanaged
   severity: critical
-  says:
+  patterns:
     - 'namespace "{target}" for {kind} "{named}" is not managed'
     - 'cluster level {kind} "{named}" can not be managed when in namespaced mode'
   en:
@@ -511,12 +511,12 @@
     fix: '在该集群的 Secret 中，将命名空间加入 `namespaces`，或将 `clusterResources` 设为 true。'
   next:
     - kubectl get secrets -n argocd -l argocd.argoproj.io/secret-type=cluster
-  sample:
+  samples:
     - 'Namespace "shop" for Deployment "web" is not managed'
 
 - id: argo-sync-failed
   severity: critical
-  says:
+  patterns:
     - 'one or more objects failed to apply, reason: {reason...}'
     - 'one or more objects failed to apply'
     - 'one or more synchronization tasks are not valid'
@@ -531,13 +531,13 @@
     fix: Application 的同步结果中有该对象的名称。重试 5 次后，Argo CD 会等待新的提交或手动同步。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'one or more objects failed to apply, reason: error when patching "/dev/shm/1": the object has been modified by another tool'
     - 'one or more synchronization tasks completed unsuccessfully (retried 5 times).'
 
 - id: argo-auto-sync-waits
   severity: warning
-  says:
+  patterns:
     - 'Skipping auto-sync: failed previous sync attempt to {revision} and will not retry'
     - 'Failed sync attempt to {revision}: {reason...}'
   en:
@@ -550,12 +550,12 @@
     fix: 排除原因后推送新的提交，或手动同步。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'Skipping auto-sync: failed previous sync attempt to [abc123] and will not retry for [abc123]'
 
 - id: argo-shared-resource
   severity: warning
-  says:
+  patterns:
     - '{resource} is part of applications {first} and {second}'
     - 'Resource {resource} appeared {count} times among application resources'
   en:
@@ -568,12 +568,12 @@
     fix: 从其中一处移除它。
   next:
     - kubectl get applications.argoproj.io -A
-  sample:
+  samples:
     - 'ConfigMap/web is part of applications argocd/web and argocd/shop'
 
 - id: argo-rollout-aborted
   severity: critical
-  says:
+  patterns:
     - 'Rollout aborted update to revision'
     - 'assessed Failed due to failed ('
     - 'assessed Error due to consecutiveErrors ('
@@ -587,12 +587,12 @@
     fix: 查看 AnalysisRun 或新 Pod 的日志，然后部署修复后的版本，或重试。
   next:
     - kubectl get rollouts,analysisruns{all}
-  sample:
+  samples:
     - 'Rollout aborted update to revision 7: Step-based analysis phase error/failed: Metric "success-rate" assessed Failed due to failed (1) > failureLimit (0)'
 
 - id: argo-rollout-invalid
   severity: critical
-  says:
+  patterns:
     - 'The Rollout "{rollout}" is invalid: {field}: Invalid value: {value}: {reason...}'
     - 'The Rollout "{rollout}" is invalid: {reason...}'
   en:
@@ -605,12 +605,12 @@
     fix: 修正该 Rollout。它引用的对象（Service、AnalysisTemplate、Ingress）必须在同一命名空间中。
   next:
     - kubectl get services,ingresses,analysistemplates -A
-  sample:
+  samples:
     - 'The Rollout "checkout" is invalid: spec.strategy.canary.steps[1].analysis.templates: Invalid value: "error-rate": AnalysisTemplate ''error-rate'' not found'
 
 - id: argo-workflow-artifacts
   severity: critical
-  says:
+  patterns:
     - 'You need to configure artifact storage'
     - 'failed to save outputs: {reason...}'
     - 'failed to create new S3 client: {reason...}'
@@ -624,12 +624,12 @@
     fix: 在工作流控制器的 ConfigMap 中设置 artifactRepository，并在工作流所在的命名空间提供 Secret。
   next:
     - kubectl get configmaps -A
-  sample:
+  samples:
     - 'You need to configure artifact storage. More information on how to do this can be found in the docs'
 
 - id: argo-workflow-no-right
   severity: critical
-  says: 'verify serviceaccount {account} has necessary privileges'
+  patterns: 'verify serviceaccount {account} has necessary privileges'
   en:
     title: the service account {account} of the workflow lacks a right
     why: Argo reports the result of each step with this account, and may not.
@@ -640,13 +640,13 @@
     fix: 按所用 Argo 版本的文档授予角色，或在工作流中指定其他服务账号。
   next:
     - kubectl get rolebindings -A
-  sample:
+  samples:
     - 'failed to save outputs: verify serviceaccount batch:default has necessary privileges'
 
 - id: argo-workflow-executor
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'executor error: {reason...}'
     - 'wait: Error (exit code 64): {reason...}'
   en:
@@ -657,12 +657,12 @@
     title: '工作流步骤的辅助容器失败'
     why: '它负责报告步骤结果并保存制品。'
     fix: '如果是 API 服务器拒绝，请检查工作流的服务账号。'
-  sample:
+  samples:
     - 'time="2026-03-02T10:11:12Z" level=error msg="executor error: Unauthorized"'
 
 - id: argo-workflow-stopped
   severity: info
-  says:
+  patterns:
     - 'workflow shutdown with strategy'
     - 'Stopped with strategy ''{how}'''
   en:
@@ -673,12 +673,12 @@
     title: 工作流已按请求停止
     why: 有用户执行了 `argo stop` 或 `argo terminate`，或者 CronWorkflow 用新的运行替换了它。
     fix: 如果无人操作，请检查 CronWorkflow 的 concurrencyPolicy。
-  sample:
+  samples:
     - 'workflow shutdown with strategy: Terminate'
 
 - id: argo-workflow-invalid
   severity: critical
-  says:
+  patterns:
     - 'invalid spec: templates.{reason...}'
     - 'templates.{reason...} was not supplied'
   en:
@@ -689,14 +689,14 @@
     title: 工作流无效：{reason}
     why: 模板使用了不存在的或之后才产生的参数、输出或模板。
     fix: 修正名称，然后用 `argo lint` 检查。
-  sample:
+  samples:
     - 'invalid spec: templates.main.steps[0].load failed to resolve {{steps.extract.outputs.result}}'
 
 # Flux
 
 - id: flux-git-ref-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to checkout and determine revision: … couldn''t find remote ref "{ref}"'
     - 'couldn''t find remote ref "{ref}"'
   en:
@@ -709,12 +709,12 @@
     fix: 将 spec.ref 改为存在的分支或标签。
   next:
     - kubectl get gitrepositories -A
-  sample:
+  samples:
     - 'failed to checkout and determine revision: unable to clone ''https://git.example.com/shop/deploy.git'': couldn''t find remote ref "refs/heads/production"'
 
 - id: flux-git-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to checkout and determine revision: {reason...}'
     - 'unable to clone ''{url}'': {reason...}'
     - 'unable to clone ''{url}'', error: {reason...}'
@@ -728,12 +728,12 @@
     fix: 更新 spec.secretRef 引用的 Secret。在此之前，集群保持最后的状态。
   next:
     - kubectl get gitrepositories -A
-  sample:
+  samples:
     - 'failed to checkout and determine revision: unable to list remote for ''ssh://git@example.com/shop/deploy'': ssh: handshake failed: knownhosts: key mismatch'
 
 - id: flux-git-secret
   severity: critical
-  says:
+  patterns:
     - 'auth option: ''{field}'' is required'
     - 'auth error: knownhosts: illegal base64 data'
     - 'knownhosts: illegal base64 data'
@@ -747,13 +747,13 @@
     fix: 用 `flux create secret git` 重新创建该 Secret，或改用 https:// 地址及用户名和密码。
   next:
     - kubectl get gitrepositories -A
-  sample:
+  samples:
     - "invalid 'ssh' auth option: 'identity' is required"
     - 'auth error: knownhosts: illegal base64 data at input byte 5'
 
 - id: flux-path-missing
   severity: critical
-  says: 'kustomization path not found: stat {path}: no such file or directory'
+  patterns: 'kustomization path not found: stat {path}: no such file or directory'
   en:
     title: the repository has no folder for spec.path of the Kustomization
     why: The end of {path} shows the folder that was looked for. It was moved, misspelled, or left out by .sourceignore.
@@ -764,12 +764,12 @@
     fix: 修正 spec.path，路径从仓库根目录算起。
   next:
     - kubectl get kustomizations.kustomize.toolkit.fluxcd.io -A
-  sample:
+  samples:
     - 'kustomization path not found: stat /tmp/kustomization-2914/clusters/prod: no such file or directory'
 
 - id: flux-dependency-waits
   severity: info
-  says:
+  patterns:
     - 'dependency ''{dependency}'' is not ready'
     - 'Dependencies do not meet ready condition'
     - 'dependency ''{dependency}'' revision is not up to date'
@@ -785,19 +785,19 @@
     fix: 如果持续存在，请检查依赖项：故障在那里。
   next:
     - kubectl get kustomizations.kustomize.toolkit.fluxcd.io,helmreleases -A
-  sample:
+  samples:
     - 'dependency ''flux-system/infrastructure'' is not ready'
 
 - id: flux-build-failed
   severity: critical
-  says:
+  patterns:
     - 'kustomize build failed: {reason...}'
     - 'error decrypting sources: {reason...}'
     - 'is SOPS encrypted, configuring decryption is required'
     - 'variable not set (strict mode): {reason...}'
     - 'decryption failed for ''{what}'': {reason...}'
     - 'post build failed for ''{what}'': {reason...}'
-  not: ['git cmd =', 'timeout running']
+  unless: ['git cmd =', 'timeout running']
   en:
     title: 'Flux cannot build the manifests: {reason|a file is encrypted with SOPS}'
     why: Nothing of this Kustomization is applied until that is fixed.
@@ -808,13 +808,13 @@
     fix: 修正该文件。对于 SOPS 加密的文件，请设置 spec.decryption 和含有正确密钥的 Secret。
   next:
     - kubectl get kustomizations.kustomize.toolkit.fluxcd.io -A
-  sample:
+  samples:
     - 'kustomize build failed: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': open /tmp/kustomization-1/web.yaml: no such file or directory'''
     - 'Secret/shop/web is SOPS encrypted, configuring decryption is required for this secret to be reconciled'
 
 - id: kustomize-yaml-error
   severity: critical
-  says:
+  patterns:
     - 'MalformedYAMLError: yaml: {reason...} in File: {file}'
   en:
     title: 'a file of the kustomization is not valid YAML: {file}'
@@ -824,15 +824,15 @@
     title: 'kustomization 引用的文件不是有效的 YAML：{file}'
     why: 解析在此处停止：{reason}。
     fix: '修正缩进或引号。'
-  sample:
+  samples:
     - 'Error: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': MalformedYAMLError: yaml: line 8: could not find expected '':'' in File: web.yaml'''
 
 - id: kustomize-git-failed
   severity: critical
-  says:
+  patterns:
     - 'git cmd = ''{command...}'': exit status'
     - 'hit … timeout running ''{command...}'
-  not: ['minikube']
+  unless: ['minikube']
   en:
     title: 'kustomize cannot fetch a remote base with Git'
     why: 'It has no login for that repository, the ref does not exist, or the server is slow: `{command}` failed.'
@@ -841,13 +841,13 @@
     title: kustomize 无法用 Git 获取远程 base
     why: 没有该仓库的凭据、ref 不存在，或者服务器过慢：`{command}` 失败。
     fix: 用相同的凭据手动执行该命令。把 base 复制到自己的仓库，就不需要登录。
-  sample:
+  samples:
     - 'accumulating resources from ''https://git.example.com/base?ref=v1'': yaml: line 9: mapping values are not allowed in this context'': git cmd = ''/usr/bin/git fetch --depth=1 origin v1'': exit status 128'
     - 'hit 27s timeout running ''/usr/bin/git fetch --depth=1 origin HEAD'''
 
 - id: kustomize-no-folders
   severity: critical
-  says:
+  patterns:
     - 'rawResources failed to read Resources: … must be a file'
   en:
     title: 'the kustomize inside this kubectl is too old: it takes no folders under `resources`'
@@ -857,12 +857,12 @@
     title: '该 kubectl 内置的 kustomize 过旧，`resources` 中不能使用目录'
     why: '1.21 之前的 kubectl 内置 kustomize 2。'
     fix: '使用更新的 kubectl，或执行 `kustomize build . | kubectl apply -f -`。'
-  sample:
+  samples:
     - 'error: rawResources failed to read Resources: Load from path ../base failed: ''../base'' must be a file (got d=''/tmp/base'')'
 
 - id: flux-health-check-failed
   severity: critical
-  says:
+  patterns:
     - 'health check failed after {time}: timeout waiting for: {what...}'
     - 'health check failed after {time}: {what...}'
     - 'timeout waiting for: [{what...}]'
@@ -876,12 +876,12 @@
     fix: 检查所列对象。问题不在 Flux。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'health check failed after 5m0.03s: timeout waiting for: [Deployment/shop/web status: ''InProgress'']'
 
 - id: flux-part-not-ready
   severity: critical
-  says:
+  patterns:
     - '✗ {part}: deployment not ready'
   en:
     title: the Flux controller {part} does not run
@@ -894,12 +894,12 @@
   next:
     - kubectl get pods -n flux-system
     - kubectl describe deployment {part} -n flux-system
-  sample:
+  samples:
     - '✗ helm-controller: deployment not ready'
 
 - id: flux-apply-refused
   severity: critical
-  says:
+  patterns:
     - '{what} dry-run failed: {reason...}'
     - '{what} dry-run failed ({code}): {reason...}'
     - '{what} dry-run failed, reason: {reason...}'
@@ -914,13 +914,13 @@
     fix: 修正仓库中的清单。如果类型未知，请让此 Kustomization 依赖于提供其定义的 Kustomization。
   next:
     - kubectl get kustomizations.kustomize.toolkit.fluxcd.io -A
-  sample:
+  samples:
     - 'Deployment/shop/web dry-run failed (Invalid): Deployment.apps "web" is invalid: spec.selector: field is immutable'
     - 'Deployment/shop/web dry-run failed, reason: Invalid: Deployment.apps "web" is invalid'
 
 - id: flux-source-missing
   severity: critical
-  says:
+  patterns:
     - 'Source ''GitRepository/{source}'' not found'
     - 'Source ''OCIRepository/{source}'' not found'
     - 'Source ''Bucket/{source}'' not found'
@@ -938,17 +938,17 @@
     fix: 查看它的状况，故障在那里。同时核对 sourceRef 中的名称和命名空间。
   next:
     - kubectl get gitrepositories,helmrepositories,ocirepositories,helmcharts -A
-  sample:
+  samples:
     - 'Source ''GitRepository/flux-system/deploy'' not found'
 
 - id: signature-not-accepted
   severity: critical
-  says:
+  patterns:
     - 'failed to verify the signature using provider {tool}: {reason...}'
     - 'signature verification of {kind} {what} failed: {reason...}'
     - 'failed to verify image {what}: {reason...}'
     - 'no matching signatures'
-  not: ['dial tcp', 'unauthorized']
+  unless: ['dial tcp', 'unauthorized']
   en:
     title: 'the signature of {what|the image or artifact} is missing or not accepted: {reason|none was made with the expected key}'
     why: 'Flux or Kyverno lets in only what was signed with a known key.'
@@ -957,12 +957,12 @@
     title: '{what|镜像或制品} 的签名缺失或不被接受：{reason|没有使用预期密钥的签名}'
     why: 'Flux 或 Kyverno 只允许使用已知密钥签名的内容。'
     fix: '在流水线中签名，或修正策略中的密钥或身份。'
-  sample:
+  samples:
     - 'failed to verify image docker.io/acme/web:1: .attestors[0].entries[0].keys: no matching signatures'
 
 - id: kyverno-rule-failed
   severity: warning
-  says:
+  patterns:
     - 'failed to load context: failed to {reason...}'
     - 'failed to substitute variables in …: {reason...}'
     - 'failed to mutate existing resource, rule {rule_name}, response {state}: {reason...}'
@@ -974,12 +974,12 @@
     title: 'Kyverno 无法评估规则：{reason}'
     why: '策略中的变量、ConfigMap 或 API 调用对该对象没有结果。'
     fix: '为变量设置默认值（`|| ''''`），或用前置条件排除此类对象。'
-  sample:
+  samples:
     - 'failed to substitute variables in condition key: Unknown key "team" in path'
 
 - id: flux-cross-namespace
   severity: critical
-  says:
+  patterns:
     - 'can''t access ''{object_path}'', cross-namespace references have been blocked'
   en:
     title: 'this Flux may not use {object_path}, which is in another namespace'
@@ -989,12 +989,12 @@
     title: '该 Flux 不允许使用其他命名空间中的 {object_path}'
     why: '控制器以 --no-cross-namespace-refs 运行。'
     fix: '在同一命名空间中创建该源。'
-  sample:
+  samples:
     - 'can''t access ''HelmRepository/other/charts'', cross-namespace references have been blocked'
 
 - id: flux-artifact-unreachable
   severity: warning
-  says:
+  patterns:
     - 'failed to download artifact'
     - 'failed to download archive'
   en:
@@ -1007,12 +1007,12 @@
     fix: 等待下一次重试。如果持续存在，检查 source-controller 的 Pod。
   next:
     - kubectl get pods -n flux-system
-  sample:
+  samples:
     - 'failed to download artifact, error: GET http://source-controller.flux-system.svc.cluster.local./gitrepository/flux-system/deploy/3f5e.tar.gz giving up after 10 attempt(s)'
 
 - id: flux-oci-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to pull artifact from ''{url}'': {reason...}'
     - 'failed to determine the artifact tag for ''{url}'': {reason...}'
   en:
@@ -1023,12 +1023,12 @@
     title: Flux 无法拉取制品 {url}：{reason}
     why: 标签或仓库不存在，或者镜像仓库要求登录。
     fix: 修正 OCIRepository，或在其 secretRef 中指定拉取 Secret。
-  sample:
+  samples:
     - 'failed to pull artifact from ''oci://example.com/shop/manifests'': MANIFEST_UNKNOWN: manifest unknown'
 
 - id: flux-chart-missing
   severity: critical
-  says:
+  patterns:
     - 'invalid chart reference: {reason...}'
     - 'failed to fetch Helm repository index: {reason...}'
     - 'chart pull error: {reason...}'
@@ -1044,12 +1044,12 @@
     fix: 修正 chart、version 或 url。版本范围必须至少匹配一个版本。
   next:
     - kubectl get helmcharts,helmrepositories -A
-  sample:
+  samples:
     - 'invalid chart reference: failed to get chart version for remote reference: no ''web'' chart with version matching ''9.x'' found'
 
 - id: flux-helm-failed
   severity: critical
-  says:
+  patterns:
     - 'Helm {action} failed for release {release} with chart {chart}: {reason...}'
     - 'Helm {action} failed: {reason...}'
   en:
@@ -1062,12 +1062,12 @@
     fix: 排除该原因后推送更改，或用 `flux reconcile helmrelease NAME --reset` 重新尝试。
   next:
     - kubectl get helmreleases -A
-  sample:
+  samples:
     - 'Helm install failed for release shop/web with chart web@1.4.0: context deadline exceeded'
 
 - id: flux-helm-gave-up
   severity: critical
-  says:
+  patterns:
     - 'install retries exhausted'
     - 'upgrade retries exhausted'
     - 'Failed to install after {count} attempt(s)'
@@ -1085,14 +1085,14 @@
     fix: 排除该原因，然后执行 `flux reconcile helmrelease NAME --reset`。
   next:
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'install retries exhausted'
     - 'Failed to upgrade after 1 attempt(s)'
 
 - id: controller-object-failed
-  general: true
+  fallback: true
   severity: critical
-  says:
+  patterns:
     - 'Reconciler error: {reason...}'
     - 'Reconciler error" err="{reason...}" controller'
     - 'Reconciler error … "error": "{reason...}"'
@@ -1111,13 +1111,13 @@
     title: 控制器无法设置某个对象
     why: 它会以越来越长的间隔重试。原因：{reason}
     fix: 修正该对象或原因中提到的内容。日志行中有其类别、命名空间和名称。
-  sample:
+  samples:
     - 'Reconciler error: flange count must be even'
 
 - id: controller-cache-unsynced
   severity: warning
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'failed to wait for {what} caches to sync: {reason...}'
     - 'Timeout: failed waiting for {kind_watched} Informer to sync'
     - 'if kind is a CRD, it should be installed before calling Start'
@@ -1132,12 +1132,12 @@
     fix: '在日志中查找 `forbidden` 或 `no matches for kind`。安装与该版本完全匹配的 CRD。'
   next:
     - kubectl get crds
-  sample:
+  samples:
     - 'failed to wait for web caches to sync: timed out waiting for cache to be synced'
 
 - id: flux-image-policy-empty
   severity: warning
-  says: 'version list argument cannot be empty'
+  patterns: 'version list argument cannot be empty'
   en:
     title: no image tag fits the ImagePolicy
     why: Its filter or version range matches none of the tags that were found.
@@ -1148,14 +1148,14 @@
     fix: 将 filterTags 和版本范围与仓库中的标签核对。
   next:
     - kubectl get imagepolicies,imagerepositories -A
-  sample:
+  samples:
     - 'version list argument cannot be empty'
 
 # Helm
 
 - id: helm-release-locked
   severity: critical
-  says:
+  patterns:
     - 'another operation (install/upgrade/rollback) is in progress'
     - 'STATUS: pending-install'
     - 'STATUS: pending-upgrade'
@@ -1174,12 +1174,12 @@
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有发布的版本
-  sample:
+  samples:
     - 'Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress'
 
 - id: helm-name-in-use
   severity: warning
-  says:
+  patterns:
     - 'cannot re-use a name that is still in use'
     - 'cannot reuse a name that is still in use'
   en:
@@ -1194,12 +1194,12 @@
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有发布的版本
-  sample:
+  samples:
     - 'Error: INSTALLATION FAILED: cannot re-use a name that is still in use'
 
 - id: helm-foreign-object
   severity: critical
-  says:
+  patterns:
     - '{kind} "{object_name}" in namespace "{target}" exists and cannot be imported into the current release'
     - 'exists and cannot be imported into the current release'
     - 'UPGRADE FAILED: no {kind} with the name "{object_name}" found'
@@ -1217,13 +1217,13 @@
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有发布的版本
-  sample:
+  samples:
     - 'Error: INSTALLATION FAILED: Unable to continue with install: ServiceAccount "web" in namespace "shop" exists and cannot be imported into the current release: invalid ownership metadata'
     - 'Error: UPGRADE FAILED: no Service with the name "web" found'
 
 - id: helm-never-deployed
   severity: critical
-  says:
+  patterns:
     - '"{release}" has no deployed releases'
     - '{release} has no deployed releases'
   en:
@@ -1238,12 +1238,12 @@
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有发布的版本
-  sample:
+  samples:
     - 'Error: UPGRADE FAILED: "web" has no deployed releases'
 
 - id: helm-timed-out
   severity: critical
-  says:
+  patterns:
     - 'INSTALLATION FAILED: timed out waiting for the condition'
     - 'UPGRADE FAILED: timed out waiting for the condition'
     - 'INSTALLATION FAILED: context deadline exceeded'
@@ -1253,7 +1253,7 @@
     - 'UPGRADE FAILED: resource {what} not ready. status:'
     - 'INSTALLATION FAILED: resource {what} not ready. status:'
     - 'release {release} failed: timed out waiting for the condition'
-  not: ['clone']
+  unless: ['clone']
   en:
     title: Helm waited in vain for the pods to become ready
     why: The objects were created, but a pod does not start, or not within --timeout.
@@ -1265,7 +1265,7 @@
   next:
     - kubectl get pods -A
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'Error: UPGRADE FAILED: timed out waiting for the condition'
     - 'Error: INSTALLATION FAILED: release web failed, and has been uninstalled due to atomic being set: timed out waiting for the condition'
     - 'Error: UPGRADE FAILED: resource Deployment/shop/web not ready. status: InProgress, message: Available: 0/1'
@@ -1273,7 +1273,7 @@
 
 - id: helm-hook-failed
   severity: critical
-  says:
+  patterns:
     - '{hook} hooks failed: job failed: BackoffLimitExceeded'
     - 'failed {hook}: job failed: BackoffLimitExceeded'
     - '{hook} hooks failed: {reason...}'
@@ -1299,7 +1299,7 @@
     fix: 查看该 Job 的 Pod 日志，排除原因后重新运行 Helm。
   next:
     - kubectl get jobs,pods -A
-  sample:
+  samples:
     - 'Error: UPGRADE FAILED: pre-upgrade hooks failed: job failed: BackoffLimitExceeded'
     - 'Error: INSTALLATION FAILED: failed pre-install: timed out waiting for the condition'
     - 'Error: INSTALLATION FAILED: release web failed, and has been uninstalled due to atomic being set: failed post-install: timed out waiting for the condition'
@@ -1307,7 +1307,7 @@
 
 - id: helm-old-api-recorded
   severity: critical
-  says:
+  patterns:
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version … no matches for kind "{kind}" in version "{version}"'
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version'
   en:
@@ -1320,12 +1320,12 @@
     fix: 用 Helm 插件 mapkubeapis 改写已保存的发布，再升级。
   next:
     - kubectl version
-  sample:
+  samples:
     - 'Error: UPGRADE FAILED: current release manifest contains removed kubernetes api(s) for this kubernetes version and it is therefore unable to build the kubernetes objects for performing the diff'
 
 - id: helm-kubernetes-version
   severity: critical
-  says: 'chart requires kubeVersion: {wanted...} which is incompatible with Kubernetes {have}'
+  patterns: 'chart requires kubeVersion: {wanted...} which is incompatible with Kubernetes {have}'
   en:
     title: the chart does not run on Kubernetes {have}
     why: It asks for {wanted}. A suffix such as -eks-1 counts as a pre-release, which plain ranges leave out.
@@ -1336,12 +1336,12 @@
     fix: 使用匹配的 Chart 版本，或升级集群。
   next:
     - kubectl version
-  sample:
+  samples:
     - 'Error: INSTALLATION FAILED: chart requires kubeVersion: >=1.25.0 which is incompatible with Kubernetes v1.24.17'
 
 - id: helm-values-wrong
   severity: critical
-  says:
+  patterns:
     - 'execution error at ({file}): {value...}'
     - 'at <.Values.{value}>: nil pointer evaluating interface'
     - 'values don''t meet the specifications of the schema(s)'
@@ -1358,14 +1358,14 @@
     title: Chart 的某个值缺失或有误：{value|见消息末尾}
     why: 模板无法渲染，因此没有向集群发送任何内容。
     fix: 将你的 values 与该版本的 `helm show values` 核对。升级后，字段名往往有变动。
-  sample:
+  samples:
     - 'Error: template: web/templates/deployment.yaml:21:20: executing "web/templates/deployment.yaml" at <.Values.image.tag>: nil pointer evaluating interface {}.tag'
     - 'Error: INSTALLATION FAILED: execution error at (web/templates/secret.yaml:3:4): A database password is required!'
     - 'Error: template: web/templates/service.yaml:5:20: executing "web/templates/service.yaml" at <.Values.service.port>: can''t evaluate field port in type interface {}'
 
 - id: helm-lookup-empty
   severity: critical
-  says:
+  patterns:
     - '(lookup {wanted...}) … error calling index: index of untyped nil'
     - '(lookup {wanted...}) … nil pointer evaluating interface'
   en:
@@ -1376,12 +1376,12 @@
     title: Chart 要读取的对象不存在或没有数据：{wanted}
     why: 该 Chart 要求安装前对象已经存在。
     fix: 先创建该对象。在没有连接集群的情况下（`helm template`、Argo CD），`lookup` 始终查不到对象。
-  sample:
+  samples:
     - 'Error: template: web/templates/secret.yaml:8:14: executing "web/templates/secret.yaml" at <index (lookup "v1" "Secret" "shop" "db").data "password">: error calling index: index of untyped nil'
 
 - id: helm-template-broken
   severity: critical
-  says:
+  patterns:
     - 'parse error at ({file}): {reason...}'
     - 'exit status 1: Error: parse error at ({file}): {reason...} Use --debug flag to render out'
     - 'Failed to load target state: … exit status 1: Error: parse error at ({file}): {reason...} Use --debug flag to render out'
@@ -1393,13 +1393,13 @@
     title: Helm 无法解析模板 {file}：{reason}
     why: 该版本的 Chart 有错误，或者供其他程序（例如 Kyverno、Prometheus）使用的双花括号没有转义。
     fix: 换用其他版本的 Chart。如果是自己的 Chart，请修正该行；供其他程序使用的花括号写成 {{`{{ … }}`}}。
-  sample:
+  samples:
     - 'Error: parse error at (web/templates/daemonset.yaml:56): undefined variable "$hasServiceAccount"'
     - 'Failed to load target state: failed to generate manifest for source 1 of 1: rpc error: code = Unknown desc = `helm template . --name-template web --namespace shop` failed exit status 1: Error: parse error at (web/templates/policy.yaml:23): function "request" not defined Use --debug flag to render out invalid YAML'
 
 - id: helm-rendered-yaml
   severity: critical
-  says:
+  patterns:
     - 'YAML parse error on {file}:'
     - 'YAML parse error on {file}: error converting YAML to JSON: yaml:'
   en:
@@ -1410,12 +1410,12 @@
     title: '{file} 渲染后不是有效的 YAML：值缺少引号，或缩进有误'
     why: '含冒号或 # 的值需要引号。Helm 给出的是渲染后文本的行号。'
     fix: 在表达式末尾加上 `| quote`；多行内容则用 `| nindent 4`。`helm template --debug` 可显示渲染结果。
-  sample:
+  samples:
     - 'Error: YAML parse error on web/templates/configmap.yaml: error converting YAML to JSON: yaml: line 6: mapping values are not allowed in this context'
 
 - id: helmfile-template-failed
   severity: critical
-  says:
+  patterns:
     - 'failed executing template expressions in release "{release}".{field} = "{value...}": {reason...}'
     - 'failed executing templates in release "{file}"."{release}": {reason...}'
     - 'failed executing templates in release "{file}"."{release}": failed executing template expressions in release "{release}".{field} = "{value...}": {reason...}'
@@ -1429,12 +1429,12 @@
     title: 'helmfile 无法使用某个文件或模板：{reason}'
     why: 错误信息中指明了位置。
     fix: 修正该处。双花括号中的引号前不加反斜杠。
-  sample:
+  samples:
     - 'failed executing templates in release "helmfile.yaml"."web": failed executing template expressions in release "web".values[0] = "[116 105]": template: stringTemplate:1: unexpected "\" in operand'
 
 - id: helmfile-no-release
   severity: warning
-  says: 'no releases found that matches specified selector({selector...}) and environment({environment})'
+  patterns: 'no releases found that matches specified selector({selector...}) and environment({environment})'
   en:
     title: helmfile finds no release for environment {environment} and this selector
     why: The environment is not defined in the top helmfile, or no release has these labels.
@@ -1443,12 +1443,12 @@
     title: helmfile 找不到符合环境 {environment} 和选择条件的 release
     why: 顶层 helmfile 未定义该环境，或没有 release 带有这些标签。
     fix: 修正 `-e` 和 `-l`；`helmfile list` 可列出所有 release。
-  sample:
+  samples:
     - 'err: no releases found that matches specified selector(app=web) and environment(test), in any helmfile'
 
 - id: helm-release-missing
   severity: warning
-  says:
+  patterns:
     - 'Error: release: not found'
     - 'Release not loaded: {release}: release: not found'
   en:
@@ -1463,12 +1463,12 @@
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
       zh: 所有发布的版本
-  sample:
+  samples:
     - 'Error: uninstall: Release not loaded: web: release: not found'
 
 - id: harbor-secret-differs
   severity: critical
-  says:
+  patterns:
     - 'failed to initialize configurations: http error: code 401'
     - 'Failed on load rest config err:http error: code 401'
   en:
@@ -1481,20 +1481,20 @@
     fix: 在 values 中固定 core、jobservice 和 registry 的密钥，然后重启这三个组件。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '[FATAL] [main.go:87]: failed to initialize configurations: http error: code 401, message Unauthorized'
 
 - id: delivery-noise
   severity: harmless
-  says:
+  patterns:
     - 'does not exist. Installing it now'
     - '(Failed: 0, Cancelled 0)'
-  sample:
+  samples:
     - 'Release "web" does not exist. Installing it now.'
 
 - id: helm-chart-missing
   severity: critical
-  says:
+  patterns:
     - 'found in Chart.yaml, but missing in charts/ directory: {charts...}'
     - 'Error: repo {charts} not found'
     - 'Error: failed to download "{charts}"'
@@ -1516,20 +1516,20 @@
     title: Helm 没有 Chart {charts}
     why: 依赖需要先下载，仓库需要在每台机器上添加并更新。
     fix: 在 Chart 目录中执行 `helm dependency build`，或执行 `helm repo add` 和 `helm repo update`。
-  sample:
+  samples:
     - 'Error: found in Chart.yaml, but missing in charts/ directory: postgresql, redis'
     - 'Error: repo bitnami not found'
     - 'Error: INSTALLATION FAILED: non-absolute URLs should be in form of repo_name/path_to_chart, got: web'
 
 - id: helm-registry-refuses
   severity: critical
-  says:
+  patterns:
     - 'could not download oci://{chart}: {reason...}'
     - 'INSTALLATION FAILED: failed to authorize: {reason...}'
     - 'UPGRADE FAILED: failed to authorize: {reason...}'
     - 'INSTALLATION FAILED: GET "{address}": {reason...}'
     - 'oci://{chart} failed exit status 1: {reason...}'
-  not: [dial tcp, 'x509:', 'not found']
+  unless: [dial tcp, 'x509:', 'not found']
   en:
     title: the registry does not give out the chart
     why: 'The login is missing or outdated, or the address is wrong: {reason}. For a dependency, `repository` ends before the name of the chart.'
@@ -1538,13 +1538,13 @@
     title: 镜像仓库拒绝提供该 Chart
     why: 没有登录、登录已过期，或地址有误：{reason}。对于依赖项，`repository` 不包含 Chart 名称。
     fix: 对该仓库的主机名执行 `helm registry login`。公开的 Chart 请执行 `helm registry logout`，以免发送旧的登录信息。
-  sample:
+  samples:
     - 'Error: INSTALLATION FAILED: failed to authorize: failed to fetch anonymous token: unexpected status: 401 Unauthorized'
     - 'Error: could not download oci://ghcr.io/shop/charts/web: failed to authorize: failed to fetch oauth token: unexpected status: 403 Forbidden'
 
 - id: helm-template-missing
   severity: critical
-  says:
+  patterns:
     - 'no template "{template}" associated with template'
   en:
     title: 'the chart uses the template {template}, which nothing defines'
@@ -1554,12 +1554,12 @@
     title: 'Chart 使用了模板 {template}，但没有任何地方定义它'
     why: '它来自某个未下载或版本过旧的库 Chart。'
     fix: '在该 Chart 的目录中执行 `helm dependency update`。'
-  sample:
+  samples:
     - 'error calling include: template: no template "common.names.fullname" associated with template "gotpl"'
 
 - id: helm-not-a-chart
   severity: critical
-  says:
+  patterns:
     - 'Chart.yaml file is missing'
     - 'does not appear to be a gzipped archive'
   en:
@@ -1570,12 +1570,12 @@
     title: 提供给 Helm 的不是 Chart
     why: 目录中没有 Chart.yaml，或者文件是其他内容，例如仓库返回的登录页面。
     fix: 指定包含 Chart.yaml 的目录，或用 `helm pull` 重新下载。
-  sample:
+  samples:
     - 'Error: INSTALLATION FAILED: Chart.yaml file is missing'
 
 - id: helm-lock-outdated
   severity: critical
-  says:
+  patterns:
     - 'is out of sync with the dependencies file'
   en:
     title: Chart.lock does not fit the dependencies in Chart.yaml
@@ -1585,13 +1585,13 @@
     title: Chart.lock 与 Chart.yaml 中的依赖不一致
     why: Chart.yaml 已修改，但锁定文件没有重新生成。
     fix: 在 Chart 目录中执行 `helm dependency update`，并提交 Chart.lock。
-  sample:
+  samples:
     - 'Error: the lock file (Chart.lock) is out of sync with the dependencies file (Chart.yaml). Please update the dependencies'
 
 - id: helm-value-type
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'cannot overwrite table with non table for {value}'
     - 'skipped value for {value}: Not a table'
     - 'destination for {value} is a table. Ignoring non-table value'
@@ -1603,12 +1603,12 @@
     title: 值 {value} 的类型与 Chart 中不同
     why: Helm 无法合并两者，部分设置可能不生效。
     fix: 按照该版本 `helm show values` 的格式填写。
-  sample:
+  samples:
     - 'coalesce.go:220: warning: cannot overwrite table with non table for web.resources (map[])'
 
 - id: terraform-state-locked
   severity: warning
-  says:
+  patterns:
     - 'Error acquiring the state lock'
     - 'the stack is currently locked by'
   en:
@@ -1619,12 +1619,12 @@
     title: 另一次运行占用了状态，或曾被中断
     why: 同一时间只能有一次运行修改状态。
     fix: 等待另一次运行结束。如果没有其他运行，用消息中的 ID 执行 `terraform force-unlock`，或执行 `pulumi cancel`。
-  sample:
+  samples:
     - 'Error acquiring the state lock'
 
 - id: terraform-init-needed
   severity: warning
-  says:
+  patterns:
     - 'Backend initialization required'
     - 'Required plugins are not installed'
     - 'Inconsistent dependency lock file'
@@ -1636,12 +1636,12 @@
     title: 尚未针对该配置初始化 Terraform
     why: provider 或 backend 是新增的或已更改。
     fix: 执行 `terraform init`；如果更改了版本，则执行 `terraform init -upgrade`。
-  sample:
+  samples:
     - 'Error: Inconsistent dependency lock file'
 
 - id: terraform-no-cluster
   severity: critical
-  says:
+  patterns:
     - 'http://localhost/api…: dial tcp …:80: connect: connection refused'
     - 'http://localhost/version…: dial tcp …:80: connect: connection refused'
     - 'Invalid provider configuration was supplied'
@@ -1653,12 +1653,12 @@
     title: 'Terraform provider 不知道要连接哪个集群，因此访问了 localhost'
     why: '其配置缺失或仍为空，多半因为集群在同一次运行中创建。'
     fix: '为 provider 设置 `config_path`，或 `host` 和凭据。先单独运行一次来创建集群。'
-  sample:
+  samples:
     - 'Error: Get "http://localhost/api/v1/namespaces/shop": dial tcp [::1]:80: connect: connection refused'
 
 - id: terraform-provider-inconsistent
   severity: warning
-  says:
+  patterns:
     - 'Provider produced inconsistent result after apply'
     - 'Provider produced inconsistent final plan'
   en:
@@ -1669,12 +1669,12 @@
     title: 对象与 Terraform 的计划不一致：provider 的缺陷
     why: 通常是控制器或 Webhook 立即修改了该对象。
     fix: 再次执行 `terraform apply`。如果仍然出现，请升级 provider。
-  sample:
+  samples:
     - 'Error: Provider produced inconsistent result after apply'
 
 - id: terraform-config-wrong
   severity: warning
-  says:
+  patterns:
     - 'Reference to undeclared'
     - 'No value for required variable'
     - 'Unsupported Terraform Core version'
@@ -1686,12 +1686,12 @@
     title: Terraform 配置目前无法使用
     why: 配置引用了未定义的内容、缺少变量的值，或适用于其他 Terraform 版本。
     fix: 下面几行指出文件和行号。修正后执行 `terraform validate`。
-  sample:
+  samples:
     - 'Error: Reference to undeclared resource'
 
 - id: pulumi-not-live
   severity: critical
-  says:
+  patterns:
     - 'reported that it failed to fully initialize or become live: {reason...}'
     - 'Minimum number of live Pods was not attained'
     - 'Minimum number of Pods to consider the application live was not attained'
@@ -1710,7 +1710,7 @@
   next:
     - kubectl get pods -A
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'resource shop/web was successfully created, but the Kubernetes API server reported that it failed to fully initialize or become live: ''web'' timed out waiting to be Ready'
     - 'Minimum number of live Pods was not attained'
 
@@ -1718,7 +1718,7 @@
 
 - id: tekton-run-refused
   severity: critical
-  says:
+  patterns:
     - 'can''t be Run; {reason...}'
     - 'is missing some parameters required by Pipeline {pipeline}: {reason...}'
     - 'doesn''t bind Pipeline {pipeline}''s Workspaces correctly: {reason...}'
@@ -1743,13 +1743,13 @@
     fix: 修正 PipelineRun 或创建缺少的对象，然后重新运行。
   next:
     - kubectl get pipelines,tasks -A
-  sample:
+  samples:
     - 'Pipeline shop/build can''t be Run; it contains Tasks that don''t exist: Couldn''t retrieve Task "git-clone": tasks.tekton.dev "git-clone" not found'
     - 'Couldn''t retrieve Task "git-clone": tasks.tekton.dev "git-clone" not found'
 
 - id: tekton-run-failed
   severity: critical
-  says:
+  patterns:
     - '"step-{step}" exited with code {code}'
     - 'Tasks Completed: {done} (Failed: 1'
     - 'Tasks Completed: {done} (Failed: 2'
@@ -1769,14 +1769,14 @@
     fix: 在该运行的 Pod 中查看此步骤的日志。
   next:
     - kubectl get taskruns,pods{all}
-  sample:
+  samples:
     - '"step-build" exited with code 1 (image: "docker.io/library/golang"); for logs run: kubectl -n shop logs web-build-pod -c step-build'
     - 'TaskRun "web-build" failed to finish within "1h0m0s"'
     - 'build failed for unspecified reasons.'
 
 - id: build-not-pushed
   severity: critical
-  says:
+  patterns:
     - 'Failed to push image: {reason...}'
     - 'error checking push permissions … : checking push permission for "{image}": {reason...}'
     - 'error pushing image: failed to push to destination {image}: {reason...}'
@@ -1794,12 +1794,12 @@
     title: '构建任务无法推送镜像：{reason|缺少登录凭据}'
     why: '构建需要具有推送权限的登录，且仓库必须存在。'
     fix: '为构建提供与该仓库主机完全匹配的 Secret；在 OpenShift 上将其关联到服务账号 `builder`。在 GitHub 上，作业需要 `packages: write` 权限。'
-  sample:
+  samples:
     - 'error: build error: Failed to push image: unauthorized: authentication required'
 
 - id: tekton-two-claims
   severity: critical
-  says:
+  patterns:
     - 'more than one PersistentVolumeClaim is bound'
   en:
     title: the Tekton task uses more than one PersistentVolumeClaim
@@ -1809,12 +1809,12 @@
     title: 该 Tekton 任务使用了多个 PersistentVolumeClaim
     why: Tekton 会把共用一个声明的 Pod 放在同一节点上，默认每个任务只允许一个声明。
     fix: '让两个工作区使用同一声明（subPath），或在 ConfigMap feature-flags 中设置 `coschedule: disabled`。'
-  sample:
+  samples:
     - 'TaskRun mounts more than one PersistentVolumeClaim: more than one PersistentVolumeClaim is bound'
 
 - id: buildpack-no-command
   severity: critical
-  says:
+  patterns:
     - 'failed to launch: determine start command: {reason...}'
   en:
     title: 'the image has no start command: {reason}'
@@ -1824,14 +1824,14 @@
     title: '镜像没有启动命令：{reason}'
     why: '构建该镜像的 buildpack 没有找到 `web` 类型的进程。'
     fix: '添加 Procfile，或在容器中设置 `args`。'
-  sample:
+  samples:
     - 'ERROR: failed to launch: determine start command: when there is no default process a command is required'
 
 # Scaling
 
 - id: keda-target-missing
   severity: critical
-  says:
+  patterns:
     - 'ScaledObject doesn''t have correct scaleTargetRef specification'
   en:
     title: KEDA does not find the workload that it should scale
@@ -1843,12 +1843,12 @@
     fix: 修正 scaleTargetRef 中的名称和 kind。未写 kind 时，默认为 Deployment。
   next:
     - kubectl get deployments,statefulsets{all}
-  sample:
+  samples:
     - 'ScaledObject doesn''t have correct scaleTargetRef specification'
 
 - id: keda-trigger-failed
   severity: critical
-  says:
+  patterns:
     - 'Triggers defined in ScaledObject are not working correctly'
     - 'Some triggers defined in ScaledObject are not working correctly'
     - 'ScaledObject fallback is active'
@@ -1877,18 +1877,18 @@
     fix: 事件 KEDAScalerFailed 中有具体原因。检查地址和 TriggerAuthentication。
   next:
     - kubectl get scaledobjects,triggerauthentications -A
-  sample:
+  samples:
     - 'Triggers defined in ScaledObject are not working correctly'
     - 'error getting scale decision {"scaler": "kafkaScaler", "error": "scaler with id 2 not found. Len = 0"}'
     - 'error establishing rabbitmq connection: Exception (403) Reason: "username or password not allowed"'
 
 - id: keda-trigger-invalid
   severity: critical
-  says:
+  patterns:
     - 'error parsing … metadata: {reason...}'
     - 'error parsing metadata. Details: {reason...}'
-  by: [keda]
-  reason: [KEDAScalerFailed]
+  programs: [keda]
+  event_reasons: [KEDAScalerFailed]
   en:
     title: 'a trigger of KEDA is written wrongly: {reason}'
     why: KEDA cannot use the metadata of this trigger, so it does not scale.
@@ -1899,12 +1899,12 @@
     fix: 修正 ScaledObject 中该触发器的 metadata，或为其补充参数的 TriggerAuthentication。
   next:
     - kubectl get scaledobjects,triggerauthentications -A
-  sample:
+  samples:
     - 'error parsing kafka metadata: no bootstrapServers given'
 
 - id: keda-second-autoscaler
   severity: critical
-  says: 'the workload ''{workload}'' of type ''{type}'' is already managed by the {other...}'
+  patterns: 'the workload ''{workload}'' of type ''{type}'' is already managed by the {other...}'
   en:
     title: '{workload} is already scaled by the {other}'
     why: Two autoscalers for one workload would work against each other, so KEDA refuses the second.
@@ -1915,12 +1915,12 @@
     fix: 删除旧的自动扩缩器，或将其指标作为触发器加入此 ScaledObject。
   next:
     - kubectl get hpa,scaledobjects -A
-  sample:
+  samples:
     - 'admission webhook "vscaledobject.kb.io" denied the request: the workload ''web'' of type ''apps/v1.Deployment'' is already managed by the hpa ''web'''
 
 - id: keda-operator-silent
   severity: critical
-  says:
+  patterns:
     - 'timeout while waiting to establish gRPC connection to KEDA Metrics Service server'
   en:
     title: 'the metrics server of KEDA cannot reach its operator, so there are no external metrics'
@@ -1932,12 +1932,12 @@
     fix: '检查 keda-operator 的 Pod。'
   next:
     - kubectl get pods -A -l app.kubernetes.io/part-of=keda-operator
-  sample:
+  samples:
     - 'timeout while waiting to establish gRPC connection to KEDA Metrics Service server'
 
 - id: karpenter-limit-reached
   severity: critical
-  says:
+  patterns:
     - 'node limits have been exhausted for nodepool'
     - 'all available instance types exceed limits for'
   en:
@@ -1950,12 +1950,12 @@
     fix: 提高上限，或减少 Pod 的请求量。
   next:
     - kubectl get nodepools
-  sample:
+  samples:
     - 'Failed to schedule pod, all available instance types exceed limits for nodepool: "default"'
 
 - id: karpenter-label-unknown
   severity: critical
-  says: 'incompatible requirements, label "{label}" does not have known values'
+  patterns: 'incompatible requirements, label "{label}" does not have known values'
   en:
     title: no NodePool defines the label {label}, which the pod asks for
     why: Karpenter makes nodes only with labels that a NodePool names or that the cloud sets.
@@ -1966,17 +1966,17 @@
     fix: 在 NodePool 的 labels 或 requirements 中加入 {label}，或从 Pod 中移除。
   next:
     - kubectl describe nodepools
-  sample:
+  samples:
     - 'Could not schedule pod, incompatible with nodepool "default", daemonset overhead={"cpu":"675m"}, incompatible requirements, label "disktype" does not have known values'
 
 - id: karpenter-taint
   severity: critical
-  says:
+  patterns:
     - 'did not tolerate taint (taint={taint})'
     - 'incompatible with nodepool … did not tolerate taint (taint={taint})'
     - 'incompatible with nodepool … did not tolerate {taint}'
     - 'incompatible with provisioner … did not tolerate {taint}'
-  not: ['no instance type', 'incompatible requirements', 'exceed limits']
+  unless: ['no instance type', 'incompatible requirements', 'exceed limits']
   en:
     title: the pod does not tolerate the taint {taint} of the NodePool, so Karpenter adds no node
     why: Each NodePool has a taint that this pod does not tolerate.
@@ -1987,12 +1987,12 @@
     fix: 如果该 Pod 可以在那里运行，为其添加容忍度；否则增加一个没有污点的 NodePool。
   next:
     - kubectl describe nodepools
-  sample:
+  samples:
     - 'Failed to schedule pod, incompatible with nodepool "gpu", daemonset overhead={"cpu":"180m"}, did not tolerate nvidia.com/gpu=1:NoSchedule'
 
 - id: karpenter-bound-to-node
   severity: critical
-  says: 'not in kubernetes.io/hostname In [{machine}]'
+  patterns: 'not in kubernetes.io/hostname In [{machine}]'
   en:
     title: the pod may run on the node {machine} only, and Karpenter cannot create that one
     why: A local volume, a nodeSelector or an affinity names the node, which is full or gone.
@@ -2003,12 +2003,12 @@
     fix: 如果是本地卷且节点不会再恢复，删除 PVC 并恢复数据；否则从 Pod 中去掉该节点名。
   next:
     - kubectl get nodes,pv
-  sample:
+  samples:
     - 'incompatible requirements, key kubernetes.io/hostname, kubernetes.io/hostname DoesNotExist not in kubernetes.io/hostname In [ip-10-0-3-17.ec2.internal]'
 
 - id: karpenter-nothing-fits
   severity: critical
-  says:
+  patterns:
     - 'Failed to schedule pod, {reason...}'
     - 'incompatible with nodepool {reason...}'
     - 'incompatible with provisioner {reason...}'
@@ -2016,7 +2016,7 @@
     - 'no instance type has {reason...}'
     - 'no instance types satisfy requirements of amis'
     - 'nodepool requirements filtered out all available instance types'
-  by: [karpenter]
+  programs: [karpenter]
   en:
     title: Karpenter finds no instance type for the pod
     why: What the pod asks for (size, zone, labels, tolerations) is not in the requirements of any NodePool.
@@ -2028,12 +2028,12 @@
   next:
     - kubectl describe nodepools
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to schedule pod, incompatible with nodepool "default", daemonset overhead={"cpu":"150m"}, no instance type satisfied resources {"cpu":"200"}'
 
 - id: cloud-capacity-missing
   severity: critical
-  says:
+  patterns:
     - 'InsufficientInstanceCapacity'
     - 'UnfulfillableCapacity'
     - 'InsufficientCapacityError'
@@ -2052,12 +2052,12 @@
     fix: 允许更多实例类型、规格和可用区。竞价实例最先耗尽。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'creating instance, insufficient capacity, with fleet error(s), InsufficientInstanceCapacity: We currently do not have sufficient m5.large capacity in the Availability Zone you requested'
 
 - id: karpenter-class-finds-nothing
   severity: critical
-  says:
+  patterns:
     - 'SubnetSelector did not match any {what}'
     - 'SecurityGroupSelector did not match any {what}'
     - 'AMISelector did not match any {what}'
@@ -2073,13 +2073,13 @@
     fix: 在 AWS 中添加标签，或修正选择器。
   next:
     - kubectl describe ec2nodeclasses
-  sample:
+  samples:
     - 'SubnetSelector did not match any Subnets'
 
 - id: karpenter-not-launched
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'launching nodeclaim, {reason...}'
     - 'launching machine, {reason...}'
     - 'launching node, creating cloud provider instance, {reason...}'
@@ -2094,12 +2094,12 @@
     fix: '修正节点类，或为 Karpenter 的角色授予缺少的权限。'
   next:
     - kubectl get nodeclaims
-  sample:
+  samples:
     - 'launching nodeclaim, creating instance, with fleet error(s), InvalidParameter: Security group sg-1 and subnet subnet-2 belong to different networks.'
 
 - id: karpenter-class-not-ready
   severity: critical
-  says:
+  patterns:
     - 'resolving ec2nodeclass, object is awaiting reconciliation'
     - 'NodeClassRef not ready'
     - 'nodeclass is in Ready=Unknown'
@@ -2115,12 +2115,12 @@
     fix: 查看节点类的状况。如果刚升级过，请安装同一版本的 CRD。
   next:
     - kubectl describe ec2nodeclasses
-  sample:
+  samples:
     - 'launching nodeclaim, resolving ec2nodeclass, object is awaiting reconciliation'
 
 - id: karpenter-node-not-joined
   severity: critical
-  says:
+  patterns:
     - 'Node not registered with cluster'
     - 'Failed to find readiness information for {group}'
   en:
@@ -2133,12 +2133,12 @@
     fix: 确认节点角色有访问条目（或在 aws-auth 中），再检查安全组。
   next:
     - kubectl get nodeclaims
-  sample:
+  samples:
     - 'Node not registered with cluster'
 
 - id: karpenter-node-coming
   severity: info
-  says:
+  patterns:
     - 'nodeclaim does not have an associated node'
     - 'state node doesn''t contain both a node and a nodeclaim'
   en:
@@ -2151,12 +2151,12 @@
     fix: 确认节点角色有访问条目（或在 aws-auth 中），再检查安全组。
   next:
     - kubectl get nodeclaims
-  sample:
+  samples:
     - 'Nodeclaim does not have an associated node'
 
 - id: aws-no-spot-role
   severity: critical
-  says:
+  patterns:
     - 'to create the service-linked role for EC2 Spot'
     - 'ServiceLinkedRoleCreationNotPermitted'
   en:
@@ -2167,12 +2167,12 @@
     title: 该 AWS 账号还不能启动 Spot 实例：缺少所需角色
     why: AWS 会在首次使用时创建它，但发出请求的角色没有权限。
     fix: 以管理员身份执行一次 `aws iam create-service-linked-role --aws-service-name spot.amazonaws.com`。
-  sample:
+  samples:
     - 'AuthFailure.ServiceLinkedRoleCreationNotPermitted: The provided credentials do not have permission to create the service-linked role for EC2 Spot Instances.'
 
 - id: autoscaler-keeps-node
   severity: info
-  says:
+  patterns:
     - 'non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present'
     - 'pod with local storage present'
     - 'not enough pod disruption budget to move'
@@ -2189,23 +2189,23 @@
     fix: 无需处理，除非需要移除该节点。此时请为工作负载增加副本，或移除该注解。
   next:
     - kubectl get pdb -A
-  sample:
+  samples:
     - 'Cannot disrupt Node: pdb "shop/web" prevents pod evictions'
 
 - id: karpenter-noise
   severity: harmless
-  says:
+  patterns:
     - 'Can''t replace with a cheaper node'
     - 'SpotToSpotConsolidation is disabled, can''t replace a spot node with a spot node'
     - 'has consolidation disabled'
     - 'Can''t remove without creating {count} candidates'
     - 'No allowed disruptions due to blocking budget'
-  sample:
+  samples:
     - 'Can''t replace with a cheaper node'
 
 - id: github-scale-set-gone
   severity: critical
-  says:
+  patterns:
     - 'RunnerScaleSetNotFoundException'
     - 'No runner scale set found with identifier'
   en:
@@ -2218,12 +2218,12 @@
     fix: 卸载该 Runner Scale Set 的 Helm 发布并重新安装。
   next:
     - kubectl get autoscalingrunnersets -A
-  sample:
+  samples:
     - 'StatusCode 404, RunnerScaleSetNotFoundException, No runner scale set found with identifier 12.'
 
 - id: github-runner-no-right
   severity: info
-  says: 'needs View permissions to perform the action'
+  patterns: 'needs View permissions to perform the action'
   en:
     title: GitHub no longer has the registration of this runner
     why: Normal for an ephemeral runner after its job, and after a long time offline.
@@ -2232,12 +2232,12 @@
     title: GitHub 上已没有该 Runner 的注册
     why: 临时 Runner 完成任务后，或 Runner 长时间离线后，属于正常。
     fix: 如果它仍需执行任务，请重新注册。
-  sample:
+  samples:
     - 'AccessDeniedException: Access denied. System:ServiceIdentity needs View permissions to perform the action.'
 
 - id: github-runner-login
   severity: critical
-  says:
+  patterns:
     - 'Failed to get runner scale set from Actions service'
     - 'failed to create registration token: {reason...}'
     - 'failed to get runner registration token'
@@ -2252,12 +2252,12 @@
     title: 'Runner 控制器无法向 GitHub 注册，因此没有 Runner 启动：{reason|被 GitHub 拒绝}'
     why: '令牌或 GitHub App 无效、无权管理 Runner，或 githubConfigUrl 中的地址错误。'
     fix: '更新 Runner 的 Secret，并核对地址和 Runner 组。'
-  sample:
+  samples:
     - 'failed to create registration token: POST https://api.github.com/orgs/acme/actions/runners/registration-token: 403 Resource not accessible by integration'
 
 - id: ci-step-killed
   severity: critical
-  says:
+  patterns:
     - 'Process completed with exit code 137'
     - 'script returned exit code 137'
   en:
@@ -2268,12 +2268,12 @@
     title: '构建步骤被终止（137），多半因为内存使用超过限制'
     why: '内核会直接结束进程，进程本身没有任何提示。'
     fix: '调高执行该步骤的容器的内存限制，或减少构建的并行数。'
-  sample:
+  samples:
     - 'Error: Process completed with exit code 137.'
 
 - id: awx-no-receptor
   severity: critical
-  says:
+  patterns:
     - 'Socket path does not exist: /var/run/…receptor.sock'
   en:
     title: 'AWX cannot start jobs: its receptor does not run'
@@ -2283,13 +2283,13 @@
     title: 'AWX 无法启动任务：receptor 未运行'
     why: '容器 awx-ee 没有配置，或已退出。'
     fix: '在 task Pod 中查看 awx-ee 的日志，然后重启该 Pod。awx-ee 的镜像须与 AWX 版本匹配。'
-  sample:
+  samples:
     - 'Error: Socket path does not exist: /var/run/receptor/receptor.sock'
     - 'Socket path does not exist: /var/run/awx-receptor/receptor.sock'
 
 - id: awx-output-lost
   severity: critical
-  says:
+  patterns:
     - 'Error opening pod stream: {reason...}'
     - 'Stream error running pod: {reason...}'
   en:
@@ -2300,16 +2300,16 @@
     title: 'AWX 丢失了任务 Pod 的输出，并将任务视为失败：{reason}'
     why: '它通过 API 服务器读取日志。kubelet 轮转日志时会中断读取，或 Pod 没有启动。'
     fix: '调高 kubelet 的 containerLogMaxSize，并将 RECEPTOR_KUBE_SUPPORT_RECONNECT 设为 enabled。'
-  sample:
+  samples:
     - 'Error opening pod stream: Get "https://10.0.0.5:10250/containerLogs/awx/automation-job-12/worker?follow=true": EOF'
 
 - id: jenkins-no-exec
   severity: critical
-  says:
+  patterns:
     - 'Timed out waiting for websocket connection'
     - 'Expected HTTP 101 response but was ''{answer...}'''
     - 'KubernetesClientException: not ready after {time} MILLISECONDS'
-  by: [jenkins]
+  programs: [jenkins]
   en:
     title: 'Jenkins gets no connection into the container of its agent pod'
     why: 'Its steps run there through the API server (pods/exec). That is not allowed, blocked by a proxy, or too slow.'
@@ -2318,13 +2318,13 @@
     title: 'Jenkins 无法连接到代理 Pod 的容器'
     why: '步骤通过 API 服务器（pods/exec）在容器中执行，而该操作不被允许、被代理拦截或过慢。'
     fix: '授予其服务账号对 pods/exec 的 `get` 和 `create` 权限。如果只是缓慢，请减少同时执行的步骤。'
-  sample:
+  samples:
     - 'java.util.concurrent.TimeoutException: Timed out waiting for websocket connection. You should increase the value of system property'
     - 'io.fabric8.kubernetes.client.KubernetesClientException: not ready after 5000 MILLISECONDS'
 
 - id: jenkins-step-not-started
   severity: critical
-  says:
+  patterns:
     - 'process apparently never started in'
   en:
     title: 'a Jenkins step did not start in its container'
@@ -2334,12 +2334,12 @@
     title: 'Jenkins 步骤未能在其容器中启动'
     why: '容器的运行用户与代理不同，无法写入工作区，或镜像中没有 shell。'
     fix: '在 Pod 模板中设置 runAsUser: 1000 和 fsGroup: 1000。'
-  sample:
+  samples:
     - 'process apparently never started in /home/jenkins/agent/workspace/web@tmp/durable-1a2b'
 
 - id: jenkins-pod-late
   severity: critical
-  says:
+  patterns:
     - 'Timed out waiting for [{time}] milliseconds for [Pod] with name:[{pod}]'
   en:
     title: 'the Jenkins agent pod {pod} did not start in time'
@@ -2351,12 +2351,12 @@
     fix: '查看其事件。如果只是启动较慢，请调高 Pod 模板的 slaveConnectTimeout。'
   next:
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'io.fabric8.kubernetes.client.KubernetesClientTimeoutException: Timed out waiting for [1000000] milliseconds for [Pod] with name:[agent-x2] in namespace [ci].'
 
 - id: autoscaler-at-maximum
   severity: critical
-  says:
+  patterns:
     - 'pod didn''t trigger scale-up: … max node group size reached'
     - 'pod didn''t trigger scale-up (… max node group size reached'
     - 'max node group size reached'
@@ -2376,13 +2376,13 @@
     - run: kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml
       en: size and limits of the node groups
       zh: 各节点组的规模和上限
-  sample:
+  samples:
     - 'pod didn''t trigger scale-up: 1 max node group size reached, 2 node(s) had untolerated taint'
 
 - id: autoscaler-scale-up-failed
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Scale-up failed for group {group}: {reason...}'
     - 'Scale-up timed out for node group {group}'
     - 'failed to increase node group size'
@@ -2400,13 +2400,13 @@
     - run: kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml
       en: size and state of the node groups
       zh: 各节点组的规模和状态
-  sample:
+  samples:
     - 'Scale-up failed for group web-nodes: failed to increase node group size: QuotaExceeded'
     - 'Scale-up timed out for node group web-nodes after 15m3s'
 
 - id: autoscaler-group-paused
   severity: warning
-  says:
+  patterns:
     - 'Node group {group} is not ready for scaleup'
   en:
     title: 'the autoscaler leaves out the node group {group} for now'
@@ -2420,12 +2420,12 @@
     - run: kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml
       en: state of each node group
       zh: 各节点组的状态
-  sample:
+  samples:
     - 'W0906 00:15:33.674846 1 scale_up.go:307] Node group web-nodes is not ready for scaleup'
 
 - id: autoscaler-below-minimum
   severity: critical
-  says:
+  patterns:
     - 'size decrease too large - desired:{desired} min:'
     - 'size decrease too large, desired:{desired} min:'
   en:
@@ -2438,12 +2438,12 @@
     fix: 手动将节点组扩到最小值一次，或以 --enforce-node-group-min-size 运行自动扩缩器。
   next:
     - kubectl get machinedeployments -A
-  sample:
+  samples:
     - 'Failed to scale up: failed to increase node group size: size decrease too large - desired:4 min:6'
 
 - id: cloud-machine-quota
   severity: critical
-  says:
+  patterns:
     - 'associated with this pod failed: GCE quota exceeded'
     - 'VcpuLimitExceeded'
     - 'results in exceeding approved … quota'
@@ -2458,12 +2458,12 @@
     fix: 申请提高配额，或释放不再需要的机器、地址和磁盘。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'Node scale up in zones us-central1-c associated with this pod failed: GCE quota exceeded. Pod is at risk of not being scheduled.'
 
 - id: azure-resource-not-ready
   severity: critical
-  says: 'Cannot proceed with operation because resource {resource} used by resource {user} is not in Succeeded state. Resource is in {state} state'
+  patterns: 'Cannot proceed with operation because resource {resource} used by resource {user} is not in Succeeded state. Resource is in {state} state'
   en:
     title: 'Azure refuses the change: {resource} is in the state {state}'
     why: Nothing that depends on it, such as a load balancer, can be changed until its last operation has succeeded.
@@ -2472,13 +2472,13 @@
     title: Azure 拒绝更改：{resource} 处于 {state} 状态
     why: 在其上一次操作成功之前，依赖它的资源（例如负载均衡器）都无法更改。
     fix: 状态为 Updating 时请等待；为 Failed 时，用 `az resource update --ids ID` 原样再写入一次。
-  sample:
+  samples:
     - 'Code="ReferencedResourceNotProvisioned" Message="Cannot proceed with operation because resource /subscriptions/0f7a/nic-1 used by resource /subscriptions/0f7a/loadBalancers/kubernetes is not in Succeeded state. Resource is in Failed state and the last operation that updated/is updating the resource is PutNicOperation."'
 
 - id: autoscaler-no-help
   severity: critical
-  rule: sched-insufficient sched-untolerated-taint sched-node-selector-none sched-volume-node-affinity sched-topology-spread sched-anti-affinity-replicas-gt-nodes sched-request-exceeds-largest-node extended-resource-missing
-  says:
+  superseded_by: [sched-insufficient, sched-untolerated-taint, sched-node-selector-none, sched-volume-node-affinity, sched-topology-spread, sched-anti-affinity-replicas-gt-nodes, sched-request-exceeds-largest-node, extended-resource-missing]
+  patterns:
     - 'pod didn''t trigger scale-up: {reason...}'
     - 'pod didn''t trigger scale-up (it wouldn''t fit if a new node is added): {reason...}'
     - 'pod didn''t trigger scale-up (it wouldn''t fit if a new node is added)'
@@ -2493,13 +2493,13 @@
     fix: 修改 Pod，或为它添加节点组。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'pod didn''t trigger scale-up: 2 Insufficient memory, 1 node(s) didn''t match Pod''s node affinity/selector'
 
 - id: autoscaler-no-option
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'No expansion options'
   en:
     title: no node group can take the pod, so none is enlarged
@@ -2511,12 +2511,12 @@
     fix: 前面的日志行给出了各组的原因。修改 Pod，或增加、扩大节点组。
   next:
     - kubectl get configmap cluster-autoscaler-status -n kube-system -o yaml
-  sample:
+  samples:
     - 'I0713 10:34:43.926322 1 scale_up.go:376] No expansion options'
 
 - id: autoscaler-size-stuck
   severity: critical
-  says:
+  patterns:
     - 'Failed to fix node group sizes: {reason...}'
   en:
     title: the autoscaler adds no nodes, because the size of a node group differs from what the cloud reports
@@ -2528,12 +2528,12 @@
     fix: 在云平台删除该机器，或将节点组大小设为实际节点数。在 AKS 上，关闭再开启自动扩缩器。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'Failed to fix node group sizes: failed to decrease aks-default-vmss: attempt to delete existing nodes'
 
 - id: autoscaler-group-without-node
   severity: critical
-  says:
+  patterns:
     - 'No node info for: {group}'
     - 'Unable to build proper template node for {group}: {reason...}'
   en:
@@ -2546,13 +2546,13 @@
     fix: 修复或删除这些节点，或将该组大小设为 0。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'Failed to scale up: Could not compute total resources: No node info for: default-worker'
 
 - id: autoscaler-cluster-unhealthy
   severity: critical
-  level: info
-  says: 'Cluster is not ready for autoscaling'
+  matches_info: true
+  patterns: 'Cluster is not ready for autoscaling'
   en:
     title: the autoscaler pauses, because too many nodes are not ready
     why: Above a limit (45 % of the nodes and more than three) it neither adds nor removes nodes.
@@ -2561,13 +2561,13 @@
     title: 自动扩缩器已暂停，因为未就绪的节点过多
     why: 超过上限（45% 的节点且多于三个）时，它既不增加也不删除节点。
     fix: 恢复处于 NotReady 状态的节点，或将其删除。
-  sample:
+  samples:
     - 'Cluster is not ready for autoscaling'
 
 - id: autoscaler-no-cloud
   severity: critical
-  rule: aws-role-not-assumable
-  says:
+  superseded_by: aws-role-not-assumable
+  patterns:
     - 'Failed to create {cloud} cloud provider: {reason...}'
     - 'Failed to create AWS Manager: {reason...}'
     - 'Failed to create GCE Manager: {reason...}'
@@ -2584,14 +2584,14 @@
     fix: 排除该原因。在 AWS 上，策略须包含 autoscaling:Describe*；私有子网需要 NAT 网关或 VPC 端点。
   next:
     - kubectl get pods -n kube-system
-  sample:
+  samples:
     - 'Failed to create AWS Manager: cannot autodiscover ASGs: AccessDenied: not authorized to perform: autoscaling:DescribeTags'
 
 - id: autoscaler-skips-daemonsets
   severity: info
-  level: info
-  says: 'Filtered out {count} daemon set pods'
-  not: 'Filtered out 0 '
+  matches_info: true
+  patterns: 'Filtered out {count} daemon set pods'
+  unless: 'Filtered out 0 '
   en:
     title: cluster-autoscaler adds no nodes for pods of DaemonSets
     why: Such a pod waits because its own node is full.
@@ -2602,14 +2602,14 @@
     fix: 在该节点上腾出空间，或为 DaemonSet 设置更高的 priorityClassName。
   next:
     - kubectl get pods -A --field-selector=status.phase=Pending
-  sample:
+  samples:
     - 'Filtered out 1 daemon set pods, 0 unschedulable pods left'
 
 # Metrics, logs, monitoring
 
 - id: metrics-server-no-figures
   severity: info
-  says: 'no metrics to serve'
+  patterns: 'no metrics to serve'
   en:
     title: metrics-server has no figures yet
     why: Normal in the first minute after its start. Later it means that it cannot read the kubelets.
@@ -2620,12 +2620,12 @@
     fix: 请等待一分钟。如果持续存在，请在其日志中查找 "Failed to scrape node"。
   next:
     - kubectl logs -n kube-system deploy/metrics-server
-  sample:
+  samples:
     - '"Failed probe" probe="metric-storage-ready" err="no metrics to serve"'
 
 - id: metrics-server-no-time
   severity: warning
-  says: 'for container "{container}" in pod {pod_read} on node "{node}", discarding data: no non-zero timestamp'
+  patterns: 'for container "{container}" in pod {pod_read} on node "{node}", discarding data: no non-zero timestamp'
   en:
     title: the kubelet has not measured {pod_read} yet
     why: Normal in the first minute. If it stays, the kubelet does not read the cgroups of its containers.
@@ -2634,13 +2634,13 @@
     title: kubelet 尚未测得 {pod_read} 的用量
     why: 第一分钟内属于正常。如果持续，说明 kubelet 读不到容器的 cgroup。
     fix: 重启 kubelet，并使用适配该 Kubernetes 版本的 metrics-server。
-  sample:
+  samples:
     - 'unable to get a valid timestamp for metric point for container "web" in pod shop/web-1 on node "node-1", discarding data: no non-zero timestamp on either CPU or memory'
 
 - id: metrics-server-kubelet-certificate
   severity: critical
-  rule: metrics-server-kubelet-san
-  says:
+  superseded_by: metrics-server-kubelet-san
+  patterns:
     - 'Failed to scrape node … x509: cannot validate certificate for {address} because it doesn''t contain any IP SANs'
     - 'Failed to scrape node … x509: certificate signed by unknown authority'
     - 'unable to fully scrape metrics … x509:'
@@ -2654,12 +2654,12 @@
     fix: 在 kubelet 配置中启用 serverTLSBootstrap，并批准证书请求。在测试集群上，可用 --kubelet-insecure-tls 跳过检查。
   next:
     - kubectl get csr
-  sample:
+  samples:
     - '"Failed to scrape node" err="Get \"https://10.0.0.12:10250/metrics/resource\": tls: failed to verify certificate: x509: cannot validate certificate for 10.0.0.12 because it doesn''t contain any IP SANs" node="node-1"'
 
 - id: metrics-server-kubelet-silent
   severity: critical
-  says:
+  patterns:
     - 'Failed to scrape node, timeout to access kubelet'
     - 'Failed to scrape node … i/o timeout'
     - 'unable to fetch metrics from node {node_name}: … context deadline exceeded'
@@ -2676,12 +2676,12 @@
     fix: 允许 Pod 和节点访问所有节点的 TCP 10250 端口。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - '"Failed to scrape node" err="Get \"https://10.0.0.12:10250/metrics/resource\": dial tcp 10.0.0.12:10250: i/o timeout" node="node-1"'
 
 - id: metrics-server-node-name
   severity: critical
-  says:
+  patterns:
     - 'Failed to scrape node … no such host'
     - 'unable to fully scrape metrics … no such host'
     - 'unable to fetch metrics from Kubelet … no such host'
@@ -2695,12 +2695,12 @@
     fix: 为 metrics-server 加上 --kubelet-preferred-address-types=InternalIP，或在 DNS 中登记这些主机名。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - '"Failed to scrape node" err="Get \"https://node-1:10250/metrics/resource\": dial tcp: lookup node-1 on 10.96.0.10:53: no such host" node="node-1"'
 
 - id: metrics-server-refused
   severity: critical
-  says: 'Failed to scrape node" err="request failed, status: "403 Forbidden'
+  patterns: 'Failed to scrape node" err="request failed, status: "403 Forbidden'
   en:
     title: the kubelets do not let metrics-server read their figures (403)
     why: Its service account lacks the right to read nodes/metrics.
@@ -2709,13 +2709,13 @@
     title: kubelet 不允许 metrics-server 读取指标（403）
     why: 其服务账号没有读取 nodes/metrics 的权限。
     fix: 重新应用 metrics-server 自带的清单，其中包含所需的 ClusterRole。
-  sample:
+  samples:
     - '"Failed to scrape node" err="request failed, status: \"403 Forbidden\"" node="worker-1"'
 
 - id: metrics-server-no-answer
-  general: true
+  fallback: true
   severity: critical
-  says:
+  patterns:
     - 'Failed to scrape node" err="{reason...}" node='
     - 'unable to fully scrape metrics from node {machine}: {reason...}'
     - 'last tick wasn''t healthy'
@@ -2729,12 +2729,12 @@
     fix: 查看其日志中的节点和原因。404 表示它的版本与 kubelet 不匹配。
   next:
     - kubectl logs -n kube-system deploy/metrics-server
-  sample:
+  samples:
     - 'Failed to scrape node" err="request failed, status: "404 Not Found"" node="n1"'
 
 - id: prometheus-operator-object-rejected
   severity: warning
-  says:
+  patterns:
     - '{kind} {rule_name} was rejected due to invalid configuration: {reason...}'
     - 'skipping object: {reason...}'
     - 'skipping servicemonitor: {reason...}'
@@ -2750,12 +2750,12 @@
     fix: 修正消息中提到的表达式或字段。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'PrometheusRule web was rejected due to invalid configuration: group "web", rule 1, "WebDown": could not parse expression: 1:5: parse error: unexpected end of input'
 
 - id: prometheus-rule-failed
   severity: warning
-  says:
+  patterns:
     - 'found duplicate series for the match group'
     - 'many-to-many matching not allowed'
   en:
@@ -2768,12 +2768,12 @@
     fix: 删除多余的一个，或进行聚合（`max by (…)`）。
   next:
     - kubectl get servicemonitors,podmonitors -A
-  sample:
+  samples:
     - 'Evaluating rule failed: found duplicate series for the match group {instance="10.0.0.1"} on the right hand-side of the operation'
 
 - id: prometheus-sample-time
   severity: warning
-  says:
+  patterns:
     - 'samples that are too old or are too far into the future'
     - 'Appending scrape report failed … out of bounds'
     - 'Rule evaluation result discarded … out of bounds'
@@ -2785,11 +2785,11 @@
     title: Prometheus 丢弃了时间过旧或在未来的样本
     why: 某处时钟不准，或发送方延迟上报、使用自己的时间戳。
     fix: 用 NTP 校准节点时钟。对于延迟到达的数据，请设置 storage.tsdb.out_of_order_time_window。
-  sample: 'msg="Error on ingesting samples that are too old or are too far into the future" num_dropped=12'
+  samples: 'msg="Error on ingesting samples that are too old or are too far into the future" num_dropped=12'
 
 - id: query-too-big
   severity: warning
-  says:
+  patterns:
     - 'would load too many samples into memory'
     - 'exceeded maximum resolution of'
     - 'the query time range exceeds the limit'
@@ -2803,13 +2803,13 @@
     title: '查询的数据量超过服务器允许的范围'
     why: 'Prometheus、Loki 和 Mimir 会限制样本数、序列数和时间范围。'
     fix: '缩短时间范围、增加标签过滤，或加大步长。'
-  sample:
+  samples:
     - 'query processing would load too many samples into memory in query execution'
 
 - id: thanos-compact-halted
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'critical error detected; halting: {reason...}'
     - 'critical error detected; halting'
   en:
@@ -2820,13 +2820,13 @@
     title: 'Thanos compactor 已停止'
     why: '继续运行可能损坏数据块，因此它等待人工处理。在此期间对象存储会不断增长。'
     fix: 解决 `err` 中指出的问题。如需跳过损坏的数据块，运行 `thanos tools bucket mark --marker=no-compact-mark.json --id=… --details=… --objstore.config-file=…`，然后重启。
-  sample:
+  samples:
     - 'caller=compact.go:491 level=error msg="critical error detected; halting" err="compaction: group 0@1: block with not healthy index found"'
 
 - id: thanos-no-bucket
   severity: info
-  level: info
-  says: 'no supported bucket was configured, uploads will be disabled'
+  matches_info: true
+  patterns: 'no supported bucket was configured, uploads will be disabled'
   en:
     title: Thanos has no object storage configured and uploads nothing
     why: Data that Prometheus deletes is lost.
@@ -2837,12 +2837,12 @@
     fix: 传入 --objstore.config-file。使用 Prometheus Operator 时，设置 Prometheus 对象的 `spec.thanos.objectStorageConfig`。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'caller=sidecar.go:145 level=info msg="no supported bucket was configured, uploads will be disabled"'
 
 - id: thanos-no-labels
   severity: critical
-  says:
+  patterns:
     - 'no external labels configured on Prometheus server'
     - 'no external labels configured for receive'
     - 'empty external labels are not allowed for Thanos block'
@@ -2854,12 +2854,12 @@
     title: Thanos 需要外部标签来区分各个 Prometheus
     why: 外部标签缺失，或两个副本的标签相同。
     fix: 为每个 Prometheus 设置不同的 external_labels，例如 `cluster` 和 `replica`。
-  sample:
+  samples:
     - 'err="no external labels configured on Prometheus server, uniquely identifying external labels must be configured"'
 
 - id: thanos-no-prometheus
   severity: warning
-  says:
+  patterns:
     - 'Is Prometheus running? Retrying'
   en:
     title: the Thanos sidecar does not reach its Prometheus
@@ -2871,12 +2871,12 @@
     fix: 如果持续出现，请查明 Prometheus 未启动的原因，或修正 --prometheus.url。
   next:
     - kubectl logs {pod} -c prometheus
-  sample:
+  samples:
     - 'level=warn msg="failed to fetch initial external labels. Is Prometheus running? Retrying" err="connection refused"'
 
 - id: thanos-no-stores
   severity: warning
-  says:
+  patterns:
     - 'No StoreAPIs matched for this query'
     - 'No StoreAPIs available'
   en:
@@ -2887,12 +2887,12 @@
     title: Thanos Query 没有可用于该查询的数据源
     why: 没有连接 sidecar 或 store gateway，或它们都不包含这些标签或时间段。
     fix: 查看其 Web 界面的 Stores 页面，并修正 --endpoint。
-  sample:
+  samples:
     - 'caller=proxy.go:300 level=warn component=proxy err="No StoreAPIs matched for this query"'
 
 - id: thanos-prometheus-compacts
   severity: critical
-  says: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
+  patterns: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
   en:
     title: Thanos uploads only if Prometheus does not compact its blocks itself
     why: Otherwise both would change the same data.
@@ -2901,12 +2901,12 @@
     title: 只有 Prometheus 自身不压缩数据块时，Thanos 才会上传
     why: 否则两者会修改同一份数据。
     fix: 将 Prometheus 的 --storage.tsdb.min-block-duration 和 --storage.tsdb.max-block-duration 都设为 2h。
-  sample:
+  samples:
     - 'err="found that TSDB Max time is 24h and Min time is 2h. Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)"'
 
 - id: grpc-message-too-big
   severity: critical
-  says:
+  patterns:
     - 'received message larger than max ({size} vs. {limit})'
     - 'trying to send message larger than max ({size} vs. 4194304)'
   en:
@@ -2917,12 +2917,12 @@
     title: 'gRPC 消息超过程序允许的大小'
     why: '该消息为 {size} 字节。'
     fix: '调高上限：Loki 和 Tempo 为 grpc_server_max_recv_msg_size，OpenTelemetry Collector 为 max_recv_msg_size_mib，Argo CD 为 ARGOCD_GRPC_MAX_SIZE_MB。'
-  sample:
+  samples:
     - 'rpc error: code = ResourceExhausted desc = grpc: received message larger than max (6142000 vs. 4194304)'
 
 - id: alertmanager-config-unusable
   severity: critical
-  says:
+  patterns:
     - 'provision alertmanager configuration: {reason...}'
     - 'undefined receiver "{receiver}" used in route'
     - 'no global SMTP smarthost set'
@@ -2937,12 +2937,12 @@
     fix: 修正 Secret 中的 alertmanager.yaml。路由引用的每个 receiver 都必须定义，并注意缩进。
   next:
     - kubectl get alertmanagers,secrets{all}
-  sample:
+  samples:
     - 'provision alertmanager configuration: failed to initialize from secret: yaml: line 12: did not find expected key'
 
 - id: alertmanager-not-delivered
   severity: critical
-  says: 'notify retry canceled {when...}: {reason...}'
+  patterns: 'notify retry canceled {when...}: {reason...}'
   en:
     title: 'alerts are not delivered: {reason}'
     why: Alertmanager works, but the receiver, such as Slack or the mail server, refuses or does not answer.
@@ -2953,12 +2953,12 @@
     fix: 检查接收方的地址、令牌和频道，以及 Pod 能否访问它。
   next:
     - kubectl get alertmanagers -A
-  sample:
+  samples:
     - 'Notify for alerts failed err="slack/slack[0]: notify retry canceled due to unrecoverable error after 1 attempts: channel \"#ops\": unexpected status code 404: channel_not_found"'
 
 - id: prometheus-operator-recreates
   severity: harmless
-  says:
+  patterns:
     - 'recreating StatefulSet because the update operation wasn''t possible'
     - 'recreating DaemonSet because the update operation wasn''t possible'
   en:
@@ -2969,12 +2969,12 @@
     title: 无害：prometheus-operator 为应用更改而重建 StatefulSet
     why: 卷和数据会保留。
     fix: 无需处理，除非每隔几分钟重复出现。
-  sample:
+  samples:
     - 'recreating StatefulSet because the update operation wasn''t possible'
 
 - id: grafana-data-not-writable
   severity: critical
-  says:
+  patterns:
     - 'GF_PATHS_DATA=''{path}'' is not writable'
     - 'can''t create directory ''/var/lib/grafana/plugins'': Permission denied'
   en:
@@ -2987,12 +2987,12 @@
     fix: 将 Pod 的 securityContext.fsGroup 设为镜像的用户组 472，或在存储端更改所有者。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'GF_PATHS_DATA=''/var/lib/grafana'' is not writable.'
 
 - id: grafana-database-locked
   severity: critical
-  says:
+  patterns:
     - 'migration failed (id = {step...}): database is locked'
     - 'failed to check table existence: database is locked'
   en:
@@ -3007,13 +3007,13 @@
     - run: kubectl get pods{all}
       en: whether an old pod still runs
       zh: 旧 Pod 是否仍在运行
-  sample:
+  samples:
     - 'Error: ✗ failed to check table existence: database is locked'
 
 - id: grafana-database-busy
   severity: info
-  level: info
-  says: 'Database locked, sleeping then retrying'
+  matches_info: true
+  patterns: 'Database locked, sleeping then retrying'
   en:
     title: Grafana's SQLite database is busy; Grafana tries again
     why: SQLite lets only one process write at a time.
@@ -3022,11 +3022,11 @@
     title: Grafana 的 SQLite 数据库正忙，Grafana 会重试
     why: SQLite 同一时间只允许一个进程写入。
     fix: 偶尔出现时无需处理。如果页面或告警出错，请让 Grafana 使用 PostgreSQL 或 MySQL。
-  sample: 'lvl=info msg="Database locked, sleeping then retrying" logger=sqlstore error="database is locked" retry=0'
+  samples: 'lvl=info msg="Database locked, sleeping then retrying" logger=sqlstore error="database is locked" retry=0'
 
 - id: grafana-datasource-invalid
   severity: critical
-  says: 'Datasource provisioning error: {reason...}'
+  patterns: 'Datasource provisioning error: {reason...}'
   en:
     title: 'Grafana does not start: {reason}'
     why: Most often two charts both mark their data source as default. Else the provisioning file cannot be read, or its uid differs from the one in Grafana's database.
@@ -3037,12 +3037,12 @@
     fix: 若有两个默认数据源，将其中一个的 isDefault 设为 false；否则按原因修正 provisioning 文件。
   next:
     - kubectl get configmaps -A -l grafana_datasource
-  sample:
+  samples:
     - 'Datasource provisioning error: datasource.yaml config is invalid. Only one datasource per organization can be marked as default'
 
 - id: grafana-datasource-unknown
   severity: warning
-  says:
+  patterns:
     - 'Datasource named {source} was not found'
     - 'Datasource {source} was not found'
   en:
@@ -3053,12 +3053,12 @@
     title: 仪表板引用了 Grafana 中不存在的数据源：{source}
     why: 导出的仪表板含有 ${DS_PROMETHEUS} 之类的占位符，只有导入对话框才会替换。
     fix: 改为数据源的名称或 uid，或在网页中导入仪表板。
-  sample:
+  samples:
     - 'Datasource named ${DS_PROMETHEUS} was not found'
 
 - id: loki-refuses-logs
   severity: warning
-  says:
+  patterns:
     - 'ingestion rate limit exceeded for user {tenant}'
     - 'maximum active stream limit exceeded'
     - 'has timestamp too old: {time...}'
@@ -3074,13 +3074,13 @@
     title: Loki 拒绝了部分日志，因此有缺失
     why: 日志过快、过长、时间过旧，或标签组合过多。
     fix: 移除取值过多的标签。只有持续出现时才调高 limits_config。
-  sample:
+  samples:
     - 'ingestion rate limit exceeded for user fake (limit: 4194304 bytes/sec) while attempting to ingest ''1200'' lines totaling ''1048576'' bytes'
     - 'entry for stream ''{app="web"}'' has timestamp too old: 2025-12-01T08:00:00Z, oldest acceptable timestamp is: 2025-12-03T08:00:00Z'
 
 - id: tempo-refuses-spans
   severity: warning
-  says:
+  patterns:
     - 'TRACE_TOO_LARGE: {reason...}'
     - 'LIVE_TRACES_EXCEEDED: {reason...}'
     - 'RATE_LIMITED: ingestion rate limit {reason...}'
@@ -3092,12 +3092,12 @@
     title: 'Tempo 拒绝了部分 span，因此链路不完整：{reason}'
     why: '已达到租户的限制。'
     fix: '降低采样率，或在 overrides 中调高限制。'
-  sample:
+  samples:
     - 'TRACE_TOO_LARGE: max size of trace (5000000) exceeded while adding 1234 bytes'
 
 - id: loki-queries-refused
   severity: warning
-  says: 'too many outstanding requests'
+  patterns: 'too many outstanding requests'
   en:
     title: Loki is given more queries than it can queue
     why: It splits a long time range into many small queries, and one dashboard can fill the queue.
@@ -3108,12 +3108,12 @@
     fix: 缩短时间范围；或调大 split_queries_by_interval 和 max_outstanding_per_tenant，或增加 querier。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'too many outstanding requests'
 
 - id: loki-ring-unhealthy
   severity: critical
-  says:
+  patterns:
     - 'too many unhealthy instances in the ring'
     - 'at least {count} live replicas required, could only find {found}'
     - 'DoBatch: InstancesCount <= 0'
@@ -3131,12 +3131,12 @@
     fix: 先检查 ingester 的 Pod。如果都在运行，请在 /ring 页面移除旧条目。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'at least 2 live replicas required, could only find 1 - unhealthy instances: 10.244.1.9:9095'
 
 - id: loki-not-started
   severity: critical
-  says:
+  patterns:
     - 'error running loki: {reason...} error initialising module'
     - 'error running loki: {reason...}'
     - 'error running Tempo: {reason...}'
@@ -3151,13 +3151,13 @@
     fix: 修正消息所指的设置或卷。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'error running loki: mkdir : no such file or directory error initialising module: compactor'
 
 - id: promtail-no-files
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Unable to find any logs to tail'
     - 'failed to tail file, stat failed … stat {file}: no such file'
   en:
@@ -3170,12 +3170,12 @@
     fix: 将 /var/log/pods 实际指向的目录以相同路径挂载到 Pod 中。
   next:
     - kubectl get daemonsets{all}
-  sample:
+  samples:
     - 'Not ready: Unable to find any logs to tail. Please verify permissions, volumes, scrape_config, etc.'
 
 - id: log-agent-cannot-deliver
   severity: warning
-  says:
+  patterns:
     - 'error sending batch, will retry'
     - 'Failed to send batch, retrying'
     - 'Failed to connect to backoff(elasticsearch({address})): {reason...}'
@@ -3213,12 +3213,12 @@
     fix: 本行或上一行中有目标的地址和响应，请从那里查起。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - '[engine] failed to flush chunk ''1-1702282290.123.flb'', retry in 9 seconds: task_id=1, input=tail.0 > output=es.0 (out_id=0)'
 
 - id: log-agent-no-pod-data
   severity: warning
-  says:
+  patterns:
     - 'could not get meta for POD'
     - 'kube api upstream connection error'
   en:
@@ -3229,15 +3229,15 @@
     title: 'Fluent Bit 无法读取 Pod 信息，日志中因此缺少 Pod 名称和标签'
     why: API 服务器（启用 Use_Kubelet 时为 kubelet）没有应答或拒绝了请求。
     fix: '为其服务账号授予 pods 和 namespaces 的 get、list 权限。Use_Kubelet 需要 hostNetwork 和 nodes/proxy 权限。'
-  sample:
+  samples:
     - '[2021/06/14 12:29:05] [ warn] [filter:kubernetes:kubernetes.0] could not get meta for POD fluent-bit-x2x4z'
 
 - id: es-mapping-conflict
   severity: warning
-  says:
+  patterns:
     - 'mapper_parsing_exception'
     - 'document_parsing_exception'
-  not: ['Root mapping definition', 'No handler for type']
+  unless: ['Root mapping definition', 'No handler for type']
   en:
     title: 'Elasticsearch refuses log lines, because a field has another type than in the index'
     why: 'Two programs use the same field name for different types.'
@@ -3246,12 +3246,12 @@
     title: 'Elasticsearch 拒绝了部分日志，因为字段类型与索引中的不同'
     why: '两个程序使用了同名字段，但类型不同。'
     fix: '重命名该字段，或写入单独的索引。对于 `app` 和 `app.kubernetes.io/name` 这类标签，设置 Replace_Dots（Fluent Bit）或 de_dot（Fluentd）。'
-  sample:
+  samples:
     - 'Cannot index event (status=400): {"type":"mapper_parsing_exception","reason":"object mapping for [app] tried to parse field [app] as object, but found a concrete value"}'
 
 - id: beats-config-rights
   severity: critical
-  says:
+  patterns:
     - 'config file ("{file}") must be owned by'
     - 'config file ("{file}") can only be writable by the owner'
   en:
@@ -3262,12 +3262,12 @@
     title: '配置文件 {file} 的所有者不符或可被他人写入，代理因此不启动'
     why: 'Beats 拒绝使用这样的文件。'
     fix: '以 defaultMode 0640 挂载 ConfigMap 并以 root 运行，或添加参数 --strict.perms=false。'
-  sample:
+  samples:
     - 'Exiting: error loading config file: config file ("filebeat.yml") can only be writable by the owner but the permissions are "-rwxrwxrwx"'
 
 - id: datadog-no-kubelet
   severity: warning
-  says:
+  patterns:
     - 'Unable to detect the kubelet URL automatically'
     - 'connection to kubelet failed: {reason...}'
     - 'impossible to reach Kubelet with host'
@@ -3279,12 +3279,12 @@
     title: 'Datadog Agent 无法连接 kubelet，因此缺少 Pod 指标'
     why: '多半因为它不信任 kubelet 的证书，或没有节点地址。'
     fix: '从 status.hostIP 设置 DD_KUBERNETES_KUBELET_HOST。如果证书是自签名的，将 DD_KUBELET_TLS_VERIFY 设为 false。'
-  sample:
+  samples:
     - 'Error running check kubelet: [{"message": "Unable to detect the kubelet URL automatically."}]'
 
 - id: datadog-key-invalid
   severity: critical
-  says:
+  patterns:
     - 'API Key invalid, dropping transaction'
   en:
     title: 'Datadog does not accept the API key, so nothing arrives'
@@ -3294,13 +3294,13 @@
     title: 'Datadog 不接受该 API 密钥，因此收不到任何数据'
     why: '密钥错误，或不属于 DD_SITE 所指的站点。'
     fix: '修正包含密钥的 Secret 或 DD_SITE。'
-  sample:
+  samples:
     - 'API Key invalid, dropping transaction for https://app.datadoghq.com/api/v1/check_run'
 
 - id: otel-export-failed
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'sending queue is full'
     - 'data refused due to high memory usage'
     - 'data dropped due to high memory usage'
@@ -3318,13 +3318,13 @@
     fix: 同一行的错误中有目标及其响应。如果目标正常，请为 Collector 增加内存或副本。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'Exporting failed. Will retry the request after interval.'
     - 'sending queue is full'
 
 - id: otel-config-invalid
   severity: critical
-  says:
+  patterns:
     - 'references {part} "{component}" which is not configured'
     - 'unknown type: "{component}" for id'
     - 'has invalid keys: {component}'
@@ -3337,7 +3337,7 @@
     title: OpenTelemetry Collector 无法启动：无法识别配置中的 {component}
     why: 该组件未定义或不在此镜像中，或者该设置在此版本中名称不同。
     fix: 定义该组件、改用组件更多的 contrib 镜像，或在此版本的文档中查找该设置。
-  sample:
+  samples:
     - 'service::pipelines::traces: references exporter "jaeger" which is not configured'
     - '* '''' has invalid keys: queue_settings'
 
@@ -3345,7 +3345,7 @@
 
 - id: kubevirt-cannot-migrate
   severity: warning
-  says:
+  patterns:
     - 'cannot migrate VMI: PVC {claim} is not shared'
     - 'DisksNotLiveMigratable'
   en:
@@ -3358,12 +3358,12 @@
     fix: 使用支持 ReadWriteMany 的存储，或在排空前停止虚拟机。
   next:
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'cannot migrate VMI: PVC web-disk is not shared, live migration requires that all PVCs must be shared (using ReadWriteMany access mode)'
 
 - id: kubevirt-not-migratable
   severity: warning
-  says:
+  patterns:
     - 'cannot migrate VMI with {reason...}'
     - 'cannot migrate VMI which {reason...}'
     - 'EvictionStrategy is set but vmi is not migratable; {reason...}'
@@ -3375,12 +3375,12 @@
     title: 虚拟机无法迁移到其他节点：{reason}
     why: 因此排空节点时会一直等待，或导致虚拟机停止。
     fix: 更改原因中所指的设置，或在排空前停止虚拟机。
-  sample:
+  samples:
     - 'cannot migrate VMI with non-shared HostDisk'
 
 - id: kubevirt-migration-failed
   severity: warning
-  says:
+  patterns:
     - 'VirtualMachineInstance migration uid {migration} failed. reason:{reason...}'
     - 'Migration failed because {reason...} during migration'
   en:
@@ -3391,12 +3391,12 @@
     title: 虚拟机仍留在原节点：实时迁移失败
     why: 原因：{reason}。
     fix: 在虚拟机负载较低时重试，或为迁移放宽带宽、启用 autoConverge。
-  sample:
+  samples:
     - 'VirtualMachineInstance migration uid 4711 failed. reason:Live migration stuck for 152 sec and has been aborted'
 
 - id: kubevirt-no-handler
   severity: critical
-  says:
+  patterns:
     - 'virt-handler is not responsive, marking node as unresponsive'
     - 'virt-handler on node {machine} is not responsive, marking VMI as failed'
   en:
@@ -3409,12 +3409,12 @@
     fix: 先检查节点，再检查其 virt-handler Pod。
   next:
     - kubectl get pods -A -l kubevirt.io=virt-handler -o wide
-  sample:
+  samples:
     - 'virt-handler is not responsive, marking node as unresponsive'
 
 - id: kubevirt-no-node
   severity: critical
-  says: 'ErrorUnschedulable'
+  patterns: 'ErrorUnschedulable'
   en:
     title: no node can take the virtual machine
     why: Often no node offers devices.kubevirt.io/kvm, because hardware virtualization is off.
@@ -3425,12 +3425,12 @@
     fix: 其 virt-launcher Pod 的事件会说明缺少什么。
   next:
     - kubectl describe pods -A -l kubevirt.io=virt-launcher
-  sample:
+  samples:
     - 'ErrorUnschedulable'
 
 - id: kubevirt-start-refused
   severity: critical
-  says:
+  patterns:
     - 'server error. command SyncVMI failed: {reason...}'
     - 'server error. command Launcher.Sync failed: {reason...}'
     - 'KVM: entry failed, {reason...}'
@@ -3444,12 +3444,12 @@
     fix: 修正消息中指出的问题。compute 容器的日志有更多信息。
   next:
     - kubectl logs -n {namespace} -l kubevirt.io=virt-launcher -c compute --tail=50
-  sample:
+  samples:
     - 'server error. command SyncVMI failed: "LibvirtError(Code=1, Domain=10, Message=''internal error: process exited while connecting to monitor'')"'
 
 - id: cdi-volume-too-small
   severity: critical
-  says:
+  patterns:
     - 'virtual image size {size} is larger than the reported available storage {available}'
     - 'A larger PVC is required'
   en:
@@ -3462,12 +3462,12 @@
     fix: 在 DataVolume 中申请更多存储。
   next:
     - kubectl get datavolumes,pvc -A
-  sample:
+  samples:
     - 'Unable to process data: virtual image size 42949672960 is larger than the reported available storage 10146021376. A larger PVC is required.'
 
 - id: cdi-import-failed
   severity: critical
-  says:
+  patterns:
     - 'DataVolume {volume_name} failed to import disk image'
     - 'Unable to connect to http data source: {reason...}'
     - 'Unable to process data: {reason...}'
@@ -3482,14 +3482,14 @@
     fix: 访问 source.http.url 或 source.registry.url 中的地址，并查看 importer Pod 的日志。
   next:
     - kubectl get datavolumes,pods{all}
-  sample:
+  samples:
     - 'DataVolume web-disk failed to import disk image'
     - 'Unable to connect to http data source: expected status code 200, got 404. Status: 404 Not Found'
     - 'qemu-img: Could not open ''json: {"file.driver": "http", "file.url": "http://images.example.com/fedora.qcow2"}'': CURL: Error opening file: The requested URL returned error: 404 Not Found'
 
 - id: gpu-plugin-finds-none
   severity: critical
-  says:
+  patterns:
     - 'No devices found. Waiting indefinitely'
     - 'could not load NVML library'
     - 'Failed to initialize NVML: ERROR_LIBRARY_NOT_FOUND'
@@ -3507,13 +3507,13 @@
     fix: 在有 GPU 的节点上检查 `nvidia-smi`，再检查 RuntimeClass nvidia。不要在没有 GPU 的节点上运行该插件。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'No devices found. Waiting indefinitely.'
     - 'nvml init failed: ERROR_LIBRARY_NOT_FOUND: could not load NVML library: libnvidia-ml.so.1'
 
 - id: gpu-operator-waits
   severity: warning
-  says:
+  patterns:
     - 'waiting for nvidia container stack to be setup'
     - 'waiting for nvidia container toolkit to be setup'
     - 'ClusterPolicy is not ready, states not ready: {states...}'
@@ -3525,12 +3525,12 @@
     title: 'NVIDIA GPU Operator 尚未完成节点配置：{states|容器工具包}'
     why: 构建驱动的几分钟内属于正常现象；如果持续如此，说明驱动或工具包出现故障。
     fix: 依次检查该节点的 nvidia-driver-daemonset 和 nvidia-container-toolkit-daemonset Pod。
-  sample:
+  samples:
     - 'waiting for nvidia container stack to be setup'
 
 - id: gpu-driver-kernel
   severity: critical
-  says:
+  patterns:
     - 'Could not resolve Linux kernel version'
     - 'Unable to locate package linux-headers-'
     - 'Could not locate Linux kernel version string'
@@ -3546,12 +3546,12 @@
     - run: kubectl get nodes -o wide
       en: the kernel of each node
       zh: 各节点的内核版本
-  sample:
+  samples:
     - 'Could not resolve Linux kernel version'
 
 - id: gpu-driver-not-built
   severity: critical
-  says:
+  patterns:
     - 'GPL-incompatible module nvidia'
     - 'An error occurred while performing the step: "Building kernel modules"'
   en:
@@ -3566,12 +3566,12 @@
     - run: kubectl get nodes -o wide
       en: the kernel of each node
       zh: 各节点的内核版本
-  sample:
+  samples:
     - 'ERROR: modpost: GPL-incompatible module nvidia.ko uses GPL-only symbol ''rcu_read_unlock_strict'''
 
 - id: gpu-driver-not-loaded
   severity: critical
-  says:
+  patterns:
     - 'Unable to load the kernel module ''nvidia.ko'''
     - 'Unable to load the ''nvidia-drm'' kernel module'
   en:
@@ -3586,12 +3586,12 @@
     - node: 'dmesg | grep -iE "nvidia|nouveau"'
       en: why the kernel refused it
       zh: 内核拒绝加载的原因
-  sample:
+  samples:
     - 'ERROR: Unable to load the kernel module ''nvidia.ko''.  This happens most frequently when this kernel module was built against the wrong or improperly configured kernel sources'
 
 - id: gpu-driver-in-use
   severity: critical
-  says:
+  patterns:
     - 'Could not unload NVIDIA driver kernel modules, driver is in use'
   en:
     title: 'the old NVIDIA driver cannot be replaced, because a process still uses it'
@@ -3601,12 +3601,12 @@
     title: '旧的 NVIDIA 驱动仍被某个进程使用，无法替换'
     why: '使用 GPU 的 Pod、监控代理或节点的图形界面占用了驱动。'
     fix: '排空节点。如果仍不行，再重启节点。'
-  sample:
+  samples:
     - 'Could not unload NVIDIA driver kernel modules, driver is in use'
 
 - id: kernel-module-unsigned
   severity: critical
-  says:
+  patterns:
     - 'could not insert ''{module}'': Key was rejected by service'
     - 'could not insert {module}: Required key not available'
     - 'Key was rejected by service'
@@ -3618,12 +3618,12 @@
     title: '节点内核拒绝加载模块 {module|（驱动模块）}：Secure Boot 只允许已签名的模块'
     why: '该模块在节点或容器中构建，没有固件信任的签名。'
     fix: '关闭 Secure Boot，或使用已签名（预编译）的驱动。'
-  sample:
+  samples:
     - 'modprobe: ERROR: could not insert ''nvidia'': Key was rejected by service'
 
 - id: gpu-access-lost
   severity: critical
-  says:
+  patterns:
     - 'Failed to initialize NVML: Unknown Error'
   en:
     title: 'the container has lost its GPU'
@@ -3633,12 +3633,12 @@
     title: '容器失去了 GPU'
     why: '多半是节点上的 `systemctl daemon-reload` 收回了设备，使用 systemd cgroup 驱动时会发生。'
     fix: '重新启动 Pod。要避免此问题，请更新 NVIDIA Container Toolkit 并启用 CDI。'
-  sample:
+  samples:
     - 'Failed to initialize NVML: Unknown Error'
 
 - id: cuda-gpu-unsupported
   severity: critical
-  says:
+  patterns:
     - 'no kernel image is available for execution on the device'
   en:
     title: 'the program was not built for this GPU model'
@@ -3648,12 +3648,12 @@
     title: '该程序不是为此 GPU 型号构建的'
     why: '其 CUDA 或 PyTorch 版本过旧，或不再支持该显卡。'
     fix: '使用支持该显卡计算能力的版本，或换用其他节点。'
-  sample:
+  samples:
     - 'RuntimeError: CUDA error: no kernel image is available for execution on the device'
 
 - id: gpu-driver-older-than-cuda
   severity: critical
-  says:
+  patterns:
     - 'unsatisfied condition: {condition}, please update your driver'
     - 'requirement error: unsatisfied condition: {condition}'
   en:
@@ -3664,12 +3664,12 @@
     title: 镜像需要比节点更新的 NVIDIA 驱动：{condition}
     why: 驱动版本决定节点可以运行的 CUDA 版本。
     fix: 更新节点上的驱动，或使用 CUDA 版本较早的镜像。
-  sample:
+  samples:
     - 'nvidia-container-cli: requirement error: unsatisfied condition: cuda>=12.4, please update your driver to a newer version, or use an earlier cuda container'
 
 - id: cluster-api-waits
   severity: warning
-  says:
+  patterns:
     - 'Waiting for a Node with spec.providerID {machine_id} to exist'
     - 'Waiting for Cluster status.infrastructureReady to be true'
     - 'Waiting for Cluster control plane to be initialized'
@@ -3684,17 +3684,17 @@
     fix: 从 Cluster 到 Machine 再到其基础设施对象依次检查，并查看第一台机器的 cloud-init 日志。
   next:
     - kubectl get clusters,machines -A
-  sample:
+  samples:
     - 'Waiting for a Node with spec.providerID aws:///eu-west-1a/i-0a1b2c3d to exist'
 
 - id: cluster-api-unreachable
   severity: critical
-  says:
+  patterns:
     - 'failed to create cluster accessor: {reason...}'
     - 'failed to create remote cluster client: {reason...}'
     - 'error creating client and cache for remote cluster: {reason...}'
     - 'error creating remote cluster client: {reason...}'
-  not: ['get lock for cluster']
+  unless: ['get lock for cluster']
   en:
     title: 'Cluster API cannot reach the API server of the cluster that it manages: {reason}'
     why: 'Normal while that cluster is created. Otherwise it does not run, or its address, load balancer or kubeconfig Secret is wrong.'
@@ -3705,13 +3705,13 @@
     fix: '用 `clusterctl get kubeconfig` 取得 kubeconfig 并测试。'
   next:
     - kubectl get clusters,machines -A
-  sample:
+  samples:
     - 'failed to create cluster accessor: error creating http client: context deadline exceeded'
 
 - id: rancher-cluster-disconnected
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Cluster agent is not connected'
     - 'waiting for cluster agent to connect'
     - 'ClusterUnavailable 503'
@@ -3726,12 +3726,12 @@
   next:
     - kubectl get pods -n cattle-system
     - kubectl logs -n cattle-system deploy/cattle-cluster-agent
-  sample:
+  samples:
     - 'Cluster agent is not connected'
 
 - id: rancher-api-silent
   severity: critical
-  says:
+  patterns:
     - 'Failed to communicate with API server during namespace check: {reason...}'
     - 'Cluster health check failed: Failed to communicate with API server: {reason...}'
   en:
@@ -3744,12 +3744,12 @@
     fix: 在该集群的控制平面节点上使用 kubectl；如果有应答，重启集群代理。
   next:
     - kubectl get pods -n cattle-system -l app=cattle-cluster-agent
-  sample:
+  samples:
     - 'Cluster health check failed: Failed to communicate with API server during namespace check: Get "https://10.0.0.10:6443/api/v1/namespaces/kube-system?timeout=45s": context deadline exceeded'
 
 - id: rancher-cluster-unknown
   severity: critical
-  says:
+  patterns:
     - 'Failed to connect to proxy. Response status: 400 - 400 Bad Request. Response body: cluster not found'
     - 'cluster not found or invalid token'
   en:
@@ -3760,12 +3760,12 @@
     title: Rancher 不认识正在注册的 agent 所属的集群
     why: 该 agent 使用的令牌属于已在 Rancher 中删除的集群，或属于另一个 Rancher。
     fix: 重新导入集群，并执行 Rancher 显示的注册命令。
-  sample:
+  samples:
     - 'Failed to connect to proxy. Response status: 400 - 400 Bad Request. Response body: cluster not found'
 
 - id: fleet-bundle-not-ready
   severity: warning
-  says:
+  patterns:
     - 'NotReady({count}) [{bundle...}]; {reason...}'
     - 'ErrApplied({count}) [{reason...}]'
     - 'Modified({count}) [{reason...}]'
@@ -3780,12 +3780,12 @@
     fix: '在该集群中检查所指的对象。如果对象正常，使用 Force Update 重新读取状态。'
   next:
     - kubectl get bundles,gitrepos -A
-  sample:
+  samples:
     - 'NotReady(1) [Cluster fleet-default/c-ab12c]; job.batch shop/migrate [progressing] Job in progress'
 
 - id: crossplane-package-failed
   severity: critical
-  says:
+  patterns:
     - 'cannot unpack package: {reason...}'
     - 'cannot resolve package dependencies: {reason...}'
     - 'incompatible Crossplane version: {reason...}'
@@ -3800,12 +3800,12 @@
     fix: 修正 spec.package、拉取凭据或版本。
   next:
     - kubectl get pkg
-  sample:
+  samples:
     - 'cannot unpack package: failed to fetch package digest from remote: GET https://xpkg.example.com/v2/shop/provider/manifests/v9: MANIFEST_UNKNOWN'
 
 - id: crossplane-no-composition
   severity: critical
-  says:
+  patterns:
     - 'no compatible Compositions found'
     - 'no compatible CompositionRevisions found'
     - 'composition is not compatible with this composite resource'
@@ -3819,12 +3819,12 @@
     fix: 安装该 Composition，或修正其中一方。
   next:
     - kubectl get compositions
-  sample:
+  samples:
     - 'cannot select Composition: no compatible Compositions found'
 
 - id: crossplane-resource-failed
   severity: critical
-  says:
+  patterns:
     - 'connect failed: cannot {reason...}'
     - 'observe failed: {reason...}'
     - 'create failed: async create failed: {reason...}'
@@ -3833,7 +3833,7 @@
     - 'cannot run refresh: {reason...}'
     - 'async create failed: apply failed: {reason...}'
     - 'async update failed: {reason...}'
-  reason: [ReconcileError, Synced, CannotConnectToProvider, CannotObserveExternalResource, CannotCreateExternalResource]
+  event_reasons: [ReconcileError, Synced, CannotConnectToProvider, CannotObserveExternalResource, CannotCreateExternalResource]
   en:
     title: Crossplane cannot manage the cloud object
     why: 'With the ProviderConfig of this object it got this answer: {reason}'
@@ -3844,12 +3844,12 @@
     fix: 检查 ProviderConfig 及其凭据的权限，再检查消息中提到的字段。
   next:
     - kubectl get managed
-  sample:
+  samples:
     - 'observe failed: cannot describe the bucket: AccessDenied'
 
 - id: crossplane-create-unknown
   severity: critical
-  says:
+  patterns:
     - 'cannot determine creation result - remove the'
   en:
     title: 'Crossplane does not know whether the cloud object was created, and stops'
@@ -3861,12 +3861,12 @@
     fix: '在云平台上检查。如果资源已存在，把其 ID 写入注解 crossplane.io/external-name。然后移除 external-create-pending。'
   next:
     - kubectl get managed
-  sample:
+  samples:
     - 'cannot determine creation result - remove the crossplane.io/external-create-pending annotation if it is safe to proceed'
 
 - id: crossplane-composition-failed
   severity: critical
-  says:
+  patterns:
     - 'cannot compose resources: {reason...}'
     - 'pipeline step "{step}" returned a fatal result: {reason...}'
     - 'cannot apply composite resource: {reason...}'
@@ -3880,12 +3880,12 @@
     fix: 确认所用的 Function 已安装且健康，然后修正该步骤。
   next:
     - kubectl get functions
-  sample:
+  samples:
     - 'cannot compose resources: cannot run Composition pipeline step "patch": cannot run Function "function-patch-and-transform"'
 
 - id: crossplane-waits
   severity: info
-  says:
+  patterns:
     - 'Unready resources: {resources...}'
     - 'referenced field was empty (referenced {resources...} may not yet be ready)'
   en:
@@ -3898,12 +3898,12 @@
     fix: 如果持续不变，请查看这些资源的状况（conditions）。
   next:
     - kubectl get managed
-  sample:
+  samples:
     - 'Unready resources: database, subnet-a'
 
 - id: crossplane-config-missing
   severity: critical
-  says: 'ProviderConfig.{group} "{config}" not found'
+  patterns: 'ProviderConfig.{group} "{config}" not found'
   en:
     title: the ProviderConfig {config} does not exist
     why: An object without providerConfigRef uses the one that is called default.
@@ -3914,7 +3914,7 @@
     fix: 创建它，或在 spec.providerConfigRef 中引用已有的配置。
   next:
     - kubectl get providerconfigs.{group}
-  sample:
+  samples:
     - 'cannot get ProviderConfig: ProviderConfig.kubernetes.crossplane.io "default" not found'
     - 'connect failed: cannot get terraform setup: cannot get referenced ProviderConfig: ProviderConfig.aws.upbound.io "default" not found'
 
@@ -3922,7 +3922,7 @@
 
 - id: external-secret-store-unusable
   severity: critical
-  says:
+  patterns:
     - 'could not get SecretStore "{store}"'
     - 'could not get ClusterSecretStore "{store}"'
     - 'SecretStore "{store}" is not ready'
@@ -3940,13 +3940,13 @@
     fix: 修正 secretStoreRef 中的名称和 kind，或修复该存储自身状况中的问题。
   next:
     - kubectl get secretstores,clustersecretstores -A
-  sample:
+  samples:
     - 'could not get SecretStore "vault", SecretStore.external-secrets.io "vault" not found'
     - 'InvalidProviderConfig'
 
 - id: external-secret-not-read
   severity: critical
-  says:
+  patterns:
     - 'could not get secret data from provider'
     - 'error processing spec.data[{index}] (key: {key}), err: {reason...}'
     - 'secret does not exist at provider using {entry...}'
@@ -3966,13 +3966,13 @@
     fix: 将 remoteRef.key 和 property 与外部存储核对，再检查其角色的权限。
   next:
     - kubectl describe externalsecrets{all}
-  sample:
+  samples:
     - 'error processing spec.data[0] (key: shop/db), err: Secret does not exist'
     - 'error retrieving secret at .data[0], key: shop/db, err: Secret does not exist'
 
 - id: external-secret-owned
   severity: critical
-  says:
+  patterns:
     - 'target is owned by another ExternalSecret'
   en:
     title: 'another ExternalSecret already writes this Secret'
@@ -3982,13 +3982,13 @@
     title: '另一个 ExternalSecret 已在写入该 Secret'
     why: '一个 Secret 只能有一个所有者。'
     fix: '为各 ExternalSecret 指定不同的目标名称，或只保留一个，其余将 creationPolicy 设为 Merge。'
-  sample:
+  samples:
     - 'target is owned by another ExternalSecret'
 
 - id: aws-action-denied
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'is not authorized to perform: {action}'
     - 'You are not authorized to perform this operation. Encoded authorization failure message'
   en:
@@ -3999,12 +3999,12 @@
     title: 该 AWS 角色无权执行 {action|此操作}
     why: Pod 或节点所用角色的策略没有允许它，或被其他策略禁止。
     fix: 允许 {action|该操作}。编码的消息可用 aws sts decode-authorization-message 查看。
-  sample:
+  samples:
     - 'AccessDeniedException: User: arn:aws:sts::123456789012:assumed-role/web is not authorized to perform: secretsmanager:GetSecretValue on resource: shop/db'
 
 - id: aws-metadata-unreachable
   severity: critical
-  says:
+  patterns:
     - 'failed to fetch VPC ID from instance metadata: {reason...}'
     - 'could not retrieve metadata from instance metadata'
     - 'operation error ec2imds: {reason...}'
@@ -4014,7 +4014,7 @@
     - 'could not get EC2 instance identity metadata'
     - 'error getting instance data from ec2 metadata or kubernetes api'
     - 'IMDS metadata and Kubernetes metadata are both unavailable'
-  not: 'falling back to Kubernetes metadata'
+  unless: 'falling back to Kubernetes metadata'
   en:
     title: the program cannot read the metadata of its AWS instance (IMDS)
     why: The instance answers only clients on itself, not in pods (hop limit 1), or a network policy blocks 169.254.169.254.
@@ -4023,17 +4023,17 @@
     title: 程序无法读取所在 AWS 实例的元数据（IMDS）
     why: 实例只应答本机上的客户端，不应答 Pod（跳数限制为 1），或网络策略阻止访问 169.254.169.254。
     fix: 在程序的设置中直接提供区域、VPC 和 IAM 角色，或将实例的跳数限制提高到 2。
-  sample:
+  samples:
     - 'failed to get VPC ID: failed to fetch VPC ID from instance metadata: error in fetching vpc id through ec2 metadata: get mac metadata: operation error ec2imds: GetMetadata, canceled, context deadline exceeded'
 
 - id: aws-api-silent
   severity: critical
-  rule: dns-no-answer
-  says:
+  superseded_by: dns-no-answer
+  patterns:
     - 'RequestCanceled: request context canceled'
     - 'RequestError: send request failed'
     - 'https response error StatusCode: 0'
-  not: ['no such host', 'dial tcp: lookup', 'imds', 'x509']
+  unless: ['no such host', 'dial tcp: lookup', 'imds', 'x509']
   en:
     title: AWS, or the configured S3 storage, does not answer
     why: In a private subnet the node needs a NAT gateway, or a VPC endpoint for each service that is called.
@@ -4042,14 +4042,14 @@
     title: AWS 或所配置的 S3 存储没有应答
     why: 在私有子网中，节点需要 NAT 网关，或为所调用的每个服务配置 VPC 端点。
     fix: 针对消息中的服务（如 ec2 或 sts）检查路由、安全组和端点。如果是自建存储（如 MinIO），检查其 Pod 和 Service。
-  sample:
+  samples:
     - 'rpc error: code = Internal desc = RequestCanceled: request context canceled caused by: context deadline exceeded'
     - 'operation error EC2: DescribeInstances, https response error StatusCode: 0, RequestID: , request send failed'
 
 - id: aws-name-unknown
   severity: critical
-  says: 'lookup {host}.amazonaws.com … no such host'
-  not: ['.rds.', '.ecr.', '.elb.', '.compute.', '.cache.', '.eks.', '.es.', '.efs.', '.kafka.']
+  patterns: 'lookup {host}.amazonaws.com … no such host'
+  unless: ['.rds.', '.ecr.', '.elb.', '.compute.', '.cache.', '.eks.', '.es.', '.efs.', '.kafka.']
   en:
     title: AWS has no address {host}.amazonaws.com
     why: The program is set to a region that does not exist, or AWS does not offer this service there.
@@ -4058,13 +4058,13 @@
     title: AWS 没有地址 {host}.amazonaws.com
     why: 程序所设的区域不存在，或 AWS 在该区域不提供此服务。
     fix: 修正程序设置中的区域（AWS_REGION 或 --aws-region）。
-  sample:
+  samples:
     - 'dial tcp: lookup elasticloadbalancing.eu-west1.amazonaws.com on 172.20.0.10:53: no such host'
 
 - id: dns-lookup-timeout
   severity: critical
-  rule: dns-no-answer
-  says:
+  superseded_by: dns-no-answer
+  patterns:
     - 'dial tcp: lookup {host}: i/o timeout'
   en:
     title: 'the DNS server does not answer about {host}'
@@ -4076,12 +4076,12 @@
     fix: '检查 CoreDNS 的 Pod。如果是 Karpenter 报告的，安装时使用 dnsPolicy: Default。'
   next:
     - kubectl get pods -n kube-system -l k8s-app=kube-dns
-  sample:
+  samples:
     - 'Post "https://sts.eu-west-1.amazonaws.com/": dial tcp: lookup sts.eu-west-1.amazonaws.com: i/o timeout'
 
 - id: aws-role-missing
   severity: critical
-  says: 'The role with name {role} cannot be found'
+  patterns: 'The role with name {role} cannot be found'
   en:
     title: AWS has no IAM role {role}
     why: Its name is misspelled in the configuration, or the role was deleted.
@@ -4090,18 +4090,18 @@
     title: AWS 中没有 IAM 角色 {role}
     why: 配置中的名称有误，或该角色已被删除。
     fix: 创建该角色，或更正名称。
-  sample:
+  samples:
     - 'NoSuchEntity: The role with name KarpenterNodeRole-prod cannot be found.'
 
 - id: external-secret-login-failed
   severity: critical
-  says:
+  patterns:
     - 'could not get provider client: {reason...}'
     - 'could not validate provider: {reason...}'
     - 'unable to log in to auth method: {reason...}'
     - 'unable to log in with app role auth'
     - 'an IAM role must be associated with service account'
-  reason: [InvalidProviderConfig, ValidationFailed, Ready, UpdateFailed, SecretSyncedError]
+  event_reasons: [InvalidProviderConfig, ValidationFailed, Ready, UpdateFailed, SecretSyncedError]
   en:
     title: External Secrets cannot log in to the external store
     why: The credentials or the role in the store's auth section are wrong, or the address cannot be reached.
@@ -4112,12 +4112,12 @@
     fix: 检查该存储引用的 Secret 或 ServiceAccount。
   next:
     - kubectl describe secretstores,clustersecretstores -A
-  sample:
+  samples:
     - 'could not get provider client: unable to log in to auth method: unable to log in with Kubernetes auth'
 
 - id: vault-agent-no-login
   severity: critical
-  says:
+  patterns:
     - 'auth.handler: error authenticating: error="{reason...}" backoff'
     - 'auth.handler: error authenticating: {reason...}'
     - 'auth.handler: error authenticating'
@@ -4131,16 +4131,16 @@
     fix: 检查 VAULT_ADDR（http 或 https）、到 Vault 的网络，以及 Pod 注解中的角色。
   next:
     - kubectl logs {pod} -c vault-agent-init
-  sample:
+  samples:
     - 'auth.handler: error authenticating: error="context deadline exceeded" backoff=1s'
 
 - id: vault-no-unseal
   severity: critical
-  says:
+  patterns:
     - 'failed to unseal core: {reason...}'
     - 'Error parsing Seal configuration: {reason...}'
     - 'failed to unseal: error="{reason...}"'
-  not: ['none were found']
+  unless: ['none were found']
   en:
     title: 'Vault cannot unseal itself: {reason}'
     why: The key service does not answer, the key is gone, or the role may not use it.
@@ -4149,12 +4149,12 @@
     title: 'Vault 无法自动解封：{reason}'
     why: 密钥服务没有应答、密钥已不存在，或角色无权使用。
     fix: '检查配置中 seal 部分的密钥、区域和权限。'
-  sample:
+  samples:
     - 'Error parsing Seal configuration: error fetching AWS KMS wrapping key information: AccessDeniedException'
 
 - id: vault-no-mlock
   severity: critical
-  says:
+  patterns:
     - 'Failed to lock memory: cannot allocate memory'
   en:
     title: 'Vault does not start: it may not lock its memory'
@@ -4164,12 +4164,12 @@
     title: 'Vault 无法启动：不允许锁定内存'
     why: '其容器缺少 IPC_LOCK 能力。'
     fix: '在 securityContext.capabilities 中添加 IPC_LOCK，或设置 disable_mlock = true（使用集成存储时推荐）。'
-  sample:
+  samples:
     - 'Error initializing core: Failed to lock memory: cannot allocate memory'
 
 - id: sealed-secret-other-key
   severity: critical
-  says:
+  patterns:
     - 'no key could decrypt secret'
     - 'unable to decrypt sealed secret'
     - 'no private key could decrypt the data'
@@ -4183,12 +4183,12 @@
     fix: 用本集群的证书重新加密原始内容，或恢复控制器的旧密钥。
   next:
     - kubectl get sealedsecrets -A
-  sample:
+  samples:
     - 'Failed to unseal: no key could decrypt secret (password, username)'
 
 - id: kubeseal-no-controller
   severity: warning
-  says:
+  patterns:
     - 'cannot fetch certificate: services "{service}" not found'
   en:
     title: 'kubeseal cannot find its controller: there is no Service {service} where it looks'
@@ -4200,12 +4200,12 @@
     fix: 指定实际的名称和位置：`kubeseal --controller-name NAME --controller-namespace NAMESPACE`。
   next:
     - kubectl get services -A -l app.kubernetes.io/name=sealed-secrets
-  sample:
+  samples:
     - 'error: cannot fetch certificate: services "sealed-secrets-controller" not found'
 
 - id: sealed-secret-not-managed
   severity: critical
-  says: 'already exists and is not managed by SealedSecret'
+  patterns: 'already exists and is not managed by SealedSecret'
   en:
     title: a Secret of that name exists, and the SealedSecret does not overwrite it
     why: It was created by hand or by another program.
@@ -4216,14 +4216,14 @@
     fix: 如果应由 SealedSecret 接管，请在该 Secret 上将注解 sealedsecrets.bitnami.com/managed 设为 "true"。其内容随后会被替换。
   next:
     - kubectl get sealedsecrets -A
-  sample:
+  samples:
     - 'Resource "web" already exists and is not managed by SealedSecret'
 
 # Operators, Knative, Kafka
 
 - id: olm-not-resolvable
   severity: critical
-  says:
+  patterns:
     - 'constraints not satisfiable: {reason...}'
     - 'no operators found in package'
     - 'no operators found in channel'
@@ -4237,12 +4237,12 @@
     fix: 将 Subscription 与 `kubectl get packagemanifests` 核对，并删除不再需要的 Subscription。
   next:
     - kubectl get subscriptions.operators.coreos.com,csv -A
-  sample:
+  samples:
     - 'constraints not satisfiable: no operators found in channel stable-9 of package kafka in the catalog referenced by subscription kafka'
 
 - id: olm-left-over
   severity: critical
-  says:
+  patterns:
     - 'clusterserviceversion {csv} exists and is not referenced by a subscription'
   en:
     title: '{csv} is left over from an earlier installation and blocks the new one'
@@ -4254,12 +4254,12 @@
     fix: '删除它；该 Operator 管理的资源会保留。之后 Subscription 会重新安装。'
   next:
     - kubectl get csv -A
-  sample:
+  samples:
     - 'constraints not satisfiable: subscription kafka exists, clusterserviceversion kafka.v1.2.0 exists and is not referenced by a subscription'
 
 - id: olm-install-failed
   severity: critical
-  says:
+  patterns:
     - 'Bundle unpacking failed. Reason: DeadlineExceeded, and Message: Job was active longer than specified deadline'
     - 'Bundle unpacking failed'
     - 'install strategy failed: {reason...}'
@@ -4277,13 +4277,13 @@
     fix: 命名空间中必须恰好有一个 OperatorGroup。其他情况见消息中的原因。
   next:
     - kubectl get operatorgroups,csv,installplans -A
-  sample:
+  samples:
     - 'csv in namespace with no operatorgroups'
     - 'Bundle unpacking failed. Reason: DeadlineExceeded, and Message: Job was active longer than specified deadline'
 
 - id: olm-requirements
   severity: critical
-  says:
+  patterns:
     - 'one or more requirements couldn''t be found'
     - 'RequirementsNotMet'
   en:
@@ -4296,12 +4296,12 @@
     fix: '在 requirementStatus 中查找 NotPresent。如果本应由 OLM 创建，请删除该 ClusterServiceVersion 及其 Subscription 后重新安装。'
   next:
     - kubectl get csv -A -o yaml
-  sample:
+  samples:
     - 'RequirementsNotMet, one or more requirements couldn''t be found'
 
 - id: helm-values-type
   severity: critical
-  says: 'type mismatch on {key}: %!t('
+  patterns: 'type mismatch on {key}: %!t('
   en:
     title: 'the value {key} of the chart has the wrong type'
     why: The chart has a map there, and the given values set it to nothing or to a single value.
@@ -4312,11 +4312,11 @@
     fix: 按照 Chart 的 values.yaml 设置 {key}，或不要设置它。
   next:
     - helm show values CHART
-  sample:
+  samples:
     - 'Error: type mismatch on crds: %!t(<nil>)'
 - id: api-object-unreadable
   severity: critical
-  says:
+  patterns:
     - 'Failed to list *{type}: … expects {reason...}'
     - 'Failed to watch *{type}: … expects {reason...}'
     - 'Failed to list *{type}: … cannot unmarshal {reason...}'
@@ -4328,11 +4328,11 @@
     title: Operator 无法读取类型为 {type} 的对象：某个字段类型不对
     why: 遇到第一个这样的对象就会停止：{reason}。
     fix: 修正该对象中的字段，或将 Operator 与其 CRD 一起升级。
-  sample:
+  samples:
     - 'Failed to list *v1alpha1.Ledger: v1alpha1.LedgerList.Items: []v1alpha1.Ledger: v1alpha1.LedgerSpec.Conf: ReadString: expects " or n, but found {, error found in #10 byte of ...'
 - id: knative-revision-failed
   severity: critical
-  says:
+  patterns:
     - 'Revision "{revision}" failed with message: {reason...}'
     - 'Unable to fetch image "{image}": {reason...}'
     - 'Initial scale was never achieved'
@@ -4347,13 +4347,13 @@
     fix: 查看该 Revision 的 Pod 日志，再修正镜像或端口。
   next:
     - kubectl get revisions,pods{all}
-  sample:
+  samples:
     - 'Revision "web-00007" failed with message: Container failed with: panic: no database.'
     - 'Initial scale was never achieved'
 
 - id: knative-ingress-waits
   severity: warning
-  says:
+  patterns:
     - 'Ingress has not yet been reconciled'
     - 'IngressNotConfigured'
     - 'Waiting for load balancer to be ready'
@@ -4369,12 +4369,12 @@
     - run: kubectl get configmap config-network -n knative-serving -o yaml
       en: which networking layer is set
       zh: 所设置的网络层
-  sample:
+  samples:
     - 'Ingress has not yet been reconciled.'
 
 - id: kserve-no-model
   severity: critical
-  says:
+  patterns:
     - 'Could not find base path {folder} for servable {model}'
     - 'No such file or directory: ''/mnt/models'''
     - 'fail to locate model file for model {model}'
@@ -4388,13 +4388,13 @@
     fix: 在其他命名空间创建 InferenceService，并确认 KServe 控制器正在运行。
   next:
     - kubectl get namespaces --show-labels
-  sample:
+  samples:
     - 'Could not find base path /mnt/models for servable flower-sample with error Not found: /mnt/models not found'
 
 - id: ray-no-head
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'have not registered with {store}, so retrying. Have you run ''ray start'''
     - 'Failed to connect to GCS'
     - 'Unable to connect to GCS'
@@ -4409,12 +4409,12 @@
     fix: 检查 head Pod 及其 Service。所有 Pod 的 Ray 版本必须相同。
   next:
     - kubectl get pods,services{all} -l ray.io/node-type=head
-  sample:
+  samples:
     - 'Some processes that the driver needs to connect to have not registered with GCS, so retrying. Have you run ''ray start'' on this node?'
 
 - id: ray-not-started
   severity: critical
-  says:
+  patterns:
     - 'no raylets have registered yet'
     - 'have not registered within the timeout'
   en:
@@ -4427,13 +4427,13 @@
     fix: '在 head Pod 的 /tmp/ray/session_latest/logs 中查看 raylet.out 和 gcs_server.out。'
   next:
     - kubectl get pods{all} -l ray.io/is-ray-node=yes
-  sample:
+  samples:
     - 'GCS has started but no raylets have registered yet.'
 
 - id: ray-node-ended
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'from raylet because it is dead'
     - 'marked dead because the detector has missed too many heartbeats'
   en:
@@ -4446,12 +4446,12 @@
     fix: 查看该 Pod 中 /tmp/ray/session_latest/logs 下的 raylet.out。用 `ray job submit` 提交任务。
   next:
     - kubectl get pods{all} -l ray.io/is-ray-node=yes
-  sample:
+  samples:
     - 'Failed to get the system config from raylet because it is dead. Worker will terminate.'
 
 - id: ray-version-differs
   severity: critical
-  says:
+  patterns:
     - 'Version mismatch: The cluster was started with'
   en:
     title: Ray or Python has another version here than in the cluster
@@ -4461,13 +4461,13 @@
     title: 此处的 Ray 或 Python 版本与集群不一致
     why: 客户端、head 和 worker 的版本必须相同。
     fix: 统一使用同一镜像，或安装消息中给出的版本。
-  sample:
+  samples:
     - 'RuntimeError: Version mismatch: The cluster was started with: Ray: 2.9.0 Python: 3.9.18'
 
 - id: ray-nothing-fits
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'No available node types can fulfill resource request {wanted...}. Add suitable'
     - 'No available node types can fulfill'
   en:
@@ -4480,12 +4480,12 @@
     fix: 减少请求，或添加具有这些资源的工作组。
   next:
     - kubectl describe rayclusters{all}
-  sample:
+  samples:
     - 'Error: No available node types can fulfill resource request {''GPU'': 1.0}. Add suitable node types to this cluster to resolve this issue.'
 
 - id: spark-no-executors
   severity: warning
-  says:
+  patterns:
     - 'Initial job has not accepted any resources'
   en:
     title: the Spark job waits for executors
@@ -4497,12 +4497,12 @@
     fix: 查看执行器 Pod 的事件。减少请求的内存或核数，或增加节点。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'WARN TaskSchedulerImpl: Initial job has not accepted any resources; check your cluster UI to ensure that workers are registered and have sufficient resources'
 
 - id: spark-not-submitted
   severity: critical
-  says:
+  patterns:
     - 'failed to run spark-submit for SparkApplication {application}: {reason...}'
     - 'failed to run spark-submit: {reason...}'
   en:
@@ -4513,12 +4513,12 @@
     title: Spark 应用提交失败：{reason}
     why: 如果 spark-submit 被终止，说明 Operator 的 Pod 内存不足。
     fix: 在 Operator 的日志中查看完整错误。
-  sample:
+  samples:
     - 'failed to submit spark application: failed to run spark-submit: driver pod already exist'
 
 - id: spark-driver-no-api
   severity: critical
-  says:
+  patterns:
     - 'SparkException: External scheduler cannot be instantiated'
     - 'Executor cannot find driver pod'
     - 'this was supposed to be the driver pod'
@@ -4532,13 +4532,13 @@
     fix: '通过 spark.kubernetes.authenticate.driver.serviceAccountName 指定具有这些权限的服务账号。最后一行 "Caused by" 给出确切原因。'
   next:
     - kubectl get rolebindings -A
-  sample:
+  samples:
     - 'org.apache.spark.SparkException: External scheduler cannot be instantiated'
     - 'SparkException: No pod was found named Some(nightly-driver) in the cluster in the namespace etl (this was supposed to be the driver pod.).'
 
 - id: spark-executor-lost
   severity: warning
-  says:
+  patterns:
     - 'Lost executor {number} on {host}'
     - 'ExecutorLostFailure'
     - 'FetchFailedException'
@@ -4551,12 +4551,12 @@
     title: Spark 丢失了一个执行器（executor），正在重试其任务
     why: 多因其 Pod 内存不足被终止（退出码 137），或节点消失。
     fix: 调高 spark.executor.memoryOverhead，或使用更多、更小的分区。
-  sample:
+  samples:
     - 'ERROR TaskSchedulerImpl: Lost executor 3 on 10.2.1.9: The executor with id 3 exited with exit code 137(SIGKILL, possible container OOM).'
 
 - id: spark-program-failed
   severity: critical
-  says:
+  patterns:
     - 'SparkApplication {application} failed: {reason...}'
     - 'failed with ExitCode: {code}, Reason:'
   en:
@@ -4569,12 +4569,12 @@
     fix: '查看该 Pod 的日志。如果是 OOMKilled 或退出码 137，调高 spark.driver.memoryOverhead 或 spark.executor.memoryOverhead。'
   next:
     - kubectl get pods -A -l spark-role
-  sample:
+  samples:
     - 'SparkApplication clicks failed: driver container failed with ExitCode: 1, Reason: Error'
 
 - id: flink-taskmanager-missing
   severity: critical
-  says:
+  patterns:
     - 'NoResourceAvailableException'
     - 'Heartbeat of TaskManager with id {id} timed out'
     - 'TaskManager with id {id} is no longer reachable'
@@ -4588,12 +4588,12 @@
     fix: 查看 TaskManager Pod 的事件和上一状态。调高 taskmanager.memory.process.size，或降低并行度。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'java.util.concurrent.TimeoutException: Heartbeat of TaskManager with id wc-taskmanager-1-1 timed out.'
 
 - id: airflow-pod-late
   severity: critical
-  says:
+  patterns:
     - 'Pod took longer than {time} seconds to start'
     - 'AirflowException: Pod took too long to start'
   en:
@@ -4606,13 +4606,13 @@
     fix: '查看其事件，或调高任务的 startup_timeout_seconds。'
   next:
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'PodLaunchFailedException: Pod took longer than 120 seconds to start. Check the pod events in kubernetes to determine why.'
 
 - id: airflow-pod-failed
   severity: critical
-  general: true
-  says:
+  fallback: true
+  patterns:
     - 'Pod {pod} returned a failure'
   en:
     title: 'the pod of the Airflow task failed'
@@ -4622,12 +4622,12 @@
     title: 'Airflow 任务的 Pod 失败'
     why: '它自身的输出在该行上方。'
     fix: '在那里查找错误。如果没有，说明 Pod 被终止，原因见其事件。'
-  sample:
+  samples:
     - 'airflow.exceptions.AirflowException: Pod etl-load-7f9d returned a failure'
 
 - id: airflow-task-lost
   severity: critical
-  says:
+  patterns:
     - 'Executor reports task instance {task...} although the task says'
   en:
     title: 'the pod of an Airflow task ended before the task began'
@@ -4639,12 +4639,12 @@
     fix: '查看该 Pod 的事件和日志。将 delete_worker_pods 设为 False 可保留 Pod。'
   next:
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'Executor reports task instance <TaskInstance: etl.load manual [queued]> finished (failed) although the task says it''s queued. (Info: None) Was the task killed externally?'
 
 - id: strimzi-kafka-version
   severity: critical
-  says:
+  patterns:
     - 'Unsupported Kafka.spec.kafka.version: {version}. Supported versions are: {supported...}'
     - 'Kafka version {version} is not supported. Supported versions are: {supported...}'
   en:
@@ -4657,12 +4657,12 @@
     fix: 应先升级 Kafka，再升级 Operator。若 Operator 已升级，请先退回之前的版本。
   next:
     - kubectl get kafkas -A
-  sample:
+  samples:
     - 'Unsupported Kafka.spec.kafka.version: 3.5.0. Supported versions are: [3.8.0, 3.9.0]'
 
 - id: strimzi-not-ready
   severity: critical
-  says:
+  patterns:
     - 'Exceeded timeout of {time} while waiting for … resource {part} in namespace {space} to be ready'
     - 'Exceeded timeout of {time} while waiting for {part...} to be ready'
   en:
@@ -4675,5 +4675,5 @@
     fix: 检查这些 Pod：它们处于 Pending、反复崩溃，或无法互相连接。
   next:
     - kubectl get pods -n {space}
-  sample:
+  samples:
     - 'Exceeded timeout of 300000ms while waiting for Pods resource kafka-0 in namespace shop to be ready'

@@ -5,7 +5,7 @@
 
 - id: image-tag-missing
   severity: critical
-  says:
+  patterns:
     - 'pull image "{image}": … failed to resolve reference … not found'
     - 'pulling image "{image}": … failed to resolve reference … not found'
     - 'pull image "{image}": … not found'
@@ -19,7 +19,7 @@
     - 'manifest unknown'
     - 'failed to solve: {image}: {reference}: not found'
     - 'failed to solve: {image}: failed to resolve source metadata for … not found'
-  not: [no match for platform, no such host, executable file, k8s.gcr.io]
+  unless: [no match for platform, no such host, executable file, k8s.gcr.io]
   en:
     title: the registry has no image {image|of that name and tag}
     why: Most often the tag is misspelled, or was never pushed.
@@ -30,7 +30,7 @@
     fix: 在工作负载中修正标签，或推送该镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4.3": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/shop/web:1.4.3": failed to resolve reference "docker.io/shop/web:1.4.3": docker.io/shop/web:1.4.3: not found'
     - 'Failed to pull image "registry.example.com/shop/web:1.4.3": rpc error: code = Unknown desc = reading manifest 1.4.3 in registry.example.com/shop/web: manifest unknown'
     - 'Error response from daemon: manifest for shop/web:1.4.3 not found: manifest unknown: manifest unknown'
@@ -39,7 +39,7 @@
 
 - id: image-tag-missing-by-name
   severity: critical
-  says:
+  patterns:
     - 'manifest tagged by "{tag}" is not found'
   en:
     title: the registry has the repository, but no tag {tag}
@@ -51,12 +51,12 @@
     fix: 改用存在的标签，或以标签 {tag} 推送镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'manifest unknown: manifest tagged by "1.4.3" is not found'
 
 - id: image-repository-missing
   severity: critical
-  says:
+  patterns:
     - "The repository with name '{repository}' does not exist in the registry with id '{account}'"
     - 'repository {repository} not found: name unknown'
     - 'name unknown: Repository "{repository}" not found'
@@ -73,13 +73,13 @@
     fix: 将镜像引用与仓库列表核对。Amazon ECR 需要先创建仓库，才能首次推送。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - "Failed to pull image \"123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4\": rpc error: code = NotFound desc = name unknown: The repository with name 'shop/web' does not exist in the registry with id '123456789012'"
     - 'name unknown: Repository "shop" not found'
 
 - id: image-bitnami-moved
   severity: critical
-  says:
+  patterns:
     - 'pull image "docker.io/bitnami/{image}": … failed to resolve reference … not found'
     - 'pull image "docker.io/bitnami/{image}": … not found'
     - 'pull image "bitnami/{image}": … failed to resolve reference … not found'
@@ -102,13 +102,13 @@
     fix: 可先把镜像仓库改为 bitnamilegacy。该仓库不再更新，请计划换用仍在维护的镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "docker.io/bitnami/postgresql:16.1.0-debian-11-r26": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/bitnami/postgresql:16.1.0-debian-11-r26": failed to resolve reference "docker.io/bitnami/postgresql:16.1.0-debian-11-r26": docker.io/bitnami/postgresql:16.1.0-debian-11-r26: not found'
     - 'Error response from daemon: manifest for bitnami/redis:7.2 not found: manifest unknown: manifest unknown'
 
 - id: image-old-kubernetes-registry
   severity: critical
-  says:
+  patterns:
     - 'pull image "k8s.gcr.io/{image}": … failed to resolve reference … not found'
     - 'pull image "k8s.gcr.io/{image}": … not found'
     - 'pulling image "k8s.gcr.io/{image}": … failed to resolve reference … not found'
@@ -124,16 +124,16 @@
     fix: 把镜像引用中的 k8s.gcr.io 换成 registry.k8s.io。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "k8s.gcr.io/ingress-nginx/controller:v1.9.0": rpc error: code = NotFound desc = failed to pull and unpack image "k8s.gcr.io/ingress-nginx/controller:v1.9.0": failed to resolve reference "k8s.gcr.io/ingress-nginx/controller:v1.9.0": k8s.gcr.io/ingress-nginx/controller:v1.9.0: not found'
 
 - id: image-harbor-artifact-missing
   severity: critical
-  says:
+  patterns:
     - 'unknown: artifact {image} not found'
     - 'unknown: project {project} not found'
     - 'unknown: repository {image} not found'
-  by: [containerd, crio, cri-o, docker, dockerd, kubelet]
+  programs: [containerd, crio, cri-o, docker, dockerd, kubelet]
   en:
     title: Harbor has no {image|such project}
     why: Harbor answers, but the project, the repository or the tag in the image reference does not exist there.
@@ -144,14 +144,14 @@
     fix: 将项目、仓库和标签与 Harbor 中的内容核对；标签也可能已被保留策略清理。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error response from daemon: unknown: artifact shop/web:1.4.3 not found'
 
 # The registry does not let the node in.
 
 - id: image-access-denied
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … pull access denied'
     - 'image "{image}": … requested access to the resource is denied'
     - 'image "{image}": … insufficient_scope: authorization failed'
@@ -171,7 +171,7 @@
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/web:1.4.2": failed to resolve reference "docker.io/shop/web:1.4.2": pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed'
     - "Error response from daemon: pull access denied for shop/web, repository does not exist or may require 'docker login': denied: requested access to the resource is denied"
     - 'Failed to pull image "shop/web:1.4.2": rpc error: code = Unknown desc = reading manifest 1.4.2 in docker.io/shop/web: requested access to the resource is denied'
@@ -179,7 +179,7 @@
 
 - id: harbor-no-right
   severity: critical
-  says:
+  patterns:
     - 'unauthorized to access repository: {repository}, action: {action}'
     - 'image "{image}": … unauthorized to access repository: {repository}, action: {action}'
   en:
@@ -190,12 +190,12 @@
     title: 'Harbor 不允许当前登录对 {repository} 执行 {action}'
     why: '没有登录或登录已过期，或该用户在此项目中没有权限。'
     fix: '将用户或机器人账户加入该项目，再登录同一主机名。Pod 通过 imagePullSecrets 提供登录凭据。'
-  sample:
+  samples:
     - 'unauthorized: unauthorized to access repository: shop/web, action: push: unauthorized to access repository: shop/web, action: push'
 
 - id: image-login-missing
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … failed to fetch anonymous token'
     - 'image "{image}": … 401 Unauthorized'
     - 'image "{image}": … authentication required'
@@ -204,7 +204,7 @@
     - 'failed to authorize: failed to fetch anonymous token'
     - 'unauthorized: authentication required'
     - 'no basic auth credentials'
-  not: [azurecr.io, ghcr.io/token, .dkr.ecr., 'x509:', dial tcp, deadline exceeded, Client.Timeout, 'oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED']
+  unless: [azurecr.io, ghcr.io/token, .dkr.ecr., 'x509:', dial tcp, deadline exceeded, Client.Timeout, 'oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED']
   en:
     title: 'the registry asks for a login to pull {image|the image}'
     why: The pod names no pull secret, or one for another registry.
@@ -218,20 +218,20 @@
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://registry.example.com/token?scope=repository%3Ashop%2Fweb%3Apull: 401 Unauthorized'
     - 'Error response from daemon: Get "https://registry.example.com/v2/shop/web/manifests/1.4": unauthorized: authentication required'
 
 - id: image-login-refused
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … invalid username/password'
     - 'image "{image}": … incorrect username or password'
     - 'image "{image}": … failed to fetch oauth token'
     - 'unable to retrieve auth token: invalid username/password'
     - 'unauthorized: incorrect username or password'
     - 'unauthorized: HTTP Basic: Access denied'
-  not: [pkg.dev, 'x509:', dial tcp, deadline exceeded, Client.Timeout]
+  unless: [pkg.dev, 'x509:', dial tcp, deadline exceeded, Client.Timeout]
   en:
     title: 'the registry does not accept the login for {image|the image}'
     why: The pull secret was found and used, but its user name, password or token is wrong or has expired.
@@ -244,20 +244,20 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.imagePullSecrets}'
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = initializing source docker://registry.example.com/shop/web:1.4.2: unable to retrieve auth token: invalid username/password: unauthorized: authentication required'
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to authorize: failed to fetch oauth token: unexpected status from GET request to https://registry.example.com/token: 401 Unauthorized'
 
 - id: image-registry-forbids
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … 403 Forbidden'
     - 'image "{image}": … invalid status code from registry 403 (Forbidden)'
     - 'image "{image}": … denied: access forbidden'
     - 'image "{image}": … does not have permission for manifest'
     - 'unexpected status from HEAD request to {url}: 403 Forbidden'
     - 'The client does not have permission for manifest'
-  not: [ghcr.io/token, .dkr.ecr.]
+  unless: [ghcr.io/token, .dkr.ecr.]
   en:
     title: 'the registry forbids {image|the image}: no right to pull it'
     why: The account behind the pull secret may not read this repository, or the registry admits only certain addresses.
@@ -270,13 +270,13 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.imagePullSecrets}'
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com:5006/shop/web:4": rpc error: code = Unknown desc = Error response from daemon: unauthorized: The client does not have permission for manifest'
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": unexpected status from HEAD request to https://registry.example.com/v2/shop/web/manifests/1.4.2: 403 Forbidden'
 
 - id: image-ecr-login-expired
   severity: critical
-  says: 'Your authorization token has expired. Reauthenticate and try again'
+  patterns: 'Your authorization token has expired. Reauthenticate and try again'
   en:
     title: 'the login to Amazon ECR has expired'
     why: A pull secret made by hand works for 12 hours only.
@@ -290,12 +290,12 @@
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'Failed to pull image "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": rpc error: code = Unknown desc = Error response from daemon: pull access denied for 123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web, repository does not exist or may require authorization: denied: Your authorization token has expired. Reauthenticate and try again.'
 
 - id: image-ecr-no-right
   severity: critical
-  says:
+  patterns:
     - 'User: {role} is not authorized to perform: ecr:{action} on resource'
     - 'image "{image}": … .dkr.ecr.… 403 Forbidden'
     - '.dkr.ecr.… failed with status code … 403 Forbidden'
@@ -311,13 +311,13 @@
     fix: 为节点角色附加策略 AmazonEC2ContainerRegistryPullOnly。若仓库属于其他账号，请在仓库策略中允许当前账号。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'denied: User: arn:aws:sts::123456789012:assumed-role/node-role/i-0a1b2c3d is not authorized to perform: ecr:BatchGetImage on resource: arn:aws:ecr:eu-west-1:123456789012:repository/shop/web because no resource-based policy allows the ecr:BatchGetImage action'
     - 'Failed to pull image "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": failed to resolve reference "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": unexpected status from HEAD request to https://123456789012.dkr.ecr.eu-west-1.amazonaws.com/v2/shop/web/manifests/1.4: 403 Forbidden'
 
 - id: image-ecr-no-login
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … .dkr.ecr.… no basic auth credentials'
     - '.dkr.ecr.… no basic auth credentials'
     - 'image "{image}": … .dkr.ecr.… 401 Unauthorized'
@@ -331,12 +331,12 @@
     fix: 在 EKS 上使用带有凭据提供程序的节点镜像，并为节点角色附加 AmazonEC2ContainerRegistryPullOnly。在 AWS 之外，请使用每 12 小时更新一次的拉取凭据。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": failed to resolve reference "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop/web:1.4": pulling from host 123456789012.dkr.ecr.eu-west-1.amazonaws.com failed: authorization failed: no basic auth credentials'
 
 - id: image-acr-firewall
   severity: critical
-  says:
+  patterns:
     - 'client with IP {address} is not allowed access'
     - 'azurecr.io/v2/… 403 Forbidden'
     - 'image "{image}": … azurecr.io/v2/… 403 Forbidden'
@@ -350,12 +350,12 @@
     fix: 把集群的出口地址加入镜像仓库的网络规则，或通过专用终结点访问镜像仓库。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - "Failed to pull image \"shop.azurecr.io/web:1.4\": rpc error: code = Unknown desc = Error response from daemon: Head \"https://shop.azurecr.io/v2/web/manifests/1.4\": denied: client with IP '20.0.0.12' is not allowed access. Refer https://aka.ms/acr/firewall to grant access."
 
 - id: image-acr-no-right
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … .azurecr.io/oauth2/token… 401 Unauthorized'
     - '.azurecr.io/oauth2/token… 401 Unauthorized'
   en:
@@ -368,12 +368,12 @@
     fix: 用 `az aks update --attach-acr` 将镜像仓库关联到集群，或为 kubelet 标识授予 AcrPull 角色。在 AKS 之外，请使用拉取凭据。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "shop.azurecr.io/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "shop.azurecr.io/web:1.4": failed to resolve reference "shop.azurecr.io/web:1.4": failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://shop.azurecr.io/oauth2/token?scope=repository%3Aweb%3Apull&service=shop.azurecr.io: 401 Unauthorized'
 
 - id: image-google-no-right
   severity: critical
-  says:
+  patterns:
     - 'Permission "artifactregistry.repositories.downloadArtifacts" denied on resource "{repository}"'
     - 'do not have permission "artifactregistry.repositories.downloadArtifacts" on resource "{repository}"'
     - 'permission "artifactregistry.repositories.downloadArtifacts"'
@@ -390,13 +390,13 @@
     fix: 为节点的服务账号授予该仓库的 Artifact Registry Reader 角色，并核对镜像引用中的项目、位置和仓库。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'denied: Permission "artifactregistry.repositories.downloadArtifacts" denied on resource "projects/shop/locations/europe-west1/repositories/web" (or it may not exist)'
     - 'denied: Unauthenticated request. Unauthenticated requests do not have permission "artifactregistry.repositories.downloadArtifacts" on resource "projects/shop/locations/europe/repositories/web" (or it may not exist)'
 
 - id: image-github-private
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … https://ghcr.io/token… 403 Forbidden'
     - 'image "{image}": … https://ghcr.io/token… 401 Unauthorized'
     - 'https://ghcr.io/token… 403 Forbidden'
@@ -404,7 +404,7 @@
     - 'denied: permission_denied: read_package'
     - 'Head "https://ghcr.io/v2/{image}": denied'
     - 'Head "https://ghcr.io/v2/{image}": unauthorized'
-  not: ['oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED']
+  unless: ['oci://', 'INSTALLATION FAILED', 'UPGRADE FAILED']
   en:
     title: 'ghcr.io refuses the image: the package is private, or the token is not valid'
     why: An old token is refused even for public packages.
@@ -417,13 +417,13 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.imagePullSecrets}'
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
-  sample:
+  samples:
     - 'Failed to pull image "ghcr.io/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "ghcr.io/shop/web:1.4": failed to resolve reference "ghcr.io/shop/web:1.4": failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://ghcr.io/token?scope=repository%3Ashop%2Fweb%3Apull&service=ghcr.io: 401 Unauthorized'
     - 'Error response from daemon: Head "https://ghcr.io/v2/shop/web/manifests/1.4": denied: denied'
 
 - id: image-harbor-vulnerable
   severity: critical
-  says:
+  patterns:
     - 'current image with {finding...} cannot be pulled due to configured policy in'
     - 'current image without vulnerability scanning cannot be pulled due to configured policy'
     - 'cannot be pulled due to configured policy in ''Prevent images with vulnerability severity'
@@ -437,12 +437,12 @@
     fix: 使用更新后的基础镜像重新构建并推送。也可以在 Harbor 项目的 CVE 白名单中添加例外。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error response from daemon: unknown: current image with 4 vulnerabilities cannot be pulled due to configured policy in ''Prevent images with vulnerability severity of "Critical" or higher from running.'' To continue with pull, please contact your project administrator'
 
 - id: image-pull-secret-missing
   severity: warning
-  says: 'Unable to retrieve some image pull secrets ({secret...}); attempting to pull the image may not succeed'
+  patterns: 'Unable to retrieve some image pull secrets ({secret...}); attempting to pull the image may not succeed'
   en:
     title: 'the pull secret {secret} does not exist in the pod''s namespace'
     why: Public images are pulled all the same; private ones are refused.
@@ -456,14 +456,14 @@
     - run: kubectl get serviceaccounts{in} -o yaml
       en: whether a service account adds the name
       zh: 是否由 ServiceAccount 添加了该名称
-  sample:
+  samples:
     - 'Unable to retrieve some image pull secrets (regcred); attempting to pull the image may not succeed.'
 
 # Limits.
 
 - id: image-rate-limit
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … 429 Too Many Requests'
     - 'image "{image}": … toomanyrequests'
     - 'image "{image}" … Status 429 trying to pull repository'
@@ -482,13 +482,13 @@
     fix: 使用拉取凭据登录 Docker Hub，或通过自己的镜像缓存拉取。不作改动时，过了限制时段也会恢复。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "redis:7.2": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/redis:7.2": failed to copy: httpReadSeeker: failed open: unexpected status code https://registry-1.docker.io/v2/library/redis/manifests/sha256:1b503bb7: 429 Too Many Requests - Server message: toomanyrequests: You have reached your pull rate limit.'
     - 'Error response from daemon: toomanyrequests: You have reached your unauthenticated pull rate limit. https://www.docker.com/increase-rate-limit'
 
 - id: image-pull-qps
   severity: warning
-  says: 'pull QPS exceeded'
+  patterns: 'pull QPS exceeded'
   en:
     title: 'the kubelet delays the pull: too many images at once on this node'
     why: It starts only a few pulls per second (registryPullQPS, by default 5) and tries again by itself.
@@ -499,14 +499,14 @@
     fix: 能自行恢复就无需处理。如果经常出现，请在 kubelet 配置中调高 registryPullQPS 和 registryBurst。
   next:
     - kubectl get events{all} --field-selector reason=Pulling
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": pull QPS exceeded'
 
 # TLS.
 
 - id: image-registry-ca-unknown
   severity: critical
-  says:
+  patterns:
     - 'https://{registry}/v2/…/manifests/… certificate signed by unknown authority'
     - 'https://{registry}/v2/…/blobs/… certificate signed by unknown authority'
     - 'pinging container registry {registry}: … certificate signed by unknown authority'
@@ -522,13 +522,13 @@
     fix: 把 CA 证书放到每个节点上：containerd 放入 /etc/containerd/certs.d，并为该仓库编写 hosts.toml；CRI-O 放入 /etc/containers/certs.d。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to do request: Head "https://registry.example.com/v2/shop/web/manifests/1.4.2": tls: failed to verify certificate: x509: certificate signed by unknown authority'
     - 'Failed to pull image "registry.example.com/shop/web:1.4": rpc error: code = Unknown desc = pinging container registry registry.example.com: Get "https://registry.example.com/v2/": tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
 - id: image-registry-certificate-expired
   severity: critical
-  says:
+  patterns:
     - 'https://{registry}/v2/…/manifests/… certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'pinging container registry {registry}: … certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'Error response from daemon: Get "https://{registry}/v2/": … certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -545,12 +545,12 @@
     - node: timedatectl
       en: whether the clock of the node is right
       zh: 节点的时钟是否准确
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to do request: Head "https://registry.example.com/v2/shop/web/manifests/1.4.2": tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2025-12-18T10:11:12Z is after 2025-12-10T08:30:00Z'
 
 - id: image-registry-certificate-name
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … certificate is valid for {names...}, not {registry}'
     - 'image "{image}": … cannot validate certificate for {registry} because it doesn''t contain any IP SANs'
   en:
@@ -563,13 +563,13 @@
     fix: 改用证书中列出的地址，或重新签发证书，把该地址加入 SAN。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "10.0.0.50:5000/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "10.0.0.50:5000/shop/web:1.4": failed to resolve reference "10.0.0.50:5000/shop/web:1.4": failed to do request: Head "https://10.0.0.50:5000/v2/shop/web/manifests/1.4": tls: failed to verify certificate: x509: cannot validate certificate for 10.0.0.50 because it doesn''t contain any IP SANs'
     - 'Failed to pull image "hub.example.com/web:1.4": rpc error: code = Unknown desc = Error response from daemon: Get "https://hub.example.com/v2/": x509: certificate is valid for registry.example.com, not hub.example.com'
 
 - id: image-registry-plain-http
   severity: critical
-  says:
+  patterns:
     - 'https://{registry}/v2/…/manifests/… server gave HTTP response to HTTPS client'
     - 'https://{registry}/v2/": http: server gave HTTP response to HTTPS client'
     - 'image "{image}": … server gave HTTP response to HTTPS client'
@@ -583,7 +583,7 @@
     fix: 为镜像仓库配置证书。若只是测试，可在每个节点上允许 HTTP：containerd 在 /etc/containerd/certs.d 中设置 `server = "http://…"`，CRI-O 在 registries.conf 中设置 `insecure = true`。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "10.0.0.50:5000/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "10.0.0.50:5000/shop/web:1.4": failed to resolve reference "10.0.0.50:5000/shop/web:1.4": failed to do request: Head "https://10.0.0.50:5000/v2/shop/web/manifests/1.4": http: server gave HTTP response to HTTPS client'
     - 'Error response from daemon: Get "https://10.0.0.50:5000/v2/": http: server gave HTTP response to HTTPS client'
 
@@ -591,7 +591,7 @@
 
 - id: image-registry-name-unknown
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … lookup {registry} on {server}: no such host'
     - 'image "{image}": … lookup {registry}: no such host'
     - 'image "{image}": … lookup {registry}: Temporary failure in name resolution'
@@ -610,13 +610,13 @@
     - node: getent hosts {registry}
       en: whether the node knows the name
       zh: 节点能否解析该域名
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4": failed to resolve reference "registry.example.com/shop/web:1.4": failed to do request: Head "https://registry.example.com/v2/shop/web/manifests/1.4": dial tcp: lookup registry.example.com on 10.0.0.2:53: no such host'
     - 'Failed to pull image "registry.example.com/shop/web:1.4": rpc error: code = Unknown desc = Error response from daemon: Get "https://registry.example.com/v2/": dial tcp: lookup registry.example.com: no such host'
 
 - id: image-registry-dns-timeout
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … lookup {registry} on {server}: read udp … i/o timeout'
     - 'image "{image}": … lookup {registry}: i/o timeout'
   en:
@@ -631,12 +631,12 @@
     - node: getent hosts {registry}
       en: whether the node finds the name by now
       zh: 节点现在能否解析该域名
-  sample:
+  samples:
     - 'Failed to pull image "nginx:1.27": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/nginx:1.27": failed to resolve reference "docker.io/library/nginx:1.27": failed to do request: Head "https://registry-1.docker.io/v2/library/nginx/manifests/1.27": dial tcp: lookup registry-1.docker.io on 10.0.0.2:53: read udp 10.0.0.12:41852->10.0.0.2:53: i/o timeout'
 
 - id: image-no-name-server
   severity: critical
-  says:
+  patterns:
     - 'lookup {registry} on [::1]:53: read udp … connection refused'
     - 'lookup {registry} on 127.0.0.1:53: read udp … connection refused'
     - 'lookup {registry} on 127.0.0.53:53: read udp … connection refused'
@@ -652,12 +652,12 @@
     - node: cat /etc/resolv.conf
       en: which name servers it asks
       zh: 所使用的域名服务器
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4": failed to pull and unpack image "registry.example.com/shop/web:1.4": failed to resolve reference "registry.example.com/shop/web:1.4": failed to do request: Head "https://registry.example.com/v2/shop/web/manifests/1.4": dial tcp: lookup registry.example.com on [::1]:53: read udp [::1]:57102->[::1]:53: read: connection refused'
 
 - id: image-registry-timeout
   severity: critical
-  says:
+  patterns:
     - 'https://{registry}/v2/…/manifests/… i/o timeout'
     - 'https://{registry}/v2/…/manifests/… connection timed out'
     - 'https://{registry}/v2/…/manifests/… TLS handshake timeout'
@@ -670,7 +670,7 @@
     - 'image "{image}": … TLS handshake timeout'
     - 'image "{image}": … connection timed out'
     - 'Get "https://{registry}/v2/": net/http: request canceled while waiting for connection'
-  not: [proxyconnect, dial unix]
+  unless: [proxyconnect, dial unix]
   en:
     title: 'the node gets no answer from {registry|the registry}'
     why: Most often a firewall blocks the node, or the node reaches the internet only through a proxy that the container runtime does not know.
@@ -683,17 +683,17 @@
     - node: 'curl -sSI https://{registry}/v2/'
       en: whether the node reaches the registry (401 is a good answer)
       zh: 节点能否访问镜像仓库（返回 401 即为正常）
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to do request: Head "https://registry.example.com/v2/shop/web/manifests/1.4.2": dial tcp 10.0.0.50:443: i/o timeout'
     - 'Error response from daemon: Get "https://registry-1.docker.io/v2/": net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)'
 
 - id: image-registry-refuses
   severity: critical
-  says:
+  patterns:
     - 'https://{registry}/v2/…/manifests/… connection refused'
     - 'https://{registry}/v2/": … connection refused'
     - 'image "{image}": … connection refused'
-  not: [proxyconnect, dial unix]
+  unless: [proxyconnect, dial unix]
   en:
     title: 'nothing answers at {registry|the registry}: connection refused'
     why: The registry is down, or the port in the image reference is wrong. With a public registry, a firewall on the way refuses.
@@ -706,12 +706,12 @@
     - node: 'curl -sSI https://{registry}/v2/'
       en: whether the node reaches the registry (401 is a good answer)
       zh: 节点能否访问镜像仓库（返回 401 即为正常）
-  sample:
+  samples:
     - 'Failed to pull image "localhost:5000/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "localhost:5000/shop/web:1.4": failed to resolve reference "localhost:5000/shop/web:1.4": failed to do request: Head "http://localhost:5000/v2/shop/web/manifests/1.4": dial tcp 127.0.0.1:5000: connect: connection refused'
 
 - id: image-mirror-silent
   severity: critical
-  says:
+  patterns:
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … connection refused'
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … i/o timeout'
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … no such host'
@@ -730,19 +730,19 @@
     - node: 'grep -rn "" /etc/containerd/certs.d'
       en: which mirrors are set
       zh: 已配置的镜像加速地址
-  sample:
+  samples:
     - 'failed to resolve reference "docker.io/library/nginx:1.27": failed to do request: Head "http://10.0.0.50:5000/v2/library/nginx/manifests/1.27?ns=docker.io": dial tcp 10.0.0.50:5000: connect: connection refused'
 
 - id: image-registry-no-route
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … no route to host'
     - 'image "{image}": … network is unreachable'
     - 'https://{registry}/v2/": … no route to host'
     - 'https://{registry}/v2/": … network is unreachable'
     - 'https://{registry}/v2/…/manifests/… no route to host'
     - 'https://{registry}/v2/…/manifests/… network is unreachable'
-  not: [proxyconnect, dial unix]
+  unless: [proxyconnect, dial unix]
   en:
     title: 'the node has no route to {registry|the registry}'
     why: A firewall rejects the packets, the default route is missing, or the name leads to an IPv6 address and the node has only IPv4.
@@ -755,12 +755,12 @@
     - node: ip route
       en: whether the node has a default route
       zh: 节点是否有默认路由
-  sample:
+  samples:
     - 'Failed to pull image "nginx:1.27": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/nginx:1.27": failed to resolve reference "docker.io/library/nginx:1.27": failed to do request: Head "https://registry-1.docker.io/v2/library/nginx/manifests/1.27": dial tcp [2600:1f18::1]:443: connect: network is unreachable'
 
 - id: image-proxy
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … proxyconnect tcp'
     - 'https://{registry}/v2/": proxyconnect tcp'
     - 'image "{image}": … Proxy Authentication Required'
@@ -776,12 +776,12 @@
     - node: systemctl show containerd crio --property=Environment
       en: which proxy the runtime uses
       zh: 容器运行时使用的代理
-  sample:
+  samples:
     - 'Failed to pull image "nginx:1.27": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/nginx:1.27": failed to resolve reference "docker.io/library/nginx:1.27": failed to do request: Head "https://registry-1.docker.io/v2/library/nginx/manifests/1.27": proxyconnect tcp: dial tcp 10.0.0.8:3128: connect: connection refused'
 
 - id: image-layers-unreachable
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: i/o timeout'
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: connect: connection refused'
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": EOF'
@@ -798,12 +798,12 @@
     fix: 同时放行节点到该主机的 443 端口。各服务商会公布其镜像仓库使用的域名。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "nginx:1.27": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/library/nginx:1.27": failed to copy: httpReadSeeker: failed open: failed to do request: Get "https://production.cloudflare.docker.com/registry-v2/docker/registry/v2/blobs/sha256/a1/data": dial tcp 104.16.0.1:443: i/o timeout'
 
 - id: image-layers-gone
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … unknown blob'
     - 'image "{image}": … blob unknown to registry'
     - 'error pulling image configuration: … unknown blob'
@@ -818,12 +818,12 @@
     fix: 重新推送镜像。对于代理仓库，放行它到原仓库存储地址的访问，并清空其缓存。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'error pulling image configuration: download failed after attempts=1: unknown blob'
 
 - id: image-download-broken
   severity: warning
-  says:
+  patterns:
     - 'image "{image}": … unexpected EOF'
     - 'image "{image}": … connection reset by peer'
     - 'image "{image}": … http2: server sent GOAWAY'
@@ -839,12 +839,12 @@
     fix: 如果反复出现，请检查节点与镜像仓库之间的代理、防火墙或 MTU 设置。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/web:1.4": failed to copy: httpReadSeeker: failed open: unexpected EOF'
 
 - id: image-registry-error
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … 500 Internal Server Error'
     - 'image "{image}": … 502 Bad Gateway'
     - 'image "{image}": … 503 Service Unavailable'
@@ -860,12 +860,12 @@
     fix: 查看镜像仓库的状态页或日志。kubelet 会自动重试。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4": failed to resolve reference "registry.example.com/shop/web:1.4": unexpected status from HEAD request to https://registry.example.com/v2/shop/web/manifests/1.4: 503 Service Unavailable'
 
 - id: image-registry-unavailable
   severity: critical
-  says:
+  patterns:
     - 'image pull failed for {image} because the registry is unavailable: {reason...}'
     - 'image pull failed for {image} because the registry is unavailable'
   en:
@@ -878,12 +878,12 @@
     fix: 确认镜像仓库正在运行，并且节点能够访问它。kubelet 会自动重试。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'image pull failed for registry.example.com/shop/web:1.4.2 because the registry is unavailable: dial tcp 10.0.0.50:443: connect: connection refused'
 
 - id: image-pull-cancelled
   severity: warning
-  says:
+  patterns:
     - 'image "{image}": … context canceled'
     - 'cancel pulling image {image} because of no progress in {time}'
     - 'code = Canceled desc = … pull … context canceled'
@@ -897,15 +897,15 @@
     fix: 检查节点的网络和磁盘。若镜像较大而网络较慢，可调高 containerd 的 image_pull_progress_timeout。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Canceled desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": context canceled'
 
 - id: image-pull-deadline
   severity: warning
-  says:
+  patterns:
     - 'image "{image}": … context deadline exceeded'
     - 'image "{image}": … DeadlineExceeded'
-  not: [Failed to inspect]
+  unless: [Failed to inspect]
   en:
     title: 'pulling {image} took too long'
     why: The network to the registry is slow or blocked, or the runtime itself is overloaded.
@@ -916,14 +916,14 @@
     fix: 检查节点的网络和磁盘。kubelet 会自动重试，已下载的镜像层会保留。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 # The node cannot use it.
 
 - id: image-disk-full
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … no space left on device'
     - 'failed to extract layer … no space left on device'
     - 'failed to register layer: … no space left on device'
@@ -939,13 +939,13 @@
     - node: df -h /var/lib/containerd /var/lib/containers /var/lib/docker
       en: how full the disk of the runtime is
       zh: 容器运行时所在磁盘的使用情况
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/web:1.4": failed to extract layer sha256:7d1f: write /var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/42/fs/app: no space left on device: unknown'
     - 'failed to register layer: ApplyLayer exit status 1 stdout:  stderr: mkdir /usr/lib/python3: no space left on device'
 
 - id: image-platform
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … no match for platform in manifest'
     - 'no matching manifest for {platform...} in the manifest list entries'
     - 'no image found in image index for architecture "{architecture}", variant "{variant}", OS "{os}"'
@@ -965,16 +965,16 @@
     - run: kubectl get nodes -L kubernetes.io/arch,kubernetes.io/os
       en: which platform each node has
       zh: 各节点的平台
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/shop/web:1.4": no match for platform in manifest: not found'
     - 'Error response from daemon: no matching manifest for linux/arm64/v8 in the manifest list entries'
     - 'choosing image instance: no image found in image index for architecture "arm64", variant "v8", OS "linux"'
 
 - id: image-of-other-system
   severity: critical
-  says:
+  patterns:
     - 'image operating system "{system}" cannot be used on this platform'
-  by: [containerd, docker, dockerd, kubelet]
+  programs: [containerd, docker, dockerd, kubelet]
   en:
     title: 'the image is made for {system|another operating system} and cannot run on this node'
     why: Linux nodes run Linux images only, and Windows nodes Windows images only.
@@ -987,12 +987,12 @@
     - run: kubectl get nodes -L kubernetes.io/os
       en: which system each node has
       zh: 各节点的操作系统
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:ltsc2022": rpc error: code = Unknown desc = image operating system "windows" cannot be used on this platform'
 
 - id: image-windows-build
   severity: critical
-  says:
+  patterns:
     - 'a Windows version {wanted}-based image is incompatible with a {have} host'
     - 'The container operating system does not match the host operating system'
     - "container's operating system version does not match"
@@ -1008,13 +1008,13 @@
     - run: kubectl get nodes -L node.kubernetes.io/windows-build
       en: which build each node has
       zh: 各节点的 Windows 内部版本
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:ltsc2022": rpc error: code = Unknown desc = a Windows version 10.0.20348-based image is incompatible with a 10.0.17763 host'
     - 'hcs::CreateComputeSystem web: The container operating system does not match the host operating system.'
 
 - id: image-old-manifest
   severity: critical
-  says:
+  patterns:
     - 'media type "{type}" is no longer supported since containerd v2.0'
     - 'Docker Image Format v1 and Docker Image manifest version 2, schema 1 support is'
     - 'schema 1 image manifests are no longer supported'
@@ -1030,12 +1030,12 @@
     - run: kubectl get nodes -o wide
       en: which runtime each node has
       zh: 各节点的容器运行时
-  sample:
+  samples:
     - 'Failed to pull image "shop/old:1": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/old:1": not implemented: media type "application/vnd.docker.distribution.manifest.v1+prettyjws" is no longer supported since containerd v2.0, please rebuild the image as "application/vnd.docker.distribution.manifest.v2+json" or "application/vnd.oci.image.manifest.v1+json"'
 
 - id: image-layers-unknown
   severity: critical
-  says: 'number of layers and diffIDs don''t match'
+  patterns: 'number of layers and diffIDs don''t match'
   en:
     title: 'containerd cannot unpack the image: it does not know the type of its layers'
     why: The layers are compressed with zstd, which old releases do not read, or it is no container image but an artifact, such as a chart or a bundle.
@@ -1046,12 +1046,12 @@
     fix: 以 gzip 镜像层推送镜像（`docker buildx build` 的 `--output type=image,push=true,compression=gzip,force-compression=true`），或升级 containerd。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - 'failed to pull and unpack image "docker.io/shop/web:1": number of layers and diffIDs don''t match: 17 != 22'
 
 - id: image-content-damaged
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … unexpected commit digest'
     - 'image "{image}": … failed size validation'
     - 'image "{image}": … wrong diff id'
@@ -1069,12 +1069,12 @@
     - node: crictl rmi {image}
       en: removes the copy on this node; it is pulled again
       zh: 删除该节点上的副本，之后会重新拉取
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = FailedPrecondition desc = failed to pull and unpack image "docker.io/shop/web:1.4": failed commit on ref "layer-sha256:7d1f": unexpected commit digest sha256:aa11, expected sha256:7d1f: failed precondition'
 
 - id: image-owner-ids
   severity: critical
-  says:
+  patterns:
     - 'image "{image}": … failed to Lchown'
     - 'image "{image}": … potentially insufficient UIDs or GIDs available in user namespace'
   en:
@@ -1089,15 +1089,15 @@
     - node: cat /etc/subuid /etc/subgid
       en: which ranges the runtime has
       zh: 运行时可用的范围
-  sample:
+  samples:
     - 'Failed to pull image "shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/web:1.4": failed to extract layer sha256:7d1f: failed to Lchown "/app" for UID 1234567, GID 100: lchown /app: invalid argument: unknown'
 
 - id: image-inspect-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to inspect image "{image}": {reason...}'
-  not: [invalid reference format]
-  reason: [InspectFailed, ImageInspectError]
+  unless: [invalid reference format]
+  event_reasons: [InspectFailed, ImageInspectError]
   en:
     title: 'the container runtime does not tell whether it has {image}'
     why: 'The kubelet got this answer: {reason}. Most often the runtime is overloaded or its disk has a fault.'
@@ -1108,14 +1108,14 @@
     fix: 查看该节点上容器运行时的日志，并检查磁盘。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to inspect image "shop/web:1.4": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 # Names and policies.
 
 - id: image-short-name
   severity: critical
-  says:
+  patterns:
     - 'short-name "{image}" did not resolve to an alias and no unqualified-search registries are defined'
     - 'short-name resolution enforced but cannot prompt without a TTY'
     - 'short name mode is enforcing, but image name {image} returns ambiguous list'
@@ -1129,12 +1129,12 @@
     fix: 写出完整名称，例如用 docker.io/library/nginx 代替 nginx。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to inspect image "": rpc error: code = Unknown desc = short-name "shop/web:1.4.2" did not resolve to an alias and no unqualified-search registries are defined in "/etc/containers/registries.conf"'
 
 - id: image-name-upper-case
   severity: critical
-  says:
+  patterns:
     - 'couldn''t parse image name "{image}": … repository name must be lowercase'
     - 'couldn''t parse image reference "{image}": … repository name must be lowercase'
     - 'invalid reference format: repository name ({image}) must be lowercase'
@@ -1149,12 +1149,12 @@
     fix: 在工作负载中以及推送镜像时，都使用小写名称。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to apply default image tag "registry.example.com/Shop/web:1.4.2": couldn''t parse image name "registry.example.com/Shop/web:1.4.2": invalid reference format: repository name must be lowercase'
 
 - id: image-name-invalid
   severity: critical
-  says:
+  patterns:
     - 'Failed to apply default image tag "{image...}": couldn''t parse image'
     - 'couldn''t parse image name "{image...}": invalid reference format'
     - 'couldn''t parse image reference "{image...}": invalid reference format'
@@ -1162,7 +1162,7 @@
     - 'Failed to inspect image "{image}": … invalid reference format'
     - 'Error: InvalidImageName'
     - 'InvalidImageName'
-  by: [kubelet, containerd, crio, docker, dockerd]
+  programs: [kubelet, containerd, crio, docker, dockerd]
   en:
     title: 'the image name {image|of the pod} is not valid'
     why: Usual causes are an empty variable of a template, a blank, two colons, or "https://" before the name.
@@ -1173,12 +1173,12 @@
     fix: 在工作负载中修正镜像名称，并检查模板或流水线填入的值。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to apply default image tag "shop/web:": couldn''t parse image name "shop/web:": invalid reference format'
 
 - id: image-never-pulled
   severity: critical
-  says:
+  patterns:
     - 'Container image "{image}" is not present with pull policy of Never'
     - 'Error: ErrImageNeverPull'
     - 'ErrImageNeverPull'
@@ -1194,12 +1194,12 @@
     - node: crictl images
       en: which images the node has
       zh: 节点上已有的镜像
-  sample:
+  samples:
     - 'Container image "shop/web:dev" is not present with pull policy of Never'
 
 - id: image-signature-missing
   severity: critical
-  says:
+  patterns:
     - 'image pull failed for {image} because the signature validation failed: … A signature was required, but no signature exists'
     - 'Source image rejected: A signature was required, but no signature exists'
     - 'A signature was required, but no signature exists'
@@ -1215,12 +1215,12 @@
     - node: cat /etc/containers/policy.json
       en: which signatures the node demands
       zh: 节点要求的签名
-  sample:
+  samples:
     - 'image pull failed for registry.example.com/shop/web:1.4.2 because the signature validation failed: Source image rejected: A signature was required, but no signature exists'
 
 - id: image-signature-refused
   severity: critical
-  says:
+  patterns:
     - 'image pull failed for {image} because the signature validation failed'
     - 'Source image rejected: {reason...}'
     - 'None of the signatures were accepted'
@@ -1236,12 +1236,12 @@
     - node: cat /etc/containers/policy.json
       en: which signatures the node demands
       zh: 节点要求的签名
-  sample:
+  samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4": SignatureValidationFailed: Source image rejected: None of the signatures were accepted, reasons: Signature for identity shop/web is not accepted'
 
 - id: image-policy-rejects
   severity: critical
-  says:
+  patterns:
     - 'Source image rejected: Running image {image} is rejected by policy'
     - 'Running image {image} is rejected by policy'
     - 'image policy webhook backend denied one or more images: {reason...}'
@@ -1256,14 +1256,14 @@
     fix: 改用允许的镜像仓库中的镜像，或请策略的维护者放行该镜像。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Source image rejected: Running image docker://registry.example.com/shop/web:1.4 is rejected by policy.'
 
 # The kubelet sums up.
 
 - id: image-pause-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to get sandbox image "{image}": {reason...}'
     - 'Failed to create pod sandbox: … failed pulling image "{image}": Error response from daemon: Get'
     - 'Failed to create pod sandbox: … failed pulling image "{image}": {reason...}'
@@ -1282,13 +1282,13 @@
     - node: crictl images
       en: whether the node has the image
       zh: 节点上是否有该镜像
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to start sandbox "8d5e3f9c1b7a": failed to get sandbox image "registry.k8s.io/pause:3.10": failed to pull image "registry.k8s.io/pause:3.10": dial tcp 10.0.0.50:443: i/o timeout'
 
 - id: image-pause-registry
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'trying next host … Head "{registry}/pause/manifests/{tag}": dial tcp {address}: … no route to host'
     - 'trying next host … Head "{registry}/pause/manifests/{tag}": dial tcp {address}: … connection refused'
     - 'trying next host … Head "{registry}/pause/manifests/{tag}": dial tcp {address}: … i/o timeout'
@@ -1305,13 +1305,13 @@
     - node: crictl images
       en: whether the node has the image
       zh: 节点上是否有该镜像
-  sample:
+  samples:
     - 'time="2026-03-02T10:11:12Z" level=info msg="trying next host" error="failed to do request: Head \"https://registry.example.com/v2/pause/manifests/3.10\": dial tcp 10.0.0.50:443: connect: connection refused" host=registry.example.com'
 
 - id: image-pull-back-off
   severity: warning
-  rule: image-pull
-  says:
+  superseded_by: image-pull
+  patterns:
     - 'Back-off pulling image "{image}"'
     - 'Error: ImagePullBackOff'
     - 'Error: ErrImagePull'
@@ -1329,6 +1329,6 @@
   next:
     - kubectl describe {object}
     - kubectl get events{all} --field-selector reason=Failed
-  sample:
+  samples:
     - 'Back-off pulling image "shop/web:1.4.2"'
     - 'Error: ErrImagePull'

@@ -5,15 +5,15 @@
 
 - id: kube-server-refused
   severity: critical
-  rule: apiserver-down
-  says:
+  superseded_by: apiserver-down
+  patterns:
     - 'The connection to the server {server} was refused'
     - 'Kubernetes cluster unreachable: Get "{url}": dial tcp {server}: connect: connection refused'
     - 'cluster reachability check failed: … dial tcp {server}: connect: connection refused'
     - 'Unable to connect to the server: dial tcp {server}: connectex: No connection could be made because the target machine actively refused it'
     - 'Get "https://localhost:{port}/api{path}": dial tcp {server}: connect: connection refused'
     - 'Get "https://127.0.0.1:{port}/api{path}": dial tcp {server}: connect: connection refused'
-  not: ['localhost:8080', '[::1]:8080', '127.0.0.1:8080', ':7445', 'ensure lease', 'failed to list']
+  unless: ['localhost:8080', '[::1]:8080', '127.0.0.1:8080', ':7445', 'ensure lease', 'failed to list']
   en:
     title: nothing answers at the API server's address {server}
     why: kube-apiserver is down, or the kubeconfig names a wrong address or port.
@@ -29,14 +29,14 @@
     - node: 'crictl ps -a --name kube-apiserver'
       en: whether the API server runs
       zh: API 服务器是否在运行
-  sample:
+  samples:
     - 'The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?'
     - 'Error: UPGRADE FAILED: Kubernetes cluster unreachable: Get "https://127.0.0.1:58719/version": dial tcp 127.0.0.1:58719: connect: connection refused'
 
 - id: kube-server-localhost
   severity: critical
-  rule: kubectl-no-config apiserver-down
-  says:
+  superseded_by: [kubectl-no-config, apiserver-down]
+  patterns:
     - 'The connection to the server localhost:8080 was refused'
     - 'dial tcp [::1]:8080: connectex: No connection could be made'
     - 'dial tcp 127.0.0.1:8080: connectex: No connection could be made'
@@ -56,13 +56,13 @@
     - run: 'kubectl config view'
       en: which configuration kubectl sees
       zh: kubectl 读到的配置
-  sample:
+  samples:
     - 'The connection to the server localhost:8080 was refused - did you specify the right host or port?'
 
 - id: kube-server-timeout
   severity: critical
-  rule: apiserver-down
-  says:
+  superseded_by: apiserver-down
+  patterns:
     - 'Unable to connect to the server: dial tcp {server}: i/o timeout'
     - 'Unable to connect to the server: dial tcp {server}: connect: operation timed out'
     - 'Unable to connect to the server: dial tcp {server}: connect: connection timed out'
@@ -82,14 +82,14 @@
     - run: 'kubectl config view --minify'
       en: which address kubectl uses
       zh: kubectl 使用的地址
-  sample:
+  samples:
     - 'Unable to connect to the server: dial tcp 10.0.0.10:6443: i/o timeout'
     - 'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
 
 - id: kube-server-no-route
   severity: critical
-  rule: apiserver-down
-  says:
+  superseded_by: apiserver-down
+  patterns:
     - 'Unable to connect to the server: dial tcp {server}: connect: no route to host'
     - 'Unable to connect to the server: dial tcp {server}: connect: network is unreachable'
     - 'Unable to connect to the server: dial tcp {server}: connect: host is down'
@@ -105,13 +105,13 @@
     - run: 'kubectl config view --minify'
       en: which address kubectl uses
       zh: kubectl 使用的地址
-  sample:
+  samples:
     - 'Unable to connect to the server: dial tcp 10.0.0.10:6443: connect: no route to host'
 
 - id: kube-server-unknown-host
   severity: critical
-  rule: apiserver-down
-  says:
+  superseded_by: apiserver-down
+  patterns:
     - 'Unable to connect to the server: dial tcp: lookup {host} on {resolver}: no such host'
     - 'Unable to connect to the server: dial tcp: lookup {host}: no such host'
     - 'Kubernetes cluster unreachable: … dial tcp: lookup {host}: no such host'
@@ -131,13 +131,13 @@
     - run: 'kubectl config view --minify'
       en: which address kubectl uses
       zh: kubectl 使用的地址
-  sample:
+  samples:
     - 'Unable to connect to the server: dial tcp: lookup api.shop.example.com on 10.0.0.2:53: no such host'
 
 - id: kube-server-eof
   severity: critical
-  rule: apiserver-down
-  says:
+  superseded_by: apiserver-down
+  patterns:
     - 'Unable to connect to the server: EOF'
     - 'Unable to connect to the server: unexpected EOF'
     - 'Unable to connect to the server: read tcp … connection reset by peer'
@@ -156,13 +156,13 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether the API server is ready
       zh: API 服务器是否就绪
-  sample:
+  samples:
     - 'Unable to connect to the server: EOF'
 
 - id: kube-server-handshake-timeout
   severity: critical
-  rule: apiserver-down
-  says: 'Unable to connect to the server: net/http: TLS handshake timeout'
+  superseded_by: apiserver-down
+  patterns: 'Unable to connect to the server: net/http: TLS handshake timeout'
   en:
     title: the API server accepts connections but is too slow to start a session
     why: The control plane is overloaded or out of memory, or a proxy or a wrong MTU on the way swallows packets.
@@ -175,13 +175,13 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether the API server is ready
       zh: API 服务器是否就绪
-  sample:
+  samples:
     - 'Unable to connect to the server: net/http: TLS handshake timeout'
 
 - id: kube-server-not-https
   severity: critical
-  rule: apiserver-not-tls
-  says:
+  superseded_by: apiserver-not-tls
+  patterns:
     - 'http: server gave HTTP response to HTTPS client'
     - 'tls: first record does not look like a TLS handshake'
   en:
@@ -192,12 +192,12 @@
     title: 该端口使用明文 HTTP，而客户端要求 TLS
     why: 客户端发起 TLS，对方却以明文应答：端口写错、途中有代理，或该服务没有配置证书。
     fix: 修正地址中的端口或协议（http、https）。
-  sample:
+  samples:
     - 'Unable to connect to the server: http: server gave HTTP response to HTTPS client'
 
 - id: kube-server-wants-https
   severity: warning
-  says: 'Client sent an HTTP request to an HTTPS server'
+  patterns: 'Client sent an HTTP request to an HTTPS server'
   en:
     title: the port expects TLS, the request came as plain HTTP
     why: The address begins with http:// where the server only speaks https://.
@@ -206,13 +206,13 @@
     title: 该端口要求 TLS，请求却是明文 HTTP
     why: 地址以 http:// 开头，而服务器只接受 https://。
     fix: 将地址改为 https://，或在探针、Ingress 或客户端中把协议设为 HTTPS。
-  sample:
+  samples:
     - 'Client sent an HTTP request to an HTTPS server.'
 
 - id: kube-proxy-forbids
   severity: warning
-  rule: kubectl-no-config
-  says:
+  superseded_by: kubectl-no-config
+  patterns:
     - 'Unable to connect to the server: Forbidden'
     - 'Unable to connect to the server: Proxy Authentication Required'
     - 'Unable to connect to the server: proxyconnect tcp: {reason...}'
@@ -230,15 +230,15 @@
     - run: 'kubectl config view --minify'
       en: which address belongs into NO_PROXY
       zh: 需要加入 NO_PROXY 的地址
-  sample:
+  samples:
     - 'Unable to connect to the server: proxyconnect tcp: dial tcp 10.0.0.90:3128: connect: connection refused'
 
 # Certificates, as clients see them.
 
 - id: kube-x509-unknown-authority
   severity: critical
-  rule: unknown-authority webhook-ca-mismatch image-pull
-  says:
+  superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull]
+  patterns:
     - 'Unable to connect to the server: … x509: certificate signed by unknown authority'
     - 'Unable to connect to the server: x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error" … "{authority...}")'
     - 'Kubernetes cluster unreachable: … x509: certificate signed by unknown authority'
@@ -254,17 +254,17 @@
     - run: 'kubectl config view --minify'
       en: which cluster kubectl means
       zh: kubectl 指向的集群
-  sample:
+  samples:
     - 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
 - id: x509-unknown-authority
   severity: critical
-  rule: unknown-authority webhook-ca-mismatch image-pull metrics-server-kubelet-san
-  says:
+  superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull, metrics-server-kubelet-san]
+  patterns:
     - 'x509: certificate signed by unknown authority'
     - 'x509: "{authority...}" certificate is not trusted'
     - 'x509: “{authority...}” certificate is not standards compliant'
-  not: ['Unable to authenticate the request', 'calling webhook']
+  unless: ['Unable to authenticate the request', 'calling webhook']
   en:
     title: the other side's certificate comes from a CA that is not trusted here
     why: The certificate is self-signed or issued by a private CA, and the client does not have that CA's certificate.
@@ -273,17 +273,17 @@
     title: 对方的证书由此处不信任的 CA 签发
     why: 该证书是自签名的，或由私有 CA 签发，而客户端没有这个 CA 的证书。
     fix: 将该 CA 证书加入客户端的信任配置（caBundle、ca.crt 或系统证书库），或让服务器改用受信任 CA 签发的证书。
-  sample:
+  samples:
     - 'Get "https://registry.example.com/v2/": x509: certificate signed by unknown authority'
 
 - id: kube-x509-expired
   severity: critical
-  rule: apiserver-cert-expired
-  says:
+  superseded_by: apiserver-cert-expired
+  patterns:
     - 'Unable to connect to the server: … x509: certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'Unable to connect to the server: x509: certificate has expired or is not yet valid'
     - 'Kubernetes cluster unreachable: … x509: certificate has expired or is not yet valid'
-  not: ['is before']
+  unless: ['is before']
   en:
     title: the API server's certificate has expired
     why: Certificates of kubeadm are valid for one year; only an upgrade renews them by itself.
@@ -296,18 +296,18 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired
       zh: 哪些证书已过期
-  sample:
+  samples:
     - 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-03-18T10:11:12Z is after 2026-03-10T08:30:00Z'
 
 - id: x509-expired
   severity: critical
-  rule: apiserver-cert-expired client-cert-expired etcd-cert-expired kubelet-client-cert-expired webhook-ca-mismatch
-  says:
+  superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
+  patterns:
     - 'x509: certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'x509: certificate has expired'
     - 'tls: expired certificate'
     - 'tls: failed to verify certificate: x509: certificate has expired'
-  not: ['Unable to authenticate the request', 'calling webhook']
+  unless: ['Unable to authenticate the request', 'calling webhook']
   en:
     title: a certificate has expired
     why: It was valid until {end|a date that has passed}; since then the connection is refused.
@@ -316,14 +316,14 @@
     title: 证书已过期
     why: 有效期截至 {end|某个已过去的日期}，此后连接被拒绝。
     fix: 续期服务器证书，并重启服务器或重新加载配置。使用 cert-manager 时查看对应的 Certificate。同时核对时钟。
-  sample:
+  samples:
     - 'Get "https://10.0.0.12:8443/": x509: certificate has expired or is not yet valid: current time 2026-03-18T10:11:12Z is after 2026-03-10T08:30:00Z'
 
 - id: x509-expired-or-clock
   severity: critical
-  rule: apiserver-cert-expired client-cert-expired etcd-cert-expired kubelet-client-cert-expired webhook-ca-mismatch
-  says: 'x509: certificate has expired or is not'
-  not: ['current time', 'Unable to authenticate the request', 'calling webhook']
+  superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
+  patterns: 'x509: certificate has expired or is not'
+  unless: ['current time', 'Unable to authenticate the request', 'calling webhook']
   en:
     title: a certificate has expired, or a clock is wrong
     why: This old message stands for both.
@@ -332,12 +332,12 @@
     title: 证书已过期，或时钟有误
     why: 这条旧版消息同时表示这两种情况。
     fix: 核对两台机器的时钟。如果时钟正确，则更新证书。
-  sample:
+  samples:
     - 'Get https://10.0.0.12:6443/version: x509: certificate has expired or is not yet valid'
 
 - id: x509-not-yet-valid
   severity: critical
-  says: 'x509: certificate has expired or is not yet valid: current time {now} is before {begin}'
+  patterns: 'x509: certificate has expired or is not yet valid: current time {now} is before {begin}'
   en:
     title: 'the certificate is not valid yet: this host''s clock is behind'
     why: By this clock it is {now}, but the certificate begins at {begin}.
@@ -350,16 +350,16 @@
     - node: 'timedatectl'
       en: whether the clock is right and synchronised
       zh: 时钟是否准确并已同步
-  sample:
+  samples:
     - 'Unable to connect to the server: x509: certificate has expired or is not yet valid: current time 2026-03-18T10:11:12Z is before 2026-03-19T08:30:00Z'
 
 - id: x509-name-missing
   severity: warning
-  rule: apiserver-cert-san-missing metrics-server-kubelet-san webhook-ca-mismatch
-  says:
+  superseded_by: [apiserver-cert-san-missing, metrics-server-kubelet-san, webhook-ca-mismatch]
+  patterns:
     - 'x509: certificate is valid for {names...}, not {host}'
     - 'x509: cannot validate certificate for {host} because it doesn''t contain any IP SANs'
-  not: ['calling webhook']
+  unless: ['calling webhook']
   en:
     title: the certificate does not name {host}, the address that is used
     why: It is not among the certificate's subject alternative names (SANs).
@@ -368,13 +368,13 @@
     title: 证书中没有所用的地址 {host}
     why: 它不在证书的主体备用名称（SAN）中。
     fix: 改用证书中列出的地址，或重新签发证书，把该地址加入 SAN。
-  sample:
+  samples:
     - 'Unable to connect to the server: tls: failed to verify certificate: x509: certificate is valid for 10.96.0.1, 10.0.0.10, not 203.0.113.7'
     - 'Get "https://10.0.0.12:10250/metrics/resource": x509: cannot validate certificate for 10.0.0.12 because it doesn''t contain any IP SANs'
 
 - id: x509-common-name
   severity: critical
-  says:
+  patterns:
     - 'x509: certificate relies on legacy Common Name field, use SANs instead'
     - 'https://{host}/… x509: certificate relies on legacy Common Name field, use SANs instead'
     - 'certificate is not valid for any names'
@@ -386,14 +386,14 @@
     title: 证书的主体备用名称（SAN）中没有主机名
     why: 自 Go 1.15 起，Go 程序忽略 Common Name，只看主体备用名称（SAN）。
     fix: 重新签发证书，把主机名作为 DNS 条目写入 SAN。
-  sample:
+  samples:
     - 'Post "https://hook.shop.svc:443/validate": x509: certificate relies on legacy Common Name field, use SANs instead'
     - 'tls: failed to verify certificate: x509: certificate is not valid for any names, but wanted to match registry.example.com'
 
 - id: tls-bad-certificate
   severity: critical
-  rule: etcd-cert-expired client-cert-expired webhook-ca-mismatch
-  says:
+  superseded_by: [etcd-cert-expired, client-cert-expired, webhook-ca-mismatch]
+  patterns:
     - 'remote error: tls: bad certificate'
     - 'remote error: tls: unknown certificate authority'
     - 'remote error: tls: unknown certificate'
@@ -406,14 +406,14 @@
     title: 对方不接受所出示的证书
     why: 该证书已过期、由对方不信任的 CA 签发，或者根本没有出示证书。
     fix: 在出示证书的一方检查有效期和签发者，然后更新证书，或让对方信任其 CA。
-  sample:
+  samples:
     - 'Get "https://10.0.0.12:2379/health": remote error: tls: bad certificate'
 
 - id: tls-client-distrusts
   severity: warning
-  level: info
-  rule: etcd-cert-expired webhook-ca-mismatch
-  says:
+  matches_info: true
+  superseded_by: [etcd-cert-expired, webhook-ca-mismatch]
+  patterns:
     - 'http: TLS handshake error from {client}: remote error: tls: bad certificate'
     - 'http: TLS handshake error from {client}: remote error: tls: unknown certificate'
     - 'http: TLS handshake error from {client}: remote error: tls: unknown certificate authority'
@@ -426,21 +426,21 @@
     title: 有客户端不信任本服务器的证书
     why: 该行中有客户端的地址。访问 Webhook 的是 API 服务器，其 caBundle 可能已过时；访问 k3s 或 RKE2 服务器的是节点，其令牌可能来自其他集群或重装之前。
     fix: 查明该地址上运行的是什么，并让它信任本服务器当前使用的 CA。
-  sample:
+  samples:
     - 'http: TLS handshake error from 10.0.0.12:40212: remote error: tls: bad certificate'
 
 # Who asks.
 
 - id: kube-unauthorized
   severity: critical
-  rule: kubectl-unauthorized
-  says:
+  superseded_by: kubectl-unauthorized
+  patterns:
     - 'You must be logged in to the server'
     - 'the server has asked for the client to provide credentials'
     - 'Error from server (Unauthorized)'
     - 'listing nodes: Unauthorized'
     - 'unable to recognize "{file}": Unauthorized'
-  not: ['( pods/']
+  unless: ['( pods/']
   en:
     title: 'the API server does not accept the login: expired, revoked, or of another cluster'
     why: This is about who you are, not about your rights.
@@ -453,13 +453,13 @@
     - run: 'kubectl config view --minify'
       en: which user and cluster kubectl means
       zh: kubectl 使用的用户和集群
-  sample:
+  samples:
     - 'error: You must be logged in to the server (Unauthorized)'
 
 - id: kube-anonymous
   severity: critical
-  rule: kubectl-unauthorized
-  says:
+  superseded_by: kubectl-unauthorized
+  patterns:
     - 'User "system:anonymous" cannot {verb}'
     - 'forbidden: User "system:anonymous" cannot get path "{path}"'
   en:
@@ -474,14 +474,14 @@
     - run: 'kubectl config view --minify'
       en: whether the current context has a user
       zh: 当前上下文是否配置了用户
-  sample:
+  samples:
     - 'pods is forbidden: User "system:anonymous" cannot list resource "pods" in API group "" in the namespace "default"'
 
 - id: kube-forbidden-account
   severity: critical
-  sign: rbac-forbidden-app
-  rule: rbac-forbidden-app scope-forbidden
-  says:
+  signal: rbac-forbidden-app
+  superseded_by: [rbac-forbidden-app, scope-forbidden]
+  patterns:
     - 'User "system:serviceaccount:{space}:{account}" cannot {verb} resource "{resource}" in API group … in the namespace "{namespace}"'
     - 'User "system:serviceaccount:{space}:{account}" cannot {verb} resource "{resource}"'
     - 'User "system:serviceaccount:{space}:{account}" cannot {verb} {resource}'
@@ -497,12 +497,12 @@
     - run: 'kubectl auth can-i --list --as=system:serviceaccount:{space}:{account} -n {space}'
       en: what the account may do
       zh: 该账号拥有的权限
-  sample:
+  samples:
     - 'pods is forbidden: User "system:serviceaccount:shop:operator" cannot list resource "pods" in API group "" at the cluster scope'
 
 - id: kube-forbidden-unnamed
   severity: critical
-  says:
+  patterns:
     - 'Failure executing: … Message: Forbidden'
     - 'Exec Failure: HTTP 403, Status: 403'
   en:
@@ -515,16 +515,16 @@
     fix: 为它绑定允许该操作的 Role。Spark 需要有权创建、列出和监听 Pod 的服务账号（spark.kubernetes.authenticate.driver.serviceAccountName）。
   next:
     - kubectl get serviceaccounts,rolebindings{all}
-  sample:
+  samples:
     - 'KubernetesClientException: Failure executing: GET at: https://10.96.0.1/api/v1/namespaces/shop/pods?watch=true. Message: Forbidden.'
 
 - id: kube-forbidden-user
   severity: warning
-  says:
+  patterns:
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … in the namespace "{namespace}"'
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … at the cluster scope'
     - 'forbidden: User "{user}" cannot {verb} {resource}'
-  not: ['system:serviceaccount:', 'system:anonymous', 'system:kube-', 'no relationship found']
+  unless: ['system:serviceaccount:', 'system:anonymous', 'system:kube-', 'no relationship found']
   en:
     title: the user {user} has no permission to {verb} {resource}
     why: The login is valid, but no Role or ClusterRole of this user allows the request there.
@@ -537,12 +537,12 @@
     - run: 'kubectl auth can-i --list{in}'
       en: what you may do there
       zh: 你在那里拥有的权限
-  sample:
+  samples:
     - 'Error from server (Forbidden): secrets is forbidden: User "jane" cannot list resource "secrets" in API group "" in the namespace "shop"'
 
 - id: kube-escalation
   severity: warning
-  says: 'is attempting to grant RBAC permissions not currently held'
+  patterns: 'is attempting to grant RBAC permissions not currently held'
   en:
     title: you may only give away rights that you have yourself
     why: The message lists the rights that you lack.
@@ -555,12 +555,12 @@
     - run: 'kubectl auth can-i --list'
       en: what you may do
       zh: 你拥有的权限
-  sample:
+  samples:
     - 'clusterroles.rbac.authorization.k8s.io "operator" is forbidden: user "jane" (groups=["system:authenticated"]) is attempting to grant RBAC permissions not currently held:'
 
 - id: kube-exec-plugin-missing
   severity: critical
-  says:
+  patterns:
     - 'exec: executable {plugin} not found'
     - 'exec: "{plugin}": executable file not found in $PATH … credential'
     - 'getting credentials: exec: "{plugin}": executable file not found in $PATH'
@@ -577,14 +577,14 @@
     - run: 'kubectl config view --minify'
       en: which program the context calls
       zh: 当前上下文调用的程序
-  sample:
+  samples:
     - 'Unable to connect to the server: getting credentials: exec: executable aws not found'
     - 'Unable to connect to the server: getting credentials: exec: executable gke-gcloud-auth-plugin not found'
 
 - id: kube-exec-plugin-failed
   severity: critical
-  rule: kubectl-unknown-command
-  says: 'getting credentials: exec: executable {plugin} failed with exit code {code}'
+  superseded_by: kubectl-unknown-command
+  patterns: 'getting credentials: exec: executable {plugin} failed with exit code {code}'
   en:
     title: the login program {plugin} of the kubeconfig fails
     why: Usually its own session has expired, or the profile is wrong (exit code {code}).
@@ -597,12 +597,12 @@
     - run: 'kubectl config view --minify'
       en: which program with which arguments
       zh: 调用的程序及其参数
-  sample:
+  samples:
     - 'Unable to connect to the server: getting credentials: exec: executable aws failed with exit code 255'
 
 - id: kube-exec-plugin-version
   severity: critical
-  says:
+  patterns:
     - 'exec plugin: invalid apiVersion "{version}"'
     - 'exec plugin is configured to use API version {version}, plugin returned version'
   en:
@@ -617,15 +617,15 @@
     - run: 'kubectl config view --minify'
       en: the version under users, exec
       zh: users 下 exec 中的版本
-  sample:
+  samples:
     - 'error: exec plugin: invalid apiVersion "client.authentication.k8s.io/v1alpha1"'
 
 - id: kube-auth-provider-removed
   severity: critical
-  says:
+  patterns:
     - 'no Auth Provider found for name "{name}"'
     - 'The {name} auth plugin has been removed'
-  not: ['"oidc"']
+  unless: ['"oidc"']
   en:
     title: kubectl no longer has the built-in login for {name}
     why: The logins for gcp and azure were taken out of kubectl in 1.26; separate plugins replace them.
@@ -634,13 +634,13 @@
     title: kubectl 不再内置 {name} 的登录方式
     why: kubectl 1.26 移除了内置的 gcp 和 azure 登录，由独立插件取代。
     fix: 安装 gke-gcloud-auth-plugin（Google）或 kubelogin（Azure），并重新获取 kubeconfig。
-  sample:
+  samples:
     - 'error: The gcp auth plugin has been removed.'
     - 'error: no Auth Provider found for name "azure"'
 
 - id: client-without-oidc-login
   severity: critical
-  says: 'no Auth Provider found for name "oidc"'
+  patterns: 'no Auth Provider found for name "oidc"'
   en:
     title: this program cannot log in with the OIDC entry of the kubeconfig
     why: kubectl has that login built in; other programs have it only if their makers included it.
@@ -649,12 +649,12 @@
     title: 该程序不支持 kubeconfig 中的 OIDC 登录方式
     why: kubectl 内置了这种登录方式；其他程序只有在开发者加入后才支持。
     fix: 将 kubeconfig 中的用户改为使用 exec 插件 kubelogin（oidc-login），各种客户端都支持；或升级该程序。
-  sample:
+  samples:
     - 'failed to create clientset: no Auth Provider found for name "oidc"'
 
 - id: kube-oidc-refresh-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to refresh token: {reason...}'
     - 'No valid id-token, and cannot refresh without refresh-token'
   en:
@@ -665,15 +665,15 @@
     title: 通过身份提供商（OIDC）的登录已失效
     why: ID 令牌已过期，而用于续期的刷新令牌缺失、过期或已被吊销。
     fix: 使用 OIDC 登录工具重新登录。
-  sample:
+  samples:
     - 'Unable to connect to the server: failed to refresh token: oauth2: cannot fetch token: 400 Bad Request'
 
 # The kubeconfig.
 
 - id: kubeconfig-none
   severity: critical
-  rule: kubectl-no-config
-  says:
+  superseded_by: kubectl-no-config
+  patterns:
     - 'no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
     - 'Missing or incomplete configuration info. Please point to an existing, complete config file'
     - 'stat {file}: no such file or directory … kubeconfig'
@@ -695,13 +695,13 @@
     - run: 'kubectl config view'
       en: which configuration kubectl sees
       zh: kubectl 读到的配置
-  sample:
+  samples:
     - 'error: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
     - 'error: Missing or incomplete configuration info.  Please point to an existing, complete config file:'
 
 - id: kubeconfig-context-missing
   severity: warning
-  says:
+  patterns:
     - 'context "{context}" does not exist'
     - 'context was not found for specified context: {context}'
     - 'no context exists with the name: "{context}"'
@@ -719,13 +719,13 @@
     - run: 'kubectl config get-contexts'
       en: which contexts there are
       zh: 现有的上下文
-  sample:
+  samples:
     - 'error: context "prod" does not exist'
     - 'Error in configuration: context was not found for specified context: prod'
 
 - id: kubeconfig-current-unset
   severity: warning
-  says:
+  patterns:
     - 'current-context is not set'
     - 'error: current-context must exist in order to minify'
     - 'no context chosen'
@@ -741,12 +741,12 @@
     - run: 'kubectl config get-contexts'
       en: which contexts there are
       zh: 现有的上下文
-  sample:
+  samples:
     - 'error: current-context is not set'
 
 - id: kubeconfig-entry-missing
   severity: critical
-  says:
+  patterns:
     - '{kind} "{entry}" was not found for context "{context}"'
     - 'cluster was not specified for context "{context}"'
     - 'user was not specified for context "{context}"'
@@ -762,13 +762,13 @@
     - run: 'kubectl config get-contexts'
       en: which cluster and user each context names
       zh: 各上下文对应的集群和用户
-  sample:
+  samples:
     - 'error: user "shop-admin" was not found for context "shop"'
 
 - id: kubeconfig-damaged
   severity: critical
-  rule: kubectl-no-config
-  says: 'error loading config file "{file}": {reason...}'
+  superseded_by: kubectl-no-config
+  patterns: 'error loading config file "{file}": {reason...}'
   en:
     title: the kubeconfig {file} cannot be read
     why: 'The reason: {reason}. For `permission denied` the file belongs to another user; a yaml error means that it is damaged, mostly by copy and paste.'
@@ -781,12 +781,12 @@
     - run: 'kubectl config view'
       en: whether it can be read now
       zh: 现在能否读取
-  sample:
+  samples:
     - 'error: error loading config file "/home/jane/.kube/config": yaml: line 12: mapping values are not allowed in this context'
 
 - id: kubeconfig-certificate-file
   severity: critical
-  says:
+  patterns:
     - 'unable to read client-cert {file} for'
     - 'unable to read client-key {file} for'
     - 'unable to read certificate-authority {file} for'
@@ -798,12 +798,12 @@
     title: kubeconfig 引用的文件 {file} 在此处无法读取
     why: 该文件在本机不存在，或属于其他用户。
     fix: 同时复制该文件，或在可用的机器上执行 `kubectl config view --flatten --minify --raw`，生成内嵌证书的 kubeconfig。
-  sample:
+  samples:
     - 'error: unable to read client-cert /home/jane/.minikube/profiles/minikube/client.crt for minikube due to open /home/jane/.minikube/profiles/minikube/client.crt: no such file or directory'
 
 - id: in-cluster-config-missing
   severity: critical
-  says: 'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined'
+  patterns: 'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined'
   en:
     title: the program expects to run in a pod, but does so outside a cluster
     why: It looks for the API server in variables that Kubernetes only sets inside pods, and was given no kubeconfig.
@@ -812,12 +812,12 @@
     title: 该程序以为自己运行在 Pod 中，实际却在集群之外
     why: 它从只有 Pod 内才有的环境变量中查找 API 服务器，又没有得到 kubeconfig。
     fix: 启动时提供 kubeconfig（KUBECONFIG 或 --kubeconfig），或在集群内运行。
-  sample:
+  samples:
     - 'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined'
 
 - id: service-account-token-missing
   severity: critical
-  says:
+  patterns:
     - 'serviceaccount/token is missing'
     - 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
   en:
@@ -832,18 +832,18 @@
     - run: 'kubectl get {object} -o yaml'
       en: whether the token is mounted
       zh: 是否挂载了令牌
-  sample:
+  samples:
     - 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
 
 # What the API server answers.
 
 - id: kube-pod-not-found
   severity: warning
-  by: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
-  says:
+  programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
+  patterns:
     - 'pods "{pod_name}" not found'
     - 'pod "{pod_name}" not found'
-  not: ['UID:']
+  unless: ['UID:']
   en:
     title: there is no pod {pod_name} in this namespace
     why: Pods of a Deployment get a new name whenever they are replaced, or the pod lives in another namespace.
@@ -856,13 +856,13 @@
     - run: 'kubectl get pods{all}'
       en: which pods there are
       zh: 现有的 Pod
-  sample:
+  samples:
     - 'Error from server (NotFound): pods "web-7d4b9c6f5-x2x4z" not found'
 
 - id: kube-namespace-not-found
   severity: warning
-  by: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
-  says:
+  programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
+  patterns:
     - 'namespaces "{namespace}" not found'
     - 'namespace "{namespace}" not found'
     - 'Namespace "{namespace}" for {what...} is missing'
@@ -878,12 +878,12 @@
     - run: 'kubectl get namespaces'
       en: which namespaces there are
       zh: 现有的命名空间
-  sample:
+  samples:
     - 'Error from server (NotFound): error when creating "web.yaml": namespaces "shop" not found'
 
 - id: namespace-not-named
   severity: warning
-  says:
+  patterns:
     - 'an empty namespace may not be set'
   en:
     title: the program requests an object without naming a namespace
@@ -893,13 +893,13 @@
     title: 程序请求对象时没有指明命名空间
     why: 这是程序的缺陷，或者指定命名空间的设置为空。
     fix: 填写该设置（常见的是 WATCH_NAMESPACE 或 metadata.namespace），或升级该程序。
-  sample:
+  samples:
     - 'an empty namespace may not be set when a resource name is provided'
 
 - id: kube-object-not-found
   severity: warning
-  by: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
-  says:
+  programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
+  patterns:
     - 'Error from server (NotFound): {resource} "{found}" not found'
     - 'Error from server (NotFound): error when {doing} "{file}": {resource} "{found}" not found'
     - 'deployments.apps "{found}" not found'
@@ -910,7 +910,7 @@
     - 'cronjobs.batch "{found}" not found'
     - 'customresourcedefinitions.apiextensions.k8s.io "{found}" not found'
     - 'persistentvolumeclaims "{found}" not found'
-  not: ['pods "', 'namespaces "', 'nodes "']
+  unless: ['pods "', 'namespaces "', 'nodes "']
   en:
     title: there is no object named {found} where the request looked
     why: The name is misspelled, the object was deleted, or it is in another namespace or cluster. Without -n kubectl asks only the current namespace.
@@ -923,12 +923,12 @@
     - run: 'kubectl get {resource} -A'
       en: whether it is in another namespace
       zh: 是否在其他命名空间中
-  sample:
+  samples:
     - 'Error from server (NotFound): deployments.apps "web" not found'
 
 - id: kube-reference-missing
   severity: warning
-  says:
+  patterns:
     - 'secrets "{found}" not found'
     - 'configmaps "{found}" not found'
     - 'serviceaccounts "{found}" not found'
@@ -943,12 +943,12 @@
     fix: 在引用它的对象所在的命名空间中创建它，或修正引用的名称。
   next:
     - kubectl get secrets,configmaps,serviceaccounts -A
-  sample:
+  samples:
     - 'could not resolve Secret chart values reference: secrets "billing-values" not found'
 
 - id: secret-key-missing
   severity: warning
-  says:
+  patterns:
     - 'key "{key}" in secret "{secret}" not found'
     - 'key "{key}" in secret {secret} not found'
     - 'key "{key}" not found in secret "{secret}"'
@@ -960,12 +960,12 @@
     title: Secret {secret} 中没有键 {key}
     why: 有其他对象引用它。
     fix: 补上键 {key}，或修正引用处的键名，注意区分大小写。
-  sample:
+  samples:
     - 'key "token" in secret "scrape-auth" not found'
 
 - id: kube-custom-object-missing
   severity: warning
-  says:
+  patterns:
     - '{kind}.{group}.{top} "{found}" not found'
   en:
     title: there is no {kind} named {found}
@@ -975,13 +975,13 @@
     title: 没有名为 {found} 的 {kind}
     why: 名称写错、已被删除，或者它在另一个命名空间中。
     fix: 创建该对象，或修正引用处的名称。
-  sample:
+  samples:
     - 'GitRepository.source.toolkit.fluxcd.io "ops" not found'
 
 - id: kube-node-not-found
   severity: warning
-  by: [kubectl, oc]
-  says: 'Error from server (NotFound): nodes "{node}" not found'
+  programs: [kubectl, oc]
+  patterns: 'Error from server (NotFound): nodes "{node}" not found'
   en:
     title: the cluster has no node of that name
     why: Its kubelet has not registered, or did so under another name, such as the host name instead of the address.
@@ -995,13 +995,13 @@
     - node: journalctl -u kubelet -n 50 --no-pager
       en: why it does not register
       zh: 未注册的原因
-  sample:
+  samples:
     - 'Error from server (NotFound): nodes "node-1" not found'
 
 - id: kube-already-exists
   severity: warning
-  by: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
-  says:
+  programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
+  patterns:
     - 'Error from server (AlreadyExists): {resource} "{found}" already exists'
     - 'Error from server (AlreadyExists): error when {doing} "{file}": {resource} "{found}" already exists'
     - 'deployments.apps "{found}" already exists'
@@ -1023,12 +1023,12 @@
     - run: 'kubectl get {resource} {found}{in} -o yaml'
       en: the object that is there
       zh: 已存在的对象
-  sample:
+  samples:
     - 'Error from server (AlreadyExists): error when creating "web.yaml": deployments.apps "web" already exists'
 
 - id: kube-conflict-modified
   severity: harmless
-  says:
+  patterns:
     - 'the object has been modified; please apply your changes to the latest version and try again'
     - 'StorageError: invalid object, Code: 4'
     - 'Error from server (Conflict): error when replacing'
@@ -1041,13 +1041,13 @@
     title: 无害：该对象刚刚被其他组件修改过
     why: 控制器会重新读取并重试，不会丢失任何内容。
     fix: 控制器日志中的这类消息无需处理；如果是手动编辑，请重新读取对象后再修改一次。
-  sample:
+  samples:
     - 'Operation cannot be fulfilled on deployments.apps "web": the object has been modified; please apply your changes to the latest version and try again'
 
 - id: kube-namespace-terminating
   severity: warning
-  rule: namespace-terminating-stuck
-  says:
+  superseded_by: namespace-terminating-stuck
+  patterns:
     - 'because it is being terminated'
     - 'namespace {namespace} is being terminated'
     - 'The system is ensuring all content is removed from this namespace'
@@ -1064,12 +1064,12 @@
     - run: 'kubectl get namespaces'
       en: whether it still terminates
       zh: 是否仍在终止
-  sample:
+  samples:
     - 'Error from server (Forbidden): error when creating "web.yaml": pods "web" is forbidden: unable to create new content in namespace shop because it is being terminated'
 
 - id: kube-resource-type-unknown
   severity: warning
-  says: 'the server doesn''t have a resource type "{type}"'
+  patterns: 'the server doesn''t have a resource type "{type}"'
   en:
     title: the cluster knows no resource type {type}
     why: The type is misspelled, or it belongs to an add-on whose CustomResourceDefinitions are not installed.
@@ -1082,12 +1082,12 @@
     - run: 'kubectl api-resources'
       en: which types this cluster has
       zh: 该集群支持的资源类型
-  sample:
+  samples:
     - 'error: the server doesn''t have a resource type "ingres"'
 
 - id: kube-removed-apps
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "Deployment" in version "extensions/v1beta1"'
     - 'no matches for kind "Deployment" in version "apps/v1beta1"'
     - 'no matches for kind "Deployment" in version "apps/v1beta2"'
@@ -1108,12 +1108,12 @@
     title: 清单使用了该工作负载在 Kubernetes 1.16 中被移除的 API 版本
     why: extensions/v1beta1、apps/v1beta1 和 apps/v1beta2 已移除，集群只提供 apps/v1。
     fix: '改为 `apiVersion: apps/v1`，并补上必填的 spec.selector；如果是 Helm chart，请改用新版。'
-  sample:
+  samples:
     - 'error: unable to recognize "web.yaml": no matches for kind "Deployment" in version "extensions/v1beta1"'
 
 - id: kube-removed-ingress
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "Ingress" in version "extensions/v1beta1"'
     - 'no matches for kind "Ingress" in version "networking.k8s.io/v1beta1"'
     - 'no matches for kind "IngressClass" in version "extensions/v1beta1"'
@@ -1126,12 +1126,12 @@
     title: 清单使用了 Ingress 的旧 API 版本，它在 Kubernetes 1.22 中已移除
     why: 集群只提供 networking.k8s.io/v1，其后端写法也不同。
     fix: '改为 `apiVersion: networking.k8s.io/v1`，添加 pathType，并把 serviceName、servicePort 改为 service.name、service.port；如果是 Helm chart，请改用新版。'
-  sample:
+  samples:
     - 'error: resource mapping not found for name: "web" namespace: "shop" from "ingress.yaml": no matches for kind "Ingress" in version "extensions/v1beta1"'
 
 - id: kube-removed-cronjob
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "CronJob" in version "batch/v1beta1"'
     - 'no matches for kind "CronJob" in version "batch/v2alpha1"'
   en:
@@ -1142,12 +1142,12 @@
     title: 清单使用了 CronJob 的旧 API 版本，它在 Kubernetes 1.25 中已移除
     why: 集群只提供 batch/v1，字段不变。
     fix: '改为 `apiVersion: batch/v1`；如果是 Helm chart，请改用新版。'
-  sample:
+  samples:
     - 'resource mapping not found for name: "report" namespace: "" from "": no matches for kind "CronJob" in version "batch/v1beta1"'
 
 - id: kube-removed-pdb
   severity: warning
-  says: 'no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
+  patterns: 'no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
   en:
     title: the manifest uses an old API version of PodDisruptionBudget, removed in Kubernetes 1.25
     why: In policy/v1 an empty selector matches all pods of the namespace, not none.
@@ -1156,12 +1156,12 @@
     title: 清单使用了 PodDisruptionBudget 的旧 API 版本，它在 Kubernetes 1.25 中已移除
     why: 在 policy/v1 中，空的选择算符匹配命名空间内的所有 Pod，而不是不匹配任何 Pod。
     fix: '改为 `apiVersion: policy/v1`；如果是 Helm chart，请改用新版。'
-  sample:
+  samples:
     - 'unable to build kubernetes objects from release manifest: resource mapping not found for name: "web" namespace: "shop" from "": no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
 
 - id: kube-removed-psp
   severity: warning
-  says: 'no matches for kind "PodSecurityPolicy" in version "'
+  patterns: 'no matches for kind "PodSecurityPolicy" in version "'
   en:
     title: 'PodSecurityPolicy no longer exists: it was removed in Kubernetes 1.25'
     why: Pod Security admission now decides by labels of the namespace.
@@ -1170,12 +1170,12 @@
     title: PodSecurityPolicy 已不存在：它在 Kubernetes 1.25 中被移除
     why: 现在由 Pod 安全准入根据命名空间的标签决定。
     fix: 删除 PodSecurityPolicy，或在 chart 的 values 中将其关闭，并为命名空间添加标签 pod-security.kubernetes.io/enforce。
-  sample:
+  samples:
     - 'error: resource mapping not found for name: "restricted" namespace: "" from "psp.yaml": no matches for kind "PodSecurityPolicy" in version "policy/v1beta1"'
 
 - id: kube-removed-hpa
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta1"'
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta2"'
   en:
@@ -1186,12 +1186,12 @@
     title: 清单使用了 HorizontalPodAutoscaler 已移除的旧 API 版本
     why: v2beta1 在 Kubernetes 1.25 中移除，v2beta2 在 1.26 中移除；集群提供的是 autoscaling/v2。
     fix: '改为 `apiVersion: autoscaling/v2`；从 v2beta1 迁移时，目标值要写在 `target: {type: Utilization, averageUtilization: …}` 中。'
-  sample:
+  samples:
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta2"'
 
 - id: kube-removed-networkpolicy
   severity: warning
-  says: 'no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
+  patterns: 'no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
   en:
     title: the manifest uses an old API version of NetworkPolicy, removed in Kubernetes 1.16
     why: The cluster only serves networking.k8s.io/v1; the fields are the same.
@@ -1200,12 +1200,12 @@
     title: 清单使用了 NetworkPolicy 的旧 API 版本，它在 Kubernetes 1.16 中已移除
     why: 集群只提供 networking.k8s.io/v1，字段不变。
     fix: '改为 `apiVersion: networking.k8s.io/v1`；如果是 Helm chart，请改用新版。'
-  sample:
+  samples:
     - 'error: unable to recognize "policy.yaml": no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
 
 - id: kube-removed-beta-api
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "{kind}" in version "rbac.authorization.k8s.io/v1beta1"'
     - 'no matches for kind "{kind}" in version "apiextensions.k8s.io/v1beta1"'
     - 'no matches for kind "{kind}" in version "admissionregistration.k8s.io/v1beta1"'
@@ -1229,12 +1229,12 @@
     - run: 'kubectl explain {kind}'
       en: the present version and its fields
       zh: 当前版本及其字段
-  sample:
+  samples:
     - 'error: unable to recognize "crd.yaml": no matches for kind "CustomResourceDefinition" in version "apiextensions.k8s.io/v1beta1"'
 
 - id: kube-kind-unknown
   severity: warning
-  says:
+  patterns:
     - 'no matches for kind "{kind}" in version "{version}"'
     - 'no matches for kind "{kind}" in group "{version}"'
     - 'no kind "{kind}" is registered for version "{version}"'
@@ -1243,7 +1243,7 @@
     - 'API did not recognize GroupVersionKind from manifest'
     - 'resource mapping not found for name'
     - 'ensure CRDs are installed first'
-  rule: kube-removed-psp
+  superseded_by: kube-removed-psp
   en:
     title: the cluster does not know {kind|the resources} of {version|the manifest}
     why: Usually the add-on that brings their CustomResourceDefinition (CRD) was not installed first.
@@ -1256,13 +1256,13 @@
     - run: 'kubectl get crd'
       en: which CRDs are installed
       zh: 已安装的 CRD
-  sample:
+  samples:
     - 'error: resource mapping not found for name: "web" namespace: "shop" from "monitor.yaml": no matches for kind "ServiceMonitor" in version "monitoring.coreos.com/v1"'
     - 'The Kubernetes API could not find monitoring.coreos.com/ServiceMonitor for requested resource shop/web. Make sure the "ServiceMonitor" CRD is installed on the destination cluster.'
 
 - id: kube-core-kind-unknown
   severity: critical
-  says:
+  patterns:
     - 'no matches for kind "Namespace" in version "v1"'
     - 'no matches for kind "Pod" in version "v1"'
     - 'no matches for kind "Service" in version "v1"'
@@ -1276,13 +1276,13 @@
     title: 程序没有从 API 服务器获得资源类型列表
     why: 所用的地址或凭据指向了别处，或者获取列表的请求失败。
     fix: 用 `kubectl --kubeconfig FILE api-resources` 检查该程序使用的 kubeconfig。
-  sample:
+  samples:
     - 'cannot get object: no matches for kind "Namespace" in version "v1"'
 
 - id: kube-server-no-resource
   severity: warning
-  says: 'the server could not find the requested resource'
-  not: ['metrics.k8s.io', 'pods/log']
+  patterns: 'the server could not find the requested resource'
+  unless: ['metrics.k8s.io', 'pods/log']
   en:
     title: the cluster does not serve the API that was asked for
     why: Client and cluster are too far apart in version, or a CustomResourceDefinition or aggregated API is missing.
@@ -1295,18 +1295,18 @@
     - run: 'kubectl version'
       en: how far client and server are apart
       zh: 客户端与服务器的版本
-  sample:
+  samples:
     - 'Error from server (NotFound): the server could not find the requested resource'
 
 - id: kube-metrics-api-missing
   severity: warning
-  rule: metrics-api-missing-cascade apiservice-unavailable
-  says:
+  superseded_by: [metrics-api-missing-cascade, apiservice-unavailable]
+  patterns:
     - 'error: Metrics API not available'
     - 'the server is currently unable to handle the request (get {what}.metrics.k8s.io'
     - 'the server could not find the requested resource (get {what}.metrics.k8s.io'
     - 'the server could not find the requested resource (get services http:heapster:)'
-  not: ['external metric', 'custom metric']
+  unless: ['external metric', 'custom metric']
   en:
     title: metrics-server is not installed, not running, or not reachable
     why: '`kubectl top` and autoscalers get no figures without it.'
@@ -1322,12 +1322,12 @@
     - run: 'kubectl get pods -n kube-system -l k8s-app=metrics-server'
       en: whether metrics-server runs
       zh: metrics-server 是否在运行
-  sample:
+  samples:
     - 'error: Metrics API not available'
 
 - id: kube-metrics-not-yet
   severity: warning
-  says:
+  patterns:
     - 'error: metrics not available yet'
     - 'metrics not available for pod'
   en:
@@ -1340,16 +1340,16 @@
     fix: 请等待一分钟。如果持续存在，请在其日志中查找 "Failed to scrape node"。
   next:
     - kubectl logs -n kube-system deploy/metrics-server
-  sample:
+  samples:
     - 'error: metrics not available yet'
 
 - id: kube-service-unavailable
   severity: warning
-  rule: apiservice-unavailable apiserver-unavailable metrics-api-missing-cascade
-  says:
+  superseded_by: [apiservice-unavailable, apiserver-unavailable, metrics-api-missing-cascade]
+  patterns:
     - 'Error from server (ServiceUnavailable)'
     - 'the server is currently unable to handle the request'
-  not: ['metrics.k8s.io']
+  unless: ['metrics.k8s.io']
   en:
     title: the API server cannot answer this request at the moment
     why: Either the API servers are just starting or overloaded, or the resource belongs to an aggregated API whose own server is down.
@@ -1362,13 +1362,13 @@
     - run: 'kubectl get apiservices'
       en: which aggregated API is not available
       zh: 哪个聚合 API 不可用
-  sample:
+  samples:
     - 'Error from server (ServiceUnavailable): the server is currently unable to handle the request'
 
 - id: kube-discovery-incomplete
   severity: warning
-  rule: apiservice-unavailable metrics-api-missing-cascade
-  says:
+  superseded_by: [apiservice-unavailable, metrics-api-missing-cascade]
+  patterns:
     - 'unable to retrieve the complete list of server APIs: {group}:'
     - 'couldn''t get resource list for {group}:'
     - 'failed to discover some groups: {group...}'
@@ -1384,17 +1384,17 @@
     - run: 'kubectl get apiservices'
       en: which one is not available
       zh: 哪一个不可用
-  sample:
+  samples:
     - 'couldn''t get resource list for metrics.k8s.io/v1beta1: the server is currently unable to handle the request'
 
 - id: kube-too-many-requests
   severity: warning
-  sign: priority-and-fairness-reject
-  rule: priority-and-fairness-reject
-  says:
+  signal: priority-and-fairness-reject
+  superseded_by: priority-and-fairness-reject
+  patterns:
     - 'the server has received too many requests and has asked us to try again later'
     - 'Error from server (TooManyRequests)'
-  not: ['disruption budget']
+  unless: ['disruption budget']
   en:
     title: 'the API server sheds load: it gets more requests than it may handle at once'
     why: Some client asks too often, or the API server and its etcd are too slow to keep up.
@@ -1407,13 +1407,13 @@
     - run: 'kubectl get --raw=/debug/api_priority_and_fairness/dump_priority_levels'
       en: which priority level is full
       zh: 哪个优先级已满
-  sample:
+  samples:
     - 'Error from server (TooManyRequests): the server has received too many requests and has asked us to try again later (get pods)'
 
 - id: kube-client-throttling
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Waited for {time} due to client-side throttling, not priority and fairness'
   en:
     title: 'the program slows itself down: it sends more requests than it allows itself'
@@ -1423,12 +1423,12 @@
     title: 程序在自我限速：它的请求数超过了自身的上限
     why: 常见于 CustomResourceDefinition 很多的集群。原因不在集群。
     fix: 没有故障。自研控制器可以调高客户端的 QPS 和 burst；kubectl 请使用较新的版本。
-  sample:
+  samples:
     - 'Waited for 1.195611s due to client-side throttling, not priority and fairness, request: GET:https://10.0.0.10:6443/apis/apps/v1'
 
 - id: kube-client-out-of-time
   severity: warning
-  says:
+  patterns:
     - 'client rate limiter Wait returned an error: {reason...}'
     - 'client rate limiter: context deadline exceeded'
   en:
@@ -1441,13 +1441,13 @@
     fix: 找出它在等什么并解决。如果只是需要更久，就调高时限，例如 Helm 的 `--timeout`。
   next:
     - kubectl get pods {all} -o wide
-  sample:
+  samples:
     - 'Error: client rate limiter Wait returned an error: context deadline exceeded'
     - 'client rate limiter Wait returned an error: rate: Wait(n=1) would exceed context deadline'
 
 - id: kube-request-too-large
   severity: warning
-  says:
+  patterns:
     - 'Request entity too large: limit is {limit}'
     - 'rpc error: code = ResourceExhausted desc = trying to send message larger than max'
     - 'etcdserver: request is too large'
@@ -1460,12 +1460,12 @@
     title: 对象过大，无法存储：etcd 的上限约为 1.5 MB，API 为 3 MB
     why: 多半是把整份文件放进了 ConfigMap 或 Secret，或者 Helm chart 过大。
     fix: 拆分内容，移除大文件，或把它们放进镜像或卷。
-  sample:
+  samples:
     - 'Error from server (RequestEntityTooLarge): error when creating "backup-cm.yaml": Request entity too large: limit is 3145728'
 
 - id: kube-configmap-too-large
   severity: warning
-  says:
+  patterns:
     - 'Too long: must have at most 1048576 bytes'
     - 'Too long: may not be more than 1048576 bytes'
     - 'Too long: must have at most 1048576 characters'
@@ -1477,12 +1477,12 @@
     title: ConfigMap 或 Secret 超过了 1 MiB 的上限
     why: 所有值合并计算。Helm 也会遇到此问题，因为它把发布记录保存在 Secret 中。
     fix: 拆分内容，或把大文件放进镜像或卷。对 Helm，用 .helmignore 排除非模板文件。
-  sample:
+  samples:
     - 'create: failed to create: Secret "sh.helm.release.v1.shop.v3" is invalid: data: Too long: must have at most 1048576 bytes'
 
 - id: kube-annotation-too-long
   severity: warning
-  says:
+  patterns:
     - 'metadata.annotations: Too long: must have at most 262144 bytes'
     - 'metadata.annotations: Too long: may not be more than 262144 bytes'
     - 'metadata.annotations: Too long: must have at most 262144 characters'
@@ -1494,13 +1494,13 @@
     title: 对象过大，无法使用客户端 `kubectl apply`
     why: 注解 last-applied-configuration 中的副本上限为 256 KiB。
     fix: 改用 `kubectl apply --server-side`，它不需要副本。Argo CD 可设置同步选项 ServerSideApply=true。
-  sample:
+  samples:
     - 'The CustomResourceDefinition "prometheuses.monitoring.coreos.com" is invalid: metadata.annotations: Too long: must have at most 262144 bytes'
 
 - id: kube-timeout-answer
   severity: warning
-  rule: apiserver-request-timeout-etcd
-  says:
+  superseded_by: apiserver-request-timeout-etcd
+  patterns:
     - 'Error from server (Timeout)'
     - 'the server was unable to return a response in the time allotted'
     - 'Timeout: request did not complete within requested timeout'
@@ -1518,15 +1518,15 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether etcd and the API server are healthy
       zh: etcd 和 API 服务器是否健康
-  sample:
+  samples:
     - 'Error from server (Timeout): the server was unable to return a response in the time allotted, but may still be processing the request (get pods)'
 
 - id: kube-internal-error
   severity: warning
-  says:
+  patterns:
     - 'an error on the server ("{reason...}") has prevented the request from succeeding'
     - 'an error on the server ("") has prevented the request from succeeding'
-  not: ['Request log error']
+  unless: ['Request log error']
   en:
     title: 'the API server, or what it asks on your behalf, failed: {reason|it gives no reason}'
     why: This is an error inside the server. For logs and exec it comes from the kubelet of the pod's node.
@@ -1539,15 +1539,15 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether the API server is healthy
       zh: API 服务器是否健康
-  sample:
+  samples:
     - 'Error from server (InternalError): an error on the server ("Internal Server Error: /apis/apps/v1") has prevented the request from succeeding (get deployments.apps)'
 
 # Admission.
 
 - id: kube-webhook-denied
   severity: warning
-  rule: kyverno-rule-broken
-  says:
+  superseded_by: kyverno-rule-broken
+  patterns:
     - 'admission webhook "{webhook}" denied the request: {reason...}'
     - 'admission webhook "{webhook}" denied the request'
     - 'ValidatingAdmissionPolicy ''{webhook}'' with binding … denied request: {reason...}'
@@ -1563,12 +1563,12 @@
     - run: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations'
       en: which policies decide here
       zh: 生效的策略
-  sample:
+  samples:
     - 'Error from server: error when creating "web.yaml": admission webhook "policy.example.com" denied the request: image must come from registry.example.com'
 
 - id: kube-webhook-no-dry-run
   severity: critical
-  says:
+  patterns:
     - 'admission webhook "{webhook}" does not support dry run'
     - 'admission webhook "{webhook}" does not support dry'
   en:
@@ -1583,15 +1583,15 @@
     - run: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml'
       en: sideEffects of each webhook
       zh: 各 Webhook 的 sideEffects
-  sample:
+  samples:
     - 'Error from server (BadRequest): admission webhook "policy.example.com" does not support dry run'
     - 'Deployment/shop/web dry-run failed, error: admission webhook "policy.example.com" does not support dry run'
 
 - id: kube-webhook-x509
   severity: critical
-  rule: webhook-ca-mismatch
-  reason: [InternalError]
-  says:
+  superseded_by: webhook-ca-mismatch
+  event_reasons: [InternalError]
+  patterns:
     - 'failed calling webhook "{webhook}": … x509: {reason...}'
     - 'failed to call webhook: … x509: {reason...}'
     - 'conversion webhook for {webhook}, … x509: {reason...}'
@@ -1607,14 +1607,14 @@
     - run: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations'
       en: which webhooks there are
       zh: 现有的 Webhook
-  sample:
+  samples:
     - 'Internal error occurred: failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
 - id: kube-webhook-not-running
   severity: critical
-  rule: webhook-backend-down
-  reason: [InternalError]
-  says:
+  superseded_by: webhook-backend-down
+  event_reasons: [InternalError]
+  patterns:
     - 'failed calling webhook "{webhook}": … no endpoints available for service "{service}"'
     - 'failed calling webhook "{webhook}": … service "{service}" not found'
     - 'failed calling webhook "{webhook}": … connect: connection refused'
@@ -1632,14 +1632,14 @@
     - run: 'kubectl get svc,endpointslices,pods -A'
       en: whether pods stand behind it
       zh: 它背后是否有 Pod
-  sample:
+  samples:
     - 'Internal error occurred: failed calling webhook "validate.nginx.ingress.kubernetes.io": failed to call webhook: Post "https://ingress-nginx-controller-admission.ingress-nginx.svc:443/networking/v1/ingresses?timeout=10s": no endpoints available for service "ingress-nginx-controller-admission"'
 
 - id: kube-webhook-no-answer
   severity: critical
-  rule: webhook-timeout-slow
-  reason: [InternalError]
-  says:
+  superseded_by: webhook-timeout-slow
+  event_reasons: [InternalError]
+  patterns:
     - 'failed calling webhook "{webhook}": … context deadline exceeded'
     - 'failed calling webhook "{webhook}": … i/o timeout'
     - 'failed calling webhook "{webhook}": … Client.Timeout exceeded'
@@ -1656,14 +1656,14 @@
     - run: 'kubectl get pods -A -o wide'
       en: whether its pods run, and where
       zh: 其 Pod 是否运行及所在节点
-  sample:
+  samples:
     - 'Internal error occurred: failed calling webhook "mutate.sidecar.example.com": failed to call webhook: Post "https://injector.mesh.svc:443/inject?timeout=10s": context deadline exceeded'
 
 - id: kube-webhook-failed
   severity: critical
-  rule: webhook-backend-down webhook-timeout-slow webhook-ca-mismatch
-  reason: [InternalError]
-  says:
+  superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-ca-mismatch]
+  event_reasons: [InternalError]
+  patterns:
     - 'failed calling webhook "{webhook}": {reason...}'
     - 'conversion webhook for {webhook}, … failed: {reason...}'
     - 'failed calling webhook "{webhook}"'
@@ -1681,14 +1681,14 @@
     - run: 'kubectl get pods -A'
       en: whether the add-on's pods run
       zh: 附加组件的 Pod 是否运行
-  sample:
+  samples:
     - 'Internal error occurred: failed calling webhook "defaults.example.com": expected response.uid="1", got ""'
 
 - id: kube-podsecurity-violation
   severity: critical
-  rule: rs-failedcreate
-  says: 'violates PodSecurity "{level}": {reason...}'
-  not: ['would violate']
+  superseded_by: rs-failedcreate
+  patterns: 'violates PodSecurity "{level}": {reason...}'
+  unless: ['would violate']
   en:
     title: 'Pod Security forbids the pod: the namespace only allows the level {level}'
     why: 'These settings break it: {reason}.'
@@ -1701,12 +1701,12 @@
     - run: 'kubectl get namespaces --show-labels'
       en: the level of each namespace
       zh: 各命名空间的级别
-  sample:
+  samples:
     - 'Error from server (Forbidden): pods "web" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "web" must set securityContext.allowPrivilegeEscalation=false)'
 
 - id: kube-podsecurity-would-violate
   severity: harmless
-  says:
+  patterns:
     - 'would violate PodSecurity "{level}"'
     - 'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level'
   en:
@@ -1717,14 +1717,14 @@
     title: 暂时无害：这些 Pod 会违反 命名空间的 Pod 安全级别
     why: 这只是警告：对象已被接受，正在运行的 Pod 不受影响。
     fix: 目前无需处理；在强制执行之前，按消息补全 securityContext。
-  sample:
+  samples:
     - 'Warning: would violate PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "web" must set securityContext.allowPrivilegeEscalation=false)'
 
 # Objects that are not valid.
 
 - id: kube-selector-immutable
   severity: warning
-  says: 'spec.selector: Invalid value: … field is immutable'
+  patterns: 'spec.selector: Invalid value: … field is immutable'
   en:
     title: the selector of an existing workload cannot be changed
     why: Its labels are fixed for good when the workload is created.
@@ -1737,12 +1737,12 @@
     - run: 'kubectl get deploy,sts,ds{all} -o wide'
       en: the selectors in use
       zh: 现有的选择算符
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.selector: Invalid value: v1.LabelSelector{MatchLabels:map[string]string{"app":"shop"}}: field is immutable'
 
 - id: kube-job-immutable
   severity: warning
-  says:
+  patterns:
     - 'Job … spec.template: Invalid value: … field is immutable'
     - 'job … spec.template: Invalid value: … field is immutable'
     - 'jobs.batch … spec.template: Invalid value: … field is immutable'
@@ -1761,12 +1761,12 @@
     - run: 'kubectl get jobs{all}'
       en: whether it has finished
       zh: 是否已经完成
-  sample:
+  samples:
     - 'The Job "migrate" is invalid: spec.template: Invalid value: core.PodTemplateSpec{ObjectMeta:v1.ObjectMeta{Name:""}}: field is immutable'
 
 - id: kube-statefulset-immutable
   severity: warning
-  says: 'updates to statefulset spec for fields other than'
+  patterns: 'updates to statefulset spec for fields other than'
   en:
     title: this field of an existing StatefulSet cannot be changed
     why: Most often volumeClaimTemplates or serviceName was edited.
@@ -1779,12 +1779,12 @@
     - run: 'kubectl get sts{all} -o yaml'
       en: the fields as they are
       zh: 当前的字段
-  sample:
+  samples:
     - 'The StatefulSet "db" is invalid: spec: Forbidden: updates to statefulset spec for fields other than ''replicas'', ''ordinals'', ''template'', ''updateStrategy'', ''revisionHistoryLimit'', ''persistentVolumeClaimRetentionPolicy'' and ''minReadySeconds'' are forbidden'
 
 - id: kube-pod-immutable
   severity: warning
-  says: 'pod updates may not change fields other than'
+  patterns: 'pod updates may not change fields other than'
   en:
     title: a running pod cannot be changed, apart from its image and a few other fields
     why: What a controller owns is changed in that controller.
@@ -1797,12 +1797,12 @@
     - run: 'kubectl get deploy,sts,ds,jobs{all}'
       en: which workload owns the pod
       zh: 该 Pod 属于哪个工作负载
-  sample:
+  samples:
     - 'The Pod "web" is invalid: spec: Forbidden: pod updates may not change fields other than `spec.containers[*].image`, `spec.initContainers[*].image`, `spec.activeDeadlineSeconds`, `spec.tolerations` (only additions to existing tolerations)'
 
 - id: kube-roleref-immutable
   severity: warning
-  says:
+  patterns:
     - 'is invalid: roleRef: Invalid value: … cannot change roleRef'
     - 'cannot change roleRef'
   en:
@@ -1817,12 +1817,12 @@
     - run: 'kubectl get rolebindings{all} -o wide'
       en: which role each binding has
       zh: 各绑定引用的角色
-  sample:
+  samples:
     - 'The RoleBinding "deployer" is invalid: roleRef: Invalid value: rbac.RoleRef{APIGroup:"rbac.authorization.k8s.io", Kind:"Role", Name:"admin"}: cannot change roleRef'
 
 - id: kube-claim-immutable
   severity: warning
-  says:
+  patterns:
     - 'spec is immutable after creation except resources.requests'
     - 'is immutable after creation except resources.requests for bound claims'
     - 'spec: Forbidden: is immutable after creation'
@@ -1839,12 +1839,12 @@
     - run: 'kubectl get pvc,pv'
       en: class, size and volume as they are
       zh: 当前的存储类、容量和卷
-  sample:
+  samples:
     - 'The PersistentVolumeClaim "data" is invalid: spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims'
 
 - id: kube-claim-shrink
   severity: warning
-  says: 'spec.resources.requests.storage: Forbidden: field can not be less than'
+  patterns: 'spec.resources.requests.storage: Forbidden: field can not be less than'
   en:
     title: a claim cannot be made smaller
     why: 'Volumes grow but never shrink: the size in the manifest is below the one that the claim already has.'
@@ -1857,12 +1857,12 @@
     - run: 'kubectl get pvc{all}'
       en: the size that it has
       zh: 现有容量
-  sample:
+  samples:
     - 'The PersistentVolumeClaim "data" is invalid: spec.resources.requests.storage: Forbidden: field can not be less than previous value'
 
 - id: kube-service-ip-immutable
   severity: warning
-  says:
+  patterns:
     - 'spec.clusterIP: Invalid value: … field is immutable'
     - 'primary clusterIP can not be unset'
     - 'spec.clusterIPs[0]: Invalid value: … may not change once set'
@@ -1878,12 +1878,12 @@
     - run: 'kubectl get svc{all}'
       en: the address that it has
       zh: 现有地址
-  sample:
+  samples:
     - 'The Service "web" is invalid: spec.clusterIPs[0]: Invalid value: []string(nil): primary clusterIP can not be unset'
 
 - id: kube-field-immutable
   severity: warning
-  says:
+  patterns:
     - '{field}: Invalid value: … field is immutable'
     - '{field}: Forbidden: field is immutable'
   en:
@@ -1894,12 +1894,12 @@
     title: 对象创建后，字段 {field} 不可更改
     why: 该字段在创建对象时即固定。
     fix: 撤销修改；或者在不丢失数据的前提下删除并重建该对象。
-  sample:
+  samples:
     - 'The StorageClass "fast" is invalid: parameters: Forbidden: field is immutable'
 
 - id: kube-selector-labels
   severity: warning
-  says:
+  patterns:
     - '`selector` does not match template `labels`'
     - 'selector does not match template labels'
   en:
@@ -1910,12 +1910,12 @@
     title: 工作负载的选择算符与其 Pod 模板的标签不一致
     why: spec.selector.matchLabels 中的标签必须都出现在 spec.template.metadata.labels 中。
     fix: 在两处写入相同的标签。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.metadata.labels: Invalid value: {"app":"shop-web"}: `selector` does not match template `labels`'
 
 - id: kube-name-invalid
   severity: warning
-  says:
+  patterns:
     - '{field}: Invalid value: "{bad...}": a lowercase RFC 1123 subdomain must consist of'
     - '{field}: Invalid value: "{bad...}": a lowercase RFC 1123 label must consist of'
     - '{field}: Invalid value: "{bad...}": a DNS-1035 label must consist of'
@@ -1930,12 +1930,12 @@
     title: '{field|清单} 中的名称“{bad|（见消息）}”含有不允许的字符'
     why: 名称只能包含小写字母、数字和 `-`，并以字母或数字开头和结尾。
     fix: 修正 {field|该名称}，用 `-` 代替 `_`。
-  sample:
+  samples:
     - 'The Deployment "Web_App" is invalid: metadata.name: Invalid value: "Web_App": a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ''-'' or ''.'', and must start and end with an alphanumeric character'
 
 - id: kube-generate-name
   severity: warning
-  says: cannot use generate name with apply
+  patterns: cannot use generate name with apply
   en:
     title: '`kubectl apply` does not take manifests with generateName'
     why: It looks the object up by its name, and generateName makes a new one each time.
@@ -1944,12 +1944,12 @@
     title: '`kubectl apply` 不支持使用 generateName 的清单'
     why: 它按名称查找对象，而 generateName 每次都会生成新名称。
     fix: 对该文件使用 `kubectl create -f`，或为对象指定固定名称。
-  sample:
+  samples:
     - 'error: from job-: cannot use generate name with apply'
 
 - id: kube-label-invalid
   severity: warning
-  says:
+  patterns:
     - '{field}: Invalid value: "{bad...}": a valid label must be an empty string or consist of'
     - '{field}: Invalid value: "{bad...}": must be no more than 63 characters'
     - '{field}: Invalid value: "{bad...}": must be no more than 63 bytes'
@@ -1961,12 +1961,12 @@
     title: '{field} 中的值“{bad}”不是有效标签：过长或含有不允许的字符'
     why: 标签值最多 63 个字符，只能包含字母、数字、`-`、`_` 和 `.`，并以字母或数字开头和结尾。
     fix: 缩短该值或替换字符；任意文本应写入注解。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: metadata.labels: Invalid value: "1.4.2+build7": a valid label must be an empty string or consist of alphanumeric characters, ''-'', ''_'' or ''.'''
 
 - id: kube-volume-mount-unknown
   severity: warning
-  says: 'volumeMounts[{index}].name: Not found: "{volume}"'
+  patterns: 'volumeMounts[{index}].name: Not found: "{volume}"'
   en:
     title: the container mounts a volume {volume} that the pod does not define
     why: Each name under volumeMounts needs an entry of the same name under the pod's volumes.
@@ -1975,12 +1975,12 @@
     title: 容器挂载了卷 {volume}，但 Pod 中没有定义它
     why: volumeMounts 中的每个名称都需要在 Pod 的 volumes 中有同名条目。
     fix: 在 spec.volumes 中添加该卷，或修正名称。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].volumeMounts[0].name: Not found: "config"'
 
 - id: kube-mount-path-twice
   severity: warning
-  says: 'volumeMounts[{index}].mountPath: Invalid value: "{path}": must be unique'
+  patterns: 'volumeMounts[{index}].mountPath: Invalid value: "{path}": must be unique'
   en:
     title: two volumes are mounted at the same path {path}
     why: Often a chart and its values both add the mount.
@@ -1989,12 +1989,12 @@
     title: 两个卷挂载到了同一路径 {path}
     why: 常见原因是 chart 和 values 各添加了一次。
     fix: 去掉其中一个，或用 subPath 挂载单个文件。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].volumeMounts[1].mountPath: Invalid value: "/etc/shop": must be unique'
 
 - id: kube-request-above-limit
   severity: warning
-  says: 'must be less than or equal to {resource} limit'
+  patterns: 'must be less than or equal to {resource} limit'
   en:
     title: the container asks for more {resource} than its own limit allows
     why: Often only one of the two was changed, or a LimitRange sets the other.
@@ -2007,12 +2007,12 @@
     - run: 'kubectl get limitrange{all} -o yaml'
       en: limits that are set by default
       zh: 默认的限制
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1'
 
 - id: kube-quantity-invalid
   severity: warning
-  says:
+  patterns:
     - 'quantities must match the regular expression'
     - 'unable to parse quantity''s suffix'
   en:
@@ -2023,12 +2023,12 @@
     title: CPU、内存或存储的数量写法有误
     why: 正确写法如 `500m`、`0.5`、`256Mi`、`2Gi`；不支持 `MB`、单位前的空格或逗号。
     fix: 修正 resources 中的数量。
-  sample:
+  samples:
     - 'quantities must match the regular expression ''^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'''
 
 - id: kube-nodeport-taken
   severity: warning
-  says: 'nodePort: Invalid value: {port}: provided port is already allocated'
+  patterns: 'nodePort: Invalid value: {port}: provided port is already allocated'
   en:
     title: the node port {port} is already in use by another Service
     why: A NodePort belongs to one Service in the whole cluster.
@@ -2041,12 +2041,12 @@
     - run: 'kubectl get svc -A'
       en: which Service has the port
       zh: 哪个 Service 占用了该端口
-  sample:
+  samples:
     - 'The Service "web" is invalid: spec.ports[0].nodePort: Invalid value: 30080: provided port is already allocated'
 
 - id: kube-nodeport-range
   severity: warning
-  says: 'nodePort: Invalid value: {port}: provided port is not in the valid range'
+  patterns: 'nodePort: Invalid value: {port}: provided port is not in the valid range'
   en:
     title: '{port} is outside the range of node ports'
     why: Unless the API server is set otherwise, a NodePort lies between 30000 and 32767.
@@ -2055,12 +2055,12 @@
     title: '{port} 不在节点端口的范围内'
     why: 除非 API 服务器另有配置，NodePort 的范围是 30000 至 32767。
     fix: 选择该范围内的端口；如需 80 和 443 端口，请使用 Ingress 或 LoadBalancer 类型的 Service。
-  sample:
+  samples:
     - 'The Service "web" is invalid: spec.ports[0].nodePort: Invalid value: 8080: provided port is not in the valid range. The range of valid ports is 30000-32767'
 
 - id: kube-cluster-ip-taken
   severity: warning
-  says:
+  patterns:
     - 'failed to allocate IP {ip}: provided IP is already allocated'
     - 'failed to allocate IP {ip}: the provided IP is not in the valid range'
     - 'failed to allocate IP {ip}: provided IP is not in the valid range'
@@ -2076,12 +2076,12 @@
     - run: 'kubectl get svc -A'
       en: which Service has the address
       zh: 哪个 Service 使用了该地址
-  sample:
+  samples:
     - 'The Service "dns" is invalid: spec.clusterIPs: Invalid value: []string{"10.96.0.10"}: failed to allocate IP 10.96.0.10: provided IP is already allocated'
 
 - id: kube-resource-version-missing
   severity: warning
-  says: 'metadata.resourceVersion: Invalid value: 0x0: must be specified for an update'
+  patterns: 'metadata.resourceVersion: Invalid value: 0x0: must be specified for an update'
   en:
     title: the update does not say on which version of the object it rests
     why: 'The object exists, but the manifest has no resourceVersion: `replace`, or a controller that updates what it did not read first.'
@@ -2090,12 +2090,12 @@
     title: 更新请求没有说明它基于对象的哪个版本
     why: 对象已存在，而清单中没有 resourceVersion：常见于 `replace`，或控制器更新前没有先读取对象。
     fix: 使用 `kubectl apply`，或重新读取对象后再修改。
-  sample:
+  samples:
     - 'ingresses.networking.k8s.io "web" is invalid: metadata.resourceVersion: Invalid value: 0x0: must be specified for an update'
 
 - id: kube-unsupported-value
   severity: warning
-  says: '{field}: Unsupported value: "{bad...}": supported values: {good...}'
+  patterns: '{field}: Unsupported value: "{bad...}": supported values: {good...}'
   en:
     title: '{field} does not know the value "{bad}"'
     why: Allowed are {good}. Capital letters count.
@@ -2104,12 +2104,12 @@
     title: '{field} 不支持值“{bad}”'
     why: 允许的值为 {good}，区分大小写。
     fix: 改用其中之一。
-  sample:
+  samples:
     - 'The Job "migrate" is invalid: spec.template.spec.restartPolicy: Unsupported value: "Always": supported values: "OnFailure", "Never"'
 
 - id: kube-duplicate-value
   severity: warning
-  says: '{field}: Duplicate value: {twice...}'
+  patterns: '{field}: Duplicate value: {twice...}'
   en:
     title: '{field} contains the same entry twice'
     why: Templates and overlays often add it a second time.
@@ -2118,12 +2118,12 @@
     title: '{field} 中有重复的条目'
     why: 多半是模板或 overlay 又添加了一次。
     fix: 去掉其中一个。
-  sample:
+  samples:
     - 'The Service "web" is invalid: spec.ports[1].name: Duplicate value: "http"'
 
 - id: kube-required-value
   severity: warning
-  says:
+  patterns:
     - '{field}: Required value: {hint...}'
     - '{field}: Required value'
     - '{field}: Required value, <nil>: Invalid value'
@@ -2135,12 +2135,12 @@
     title: 缺少 {field}，或其值为空
     why: 使用模板时，多半是某个变量没有赋值。
     fix: 填写 {field}。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].image: Required value'
 
 - id: kube-invalid-value
   severity: warning
-  says:
+  patterns:
     - 'is invalid: {field}: Invalid value: {bad...}'
     - '{field}: Invalid value: {bad...}'
   en:
@@ -2151,13 +2151,13 @@
     title: '{field} 的值不合法'
     why: API 服务器拒绝了它：{bad}。
     fix: 修正 {field}；用 `kubectl explain` 可查看允许的内容。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0'
     - '* spec.ports[0].port: Invalid value: 0: must be between 1 and 65535, inclusive'
 
 - id: kube-crd-schema
   severity: warning
-  says:
+  patterns:
     - 'openAPIV3Schema … Invalid value: {reason...}'
     - 'openAPIV3Schema … Required value: {reason...}'
     - 'openAPIV3Schema … Forbidden: {reason...}'
@@ -2169,12 +2169,12 @@
     title: CustomResourceDefinition 的模式（schema）无效：{reason}
     why: 这类模式由工具生成，旧版工具会违反后来增加的规则。
     fix: 使用附加组件的最新版本。如果是自己的定义，用新版 controller-gen 和 k8s.io/api 重新生成。
-  sample:
+  samples:
     - '* spec.validation.openAPIV3Schema.properties[spec].properties[claims].items.x-kubernetes-map-type: Invalid value: "null": must be atomic as item of a list with x-kubernetes-list-type=set'
 
 - id: kube-owner-incomplete
   severity: warning
-  says: 'metadata.ownerReferences … must not be empty'
+  patterns: 'metadata.ownerReferences … must not be empty'
   en:
     title: the owner reference of the object lacks its apiVersion, kind, name or uid
     why: The program that created it left this field empty.
@@ -2183,13 +2183,13 @@
     title: 对象的属主引用缺少 apiVersion、kind、name 或 uid
     why: 创建该对象的程序没有填写此字段。
     fix: 从复制来的清单中删除 metadata.ownerReferences；否则升级创建该对象的程序。
-  sample:
+  samples:
     - 'Job.batch "report-1" is invalid: metadata.ownerReferences.apiVersion: Invalid value: "": version must not be empty'
     - 'Pod "web" is invalid: metadata.ownerReferences[0].uid: Required value: must not be empty'
 
 - id: crd-version-still-stored
   severity: critical
-  says:
+  patterns:
     - 'CustomResourceDefinition … "{definition}" is invalid: status.storedVersions … Invalid value: "{version}": must appear in spec.versions'
   en:
     title: 'the new definition of {definition} drops {version}, in which objects are still stored'
@@ -2203,12 +2203,12 @@
     - run: 'kubectl get crd {definition} -o jsonpath=''{.status.storedVersions} {.spec.versions[*].name}'''
       en: versions in which objects are stored, and those defined
       zh: 对象的存储版本和已定义的版本
-  sample:
+  samples:
     - 'CustomResourceDefinition.apiextensions.k8s.io "widgets.example.com" is invalid: status.storedVersions[0]: Invalid value: "v1beta1": must appear in spec.versions'
 
 - id: kube-invalid-forbidden
   severity: warning
-  says:
+  patterns:
     - 'is invalid: {field}: Forbidden: {reason...}'
     - '* {field}: Forbidden: {reason...}'
   en:
@@ -2219,14 +2219,14 @@
     title: '{field} 不能这样设置'
     why: API 服务器的说明：{reason}。
     fix: 在清单中去掉或修改 {field}。
-  sample:
+  samples:
     - 'The Pod "web" is invalid: spec.hostNetwork: Forbidden: may not be set when hostUsers is false'
 
 # Manifests that cannot be read.
 
 - id: manifest-unknown-field
   severity: warning
-  says:
+  patterns:
     - 'unknown field "{field}" in io.k8s.{type}'
     - 'strict decoding error: unknown field "{field}"'
     - 'error validating data: … unknown field "{field}"'
@@ -2239,13 +2239,13 @@
     title: 清单中的字段 {field} 在该位置不存在
     why: 字段拼写错误、缩进有误，或属于更新的 API 版本。
     fix: 用 `kubectl explain` 核对拼写和层级；不要只关闭校验，否则该字段会被忽略。
-  sample:
+  samples:
     - 'error: error validating "web.yaml": error validating data: ValidationError(Deployment.spec): unknown field "replica" in io.k8s.api.apps.v1.DeploymentSpec'
     - 'Error from server (BadRequest): error when creating "web.yaml": Deployment in version "v1" cannot be handled as a Deployment: strict decoding error: unknown field "spec.replica"'
 
 - id: manifest-required-field
   severity: warning
-  says:
+  patterns:
     - 'missing required field "{field}" in'
     - 'missing required field "{field}"'
   en:
@@ -2256,12 +2256,12 @@
     title: 清单缺少必填字段 {field}
     why: 常见情况是字段存在，但缩进层级有误。
     fix: 在消息所指的位置添加 {field}，或修正缩进。
-  sample:
+  samples:
     - 'error: error validating "deploy.yaml": error validating data: ValidationError(Deployment.spec): missing required field "selector" in io.k8s.api.apps.v1.DeploymentSpec; if you choose to ignore these errors, turn validation off with --validate=false'
 
 - id: manifest-string-expected
   severity: warning
-  says:
+  patterns:
     - 'json: cannot unmarshal number into Go struct field {field} of type string'
     - 'json: cannot unmarshal bool into Go struct field {field} of type string'
     - 'cannot unmarshal number into Go {field} of type string'
@@ -2277,13 +2277,13 @@
     title: '{field|某个字段} 必须是字符串：请为该值加上引号'
     why: YAML 会把 8080 读作数字，把 true、yes、on 读作布尔值。
     fix: 为值加上引号，例如 "8080" 或 "true"。
-  sample:
+  samples:
     - 'Error from server (BadRequest): error when creating "web.yaml": Deployment in version "v1" cannot be handled as a Deployment: json: cannot unmarshal number into Go struct field EnvVar.spec.template.spec.containers.env.value of type string'
     - 'UPGRADE FAILED: failed to create patch: unable to convert unstructured object to apps/v1, Kind=Deployment: cannot convert int64 to string'
 
 - id: manifest-wrong-type
   severity: warning
-  says:
+  patterns:
     - 'json: cannot unmarshal {got} into Go struct field {field} of type {expected}'
     - 'json: cannot unmarshal {got} into Go value of type {expected}'
     - 'invalid type for {field}: got "{got}", expected "{expected}"'
@@ -2295,12 +2295,12 @@
     title: '{field|某个字段}的类型有误：此处应为 {expected}，实际是 {got}'
     why: 多半是少写或多写了 `-`，或把数字写成了文本。
     fix: 用 `kubectl explain` 对照，修正 `-`、缩进或引号。
-  sample:
+  samples:
     - 'json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32'
 
 - id: manifest-empty-value
   severity: critical
-  says: 'unknown object type "nil" in {path}'
+  patterns: 'unknown object type "nil" in {path}'
   en:
     title: '{path} has no value, which is not allowed'
     why: A value of the chart is not set, or nothing stands after the colon.
@@ -2309,12 +2309,12 @@
     title: '{path} 没有值，这是不允许的'
     why: Chart 的某个值没有设置，或冒号后面为空。
     fix: 填写该值；如需空文本，写成 ""；或者删除该行。
-  sample:
+  samples:
     - 'error validating data: unknown object type "nil" in Deployment.spec.template.metadata.annotations.revision'
 
 - id: manifest-yaml-error
   severity: warning
-  says: 'error converting YAML to JSON: yaml: {reason...}'
+  patterns: 'error converting YAML to JSON: yaml: {reason...}'
   en:
     title: the file is no valid YAML
     why: 'The reader stopped: {reason}. The mistake is there or just above: a tab, a wrong indentation, or a missing quote or colon.'
@@ -2323,12 +2323,12 @@
     title: 该文件不是有效的 YAML
     why: 解析中止：{reason}。错误就在该处或其上方：使用了制表符、缩进有误，或缺少引号、冒号。
     fix: 修正该处的缩进，只使用空格。
-  sample:
+  samples:
     - 'error: error parsing web.yaml: error converting YAML to JSON: yaml: line 12: did not find expected key'
 
 - id: manifest-no-kind
   severity: warning
-  says:
+  patterns:
     - 'Object ''Kind'' is missing in'
     - 'apiVersion not set'
     - 'kind not set'
@@ -2341,12 +2341,12 @@
     title: 清单缺少 apiVersion 或 kind
     why: 常见原因是文件部分为空、实际是 Helm 的 values，或多了一个 `---`。
     fix: 补上 apiVersion 和 kind，并确认该文件确实是清单。
-  sample:
+  samples:
     - 'error: unable to decode "values.yaml": Object ''Kind'' is missing in ''{"image":"web"}'''
 
 - id: kustomization-as-manifest
   severity: warning
-  says:
+  patterns:
     - 'kustomization.yaml": error validating data: [apiVersion not set'
     - 'no matches for kind "Kustomization" in version "kustomize.config.k8s.io/{version}"'
   en:
@@ -2357,13 +2357,13 @@
     title: kustomization.yaml 不是清单，不能用 -f 应用
     why: 它只告诉 kustomize 要构建什么，API 服务器不认识这种对象。
     fix: 用 `kubectl apply -k DIRECTORY` 应用它所在的目录。
-  sample:
+  samples:
     - 'error: error validating "base/kustomization.yaml": error validating data: [apiVersion not set, kind not set]; if you choose to ignore these errors, turn validation off with --validate=false'
     - 'error: resource mapping not found for name: "" namespace: "" from "kustomization.yaml": no matches for kind "Kustomization" in version "kustomize.config.k8s.io/v1beta1"'
 
 - id: manifest-file-missing
   severity: warning
-  says:
+  patterns:
     - 'error: the path "{file}" does not exist'
     - 'error: open {file}: no such file or directory'
   en:
@@ -2374,12 +2374,12 @@
     title: 文件 {file} 不存在
     why: 在 CI 中，多半缺少检出代码或前置步骤。
     fix: 切换到正确的目录或修正路径。
-  sample:
+  samples:
     - 'error: the path "deploy/web.yaml" does not exist'
 
 - id: manifest-nothing-to-apply
   severity: warning
-  says:
+  patterns:
     - 'error: no objects passed to apply'
     - 'error: no objects passed to create'
   en:
@@ -2390,12 +2390,12 @@
     title: 没有可应用的内容：输入为空
     why: 多半是前一个命令失败了。
     fix: 检查生成清单的命令的输出。
-  sample:
+  samples:
     - 'error: no objects passed to apply'
 
 - id: manifest-namespace-mismatch
   severity: warning
-  says: 'the namespace from the provided object "{own}" does not match the namespace "{given}"'
+  patterns: 'the namespace from the provided object "{own}" does not match the namespace "{given}"'
   en:
     title: the manifest is made for the namespace {own}, the command says {given}
     why: kubectl refuses to guess which of the two is right.
@@ -2404,12 +2404,12 @@
     title: 清单指定的命名空间是 {own}，而命令中写的是 {given}
     why: kubectl 不会猜测哪一个正确。
     fix: 去掉 `-n`，或从清单中删除 metadata.namespace。
-  sample:
+  samples:
     - 'error: the namespace from the provided object "shop" does not match the namespace "default". You must pass ''--namespace=shop'' to perform this operation.'
 
 - id: apply-conflict
   severity: warning
-  says:
+  patterns:
     - 'Apply failed with {count} conflict: conflict with "{manager}"{how...}'
     - 'Apply failed with {count} conflicts: {how...}'
     - 'conflict with "{manager}" using'
@@ -2425,19 +2425,19 @@
     - run: 'kubectl get {object} -o yaml --show-managed-fields'
       en: who set which field
       zh: 各字段由谁设置
-  sample:
+  samples:
     - 'error: Apply failed with 1 conflict: conflict with "kubectl-client-side-apply" using apps/v1: .spec.replicas'
 
 - id: kustomize-failed
   severity: warning
-  says:
+  patterns:
     - 'error: accumulating resources: {reason...}'
     - 'accumulation err=''{reason...}'''
     - 'error: unable to find one of ''kustomization.yaml'', ''kustomization.yml'' or ''Kustomization'' in directory'
     - 'error: trouble configuring builtin {what...}'
     - 'no resource matches strategic merge patch {target...}'
     - 'no matches for Id {target...}'
-  not: ['git cmd =', 'timeout running']
+  unless: ['git cmd =', 'timeout running']
   en:
     title: 'the kustomization cannot be built: it names a file or object that is not there'
     why: 'A path under resources, a patch target or a configuration entry does not fit what exists: {reason|see the line}.'
@@ -2446,12 +2446,12 @@
     title: 无法构建 kustomization：它引用了不存在的文件或对象
     why: resources 中的路径、补丁目标或配置项与实际内容不符：{reason|见该行}。
     fix: 修正 kustomization.yaml 中的对应条目；路径以该文件所在目录为准。
-  sample:
+  samples:
     - 'error: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': open /work/web.yaml: no such file or directory'''
 
 - id: kustomize-defined-twice
   severity: warning
-  says:
+  patterns:
     - 'may not add resource with an already registered id: {what}'
     - 'exists; behavior must be merge or replace'
   en:
@@ -2462,12 +2462,12 @@
     title: kustomization 中 {what|某个对象} 出现了两次
     why: resources 下的两个条目，或生成器与基准，定义了同一个对象。
     fix: '删除其中一个。如果要用生成器修改基准中的 ConfigMap，请加上 `behavior: merge`。'
-  sample:
+  samples:
     - 'Error: may not add resource with an already registered id: Deployment.v1.apps/web.shop'
 
 - id: kustomize-outside-folder
   severity: warning
-  says:
+  patterns:
     - 'security; file {file} is not in or below {folder}'
   en:
     title: 'kustomize does not read {file}: it is outside the folder of the kustomization'
@@ -2477,12 +2477,12 @@
     title: kustomize 不读取 {file}：它在 kustomization 所在目录之外
     why: 其他目录中只能引用完整的 kustomization，不能引用单个文件。
     fix: 移动该文件，或在其目录中添加 kustomization.yaml 并引用该目录。也可以执行 `kustomize build --load-restrictor LoadRestrictionsNone`。
-  sample:
+  samples:
     - 'Error: security; file ''/src/common/env.properties'' is not in or below ''/src/overlays/prod'''
 
 - id: kustomize-too-old
   severity: warning
-  says:
+  patterns:
     - 'error: json: unknown field "{field}"'
     - 'invalid Kustomization: json: unknown field "{field}"'
   en:
@@ -2497,18 +2497,18 @@
     - run: kubectl version --client
       en: how old it is
       zh: 其版本
-  sample:
+  samples:
     - 'error: json: unknown field "components"'
 
 # kubectl logs, exec, attach, port-forward, cp.
 
 - id: logs-not-started
   severity: info
-  says:
+  patterns:
     - 'container "{container}" in pod "{pod}" is waiting to start: ContainerCreating'
     - 'container "{container}" in pod "{pod}" is waiting to start: PodInitializing'
     - 'container "{container}" in pod "{pod}" is waiting to start: {state}'
-  not: ['ErrImagePull', 'ImagePullBackOff', 'CreateContainerConfigError', 'trying and failing to pull']
+  unless: ['ErrImagePull', 'ImagePullBackOff', 'CreateContainerConfigError', 'trying and failing to pull']
   en:
     title: 'no log yet: the container {container} has not started'
     why: 'Normal for a minute: image, volumes, network and init containers come first.'
@@ -2519,13 +2519,13 @@
     fix: 稍等；如果持续更久，Pod 的事件会说明它在等待什么。
   next:
     - 'kubectl describe pod {pod}'
-  sample:
+  samples:
     - 'Error from server (BadRequest): container "web" in pod "web-7d4b9c6f5-x2x4z" is waiting to start: ContainerCreating'
 
 - id: logs-image-missing
   severity: critical
-  rule: image-pull image-google-no-right image-tag-missing image-access-denied image-login-missing image-repository-missing
-  says:
+  superseded_by: [image-pull, image-google-no-right, image-tag-missing, image-access-denied, image-login-missing, image-repository-missing]
+  patterns:
     - 'container "{container}" in pod "{pod}" is waiting to start: trying and failing to pull image'
     - 'container "{container}" in pod "{pod}" is waiting to start: image can''t be pulled'
     - 'container "{container}" in pod "{pod}" is waiting to start: ErrImagePull'
@@ -2540,13 +2540,13 @@
     fix: 查看 Pod 的事件，其中有镜像仓库的答复。
   next:
     - 'kubectl describe pod {pod}'
-  sample:
+  samples:
     - 'Error from server (BadRequest): container "web" in pod "web-7d4b9c6f5-x2x4z" is waiting to start: trying and failing to pull image'
 
 - id: logs-config-error
   severity: critical
-  rule: config-error
-  says: 'container "{container}" in pod "{pod}" is waiting to start: CreateContainerConfigError'
+  superseded_by: config-error
+  patterns: 'container "{container}" in pod "{pod}" is waiting to start: CreateContainerConfigError'
   en:
     title: 'no log: container {container} lacks a ConfigMap, Secret or key that it refers to'
     why: The kubelet cannot assemble its configuration, so the program has never started.
@@ -2557,12 +2557,12 @@
     fix: Pod 的事件会指出缺少什么；创建后容器会自动启动。
   next:
     - 'kubectl describe pod {pod}'
-  sample:
+  samples:
     - 'Error from server (BadRequest): container "web" in pod "web-7d4b9c6f5-x2x4z" is waiting to start: CreateContainerConfigError'
 
 - id: logs-no-previous
   severity: info
-  says: 'previous terminated container "{container}" in pod "{pod}" not found'
+  patterns: 'previous terminated container "{container}" in pod "{pod}" not found'
   en:
     title: the container {container} has not restarted, so there is no earlier log
     why: '`--previous` shows the run before the present one, and this is the first; or the node has already removed the old one.'
@@ -2573,12 +2573,12 @@
     fix: 去掉 `--previous`。
   next:
     - 'kubectl logs {pod} -c {container}'
-  sample:
+  samples:
     - 'Error from server (BadRequest): previous terminated container "web" in pod "web-7d4b9c6f5-x2x4z" not found'
 
 - id: logs-which-container
   severity: info
-  says: 'a container name must be specified for pod {pod}, choose one of: [{containers...}]'
+  patterns: 'a container name must be specified for pod {pod}, choose one of: [{containers...}]'
   en:
     title: 'the pod has more than one container: say which with `-c`'
     why: 'These are there: {containers}.'
@@ -2589,12 +2589,12 @@
     fix: 加上 `-c` 和其中一个名称，或使用 `--all-containers`。
   next:
     - 'kubectl logs {pod} --all-containers --ignore-errors'
-  sample:
+  samples:
     - 'error: a container name must be specified for pod web-7d4b9c6f5-x2x4z, choose one of: [web istio-proxy]'
 
 - id: logs-container-unknown
   severity: warning
-  says:
+  patterns:
     - 'container {container} is not valid for pod {pod} out of: {containers...}'
     - 'container {container} is not valid for pod {pod}'
     - 'container {container} not found in pod {pod}'
@@ -2611,12 +2611,12 @@
     - run: 'kubectl get pod {pod} -o jsonpath=''{.spec.containers[*].name}'''
       en: the names of its containers
       zh: 其容器的名称
-  sample:
+  samples:
     - 'error: container app is not valid for pod web-7d4b9c6f5-x2x4z out of: web, istio-proxy'
 
 - id: dump-log-not-started
   severity: info
-  says: 'Request log error: the server rejected our request for an unknown reason'
+  patterns: 'Request log error: the server rejected our request for an unknown reason'
   en:
     title: the dump has no log of this container, because it has not started
     why: '`kubectl cluster-info dump` asks for the log of each container; one that waits has none.'
@@ -2627,12 +2627,12 @@
     fix: 改为查看该 Pod 的状态和事件。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Request log error: the server rejected our request for an unknown reason (get pods web-7d4b9c6f5-x2x4z)'
 
 - id: dump-log-unreachable
   severity: info
-  says: 'Request log error: an error on the server'
+  patterns: 'Request log error: an error on the server'
   en:
     title: 'the dump has no log of this container: the kubelet of its node did not answer'
     why: Logs are read from the node itself, which was down or cut off at that moment.
@@ -2645,12 +2645,12 @@
     - run: 'kubectl get nodes'
       en: whether its node is Ready
       zh: 其节点是否就绪
-  sample:
+  samples:
     - 'Request log error: an error on the server ("unknown") has prevented the request from succeeding (get pods web-7d4b9c6f5-x2x4z)'
 
 - id: logs-gone
   severity: info
-  says:
+  patterns:
     - 'unable to retrieve container logs for {id}'
     - 'failed to open log file'
   en:
@@ -2663,12 +2663,12 @@
     fix: 重新查询；更早的内容请到日志系统中查找。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'unable to retrieve container logs for containerd://3e9f1a7c5b2d'
 
 - id: logs-driver
   severity: warning
-  says: configured logging driver does not support reading
+  patterns: configured logging driver does not support reading
   en:
     title: the node's Docker sends the logs elsewhere, so kubectl cannot show them
     why: Unless its cache is on, Docker keeps them only with the log drivers json-file, local and journald.
@@ -2677,13 +2677,13 @@
     title: 节点上的 Docker 把日志发送到别处，kubectl 无法显示
     why: 未启用缓存时，只有 json-file、local 和 journald 日志驱动会在本地保留日志。
     fix: 在驱动发送的目的地查看日志，或在 /etc/docker/daemon.json 中将 "log-driver" 设为 json-file。
-  sample:
+  samples:
     - 'Error response from daemon: configured logging driver does not support reading.'
 
 - id: logs-watch-limit
   severity: warning
-  rule: inotify-limit
-  says:
+  superseded_by: inotify-limit
+  patterns:
     - 'failed to create fsnotify watcher: too many open files'
     - 'failed to watch file "{file}": no space left on device'
   en:
@@ -2698,13 +2698,13 @@
     - node: 'sysctl fs.inotify'
       en: the limits in force
       zh: 当前的限制
-  sample:
+  samples:
     - 'failed to create fsnotify watcher: too many open files'
 
 - id: kubelet-not-reached
   severity: critical
-  rule: kubelet-port-unreachable
-  says:
+  superseded_by: kubelet-port-unreachable
+  patterns:
     - 'Error from server: Get "https://{node_address}:10250/{path}": dial tcp … connection refused'
     - 'Error from server: Get "https://{node_address}:10250/{path}": dial tcp … i/o timeout'
     - 'Error from server: Get "https://{node_address}:10250/{path}": dial tcp … no route to host'
@@ -2725,14 +2725,14 @@
     - run: 'kubectl get nodes -o wide'
       en: whether the node is Ready, and its address
       zh: 节点是否就绪及其地址
-  sample:
+  samples:
     - 'Error from server: Get "https://10.0.0.12:10250/containerLogs/shop/web-7d4b9c6f5-x2x4z/web": dial tcp 10.0.0.12:10250: connect: connection refused'
     - 'Error from server: error dialing backend: dial tcp 10.0.0.12:10250: i/o timeout'
 
 - id: kubelet-no-serving-certificate
   severity: critical
-  rule: csr-pending kubelet-port-unreachable
-  says: 'remote error: tls: internal error'
+  superseded_by: [csr-pending, kubelet-port-unreachable]
+  patterns: 'remote error: tls: internal error'
   en:
     title: 'the kubelet of that node has no serving certificate: its request waits for approval'
     why: With serverTLSBootstrap somebody has to approve it. Until then logs, exec and metrics fail.
@@ -2745,12 +2745,12 @@
     - run: 'kubectl get csr'
       en: which requests are pending
       zh: 待批准的请求
-  sample:
+  samples:
     - 'Error from server: Get "https://10.0.0.12:10250/containerLogs/shop/web-7d4b9c6f5-x2x4z/web": remote error: tls: internal error'
 
 - id: kubelet-refuses-apiserver
   severity: critical
-  says: 'Forbidden (user={user}, verb={verb}, resource=nodes, subresource={subresource}'
+  patterns: 'Forbidden (user={user}, verb={verb}, resource=nodes, subresource={subresource}'
   en:
     title: 'the kubelet does not let the API server in: {user} may not {verb} nodes/{subresource}'
     why: The ClusterRoleBinding is missing, or the API server's certificate names another user.
@@ -2759,12 +2759,12 @@
     title: kubelet 拒绝了 API 服务器：{user} 无权对 nodes/{subresource} 执行 {verb}
     why: 缺少 ClusterRoleBinding，或 API 服务器的证书中是其他用户。
     fix: 将 system:kubelet-api-admin 绑定到该用户；如果是 system:anonymous，则应为 API 服务器配置 --kubelet-client-certificate 及其私钥。
-  sample:
+  samples:
     - 'error: unable to upgrade connection: Forbidden (user=kube-apiserver-kubelet-client, verb=create, resource=nodes, subresource=proxy)'
 
 - id: konnectivity-no-agent
   severity: critical
-  says:
+  patterns:
     - 'No agent available'
     - 'failed to find agent for'
   en:
@@ -2779,12 +2779,12 @@
     - run: 'kubectl get pods -n kube-system -o wide'
       en: whether the agents run
       zh: 代理是否在运行
-  sample:
+  samples:
     - 'Error from server: Get "https://10.0.0.12:10250/containerLogs/shop/web/web": No agent available'
 
 - id: exec-no-shell
   severity: warning
-  says:
+  patterns:
     - 'exec: "bash": executable file not found in $PATH'
     - 'exec: "/bin/bash": stat /bin/bash: no such file or directory'
     - 'exec: "sh": executable file not found in $PATH'
@@ -2801,12 +2801,12 @@
     - run: 'kubectl debug {pod} -it --image=busybox'
       en: a shell beside the container
       zh: 在容器旁打开 shell
-  sample:
+  samples:
     - 'OCI runtime exec failed: exec failed: unable to start container process: exec: "bash": executable file not found in $PATH: unknown'
 
 - id: exec-pod-completed
   severity: info
-  says:
+  patterns:
     - 'cannot exec into a container in a completed pod; current phase is {phase}'
     - 'cannot attach a container in a completed pod; current phase is {phase}'
     - 'cannot exec into a deleted pod'
@@ -2820,12 +2820,12 @@
     fix: 查看日志，或启动一个新的 Pod 再进入。
   next:
     - kubectl logs {pod} --all-containers --ignore-errors
-  sample:
+  samples:
     - 'error: cannot exec into a container in a completed pod; current phase is Succeeded'
 
 - id: exec-container-not-running
   severity: warning
-  says:
+  patterns:
     - 'unable to upgrade connection: container not found ("{container}")'
     - 'cannot exec in a stopped container'
     - 'cannot exec in a stopped state'
@@ -2843,12 +2843,12 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'error: unable to upgrade connection: container not found ("web")'
 
 - id: exec-pod-gone
   severity: warning
-  says:
+  patterns:
     - 'unable to upgrade connection: pod does not exist'
     - 'could not find the requested resource ( pods/log {pod_asked})'
   en:
@@ -2863,12 +2863,12 @@
     - run: 'kubectl get nodes -o wide'
       en: whether two nodes share an address
       zh: 是否有节点地址相同
-  sample:
+  samples:
     - 'error: unable to upgrade connection: pod does not exist'
 
 - id: kubelet-refuses-api-server
   severity: critical
-  says:
+  patterns:
     - 'the server has asked for the client to provide credentials ( pods/'
     - 'unable to upgrade connection: Unauthorized'
   en:
@@ -2883,13 +2883,13 @@
     - node: kubeadm certs check-expiration
       en: when the certificates of the control plane expire
       zh: 控制平面各证书的到期时间
-  sample:
+  samples:
     - 'error: You must be logged in to the server (the server has asked for the client to provide credentials ( pods/log web-7d5c8))'
     - 'error: unable to upgrade connection: Unauthorized'
 
 - id: exec-exit-code
   severity: info
-  says: 'command terminated with exit code {code}'
+  patterns: 'command terminated with exit code {code}'
   en:
     title: the command ran in the container and ended with exit code {code}
     why: 126 and 127 mean that the command could not be started, 137 that it was killed, often for its memory.
@@ -2898,15 +2898,15 @@
     title: 命令已在容器中执行，退出码为 {code}
     why: 126 和 127 表示命令无法启动，137 表示被终止，多半因为内存。
     fix: 查看该行上方命令自身的输出。
-  sample:
+  samples:
     - 'command terminated with exit code 1'
 
 - id: portforward-port-taken
   severity: warning
-  says:
+  patterns:
     - 'Unable to listen on port {port}: {reason...}'
     - 'unable to listen on any of the requested ports: {reason...}'
-  not: ['permission denied']
+  unless: ['permission denied']
   en:
     title: the local port {port|asked for} is already in use by another program on your computer
     why: Often an earlier `kubectl port-forward` still runs.
@@ -2915,12 +2915,12 @@
     title: 本机端口 {port|（见该行）} 已被其他程序占用
     why: 常见原因是先前的 `kubectl port-forward` 仍在运行。
     fix: 结束该程序，或换一个本地端口，例如 `8081:80`。
-  sample:
+  samples:
     - 'Unable to listen on port 8080: Listeners failed to create with the following errors: [unable to create listener: Error listen tcp4 127.0.0.1:8080: bind: address already in use]'
 
 - id: portforward-privileged
   severity: warning
-  says: 'unable to create listener: Error listen tcp4 {address}: bind: permission denied'
+  patterns: 'unable to create listener: Error listen tcp4 {address}: bind: permission denied'
   en:
     title: the local port {address} needs administrator rights
     why: Ports below 1024 are reserved for root on most systems.
@@ -2929,12 +2929,12 @@
     title: 本机端口 {address} 需要管理员权限
     why: 在多数系统中，1024 以下的端口仅限 root 使用。
     fix: 换用更大的本地端口，例如 `8080:80`。
-  sample:
+  samples:
     - 'Unable to listen on port 80: Listeners failed to create with the following errors: [unable to create listener: Error listen tcp4 127.0.0.1:80: bind: permission denied]'
 
 - id: portforward-refused
   severity: warning
-  says:
+  patterns:
     - 'error forwarding port {port} to pod {id}, uid : {reason...}'
     - 'error forwarding port {port} to pod {id}: {reason...}'
   en:
@@ -2947,12 +2947,12 @@
     fix: 转发程序实际监听的端口。
   next:
     - kubectl logs {pod}
-  sample:
+  samples:
     - 'E1102 08:09:10.123456   23711 portforward.go:409] an error occurred forwarding 8080 -> 80: error forwarding port 80 to pod 3e9f1a7c, uid : failed to connect to localhost:80 inside namespace "3e9f1a7c": dial tcp4 127.0.0.1:80: connect: connection refused'
 
 - id: portforward-lost
   severity: info
-  says:
+  patterns:
     - 'error: lost connection to pod'
     - 'lost connection to pod'
   en:
@@ -2967,12 +2967,12 @@
     - run: 'kubectl get pods{all}'
       en: whether the pod restarted
       zh: Pod 是否重启过
-  sample:
+  samples:
     - 'error: lost connection to pod'
 
 - id: portforward-pod-pending
   severity: warning
-  says: 'unable to forward port because pod is not running. Current status={phase}'
+  patterns: 'unable to forward port because pod is not running. Current status={phase}'
   en:
     title: the pod is not running ({phase}), so no port can be forwarded
     why: port-forward needs a running pod; of a Service it picks one, and found none that is ready.
@@ -2985,12 +2985,12 @@
     - run: 'kubectl get pods{all}'
       en: which pods run
       zh: 正在运行的 Pod
-  sample:
+  samples:
     - 'error: unable to forward port because pod is not running. Current status=Pending'
 
 - id: portforward-no-service-port
   severity: warning
-  says:
+  patterns:
     - 'error: Service {service} does not have a service port {port}'
     - 'Service {service} does not have a service port {port}'
     - 'Pod ''{service}'' does not have a named port ''{port}'''
@@ -3006,12 +3006,12 @@
     - run: 'kubectl get svc{all}'
       en: the ports that it has
       zh: 它拥有的端口
-  sample:
+  samples:
     - 'error: Service web does not have a service port 8080'
 
 - id: portforward-socat
   severity: warning
-  says:
+  patterns:
     - 'unable to do port forwarding: socat not found'
     - 'unable to do port forwarding: nsenter not found'
   en:
@@ -3022,12 +3022,12 @@
     title: 节点缺少 port-forward 所需的程序 socat
     why: Docker 和旧版容器运行时借助 socat 转发端口。
     fix: 在节点上安装 socat 软件包。
-  sample:
+  samples:
     - 'error forwarding port 80 to pod 3e9f1a7c, uid : unable to do port forwarding: socat not found'
 
 - id: cp-no-tar
   severity: warning
-  says: 'exec: "tar": executable file not found in $PATH'
+  patterns: 'exec: "tar": executable file not found in $PATH'
   en:
     title: '`kubectl cp` does not work: the image has no tar'
     why: It packs the files with tar inside the container.
@@ -3036,14 +3036,14 @@
     title: 无法使用 `kubectl cp`：镜像中没有 tar
     why: 它在容器内用 tar 打包文件。
     fix: 改为输出文件内容（`kubectl exec … -- cat`），或用 `kubectl debug` 附加带 tar 的容器。
-  sample:
+  samples:
     - 'OCI runtime exec failed: exec failed: unable to start container process: exec: "tar": executable file not found in $PATH: unknown'
 
 # Drain, rollout, wait.
 
 - id: drain-daemonset-pods
   severity: info
-  says:
+  patterns:
     - 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): {pods...}'
     - 'DaemonSet-managed pods (use --ignore-daemonsets to ignore): {pods...}'
   en:
@@ -3054,12 +3054,12 @@
     title: drain 停在 DaemonSet 的 Pod 上，这类 Pod 删除后会立即重建
     why: 这类 Pod 在每个节点上运行，维护期间留在原处即可；drain 只是需要你确认。
     fix: 加上 `--ignore-daemonsets` 重新执行：它会跳过这些 Pod，驱逐其余的。
-  sample:
+  samples:
     - 'error: unable to drain node "node-1" due to error: cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): kube-system/kube-proxy-5x8kd, continuing command...'
 
 - id: drain-local-storage
   severity: warning
-  says:
+  patterns:
     - 'cannot delete Pods with local storage (use --delete-emptydir-data to override): {pods...}'
     - 'cannot delete Pods with local storage (use --delete-local-data to override): {pods...}'
     - 'pods with local storage (use --delete-local-data to override): {pods...}'
@@ -3071,12 +3071,12 @@
     title: drain 已停止：有 Pod 在 emptyDir 中存有文件，迁移后会丢失
     why: 涉及：{pods}。
     fix: 确认这些文件不再需要（多为缓存），然后加上 `--delete-emptydir-data` 重新执行。
-  sample:
+  samples:
     - 'error: unable to drain node "node-1" due to error: cannot delete Pods with local storage (use --delete-emptydir-data to override): shop/web-7d4b9c6f5-x2x4z, continuing command...'
 
 - id: drain-bare-pods
   severity: warning
-  says:
+  patterns:
     - 'cannot delete Pods declare no controller (use --force to override): {pods...}'
     - 'cannot delete Pods that declare no controller (use --force to override): {pods...}'
     - 'cannot delete Pods not managed by ReplicationController, ReplicaSet, Job, DaemonSet or StatefulSet (use --force to override): {pods...}'
@@ -3090,13 +3090,13 @@
     title: drain 已停止：没有控制器的 Pod 删除后不会重建
     why: 涉及：{pods|见消息}。
     fix: 如有需要，先保存它们的清单，再加上 `--force` 重新执行。
-  sample:
+  samples:
     - 'error: unable to drain node "node-1" due to error: cannot delete Pods that declare no controller (use --force to override): shop/debug, continuing command...'
 
 - id: drain-disruption-budget
   severity: warning
-  rule: pdb-blocks-drain
-  says: 'Cannot evict pod as it would violate the pod''s disruption budget'
+  superseded_by: pdb-blocks-drain
+  patterns: 'Cannot evict pod as it would violate the pod''s disruption budget'
   en:
     title: a PodDisruptionBudget does not allow this pod to be evicted now
     why: Too few pods of the application are ready, or its budget allows no disruption at all. kubectl tries again every five seconds.
@@ -3109,12 +3109,12 @@
     - run: 'kubectl get pdb -A'
       en: which budget allows no disruption
       zh: 哪个预算不允许中断
-  sample:
+  samples:
     - 'error when evicting pods/"web-7d4b9c6f5-x2x4z" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
 
 - id: drain-several-budgets
   severity: warning
-  says: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
+  patterns: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   en:
     title: two disruption budgets select the same pod, so it cannot be evicted
     why: '`kubectl drain` and the autoscaler stop at it.'
@@ -3127,13 +3127,13 @@
     - run: 'kubectl get pdb -A'
       en: which budgets there are
       zh: 现有的预算
-  sample:
+  samples:
     - 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
 
 - id: rollout-deadline-exceeded
   severity: critical
-  rule: deploy-rollout-stuck
-  says: 'deployment "{deployment}" exceeded its progress deadline'
+  superseded_by: deploy-rollout-stuck
+  patterns: 'deployment "{deployment}" exceeded its progress deadline'
   en:
     title: 'the rollout is stuck: the new pods of {deployment} do not become ready'
     why: The old pods go on serving as far as the strategy allows.
@@ -3146,12 +3146,12 @@
     - run: 'kubectl get pods{all}'
       en: which new pods are not ready
       zh: 哪些新 Pod 没有就绪
-  sample:
+  samples:
     - 'error: deployment "web" exceeded its progress deadline'
 
 - id: rollout-waiting
   severity: harmless
-  says:
+  patterns:
     - 'Waiting for deployment "{workload}" rollout to finish'
     - 'Waiting for deployment spec update to be observed'
     - 'Waiting for daemon set "{workload}" rollout to finish'
@@ -3165,12 +3165,12 @@
     title: 无害：发布正在进行
     why: kubectl 只是报告已替换的 Pod 数量。
     fix: 等待即可，它会自行结束。
-  sample:
+  samples:
     - 'Waiting for deployment "web" rollout to finish: 1 old replicas are pending termination...'
 
 - id: wait-timed-out
   severity: warning
-  says:
+  patterns:
     - 'error: timed out waiting for the condition on {what}'
     - 'timed out waiting for the condition on {what}'
     - 'error: timed out waiting for the condition'
@@ -3186,12 +3186,12 @@
     - run: 'kubectl describe {what}{in}'
       en: its state and its events
       zh: 它的状态和事件
-  sample:
+  samples:
     - 'error: timed out waiting for the condition on pods/web-7d4b9c6f5-x2x4z'
 
 - id: rollout-no-history
   severity: warning
-  says:
+  patterns:
     - 'error: no rollout history found for deployment "{workload}"'
     - 'error: no last revision to roll back to'
     - 'error: unable to find specified revision {revision} in history'
@@ -3207,14 +3207,14 @@
     - run: 'kubectl rollout history deploy{in}'
       en: which versions are kept
       zh: 保留的版本
-  sample:
+  samples:
     - 'error: no rollout history found for deployment "web"'
 
 # Notices that frighten without need.
 
 - id: kubectl-defaulted-container
   severity: harmless
-  says:
+  patterns:
     - 'Defaulted container "{container}" out of'
     - 'Defaulting container name to'
     - 'Defaulting debug container name to'
@@ -3226,12 +3226,12 @@
     title: 无害：未指定容器，kubectl 自动选择了一个
     why: 该 Pod 有多个容器；如需其他容器，请加 `-c`。
     fix: 无需处理。
-  sample:
+  samples:
     - 'Defaulted container "web" out of: web, istio-proxy, istio-init (init)'
 
 - id: kubectl-deprecated-api
   severity: harmless
-  says:
+  patterns:
     - 'is deprecated in v{version}, unavailable in v{end}'
     - 'is deprecated in v{version}'
   en:
@@ -3242,12 +3242,12 @@
     title: 暂时无害：该 API 版本将在后续发行版中移除
     why: 请求已经成功；在集群升级到相应版本之前，需要把清单改为更新的 apiVersion。
     fix: 择机修改 apiVersion。
-  sample:
+  samples:
     - 'Warning: policy/v1beta1 PodDisruptionBudget is deprecated in v1.21+, unavailable in v1.25+; use policy/v1 PodDisruptionBudget'
 
 - id: kubectl-last-applied-missing
   severity: harmless
-  says: 'is missing the kubectl.kubernetes.io/last-applied-configuration annotation'
+  patterns: 'is missing the kubectl.kubernetes.io/last-applied-configuration annotation'
   en:
     title: 'harmless: the object was not made with `kubectl apply`; the missing note is now added'
     why: '`apply` compares with the manifest of the last time, which it keeps in an annotation. kubectl writes it now.'
@@ -3256,12 +3256,12 @@
     title: 无害：该对象不是用 `kubectl apply` 创建的，缺少的注解已自动补上
     why: '`apply` 要与上次的清单比较，而清单保存在注解中；kubectl 现在会写入它。'
     fix: 无需处理。
-  sample:
+  samples:
     - 'Warning: resource deployments/web is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by kubectl apply.'
 
 - id: kubectl-notice
   severity: harmless
-  says:
+  patterns:
     - 'If you don''t see a command prompt, try pressing enter'
     - 'Unable to use a TTY - input is not a terminal or the right kind of file'
     - 'deleting cluster-scoped resources, not scoped to the provided namespace'
@@ -3284,13 +3284,13 @@
     title: 无害：这是 kubectl 的提示，不是错误
     why: 命令已按要求执行。
     fix: 无需处理。
-  sample:
+  samples:
     - 'If you don''t see a command prompt, try pressing enter.'
     - 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace'
 
 - id: kubectl-nothing-found
   severity: info
-  says: 'No resources found in {space} namespace'
+  patterns: 'No resources found in {space} namespace'
   en:
     title: there is nothing of this kind in the namespace {space}
     why: Perhaps the objects are in another namespace.
@@ -3299,12 +3299,12 @@
     title: 命名空间 {space} 中没有此类对象
     why: 对象可能在其他命名空间中。
     fix: 加上 `-A` 在所有命名空间中查找。
-  sample:
+  samples:
     - 'No resources found in shop namespace.'
 
 - id: kubectl-version-skew
   severity: harmless
-  says: 'version difference between client ({client}) and server ({server}) exceeds the supported minor version skew'
+  patterns: 'version difference between client ({client}) and server ({server}) exceeds the supported minor version skew'
   en:
     title: kubectl {client} and the server {server} are further apart than supported
     why: Most commands work all the same; a few may fail or show fields wrongly.
@@ -3313,16 +3313,16 @@
     title: kubectl {client} 与服务器 {server} 的版本差超出支持范围
     why: 多数命令仍能正常工作，少数可能失败或显示不正确。
     fix: 安装与服务器相差不超过一个次要版本的 kubectl。
-  sample:
+  samples:
     - 'WARNING: version difference between client (1.33) and server (1.30) exceeds the supported minor version skew of +/-1'
 
 # Programs that use client-go.
 
 - id: reflector-forbidden
   severity: critical
-  sign: rbac-forbidden-app
-  rule: rbac-forbidden-app
-  says:
+  signal: rbac-forbidden-app
+  superseded_by: rbac-forbidden-app
+  patterns:
     - 'failed to list {type}: {resource} is forbidden: User "system:serviceaccount:{space}:{account}" cannot list resource "{what}"'
     - 'Failed to watch {type}: {resource} is forbidden: User "system:serviceaccount:{space}:{account}" cannot list resource "{what}"'
     - 'err="{resource} is forbidden: User "system:serviceaccount:{space}:{account}" cannot watch resource "{what}"'
@@ -3338,13 +3338,13 @@
     - run: 'kubectl auth can-i list {what} -A --as=system:serviceaccount:{space}:{account}'
       en: whether it may by now
       zh: 现在是否已有权限
-  sample:
+  samples:
     - 'failed to list *v1.Pod: pods is forbidden: User "system:serviceaccount:shop:operator" cannot list resource "pods" in API group "" at the cluster scope'
 
 - id: reflector-unreachable
   severity: critical
-  rule: pod-api-unreachable apiserver-down kubelet-api-unreachable
-  says:
+  superseded_by: [pod-api-unreachable, apiserver-down, kubelet-api-unreachable]
+  patterns:
     - 'Failed to watch … connect: connection refused'
     - 'failed to list {type}: Get "https://{server}/{path}": dial tcp … connect: connection refused'
     - 'failed to list {type}: Get "https://{server}/{path}": dial tcp … i/o timeout'
@@ -3357,7 +3357,7 @@
   en:
     title: the program does not reach the API server
     why: kube-apiserver is down or restarting, or the network to it is broken.
-    fix: If only this program complains, check the pod network and kube-proxy of its node; otherwise check kube-apiserver. At 127.0.0.1 a load balancer of the node may listen: check it, and port 6443 behind it.
+    fix: 'If only this program complains, check the pod network and kube-proxy of its node; otherwise check kube-apiserver. At 127.0.0.1 a load balancer of the node may listen: check it, and port 6443 behind it.'
   zh:
     title: 程序无法连接 API 服务器
     why: kube-apiserver 已停止或正在重启，或者到它的网络中断。
@@ -3366,12 +3366,12 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: whether the API server is ready
       zh: API 服务器是否就绪
-  sample:
+  samples:
     - 'k8s.io/client-go/informers/factory.go:134: Failed to watch *v1.Node: failed to list *v1.Node: Get "https://10.0.0.10:6443/api/v1/nodes?limit=500&resourceVersion=0": dial tcp 10.0.0.10:6443: connect: connection refused'
 
 - id: sa-token-missing
   severity: critical
-  says:
+  patterns:
     - 'no API token found for service account {account}, retry after the token'
     - 'No API token found for service account "{account}", retry after the token'
   en:
@@ -3384,12 +3384,12 @@
     fix: 如果账号刚刚创建，请重试；否则为 kube-controller-manager 配置该密钥并重启。
   next:
     - kubectl get serviceaccounts{in}
-  sample:
+  samples:
     - 'pods "web-" is forbidden: no API token found for service account shop/default, retry after the token is automatically created and added to the service account'
 
 - id: reflector-crd-missing
   severity: warning
-  says:
+  patterns:
     - 'failed to list {type}: the server could not find the requested resource'
     - 'Failed to watch … the server could not find the requested resource'
   en:
@@ -3404,12 +3404,12 @@
     - run: 'kubectl get crd'
       en: which CRDs are installed
       zh: 已安装的 CRD
-  sample:
+  samples:
     - 'failed to list *v1beta1.Ingress: the server could not find the requested resource'
 
 - id: reflector-noise
   severity: harmless
-  says:
+  patterns:
     - 'very short watch'
     - 'Unexpected watch close - watch lasted less than a second'
     - 'watch of {type} ended with: too old resource version'
@@ -3428,18 +3428,18 @@
     title: 无害：程序的监视连接中断，正在重新建立
     why: 监视会偶尔中断；程序会重新读取列表，不会遗漏内容。
     fix: 无需处理。
-  sample:
+  samples:
     - 'very short watch: k8s.io/client-go/informers/factory.go:160: Unexpected watch close - watch lasted less than a second and no items received'
     - 'watch of *v1.Pod ended with: too old resource version: 123456 (234567)'
     - 'Unable to decode an event from the watch stream: http2: client connection lost'
 
 - id: api-client-too-old
   severity: critical
-  says:
+  patterns:
     - 'Failed to list *v1.{kind}: v1.{list}: Items: []v1.'
     - 'Failed to list *v1.{kind}: v1.{list}.Items: []v1.'
     - 'v1.NodeList: Items: []v1.Node:'
-  not: [expects]
+  unless: [expects]
   en:
     title: the program cannot read the API server's answer
     why: Its Kubernetes client library is too old for this cluster.
@@ -3450,14 +3450,14 @@
     fix: 安装该程序的最新版本。
   next:
     - kubectl version
-  sample:
+  samples:
     - 'Failed to list *v1.Node: v1.NodeList: Items: []v1.Node: v1.Node: ......'
 
 # Further errors of kubectl.
 
 - id: kubectl-manifest-url
   severity: warning
-  says:
+  patterns:
     - 'unable to read URL "{url}", server reported {code}, status code={number}'
     - 'unable to read URL "{url}"'
   en:
@@ -3468,13 +3468,13 @@
     title: 无法下载 {url} 处的清单
     why: 服务器返回 {code|错误}：多半是文件已移动，或地址中的版本不存在。
     fix: 从该项目的安装文档获取当前地址。
-  sample:
+  samples:
     - 'error: unable to read URL "https://example.com/v1.2/install.yaml", server reported 404 Not Found, status code=404'
 
 - id: kubectl-openapi-download
   severity: critical
-  rule: apiserver-down kubectl-no-config
-  says: 'failed to download openapi: {reason...}'
+  superseded_by: [apiserver-down, kubectl-no-config]
+  patterns: 'failed to download openapi: {reason...}'
   en:
     title: kubectl cannot check the manifest, because it does not reach the API server
     why: 'Before it sends anything, it reads the field list from there: {reason}.'
@@ -3487,12 +3487,12 @@
     - run: 'kubectl config view --minify'
       en: which address kubectl uses
       zh: kubectl 使用的地址
-  sample:
+  samples:
     - 'error: error validating "web.yaml": error validating data: failed to download openapi: Get "https://10.0.0.10:6443/openapi/v2?timeout=32s": dial tcp 10.0.0.10:6443: i/o timeout; if you choose to ignore these errors, turn validation off with --validate=false'
 
 - id: kubectl-schema-error
   severity: warning
-  says: 'SchemaError({type}): invalid object doesn''t have additional properties'
+  patterns: 'SchemaError({type}): invalid object doesn''t have additional properties'
   en:
     title: this kubectl is much too old for the cluster
     why: It does not understand the server's description of its objects.
@@ -3505,12 +3505,12 @@
     - run: 'kubectl version'
       en: how far client and server are apart
       zh: 客户端与服务器的版本
-  sample:
+  samples:
     - 'error: SchemaError(io.k8s.api.core.v1.ContainerState): invalid object doesn''t have additional properties'
 
 - id: kubectl-unknown-command
   severity: warning
-  says:
+  patterns:
     - 'unknown command "{command}" for "kubectl"'
     - 'unknown command "{command}" for "oc"'
     - 'unknown command "{command}" for "helm"'
@@ -3522,13 +3522,13 @@
     title: 没有命令 {command}
     why: 拼写有误，或它属于尚未安装的插件（对 kubectl 而言，即 PATH 中名为 kubectl-{command} 的程序）。
     fix: 修正命令或安装插件。
-  sample:
+  samples:
     - 'error: unknown command "neat" for "kubectl"'
     - 'error: unknown command "oidc-login" for "kubectl"'
 
 - id: kubectl-usage
   severity: warning
-  says:
+  patterns:
     - 'error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form'
     - 'error: a resource cannot be retrieved by name across all namespaces'
     - 'error: resource(s) were provided, but no name was specified'
@@ -3550,12 +3550,12 @@
     title: kubectl 无法理解所输入的命令
     why: 名称、类型或选项的组合有误；没有做任何修改。
     fix: 参照 `kubectl get pod web-1 -n shop` 或 `kubectl exec web-1 -- ls` 的写法；在命令后加 `--help` 可查看示例。
-  sample:
+  samples:
     - 'error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. ''kubectl get resource/<resource_name>'' instead of ''kubectl get resource resource/<resource_name>'''
 
 - id: shell-no-matches
   severity: warning
-  says: 'zsh: no matches found: {pattern...}'
+  patterns: 'zsh: no matches found: {pattern...}'
   en:
     title: the shell took brackets in the command as a file pattern
     why: zsh looks for files when it sees `[…]`, `*` or `?` without quotes, and did not run the command.
@@ -3564,12 +3564,12 @@
     title: shell 把命令中的方括号当成了文件名通配符
     why: 未加引号时，zsh 会把 `[…]`、`*` 或 `?` 用于匹配文件，因此没有执行命令。
     fix: 用单引号括住该参数，例如 -o jsonpath='{.items[0].metadata.name}'。
-  sample:
+  samples:
     - 'zsh: no matches found: jsonpath={.items[0].metadata.name}'
 
 - id: kubectl-jsonpath
   severity: warning
-  says:
+  patterns:
     - 'error: error parsing jsonpath {expression...}'
     - 'error: error executing jsonpath "{expression}": {reason...}'
     - 'error executing jsonpath "{expression}": Error executing template: {reason...}'
@@ -3581,12 +3581,12 @@
     title: JSONPath 表达式无法执行
     why: 表达式有误，或读取的列表为空：`array index out of bounds` 表示没有找到任何内容。
     fix: 用 `-o json` 执行同一命令进行对照；用单引号括住表达式。
-  sample:
+  samples:
     - 'error: error executing jsonpath "{.items[0].metadata.name}": Error executing template: array index out of bounds: index 0, length 0.'
 
 - id: kube-method-not-allowed
   severity: warning
-  says: 'the server does not allow this method on the requested resource'
+  patterns: 'the server does not allow this method on the requested resource'
   en:
     title: this resource does not support the request
     why: For instance a list that can only be read, or a custom resource without a scale or status part.
@@ -3599,17 +3599,17 @@
     - run: 'kubectl api-resources -o wide'
       en: the verbs of each type
       zh: 各类型支持的动词
-  sample:
+  samples:
     - 'Error from server (MethodNotAllowed): the server does not allow this method on the requested resource'
 
 - id: kube-request-not-understood
   severity: warning
-  says:
+  patterns:
     - 'the server rejected our request for an unknown reason'
     - 'the server rejected our request due to an error in our request'
     - 'the body of the request was in an unknown format - accepted media types include'
     - 'The request is invalid: {reason...}'
-  not: ['Request log error']
+  unless: ['Request log error']
   en:
     title: the API server does not understand the request
     why: Often a proxy changes it, http stands in place of https, or a patch does not fit the object.
@@ -3622,12 +3622,12 @@
     - run: 'kubectl config view --minify'
       en: which address kubectl uses
       zh: kubectl 使用的地址
-  sample:
+  samples:
     - 'Error from server (BadRequest): the server rejected our request for an unknown reason'
 
 - id: kube-continue-expired
   severity: harmless
-  says:
+  patterns:
     - 'The provided continue parameter is too old'
     - 'The provided from parameter is too old to display a consistent list result'
   en:
@@ -3638,12 +3638,12 @@
     title: 无害：读取长列表耗时过长，服务器已丢弃其状态
     why: 从头重新读取即可。
     fix: 重新执行命令。
-  sample:
+  samples:
     - 'Error from server (Expired): The provided continue parameter is too old to display a consistent list result.'
 
 - id: exec-upgrade-blocked
   severity: warning
-  says:
+  patterns:
     - 'Upgrade request required'
     - 'unable to upgrade connection: <html'
     - 'websocket: bad handshake'
@@ -3658,17 +3658,17 @@
     title: 你与 API 服务器之间的组件没有转发 exec、attach 和 port-forward
     why: 代理或负载均衡器不允许把连接升级为流（SPDY 或 WebSocket）。
     fix: 让代理放行升级后的连接，或绕过它（NO_PROXY）。旧版 kubectl 只支持 SPDY，可换用新版。
-  sample:
+  samples:
     - 'error: unable to upgrade connection: <html><head><title>400 Bad Request</title></head>'
 
 - id: kubectl-watch-ended
   severity: info
-  says:
+  patterns:
     - 'watch closed before UntilWithoutRetry timeout'
     - 'error: unexpected EOF'
     - 'http2: stream closed'
     - 'stream error: stream ID {id}; INTERNAL_ERROR'
-  not:
+  unless:
     - 'parse_error'
   en:
     title: the connection was interrupted while kubectl was watching
@@ -3678,12 +3678,12 @@
     title: kubectl 监视期间连接中断
     why: 集群中的操作仍在继续。
     fix: 重新执行命令。
-  sample:
+  samples:
     - 'error: watch closed before UntilWithoutRetry timeout'
 
 - id: kubectl-debug-unsupported
   severity: warning
-  says: 'ephemeral containers are disabled for this cluster'
+  patterns: 'ephemeral containers are disabled for this cluster'
   en:
     title: this cluster is too old for `kubectl debug` in a running pod
     why: Ephemeral containers are on by default from Kubernetes 1.23 on.
@@ -3696,12 +3696,12 @@
     - run: 'kubectl version'
       en: the version of the cluster
       zh: 集群版本
-  sample:
+  samples:
     - 'error: ephemeral containers are disabled for this cluster (error from server: "the server could not find the requested resource").'
 
 - id: kube-rejected-login
   severity: critical
-  says:
+  patterns:
     - 'Failed to list {type}: Unauthorized'
     - 'Failed to watch {type}: failed to list {type_again}: Unauthorized'
     - 'Failed to watch … failed to list … Unauthorized'
@@ -3720,13 +3720,13 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired
       zh: 哪些证书已过期
-  sample:
+  samples:
     - 'Failed to list *v1.Pod: Unauthorized'
 
 - id: api-server-refused-by-port
   severity: critical
-  rule: apiserver-down kubelet-api-unreachable pod-api-unreachable
-  says:
+  superseded_by: [apiserver-down, kubelet-api-unreachable, pod-api-unreachable]
+  patterns:
     - 'dial tcp {server}:6443: connect: connection refused'
     - 'dial tcp {server}:6443: getsockopt: connection refused'
     - 'dial tcp {server}:6443: i/o timeout'
@@ -3734,7 +3734,7 @@
     - 'dial tcp {server}:6443: connect: connection timed out'
     - 'dial tcp {server}:6443: connect: network is unreachable'
     - 'https://{server}:6443/{path}: EOF'
-  not: ['ensure lease', 'node status', 'get CA certs', 'validate connection', 'register node', 'failed to list', 'agent config']
+  unless: ['ensure lease', 'node status', 'get CA certs', 'validate connection', 'register node', 'failed to list', 'agent config']
   en:
     title: the API server at {server}:6443 does not answer
     why: '`refused`: the machine is there, but kube-apiserver does not run. `timeout` and `no route`: the machine is off, or a firewall is in between.'
@@ -3747,14 +3747,14 @@
     - node: 'crictl ps -a --name kube-apiserver'
       en: whether the API server runs
       zh: API 服务器是否在运行
-  sample:
+  samples:
     - 'Post "https://10.0.0.10:6443/api/v1/namespaces/shop/events": dial tcp 10.0.0.10:6443: connect: connection refused'
 
 - id: api-service-unreachable
   severity: critical
-  sign: pod-api-unreachable
-  rule: pod-api-unreachable coredns-api-unreachable
-  says:
+  signal: pod-api-unreachable
+  superseded_by: [pod-api-unreachable, coredns-api-unreachable]
+  patterns:
     - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: i/o timeout'
     - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: connect: connection refused'
     - 'Get "https://{address}:443/api{path}": dial tcp {address_again}:443: connect: no route to host'
@@ -3770,7 +3770,7 @@
     - 'https://10.43.0.1:443/{path}: net/http: request canceled while waiting for connection'
     - 'https://10.233.0.1:443/{path}: net/http: request canceled while waiting for connection'
     - 'https://10.100.0.1:443/{path}: net/http: request canceled while waiting for connection'
-  not: ['missing response from']
+  unless: ['missing response from']
   en:
     title: the API server cannot be reached through its Service address
     why: The rules of kube-proxy are missing on this node, the pod network does not work, or a firewall blocks port 6443.
@@ -3783,7 +3783,7 @@
     - run: 'kubectl get pods -n kube-system -o wide'
       en: kube-proxy and network plugin on that node
       zh: 该节点上的 kube-proxy 和网络插件
-  sample:
+  samples:
     - 'Failed to create SubnetManager: error retrieving pod spec for ''kube-flannel/kube-flannel-ds-4x2kd'': Get "https://10.96.0.1:443/api/v1/namespaces/kube-flannel/pods/kube-flannel-ds-4x2kd": dial tcp 10.96.0.1:443: i/o timeout'
     - 'Failed to set NetworkUnavailable to False; will retry error=Patch https://10.96.0.1:443/api/v1/nodes/worker-1/status?timeout=2s: net/http: request canceled while waiting for connection (Client.Timeout exceeded while awaiting headers)'
 
@@ -3791,7 +3791,7 @@
 
 - id: kube-recreate-rolling-update
   severity: warning
-  says: 'spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
+  patterns: 'spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
   en:
     title: the strategy Recreate does not go with the rollingUpdate settings that the Deployment still has
     why: The object in the cluster keeps its old rollingUpdate part when only `type` is changed.
@@ -3800,12 +3800,12 @@
     title: Recreate 策略不能与 Deployment 中仍保留的 rollingUpdate 设置并存
     why: 只修改 `type` 时，集群中的对象会保留原来的 rollingUpdate 部分。
     fix: '在 `type: Recreate` 旁写明 `rollingUpdate: null`，然后重新应用。'
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
 
 - id: kube-port-name-long
   severity: warning
-  says:
+  patterns:
     - 'ports[{index}].name: Invalid value: "{bad}": must be no more than 15 characters'
     - 'ports[{index}].name: Invalid value: "{bad}": must be no more than 15 bytes'
   en:
@@ -3816,12 +3816,12 @@
     title: 端口名称 {bad} 过长
     why: 容器端口名称最多 15 个字符。
     fix: 缩短名称，并同步修改引用它的 Service 或探针。
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].ports[0].name: Invalid value: "http-management-port": must be no more than 15 characters'
 
 - id: kube-cron-schedule
   severity: warning
-  says: 'spec.schedule: Invalid value: "{bad...}": {reason...}'
+  patterns: 'spec.schedule: Invalid value: "{bad...}": {reason...}'
   en:
     title: the CronJob's schedule "{bad}" cannot be read
     why: 'It needs five fields: minute, hour, day of month, month, day of week. {reason}.'
@@ -3830,12 +3830,12 @@
     title: CronJob 的调度表达式“{bad}”无法识别
     why: 表达式需要五个字段：分、时、日、月、星期。原因：{reason}。
     fix: 修正调度表达式，例如每天凌晨三点为 `0 3 * * *`。
-  sample:
+  samples:
     - 'The CronJob "report" is invalid: spec.schedule: Invalid value: "60 * * * *": end of range (60) above maximum (59): 60'
 
 - id: kube-env-both
   severity: warning
-  says: 'may not be specified when `value` is not empty'
+  patterns: 'may not be specified when `value` is not empty'
   en:
     title: an environment variable has both a value and a valueFrom
     why: Only one of the two may be set. `kubectl apply` merges the old value with the new reference.
@@ -3844,15 +3844,15 @@
     title: 某个环境变量同时设置了 value 和 valueFrom
     why: 两者只能设置其一；`kubectl apply` 会把旧值与新的引用合并。
     fix: '去掉其中之一；如果清单中只有 valueFrom，临时加上 `value: null`，或用 `kubectl set env` 重新设置。'
-  sample:
+  samples:
     - 'The Deployment "web" is invalid: spec.template.spec.containers[0].env[2].valueFrom: Invalid value: "": may not be specified when `value` is not empty'
 
 - id: kube-secret-base64
   severity: warning
-  says:
+  patterns:
     - 'cannot be handled as a Secret: illegal base64 data at input byte {position}'
     - 'illegal base64 data at input byte {position}'
-  not: ['join token']
+  unless: ['join token']
   en:
     title: the values of the Secret are not base64
     why: Under `data` each value has to be encoded; a plain text, a line break or a template variable that was not replaced breaks that.
@@ -3861,12 +3861,12 @@
     title: Secret 中的值不是 base64 编码
     why: '`data` 下的每个值都必须编码；明文、换行或未替换的模板变量都会出错。'
     fix: 将明文写在 `stringData` 下，或用 `base64 -w0` 编码。
-  sample:
+  samples:
     - 'Error from server (BadRequest): error when creating "secret.yaml": Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 8'
 
 - id: kube-immutable-config
   severity: warning
-  says: 'field is immutable when `immutable` is set'
+  patterns: 'field is immutable when `immutable` is set'
   en:
     title: this ConfigMap or Secret is marked as immutable and cannot be changed
     why: '`immutable: true` protects it for good; it cannot be switched off again.'
@@ -3875,12 +3875,12 @@
     title: 该 ConfigMap 或 Secret 已标记为不可变，无法修改
     why: '`immutable: true` 永久生效，不能再关闭。'
     fix: 用新名称另建一个，并让工作负载引用它。
-  sample:
+  samples:
     - 'The ConfigMap "app-config" is invalid: data: Forbidden: field is immutable when `immutable` is set'
 
 - id: kube-docker-secret
   severity: warning
-  says:
+  patterns:
     - 'data[.dockerconfigjson]: Required value'
     - 'data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": {reason...}'
   en:
@@ -3891,12 +3891,12 @@
     title: 该镜像拉取 Secret 没有有效的 .dockerconfigjson
     why: 类型为 kubernetes.io/dockerconfigjson 的 Secret 必须包含该键，值为 JSON 格式的登录信息。
     fix: 用 `kubectl create secret docker-registry` 创建。
-  sample:
+  samples:
     - 'The Secret "regcred" is invalid: data[.dockerconfigjson]: Required value'
 
 - id: kube-path-type
   severity: warning
-  says: 'pathType: Required value: pathType must be specified'
+  patterns: 'pathType: Required value: pathType must be specified'
   en:
     title: the Ingress lacks pathType for one of its paths
     why: 'In networking.k8s.io/v1 every path says how it is compared: Prefix, Exact or ImplementationSpecific.'
@@ -3905,12 +3905,12 @@
     title: Ingress 的某个路径缺少 pathType
     why: 在 networking.k8s.io/v1 中，每个路径都要说明匹配方式：Prefix、Exact 或 ImplementationSpecific。
     fix: '为每个路径加上 `pathType: Prefix`。'
-  sample:
+  samples:
     - 'The Ingress "web" is invalid: spec.rules[0].http.paths[0].pathType: Required value: pathType must be specified'
 
 - id: kube-old-resource-version
   severity: warning
-  says: 'Error from server (Conflict): error when applying patch'
+  patterns: 'Error from server (Conflict): error when applying patch'
   en:
     title: the manifest rests on an older version of the object
     why: Mostly the file was exported from the cluster and still has resourceVersion or uid, or two people apply at once.
@@ -3919,12 +3919,12 @@
     title: 清单基于该对象的旧版本
     why: 多半是文件从集群导出，仍带有 resourceVersion 或 uid，或者两人同时在应用。
     fix: 从清单中删除 resourceVersion、uid、creationTimestamp 和 status，然后重新应用。
-  sample:
+  samples:
     - 'Error from server (Conflict): error when applying patch:'
 
 - id: kube-overwrite-label
   severity: warning
-  says: 'already has a value ({old}), and --overwrite is false'
+  patterns: 'already has a value ({old}), and --overwrite is false'
   en:
     title: the label or annotation is already set to {old}
     why: kubectl does not replace it without being asked to.
@@ -3933,12 +3933,12 @@
     title: 该标签或注解已设置为 {old}
     why: 未经确认，kubectl 不会替换它。
     fix: 如果新值正确，加上 `--overwrite`。
-  sample:
+  samples:
     - 'error: ''tier'' already has a value (backend), and --overwrite is false'
 
 - id: kube-paused-deployment
   severity: warning
-  says:
+  patterns:
     - 'can''t restart paused deployment (run rollout resume first)'
     - 'cannot rollback a paused deployment'
   en:
@@ -3949,13 +3949,13 @@
     title: 该 Deployment 已暂停，不会更新其 Pod
     why: 有人执行过 `kubectl rollout pause`。
     fix: 先执行 `kubectl rollout resume`。
-  sample:
+  samples:
     - 'error: deployments.apps "web" can''t restart paused deployment (run rollout resume first)'
 
 - id: kube-quota-answer
   severity: warning
-  rule: quota-exceeded
-  says:
+  superseded_by: quota-exceeded
+  patterns:
     - 'error when {doing} "{file}": pods "{refused}" is forbidden: exceeded quota: {quota}, requested: {numbers...}'
     - 'error when {doing} "{file}": {resource} "{refused}" is forbidden: exceeded quota: {quota}, requested: {numbers...}'
   en:
@@ -3970,12 +3970,12 @@
     - run: 'kubectl get quota -A'
       en: how full the quotas are
       zh: 配额的使用情况
-  sample:
+  samples:
     - 'Error from server (Forbidden): error when creating "pod.yaml": pods "web" is forbidden: exceeded quota: compute, requested: pods=1, used: pods=10, limited: pods=10'
 
 - id: kube-account-answer
   severity: warning
-  says: 'error when {doing} "{file}": pods "{refused}" is forbidden: error looking up service account {space}/{account}: {reason...}'
+  patterns: 'error when {doing} "{file}": pods "{refused}" is forbidden: error looking up service account {space}/{account}: {reason...}'
   en:
     title: the pod names the service account {account}, which does not exist in {space}
     why: A pod can only be created once its service account is there.
@@ -3988,12 +3988,12 @@
     - run: 'kubectl get serviceaccounts -n {space}'
       en: which accounts there are
       zh: 现有的服务账号
-  sample:
+  samples:
     - 'Error from server (Forbidden): error when creating "pod.yaml": pods "web" is forbidden: error looking up service account shop/web: serviceaccount "web" not found'
 
 - id: kube-field-selector
   severity: warning
-  says:
+  patterns:
     - 'field label not supported: {field}'
     - '"{field}" is not a known field selector: {reason...}'
   en:
@@ -4004,12 +4004,12 @@
     title: 列表不能按 {field} 筛选
     why: 每种资源只支持少数字段选择算符，多为 metadata.name 和 metadata.namespace。
     fix: 改用标签筛选（`-l`），或取得全部结果后再过滤，例如用 `-o json` 配合 jq。
-  sample:
+  samples:
     - 'Error from server (BadRequest): Unable to find "/v1, Resource=services" that match label selector "", field selector "spec.type=LoadBalancer": field label not supported: spec.type'
 
 - id: kube-selector-syntax
   severity: warning
-  says:
+  patterns:
     - 'unable to parse requirement: {reason...}'
     - 'couldn''t parse the selector string "{selector}": {reason...}'
   en:
@@ -4020,12 +4020,12 @@
     title: 标签选择算符的写法有误
     why: 原因：{reason}。
     fix: 参照 `-l app=web,tier!=cache` 或 `-l 'env in (a,b)'` 的写法；含空格或括号时加引号。
-  sample:
+  samples:
     - 'unable to parse requirement: found ''web'', expected: identifier after '','''
 
 - id: cp-file-missing
   severity: warning
-  says:
+  patterns:
     - 'tar: {file}: Cannot stat: No such file or directory'
     - 'tar: can''t open ''{file}'': No such file or directory'
     - '{file} doesn''t exist in local filesystem'
@@ -4038,12 +4038,12 @@
     title: '`kubectl cp` 在所指位置找不到文件 {file|（要复制的）}'
     why: 容器内的路径以其工作目录为准，`~` 和 `*` 不会展开。
     fix: 先用 `kubectl exec … -- ls` 查看目录，再写出完整路径。
-  sample:
+  samples:
     - 'tar: /var/log/app.log: Cannot stat: No such file or directory'
 
 - id: kube-plugin-output
   severity: critical
-  says:
+  patterns:
     - 'getting credentials: decoding stdout: {reason...}'
     - 'exec plugin didn''t return a token or cert/key pair'
     - 'exec plugin didn''t return a status field'
@@ -4059,12 +4059,12 @@
     - run: 'kubectl config view --minify'
       en: which program the context calls
       zh: 当前上下文调用的程序
-  sample:
+  samples:
     - 'Unable to connect to the server: getting credentials: decoding stdout: couldn''t get version/kind; json parse error: unexpected end of JSON input'
 
 - id: cloud-login-expired
   severity: critical
-  says:
+  patterns:
     - 'The security token included in the request is expired'
     - 'The SSO session associated with this profile has expired or is otherwise invalid'
     - 'Error loading SSO Token'
@@ -4083,12 +4083,12 @@
     title: 云平台的登录已过期，kubectl 因此得不到集群令牌
     why: kubeconfig 每次都向云厂商的工具索取令牌，而这需要有效的会话。
     fix: 重新登录：`aws sso login`、`gcloud auth login` 或 `az login`。
-  sample:
+  samples:
     - 'An error occurred (ExpiredTokenException) when calling the GetCallerIdentity operation: The security token included in the request is expired'
 
 - id: kube-cloud-user-unknown
   severity: critical
-  says:
+  patterns:
     - 'Your current user or role does not have access to Kubernetes objects on this EKS cluster'
     - 'is not mapped in aws-auth'
     - 'ARN is not mapped'
@@ -4105,12 +4105,12 @@
     - run: 'kubectl config view --minify'
       en: which user and cluster kubectl means
       zh: kubectl 使用的用户和集群
-  sample:
+  samples:
     - 'access denied: ARN is not mapped: arn:aws:iam::111122223333:role/developer'
 
 - id: kubectl-notice-more
   severity: harmless
-  says:
+  patterns:
     - 'the gcp auth plugin is deprecated in'
     - 'is not namespace scoped'
     - 'warning: --cascade='
@@ -4130,5 +4130,5 @@
     title: 无害：kubectl 建议改用其他方式，命令已执行成功
     why: 某个选项或字段会在后续版本中移除，或在此不起作用。
     fix: 目前无需处理。
-  sample:
+  samples:
     - 'Flag --short has been deprecated, and will be removed in the future.'

@@ -6,7 +6,7 @@
 - id: kubelet-swap-on
   severity: critical
   fatal: true
-  says: 'running with swap on is not supported'
+  patterns: 'running with swap on is not supported'
   en:
     title: 'the kubelet refuses to start: swap is on'
     why: Without a setting for it the kubelet does not allow that.
@@ -19,13 +19,13 @@
     - node: 'swapon --show'
       en: whether swap is on
       zh: 是否启用了交换分区
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"'
 
 - id: kubelet-cgroup-driver-mismatch
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'misconfiguration: kubelet cgroup driver: "{own}" is different from docker cgroup driver: "{other}"'
     - 'expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups'
   en:
@@ -36,13 +36,13 @@
     title: kubelet 与容器运行时使用了不同的 cgroup 驱动
     why: 一方是 {own|systemd}，另一方是 {other|cgroupfs}。
     fix: 两者都设为 systemd：kubelet 的 `cgroupDriver`，以及 containerd 的 `SystemdCgroup = true`、CRI-O 的 `cgroup_manager` 或 Docker 的 native.cgroupdriver=systemd。然后重启两者。
-  sample:
+  samples:
     - 'failed to run Kubelet: misconfiguration: kubelet cgroup driver: "systemd" is different from docker cgroup driver: "cgroupfs"'
 
 - id: kubelet-config-missing
   severity: critical
   fatal: true
-  says:
+  patterns:
     - failed to load kubelet config file … no such file
     - 'failed to load kubelet config file, path: '
   en:
@@ -53,14 +53,14 @@
     title: kubelet 还没有配置：该节点尚未加入集群
     why: 在此之前，服务每隔几秒就重启一次，属于正常现象。
     fix: 在该节点上执行 `kubeadm join`（或 `init`）。如果以前加入过，说明文件被删除：重置节点后重新加入。
-  sample:
+  samples:
     - '"command failed" err="failed to load kubelet config file, path: /var/lib/kubelet/config.yaml, error: failed to load Kubelet config file /var/lib/kubelet/config.yaml, error failed to read kubelet config file \"/var/lib/kubelet/config.yaml\", error: open /var/lib/kubelet/config.yaml: no such file or directory"'
 
 - id: kubelet-config-invalid
   severity: critical
   fatal: true
-  says: 'failed to load kubelet config file, path: {file}, error: {reason...}'
-  not: [no such file, failed to read, '>']
+  patterns: 'failed to load kubelet config file, path: {file}, error: {reason...}'
+  unless: [no such file, failed to read, '>']
   en:
     title: 'the kubelet does not start: its configuration {file} has a mistake'
     why: 'It names the place: {reason}.'
@@ -69,13 +69,13 @@
     title: kubelet 无法启动：其配置文件 {file} 有错误
     why: 它指明了位置：{reason}。
     fix: 修正 {file}，然后重启 kubelet。
-  sample:
+  samples:
     - '"command failed" err="failed to load kubelet config file, path: /var/lib/kubelet/config.yaml, error: failed to load Kubelet config file /var/lib/kubelet/config.yaml, error yaml: line 36: mapping values are not allowed in this context"'
 
 - id: kubelet-config-not-read
   severity: critical
   fatal: true
-  says: 'failed to load kubelet config file'
+  patterns: 'failed to load kubelet config file'
   en:
     title: 'the kubelet does not start: it cannot read its configuration file'
     why: The file is missing, as before `kubeadm init` or `join`, or it has a mistake. The rest of the message tells which.
@@ -86,13 +86,13 @@
     fix: 在 kubelet 的日志中查看完整的一行。
   next:
     - node: journalctl -u kubelet -n 50 --no-pager
-  sample:
+  samples:
     - 'failed to load Kubelet config file /var/lib/kubelet/con'
 
 - id: kubelet-unknown-flag
   severity: critical
   fatal: true
-  says: 'failed to parse kubelet flag: unknown flag: {flag}'
+  patterns: 'failed to parse kubelet flag: unknown flag: {flag}'
   en:
     title: 'the kubelet does not start: this release no longer knows the option {flag}'
     why: '--network-plugin ended with 1.24, --container-runtime with 1.27, --pod-infra-container-image with 1.35.'
@@ -105,20 +105,20 @@
     - node: 'grep -rs -- {flag} /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d'
       en: where the option is set
       zh: 该选项的设置位置
-  sample:
+  samples:
     - 'Error: failed to parse kubelet flag: unknown flag: --network-plugin'
 
 - id: kubelet-option-refused
   severity: critical
   fatal: true
-  by: [kubelet]
-  program: known
-  says:
+  programs: [kubelet]
+  requires_program: true
+  patterns:
     - 'unknown flag: {flag}'
     - 'unknown shorthand flag: {flag...}'
     - 'invalid argument {value} for {flag} flag: {reason...}'
     - 'comma-separated list of pattern=N settings for file-filtered logging'
-  not: [parse kubelet flag, feature gate]
+  unless: [parse kubelet flag, feature gate]
   en:
     title: 'the kubelet does not start: it refuses {flag|one of its options}'
     why: The option is misspelled, has a wrong value, or is no longer part of this release.
@@ -131,14 +131,14 @@
     - node: 'journalctl -u kubelet --no-pager | grep -E ''unknown|invalid'' | tail -5'
       en: which option it refuses
       zh: 不被接受的选项
-  sample:
+  samples:
     - 'unknown flag: --api-servers'
     - '--vmodule moduleSpec    comma-separated list of pattern=N settings for file-filtered logging'
 
 - id: kubelet-no-runtime-endpoint
   severity: critical
   fatal: true
-  says: 'the container runtime endpoint address was not specified or empty'
+  patterns: 'the container runtime endpoint address was not specified or empty'
   en:
     title: the kubelet has not been told which container runtime to use
     why: The versions 1.24 to 1.26 have no default. kubeadm sets it when the node joins, so before that the message is normal.
@@ -151,13 +151,13 @@
     - node: ls -l /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock
       en: which runtime there is
       zh: 现有的运行时
-  sample:
+  samples:
     - '"command failed" err="failed to validate kubelet flags: the container runtime endpoint address was not specified or empty, use --container-runtime-endpoint to set"'
 
 - id: kubelet-feature-gate-unknown
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'unrecognized feature gate: {gate}'
     - 'cannot set feature gate {gate} to'
   en:
@@ -168,13 +168,13 @@
     title: 程序无法启动：该版本已没有特性门控 {gate}
     why: 特性成为正式功能或被放弃后，对应的特性门控会在几个版本后移除。
     fix: 从 featureGates 或 --feature-gates 中删除 {gate}；该特性通常已默认启用。
-  sample:
+  samples:
     - '"command failed" err="failed to set feature gates from initial flags-based config: unrecognized feature gate: CSIMigrationAWS"'
 
 - id: kubelet-client-cert-expired
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'since a valid client cert was found'
     - 'unable to load bootstrap kubeconfig: stat {file}: no such file or directory'
     - 'failed to run Kubelet: unable to load bootstrap kubeconfig'
@@ -193,15 +193,15 @@
     - node: 'openssl x509 -noout -enddate -in /var/lib/kubelet/pki/kubelet-client-current.pem'
       en: until when its certificate is valid
       zh: 其证书的有效期
-  sample:
+  samples:
     - 'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired: 2026-01-12 08:00:00 +0000 UTC'
     - '"command failed" err="failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"'
 
 - id: kubelet-cri-v1-missing
   severity: critical
   fatal: true
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - 'unknown service runtime.v1.RuntimeService'
     - 'unknown service runtime.v1alpha2.RuntimeService'
     - 'unknown service runtime.v1.ImageService'
@@ -219,14 +219,14 @@
     - node: 'grep disabled_plugins /etc/containerd/config.toml'
       en: whether the CRI plugin is disabled
       zh: CRI 插件是否被禁用
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint \"unix:///run/containerd/containerd.sock\": rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"'
 
 - id: kubelet-runtime-socket
   severity: critical
   fatal: true
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - 'dial unix {socket}: connect: no such file or directory … runtime'
     - 'dial unix {socket}: connect: connection refused … runtime'
     - 'validate service connection: … dial unix {socket}: connect: {reason...}'
@@ -239,7 +239,7 @@
     - 'Failed to connect to cri-dockerd'
     - 'make sure you are running as root and the endpoint has been started'
     - 'make sure you are running as root and the runtime has been started'
-  not: ['permission denied']
+  unless: ['permission denied']
   en:
     title: 'the container runtime is not running: its socket does not answer'
     why: kubelet and crictl get no answer from containerd, CRI-O or cri-dockerd.
@@ -252,14 +252,14 @@
     - node: 'systemctl status containerd crio cri-docker --no-pager'
       en: which runtime runs
       zh: 哪个运行时在运行
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: validate service connection: CRI v1 runtime API is not implemented for endpoint: dial unix /run/containerd/containerd.sock: connect: no such file or directory"'
 
 - id: kubelet-dockershim-socket
   severity: critical
   fatal: true
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - '/var/run/dockershim.sock: connect: no such file or directory'
     - 'dial unix /var/run/dockershim.sock'
   en:
@@ -270,13 +270,13 @@
     title: 程序访问的是 dockershim，而 Kubernetes 1.24 已将其移除
     why: 现在使用 Docker 需要通过 cri-dockerd。
     fix: 将端点改为实际使用的运行时，多半是 unix:///run/containerd/containerd.sock；crictl 在 /etc/crictl.yaml 中设置。
-  sample:
+  samples:
     - 'validate service connection: validate CRI v1 runtime API for endpoint "unix:///var/run/dockershim.sock": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /var/run/dockershim.sock: connect: no such file or directory"'
 
 - id: kubelet-cgroup-v1
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'kubelet is configured to not run on a host using cgroup v1'
     - 'configured to not run on a host using cgroup v1'
   en:
@@ -291,13 +291,13 @@
     - node: 'stat -fc %T /sys/fs/cgroup'
       en: cgroup2fs means v2, tmpfs means v1
       zh: cgroup2fs 表示 v2，tmpfs 表示 v1
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: kubelet is configured to not run on a host using cgroup v1. cgroup v1 support is unsupported and will be removed in a future release"'
 
 - id: kubelet-cgroup-v1-notice
   severity: info
-  level: info
-  says: 'cgroup v1 support is in maintenance mode'
+  matches_info: true
+  patterns: 'cgroup v1 support is in maintenance mode'
   en:
     title: this node uses cgroup v1, which Kubernetes no longer develops
     why: It still works. From Kubernetes 1.35 on the kubelet refuses to start on such a node by default.
@@ -310,12 +310,12 @@
     - node: 'stat -fc %T /sys/fs/cgroup'
       en: cgroup2fs means v2, tmpfs means v1
       zh: cgroup2fs 表示 v2，tmpfs 表示 v1
-  sample:
+  samples:
     - 'cgroup v1 support is in maintenance mode, please migrate to cgroup v2'
 
 - id: runtime-cgroup-v1-missing
   severity: critical
-  says:
+  patterns:
     - 'cgroup mountpoint does not exist'
     - 'cannot find cgroup mount destination'
     - 'mountpoint for cgroup not found'
@@ -332,13 +332,13 @@
     - node: 'stat -fc %T /sys/fs/cgroup'
       en: cgroup2fs means v2, tmpfs means v1
       zh: cgroup2fs 表示 v2，tmpfs 表示 v1
-  sample:
+  samples:
     - 'failed to create shim task: cgroups: cgroup mountpoint does not exist: unknown'
 
 - id: kubelet-cgroup-subsystem
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'Following Cgroup subsystem not mounted: {missing...}'
     - 'failed to find subsystem mount for required subsystem: {missing...}'
     - '[ERROR SystemVerification]: missing required cgroups: {missing...}'
@@ -350,13 +350,13 @@
     title: 节点内核缺少 kubelet 所需的 cgroup：{missing}
     why: 常见于 Raspberry Pi 等小型主板，其内核默认关闭 memory cgroup。
     fix: 缺少 memory 时，在内核命令行中加上 `cgroup_enable=memory cgroup_memory=1`（Raspberry Pi 为 /boot/firmware/cmdline.txt），然后重启；缺少其他项（如 pids）时，请升级内核。
-  sample:
+  samples:
     - 'failed to run Kubelet: system validation failed - Following Cgroup subsystem not mounted: [memory]'
 
 - id: kubelet-kernel-settings
   severity: critical
   fatal: true
-  says: 'invalid kernel flag: {flag}, expected value: {value}, actual value: {actual}'
+  patterns: 'invalid kernel flag: {flag}, expected value: {value}, actual value: {actual}'
   en:
     title: 'the kubelet refuses the kernel setting {flag}: it wants {value}'
     why: With protectKernelDefaults the kubelet does not change kernel settings itself but ends if they differ.
@@ -365,13 +365,13 @@
     title: kubelet 不接受内核参数 {flag} 的当前值：应为 {value}
     why: 启用 protectKernelDefaults 后，kubelet 不会修改内核参数，发现不符就退出。
     fix: 在 /etc/sysctl.d 的文件中将 {flag} 设为 {value}，执行 `sysctl --system`，然后重启 kubelet。
-  sample:
+  samples:
     - '"Failed to start ContainerManager" err="invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0"'
 
 - id: kubelet-in-container
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'open /dev/kmsg: no such file or directory'
     - 'open /proc/sys/vm/overcommit_memory: permission denied'
     - 'open /proc/sys/kernel/panic: permission denied'
@@ -384,13 +384,13 @@
     title: kubelet 运行在容器中，而该容器没有提供所需的内核访问权限
     why: 常见于 LXC 和 Proxmox：其中缺少 /dev/kmsg，或 /proc/sys 下的文件只读。
     fix: 为 LXC 容器开放这些权限（特权模式、嵌套、挂载 /dev/kmsg），或改用虚拟机作为节点。
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: failed to create kubelet: open /dev/kmsg: no such file or directory"'
 
 - id: kubelet-node-ip-unknown
   severity: critical
   fatal: true
-  says: 'node IP: "{ip}" not found in the host''s network interfaces'
+  patterns: 'node IP: "{ip}" not found in the host''s network interfaces'
   en:
     title: the address {ip}, given to the kubelet as node IP, is not on this machine
     why: '--node-ip was copied from another node, or the machine has got a new address.'
@@ -403,14 +403,14 @@
     - node: 'ip -br address'
       en: the addresses that the machine has
       zh: 本机的地址
-  sample:
+  samples:
     - '"Failed to set some node status fields" err="failed to validate nodeIP: node IP: \"10.0.0.12\" not found in the host''s network interfaces" node="node-1"'
 
 - id: kubelet-ended
   severity: critical
   fatal: true
-  rule: node-service-ends kubelet-swap-on kubelet-config-missing kubelet-unknown-flag kubelet-cgroup-driver-mismatch kubelet-client-cert-expired node-runtime-down
-  says:
+  superseded_by: [node-service-ends, kubelet-swap-on, kubelet-config-missing, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
+  patterns:
     - 'failed to run Kubelet: {reason...}'
     - 'failed to validate kubelet flags: {reason...}'
   en:
@@ -425,7 +425,7 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: its last lines
       zh: 最近的日志
-  sample:
+  samples:
     - '"command failed" err="failed to run Kubelet: could not create the Kubelet"'
 
 # The kubelet and the API server.
@@ -433,7 +433,7 @@
 - id: kubelet-not-allowed-to-modify
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'node "{own}" is not allowed to modify node "{other}"'
     - 'node "{own}" is not allowed to read node "{other}"'
     - 'leases.coordination.k8s.io "{other}" is forbidden: User "system:node:{own}" cannot … in the namespace … can only access node lease with the same name as the requesting node'
@@ -450,13 +450,13 @@
     - run: 'kubectl get nodes'
       en: which names are registered
       zh: 已注册的名称
-  sample:
+  samples:
     - '"Unable to register node with API server, reason is forbidden" err="nodes \"node-1\" is forbidden: node \"node-2\" is not allowed to modify node \"node-1\"" node="node-1"'
 
 - id: kubelet-label-forbidden
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'is not allowed to set the following labels: {labels...}'
     - 'is not allowed to modify labels: {labels...}'
     - 'unknown ''kubernetes.io'' or ''k8s.io'' labels specified with --node-labels: {labels...}'
@@ -468,18 +468,18 @@
     title: kubelet 不能为自己的节点设置这些标签：{labels}
     why: kubernetes.io 下的标签是保留的，以防节点冒充其他角色（例如控制平面）。
     fix: 从 --node-labels 中删除它们，改用 `kubectl label node` 设置。
-  sample:
+  samples:
     - 'nodes "node-1" is forbidden: is not allowed to set the following labels: node-role.kubernetes.io/worker'
 
 - id: kubelet-register-failed
   severity: critical
   fatal: true
-  sign: kubelet-api-unreachable
-  rule: kubelet-api-unreachable
-  says:
+  signal: kubelet-api-unreachable
+  superseded_by: kubelet-api-unreachable
+  patterns:
     - 'Unable to register node with API server … err="{reason...}'
     - 'Unable to register node "{node}" with API server: {reason...}'
-  not: ['is not allowed to', 'Unauthorized']
+  unless: ['is not allowed to', 'Unauthorized']
   en:
     title: the node cannot register with the API server
     why: 'The kubelet runs, but its request fails: {reason}.'
@@ -492,12 +492,12 @@
     - run: 'kubectl get csr'
       en: whether a request waits for approval
       zh: 是否有请求等待批准
-  sample:
+  samples:
     - '"Unable to register node with API server" err="Post \"https://10.0.0.10:6443/api/v1/nodes\": dial tcp 10.0.0.10:6443: connect: connection refused" node="node-1"'
 
 - id: kubelet-login-refused
   severity: critical
-  says:
+  patterns:
     - 'Unable to register node … API server … Unauthorized'
     - 'ensure lease exists, will retry … Unauthorized'
     - 'waiting for CSINode publishing: Unauthorized'
@@ -516,16 +516,16 @@
     - run: kubectl describe configmap aws-auth -n kube-system
       en: 'EKS: which roles may join'
       zh: EKS：允许加入的角色
-  sample:
+  samples:
     - '"Unable to register node with API server" err="Unauthorized" node="ip-10-0-1-17.ec2.internal"'
     - '"Failed to ensure lease exists, will retry" err="Unauthorized" interval="7s"'
 
 - id: kubelet-api-refused
   severity: critical
   fatal: true
-  sign: kubelet-api-unreachable
-  rule: kubelet-api-unreachable
-  says:
+  signal: kubelet-api-unreachable
+  superseded_by: kubelet-api-unreachable
+  patterns:
     - 'Failed to ensure lease exists, will retry'
     - 'Error updating node status, will retry'
     - 'Failed to update lease'
@@ -533,7 +533,7 @@
     - 'Failed to contact API server when waiting for CSINode publishing'
     - 'update node status exceeds retry count'
     - 'error trying to get node lease'
-  not: ['the object has been modified', 'not found', 'Unauthorized']
+  unless: ['the object has been modified', 'not found', 'Unauthorized']
   en:
     title: the kubelet cannot report to the API server; after 40 to 50 seconds its node becomes NotReady
     why: The API server is down, or this machine does not reach it. Pods go on running for the time being.
@@ -546,13 +546,13 @@
     - run: 'kubectl get nodes'
       en: which nodes are NotReady
       zh: 哪些节点处于 NotReady
-  sample:
+  samples:
     - '"Failed to ensure lease exists, will retry" err="Get \"https://10.0.0.10:6443/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/node-1?timeout=10s\": dial tcp 10.0.0.10:6443: connect: connection refused" interval="7s"'
 
 - id: api-asked-at-localhost
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'Failed to list *v1.{kind}: Get "http://localhost:8080/ … refused'
     - 'Failed to list *v1.{kind}: failed to list *v1.{kind}: Get "http://localhost:8080/ … refused'
   en:
@@ -563,14 +563,14 @@
     title: 程序访问 localhost:8080 上的 API 服务器，但该端口没有程序监听
     why: 没有 kubeconfig 时会如此。
     fix: 用 --kubeconfig 启动该程序。
-  sample:
+  samples:
     - 'kubelet.go:465: Failed to list *v1.Service: Get http://localhost:8080/api/v1/services?limit=500&resourceVersion=0: dial tcp [::1]:8080: getsockopt: connection refused'
 
 - id: kubelet-node-missing
   severity: warning
-  sign: kubelet-node-not-found
-  rule: kubelet-api-unreachable
-  says:
+  signal: kubelet-node-not-found
+  superseded_by: kubelet-api-unreachable
+  patterns:
     - 'Error getting node … node "{node}" not found'
     - 'Error getting the current node from lister … node "{node}" not found'
     - 'Error updating node status, will retry … nodes "{node}" not found'
@@ -587,14 +587,14 @@
     - run: 'kubectl get nodes'
       en: whether the node is there
       zh: 该节点是否存在
-  sample:
+  samples:
     - '"Error getting the current node from lister" err="node \"node-1\" not found"'
     - 'node "node-1" not found'
 
 - id: node-stopped-posting
   severity: critical
-  rule: node-unknown-lost-heartbeat node-not-ready node-all-notready-same-time
-  says:
+  superseded_by: [node-unknown-lost-heartbeat, node-not-ready, node-all-notready-same-time]
+  patterns:
     - 'Kubelet stopped posting node status'
     - 'Kubelet never posted node status'
   en:
@@ -609,14 +609,14 @@
     - run: 'kubectl get nodes -o wide'
       en: which nodes are affected
       zh: 哪些节点受影响
-  sample:
+  samples:
     - 'Kubelet stopped posting node status.'
 
 - id: kubelet-serving-certificate
   severity: critical
-  rule: csr-pending
-  level: info
-  says:
+  superseded_by: csr-pending
+  matches_info: true
+  patterns:
     - 'no serving certificate available for the kubelet'
     - 'http: TLS handshake error from {client}: no serving certificate available for the kubelet'
     - 'http: TLS handshake error from {client}: no serving certificate av'
@@ -632,13 +632,13 @@
     - run: 'kubectl get csr'
       en: which requests are pending
       zh: 待批准的请求
-  sample:
+  samples:
     - 'http: TLS handshake error from 10.0.0.10:40212: no serving certificate available for the kubelet'
 
 - id: csr-not-signed
   severity: critical
-  rule: csr-pending
-  says:
+  superseded_by: csr-pending
+  patterns:
     - 'certificate request was not signed: {reason...}'
     - 'certificate signing request is not approved'
     - 'cannot create certificate signing request: Unauthorized'
@@ -657,13 +657,13 @@
     - run: 'kubectl get csr'
       en: whether its request is there
       zh: 是否有它的请求
-  sample:
+  samples:
     - '"Certificate request was not signed" err="certificate request was not signed: timed out waiting for the condition"'
 
 - id: kubelet-bootstrap-user-forbidden
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'cannot create certificate signing request: User "{user}'
     - 'cannot create certificate signing request: certificatesigningrequests.certificates.k8s.io is forbidden: User "{user}" cannot create'
   en:
@@ -678,14 +678,14 @@
     - run: 'kubectl get clusterrolebindings -o wide'
       en: who is bound to system:node-bootstrapper
       zh: 哪些用户绑定了 system:node-bootstrapper
-  sample:
+  samples:
     - 'failed to run Kubelet: cannot create certificate signing request: certificatesigningrequests.certificates.k8s.io is forbidden: User "kubelet-bootstrap" cannot create certificatesigningrequests.certificates.k8s.io at the cluster scope'
     - 'error: failed to run Kubelet: cannot create certificate signing request: User "kubelet-bootstrap" cannot create certificatesigningrequests.certificates.k8s.io at the cluster scope.'
 
 - id: csr-not-recognised
   severity: warning
-  rule: csr-pending
-  says: 'recognized csr "{csr}" as {kinds...} but subject access review was not approved'
+  superseded_by: csr-pending
+  patterns: 'recognized csr "{csr}" as {kinds...} but subject access review was not approved'
   en:
     title: 'nobody may approve the certificate request {csr} automatically: a role binding is missing'
     why: The controller knows what kind of request it is, but whoever sent it has no right to have it approved.
@@ -698,12 +698,12 @@
     - run: 'kubectl get csr'
       en: which requests are pending
       zh: 待批准的请求
-  sample:
+  samples:
     - 'recognized csr "csr-2xk7p" as [selfnodeclient] but subject access review was not approved'
 
 - id: static-pod-manifest
   severity: critical
-  says:
+  patterns:
     - 'Could not process manifest file … path="{file}" … err="{reason...}'
     - 'Can''t process manifest file "{file}": {reason...}'
     - '{file}: couldn''t parse as pod({reason...}'
@@ -715,12 +715,12 @@
     title: 无法读取静态 Pod 清单 {file}，其 Pod 因此没有运行
     why: kubelet 的说明：{reason}。常见原因是缩进有误，或在该目录中留下了备份文件。
     fix: 修正该文件；备份要放在该目录之外，因为 kubelet 会读取其中的每个文件。
-  sample:
+  samples:
     - '"Could not process manifest file" path="/etc/kubernetes/manifests/kube-apiserver.yaml" err="/etc/kubernetes/manifests/kube-apiserver.yaml: couldn''t parse as pod(yaml: line 14: did not find expected key), please check config file"'
 
 - id: kubelet-manifests-missing
   severity: harmless
-  says: 'Unable to read config path … path does not exist, ignoring'
+  patterns: 'Unable to read config path … path does not exist, ignoring'
   en:
     title: 'harmless: this node has no static pods'
     why: Only control planes need the directory /etc/kubernetes/manifests.
@@ -729,17 +729,17 @@
     title: 无害：该节点没有静态 Pod
     why: 只有控制平面节点需要 /etc/kubernetes/manifests 目录。
     fix: 无需处理。
-  sample:
+  samples:
     - '"Unable to read config path" err="path does not exist, ignoring" path="/etc/kubernetes/manifests"'
 
 # The state of the runtime and the network.
 
 - id: node-pleg
   severity: critical
-  sign: node-runtime-down
-  rule: node-runtime-down
-  says: 'PLEG is not healthy: pleg was last seen active {ago} ago'
-  not: ['container runtime is down']
+  signal: node-runtime-down
+  superseded_by: node-runtime-down
+  patterns: 'PLEG is not healthy: pleg was last seen active {ago} ago'
+  unless: ['container runtime is down']
   en:
     title: the container runtime is too slow or hangs, so the kubelet calls its node NotReady
     why: Usually disk or CPU are overloaded, there are too many containers, or the runtime is stuck.
@@ -755,18 +755,18 @@
     - node: 'crictl ps'
       en: whether the runtime answers
       zh: 运行时是否应答
-  sample:
+  samples:
     - 'PLEG is not healthy: pleg was last seen active 4m32.118s ago; threshold is 3m0s'
 
 - id: runtime-too-slow
   severity: critical
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - 'from runtime service failed … code = DeadlineExceeded'
     - 'KillPodSandboxError: … code = DeadlineExceeded'
     - 'KillContainerError: … code = DeadlineExceeded'
     - 'tried to kill container, but did not receive an exit event'
-  not: ['pull']
+  unless: ['pull']
   en:
     title: the container runtime does not finish its work in time on this node
     why: Usually disk or CPU are overloaded, there are too many containers, or the runtime is stuck.
@@ -779,13 +779,13 @@
     - node: 'cat /proc/pressure/io /proc/pressure/cpu'
       en: what the machine is short of
       zh: 主机缺少哪种资源
-  sample:
+  samples:
     - '"StopPodSandbox from runtime service failed" err="rpc error: code = DeadlineExceeded desc = context deadline exceeded" podSandboxID="8d5e"'
 
 - id: runtime-needs-root
   severity: warning
-  says: 'dial unix {socket}: connect: permission denied'
-  not: ['docker']
+  patterns: 'dial unix {socket}: connect: permission denied'
+  unless: ['docker']
   en:
     title: only root may talk to the container runtime at {socket}
     why: The runtime runs; this user lacks the right to use its socket.
@@ -794,20 +794,20 @@
     title: 只有 root 能访问容器运行时的套接字 {socket}
     why: 运行时在运行，只是当前用户无权使用其套接字。
     fix: 在命令前加上 `sudo`。
-  sample:
+  samples:
     - 'dial unix /run/containerd/containerd.sock: connect: permission denied'
 
 - id: node-runtime-stopped
   severity: critical
-  sign: node-runtime-down
-  rule: node-runtime-down
-  says:
+  signal: node-runtime-down
+  superseded_by: node-runtime-down
+  patterns:
     - 'container runtime is down'
     - 'Container runtime sanity check failed'
     - 'container runtime status check … rpc error: code = DeadlineExceeded'
     - 'Container runtime not ready … RuntimeReady=false'
     - 'runtime is not ready … RuntimeReady=false'
-  not: ['may not have completed yet']
+  unless: ['may not have completed yet']
   en:
     title: 'the node''s container runtime does not answer: it has stopped or hangs'
     why: Without it the kubelet can neither start nor check containers.
@@ -820,14 +820,14 @@
     - node: 'systemctl status containerd crio docker --no-pager'
       en: which runtime is there, and its state
       zh: 使用的运行时及其状态
-  sample:
+  samples:
     - '[container runtime is down, PLEG is not healthy: pleg was last seen active 4m32.118s ago; threshold is 3m0s]'
 
 - id: node-network-not-ready
   severity: critical
-  sign: node-cni-not-initialised
-  rule: node-cni-not-initialised cni-none-detected coredns-pending-no-cni cni-agent-missing-on-node cni-agent-crashloop-blast
-  says:
+  signal: node-cni-not-initialised
+  superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast]
+  patterns:
     - 'cni plugin not initialized'
     - 'cni config uninitialized'
     - 'no networks found in /etc/cni/net.d'
@@ -847,12 +847,12 @@
     - run: 'kubectl get pods -A -o wide'
       en: whether a network plugin runs on that node
       zh: 该节点上是否运行网络插件
-  sample:
+  samples:
     - 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
 
 - id: kubelet-starting
   severity: harmless
-  says:
+  patterns:
     - 'container runtime status check may not have completed yet'
     - 'pleg has yet to be successful'
     - 'Image garbage collection failed once. Stats initialization may not have completed yet'
@@ -865,7 +865,7 @@
     - 'InvalidDiskCapacity'
     - 'eviction manager: failed to construct signal'
     - 'eviction manager: failed to get summary stats'
-  not: ['pleg was last seen active', 'container runtime is down']
+  unless: ['pleg was last seen active', 'container runtime is down']
   en:
     title: 'harmless: the kubelet has just started and lacks its first figures'
     why: It reports this once or twice until it has heard from the runtime and measured the disk.
@@ -874,13 +874,13 @@
     title: 无害：kubelet 刚刚启动，尚未获得首批数据
     why: 在收到运行时的应答并测量磁盘之前，它会报告一两次。
     fix: 无需处理；只有持续数分钟才需要关注。
-  sample:
+  samples:
     - '"Image garbage collection failed once. Stats initialization may not have completed yet" err="failed to get imageFs info: unable to find data in memory cache"'
     - '"Skipping pod synchronization" err="[container runtime status check may not have completed yet, PLEG is not healthy: pleg has yet to be successful]"'
 
 - id: kubelet-noise
   severity: harmless
-  says:
+  patterns:
     - 'Failed to retrieve checkpoint for sandbox'
     - 'Failed to get system container stats'
     - 'failed to get cgroup stats for "/system.slice/'
@@ -931,13 +931,13 @@
     title: 无害：kubelet 的日常清理，目标已不存在
     why: Pod 不受影响。
     fix: 无需处理。
-  sample:
+  samples:
     - '"ContainerStatus from runtime service failed" err="rpc error: code = NotFound desc = an error occurred when try to find container \"3e9f1a7c\": not found" containerID="3e9f1a7c"'
     - '"Failed to get system container stats" err="failed to get cgroup stats for \"/system.slice/kubelet.service\": failed to get container info for \"/system.slice/kubelet.service\": unknown container \"/system.slice/kubelet.service\"" containerName="/system.slice/kubelet.service"'
 
 - id: kubelet-orphaned-volumes
   severity: warning
-  says:
+  patterns:
     - 'orphaned pod "{uid}" found, but volume paths are still present on disk'
     - 'orphaned pod "{uid}" found, but volume subpaths are still present on disk'
     - 'orphaned pod "{uid}" found, but error {reason...}'
@@ -954,17 +954,17 @@
     - node: 'grep /var/lib/kubelet/pods /proc/mounts'
       en: what is still mounted
       zh: 仍然挂载的内容
-  sample:
+  samples:
     - 'orphaned pod "0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11" found, but volume paths are still present on disk : There were a total of 1 errors similar to this. Turn up verbosity to see them.'
 
 # Disk, memory, process ids.
 
 - id: node-reclaims-disk
   severity: warning
-  sign: node-disk-pressure
-  rule: node-disk-pressure
-  level: info
-  says:
+  signal: node-disk-pressure
+  superseded_by: node-disk-pressure
+  matches_info: true
+  patterns:
     - 'Attempting to reclaim ephemeral-storage'
     - 'attempting to reclaim" resourceName="ephemeral-storage'
     - 'Attempting to reclaim inodes'
@@ -990,16 +990,16 @@
     - node: 'df -h /var/lib/kubelet /var/lib/containerd /var/log'
       en: which file system is full
       zh: 哪个文件系统已满
-  sample:
+  samples:
     - 'Attempting to reclaim ephemeral-storage'
     - '"Eviction manager: attempting to reclaim" resourceName="ephemeral-storage"'
 
 - id: node-reclaims-memory
   severity: warning
-  sign: node-memory-pressure
-  rule: node-memory-pressure
-  level: info
-  says:
+  signal: node-memory-pressure
+  superseded_by: node-memory-pressure
+  matches_info: true
+  patterns:
     - 'Attempting to reclaim memory'
     - 'attempting to reclaim" resourceName="memory'
     - 'must evict pod(s) to reclaim" resourceName="memory'
@@ -1019,15 +1019,15 @@
     - run: 'kubectl top pods -A --sort-by=memory'
       en: which pods use most
       zh: 哪些 Pod 占用最多
-  sample:
+  samples:
     - '"Eviction manager: attempting to reclaim" resourceName="memory"'
 
 - id: node-reclaims-pids
   severity: warning
-  sign: node-pid-pressure
-  rule: node-pid-pressure
-  level: info
-  says:
+  signal: node-pid-pressure
+  superseded_by: node-pid-pressure
+  matches_info: true
+  patterns:
     - 'attempting to reclaim" resourceName="pids'
     - 'status is now: NodeHasInsufficientPID'
     - 'kubelet has insufficient PID available'
@@ -1044,13 +1044,13 @@
     - node: 'ps -eo nlwp,pid,cmd --sort=-nlwp | head'
       en: which processes have most threads
       zh: 线程最多的进程
-  sample:
+  samples:
     - 'cgroup: fork rejected by pids controller in /kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod0f7a.slice'
 
 - id: node-image-gc
   severity: critical
-  rule: node-image-gc-failing
-  says:
+  superseded_by: node-image-gc-failing
+  patterns:
     - 'Failed to free sufficient space by deleting unused images'
     - 'failed to garbage collect required amount of images'
     - 'Disk usage on image filesystem is at {percent}% which is over the high threshold'
@@ -1067,16 +1067,16 @@
     - node: 'du -xh -d 2 /var/lib /var/log --threshold=1G'
       en: what takes the space
       zh: 占用空间的内容
-  sample:
+  samples:
     - 'Insufficient free disk space on the node''s image filesystem (91% of 49.2 GiB used). Failed to free sufficient space by deleting unused images (freed 0 bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.'
 
 - id: node-image-gc-error
   severity: warning
-  rule: node-image-gc-failing
-  says:
+  superseded_by: node-image-gc-failing
+  patterns:
     - 'Image garbage collection failed multiple times in a row … err="{reason...}'
     - 'Image garbage collection failed multiple times in a row: {reason...}'
-  not: ['Failed to free sufficient space', 'garbage collect required amount']
+  unless: ['Failed to free sufficient space', 'garbage collect required amount']
   en:
     title: 'the kubelet cannot clean up images: {reason}'
     why: Mostly the runtime does not tell how full its disk is, or does not answer.
@@ -1089,13 +1089,13 @@
     - node: 'crictl imagefsinfo'
       en: what the runtime tells of its disk
       zh: 运行时报告的磁盘信息
-  sample:
+  samples:
     - '"Image garbage collection failed multiple times in a row" err="invalid capacity 0 on image filesystem"'
 
 - id: node-image-gc-in-use
   severity: warning
-  rule: node-image-gc-failing
-  says:
+  superseded_by: node-image-gc-failing
+  patterns:
     - 'wanted to free {bytes} bytes, but freed {freed} bytes space with errors in image deletion: {reason...}'
     - 'wanted to free {bytes}, but freed {freed} space with errors in image deletion: {reason...}'
   en:
@@ -1110,14 +1110,14 @@
     - node: 'crictl ps -a'
       en: which containers hold them
       zh: 哪些容器占用镜像
-  sample:
+  samples:
     - 'wanted to free 9223372036854775807 bytes, but freed 0 bytes space with errors in image deletion: rpc error: code = Unknown desc = Error response from daemon: conflict: unable to remove repository reference'
 
 - id: node-oom-event
   severity: critical
-  sign: oom-killed-node
-  rule: exit-137-node-oom
-  says:
+  signal: oom-killed-node
+  superseded_by: exit-137-node-oom
+  patterns:
     - 'System OOM encountered, victim process: {process}, pid: {pid}'
     - 'System OOM encountered'
   en:
@@ -1132,12 +1132,12 @@
     - run: 'kubectl top pods -A --sort-by=memory'
       en: which pods use most
       zh: 哪些 Pod 占用最多
-  sample:
+  samples:
     - 'System OOM encountered, victim process: java, pid: 23711'
 
 - id: node-allocatable-failed
   severity: warning
-  says:
+  patterns:
     - 'Failed to update Node Allocatable Limits {reason...}'
     - 'Failed to enforce {what} Reserved Cgroup Limits on "{cgroup}": {reason...}'
   en:
@@ -1148,13 +1148,13 @@
     title: kubelet 无法设置为系统预留资源的限制
     why: kubeReservedCgroup 或 systemReservedCgroup 指定的 cgroup 不存在，或者限制低于当前用量。
     fix: 创建该 cgroup（systemd slice），或从 enforceNodeAllocatable 中去掉它。
-  sample:
+  samples:
     - 'Failed to update Node Allocatable Limits ["kubepods"]: failed to set supported cgroup subsystems for cgroup [kubepods]'
 
 - id: node-swap-secrets
   severity: info
-  level: info
-  says: 'The tmpfs noswap option is not supported'
+  matches_info: true
+  patterns: 'The tmpfs noswap option is not supported'
   en:
     title: Secrets on this node can be written to the swap partition
     why: The kernel is too old to keep memory-backed volumes out of swap.
@@ -1163,12 +1163,12 @@
     title: 该节点上的 Secret 可能被写入交换分区
     why: 内核版本过旧，无法使基于内存的卷不被换出。
     fix: 使用 6.3 或更高版本的内核、加密交换分区，或将其关闭。
-  sample:
+  samples:
     - 'The tmpfs noswap option is not supported. Memory-backed volumes (e.g. secrets, emptyDirs, etc.) might be swapped to disk and should no longer be considered secure.'
 
 - id: node-rebooted
   severity: warning
-  says: 'has been rebooted, boot id: {boot}'
+  patterns: 'has been rebooted, boot id: {boot}'
   en:
     title: the node was restarted; all its pods started anew
     why: 'Somebody rebooted it, or it crashed or lost power: the kernel''s boot id has changed.'
@@ -1181,12 +1181,12 @@
     - node: 'journalctl -b -1 -n 50 --no-pager'
       en: the last lines before the reboot
       zh: 重启前的最后几行日志
-  sample:
+  samples:
     - 'Node node-1 has been rebooted, boot id: 5f1c2b7e-3a44-4d0f-9a3e-7c2d8e1b6f90'
 
 - id: node-shutdown
   severity: info
-  says:
+  patterns:
     - 'Shutdown manager detected new shutdown event'
     - 'Pod was terminated in response to imminent node shutdown'
     - 'Pod was rejected as the node is shutting down'
@@ -1203,12 +1203,12 @@
     - run: 'kubectl get nodes'
       en: whether the node is back
       zh: 节点是否已恢复
-  sample:
+  samples:
     - 'Pod was terminated in response to imminent node shutdown.'
 
 - id: node-state-events
   severity: harmless
-  says:
+  patterns:
     - 'status is now: NodeReady'
     - 'status is now: NodeHasSufficientMemory'
     - 'status is now: NodeHasNoDiskPressure'
@@ -1221,15 +1221,15 @@
     - 'kubelet has no disk pressure'
     - 'kubelet has sufficient PID available'
     - 'kubelet is posting ready status'
-  sample:
+  samples:
     - 'Node node-1 status is now: NodeHasSufficientMemory'
 
 - id: pod-on-lost-node
   severity: warning
-  rule: node-not-ready node-unknown-lost-heartbeat node-all-notready-same-time pod-terminating-node-lost
-  reason: [NodeNotReady]
-  says: 'Node is not ready'
-  not: ['calico', 'bird']
+  superseded_by: [node-not-ready, node-unknown-lost-heartbeat, node-all-notready-same-time, pod-terminating-node-lost]
+  event_reasons: [NodeNotReady]
+  patterns: 'Node is not ready'
+  unless: ['calico', 'bird']
   en:
     title: the pod's node is NotReady, so the pod gets no traffic
     why: After five minutes the pod is replaced on another node, if a controller owns it.
@@ -1242,12 +1242,12 @@
     - run: 'kubectl get nodes'
       en: which nodes are NotReady
       zh: 哪些节点处于 NotReady
-  sample:
+  samples:
     - 'Node is not ready'
 
 - id: node-unschedulable
   severity: info
-  says: 'status is now: NodeNotSchedulable'
+  patterns: 'status is now: NodeNotSchedulable'
   en:
     title: 'the node is cordoned: it takes no new pods'
     why: Somebody ran `kubectl cordon` or `drain`, or an upgrade did. What runs there goes on.
@@ -1260,13 +1260,13 @@
     - run: 'kubectl get nodes'
       en: which nodes are cordoned
       zh: 哪些节点不可调度
-  sample:
+  samples:
     - 'Node node-1 status is now: NodeNotSchedulable'
 
 - id: node-not-ready-event
   severity: critical
-  rule: node-all-notready-same-time node-not-ready node-unknown-lost-heartbeat node-runtime-down node-cni-not-initialised
-  says: 'status is now: NodeNotReady'
+  superseded_by: [node-all-notready-same-time, node-not-ready, node-unknown-lost-heartbeat, node-runtime-down, node-cni-not-initialised]
+  patterns: 'status is now: NodeNotReady'
   en:
     title: the node became NotReady
     why: Its kubelet no longer reports, or says itself that runtime or network are not ready.
@@ -1277,12 +1277,12 @@
     fix: 查看节点的 Ready 状况，其中的消息会说明原因。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Node node-1 status is now: NodeNotReady'
 
 - id: node-resolv-conf-limits
   severity: harmless
-  says:
+  patterns:
     - 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {servers...}'
     - 'Nameserver limits exceeded'
     - 'DNSConfigForming'
@@ -1294,12 +1294,12 @@
     title: 无害：节点配置了超过三个 DNS 服务器，只使用前三个
     why: /etc/resolv.conf 最多支持三个，kubelet 因此省略其余的：{servers|见该行}。
     fix: 只要前三个可用，就无需处理；如需消除该消息，精简节点的 resolv.conf。
-  sample:
+  samples:
     - 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: 10.0.0.2 10.0.0.3 10.0.0.4'
 
 - id: node-resolv-conf-search
   severity: info
-  says:
+  patterns:
     - 'Search Line limits were exceeded, some search paths have been omitted'
     - 'Resolv.conf file ''{file}'' contains search line consisting of more than'
   en:
@@ -1310,12 +1310,12 @@
     title: DNS 搜索域过多，部分已被省略
     why: 被省略的域中的短名称无法解析。
     fix: 从节点的 resolv.conf 中删除不需要的搜索域，或使用完整名称。
-  sample:
+  samples:
     - 'Search Line limits were exceeded, some search paths have been omitted, the applied search line is: shop.svc.cluster.local svc.cluster.local cluster.local example.com'
 
 - id: kubelet-no-cluster-dns
   severity: critical
-  says:
+  patterns:
     - 'kubelet does not have ClusterDNS IP configured'
     - 'MissingClusterDNS'
   en:
@@ -1330,15 +1330,15 @@
     - run: 'kubectl get svc -n kube-system kube-dns'
       en: the address that belongs there
       zh: 应填写的地址
-  sample:
+  samples:
     - 'pod: "web-7d4b9c6f5-x2x4z_shop(0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11)". kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.'
 
 # Container runtimes.
 
 - id: containerd-cri-plugin-failed
   severity: critical
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - 'failed to load plugin io.containerd.grpc.v1.cri" error="{reason...}'
     - 'failed to load plugin" error="{reason...}" id=io.containerd.grpc.v1.cri'
     - 'failed to load plugin io.containerd.cri.v1.{part}" error="{reason...}'
@@ -1356,12 +1356,12 @@
     - node: 'journalctl -u containerd -n 50 --no-pager'
       en: what it says of its plugins
       zh: 插件相关的日志
-  sample:
+  samples:
     - 'level=warning msg="failed to load plugin io.containerd.grpc.v1.cri" error="invalid plugin config: `mirrors` cannot be set when `config_path` is provided"'
 
 - id: containerd-config-unreadable
   severity: critical
-  says:
+  patterns:
     - 'containerd: failed to load TOML'
     - 'failed to unmarshal TOML: {reason...}'
     - 'containerd: toml: {reason...}'
@@ -1378,12 +1378,12 @@
     - node: 'journalctl -u containerd -n 20 --no-pager'
       en: the line that it names
       zh: 所指出的行
-  sample:
+  samples:
     - 'containerd: failed to load TOML: /etc/containerd/config.toml: (12, 3): unexpected token'
 
 - id: containerd-cni-at-start
   severity: info
-  says: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
+  patterns: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
   en:
     title: containerd started before a network plugin had written its configuration
     why: Normal on a new node.
@@ -1396,13 +1396,13 @@
     - run: 'kubectl get nodes'
       en: whether the node is Ready
       zh: 节点是否就绪
-  sample:
+  samples:
     - 'level=error msg="failed to load cni during init, please check CRI plugin status before setting up network for pods" error="cni config load failed: no network config found in /etc/cni/net.d: cni plugin not initialized: failed to load cni config"'
 
 - id: containerd-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'cleaning up after shim disconnected'
     - 'failed to clean up after shim disconnected'
     - 'cleanup warnings time='
@@ -1430,14 +1430,14 @@
     title: 无害：运行时在清理，或跳过该节点用不到的组件
     why: 每次容器结束或运行时启动都会出现这类日志。
     fix: 无需处理。
-  sample:
+  samples:
     - 'cleaning up after shim disconnected'
     - 'WARN[0000] runtime connect using default endpoints: [unix:///run/containerd/containerd.sock unix:///run/crio/crio.sock unix:///var/run/cri-dockerd.sock]. As the default settings are now deprecated, you should set the endpoint instead.'
 
 - id: containerd-timeout
   severity: critical
-  rule: node-runtime-down
-  says:
+  superseded_by: node-runtime-down
+  patterns:
     - 'containerd: timeout waiting for containerd to start'
     - 'failed to dial "/run/containerd/containerd.sock": context deadline exceeded'
     - 'timeout waiting for containerd to start'
@@ -1457,12 +1457,12 @@
     - node: 'journalctl -u containerd -n 50 --no-pager'
       en: what it is busy with
       zh: 它正在做什么
-  sample:
+  samples:
     - 'failed to dial "/run/containerd/containerd.sock": context deadline exceeded'
 
 - id: runtime-database-damaged
   severity: critical
-  says:
+  patterns:
     - 'panic: invalid page type: {page}'
     - 'panic: page {page} already freed'
     - 'panic: freepages: failed to get all reachable pages'
@@ -1475,12 +1475,12 @@
     title: 本地数据库（bbolt 文件）已损坏，程序每次启动都会退出
     why: 多半是写入过程中断电或磁盘写满。
     fix: containerd 或 Docker：将损坏的 meta.db 或 local-kv.db 移到别处后重新启动，镜像会重新拉取。etcd 则应从其他成员或快照恢复。
-  sample:
+  samples:
     - 'panic: invalid page type: 0: 4'
 
 - id: runtime-layer-damaged
   severity: critical
-  says:
+  patterns:
     - 'layer not known'
     - 'failed to get reader from content store: content digest {digest}: not found'
     - 'failed to extract layer {digest}: {reason...}'
@@ -1489,7 +1489,7 @@
     - '/overlay2: invalid argument'
     - 'Error response from daemon: layer does not exist'
     - 'open /var/lib/docker/overlay2/{layer}/link: no such file or directory'
-  not: ['no space left', 'exec format', lchown]
+  unless: ['no space left', 'exec format', lchown]
   en:
     title: 'an image on this node is damaged: one of its layers is missing or unreadable'
     why: A power cut, a full disk or a clean-up by hand left the image store incomplete.
@@ -1502,12 +1502,12 @@
     - node: 'crictl images'
       en: which images are there
       zh: 现有的镜像
-  sample:
+  samples:
     - 'error creating read-write layer with ID "3e9f1a7c5b2d": Stat /var/lib/containers/storage/overlay/8d5e: no such file or directory'
 
 - id: crio-runtime-missing
   severity: critical
-  says:
+  patterns:
     - 'invalid conmon path: {reason...}'
     - 'conmon validation: {reason...}'
     - 'runtime validation: "{runtime}" not found in $PATH'
@@ -1526,12 +1526,12 @@
     - node: 'journalctl -u crio -n 20 --no-pager'
       en: which program it misses
       zh: 缺少的程序
-  sample:
+  samples:
     - 'validating runtime config: conmon validation: invalid conmon path: stat /usr/libexec/crio/conmon: no such file or directory'
 
 - id: crio-storage-damaged
   severity: critical
-  says:
+  patterns:
     - 'creating read-write layer with ID "{layer}": {reason...}'
     - 'Errors found while checking storage directory {directory} for errors'
   en:
@@ -1542,12 +1542,12 @@
     title: 该节点上 CRI-O 的镜像存储已损坏
     why: /var/lib/containers/storage 中缺少镜像层，多半是断电或磁盘写满所致。
     fix: 排空节点，停止 CRI-O，执行 `crio wipe -f` 后重新启动；镜像会重新拉取。
-  sample:
+  samples:
     - 'creating container storage: creating read-write layer with ID "9c1d": Stat /var/lib/containers/storage/overlay/77aa: no such file or directory'
 
 - id: runtime-cni-config-broken
   severity: critical
-  says:
+  patterns:
     - 'Error validating CNI config file {file}: {reason...}'
     - 'error loading CNI config file {file}: {reason...}'
     - 'Error loading CNI config list file {file}: {reason...}'
@@ -1563,12 +1563,12 @@
     - node: 'ls -l /etc/cni/net.d /opt/cni/bin'
       en: configurations and plugins that are there
       zh: 现有的配置和插件
-  sample:
+  samples:
     - 'Error validating CNI config file /etc/cni/net.d/10-old.conflist: [failed to find plugin "weave-net" in path [/opt/cni/bin]]'
 
 - id: docker-not-running
   severity: critical
-  says:
+  patterns:
     - 'Cannot connect to the Docker daemon at {socket}. Is the docker daemon running?'
     - 'Cannot connect to the Docker daemon at {socket}'
     - 'error during connect: … docker daemon is not running'
@@ -1581,12 +1581,12 @@
     title: Docker 没有运行，或不在 {socket|所访问的地址}
     why: Pod 中没有它，因为 Kubernetes 节点使用 containerd 或 CRI-O。
     fix: 在主机上：启动 docker 服务。在 CI 或 Pod 中：改用不需要守护进程的构建工具（rootless BuildKit、buildah），或使用 docker-in-docker 服务并设置 DOCKER_HOST。
-  sample:
+  samples:
     - 'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?'
 
 - id: docker-socket-denied
   severity: warning
-  says:
+  patterns:
     - 'permission denied while trying to connect to the Docker daemon socket'
     - 'permission denied while trying to connect to the docker API'
     - 'Got permission denied while trying to connect to the Docker daemon socket'
@@ -1598,12 +1598,12 @@
     title: 当前用户无权使用 Docker：其套接字属于 root 和 docker 组
     why: 守护进程在运行，只是缺少访问权限。
     fix: 用 sudo 执行命令，或将用户加入 docker 组后重新登录；注意该组的权限等同于 root。
-  sample:
+  samples:
     - 'permission denied while trying to connect to the Docker daemon socket at unix:///var/run/docker.sock'
 
 - id: docker-config-conflict
   severity: critical
-  says:
+  patterns:
     - 'the following directives are specified both as a flag and in the configuration file: {what...}'
     - 'unable to configure the Docker daemon with file {file}: {reason...}'
   en:
@@ -1618,12 +1618,12 @@
     - node: 'journalctl -u docker -n 20 --no-pager'
       en: what it complains of
       zh: 报错内容
-  sample:
+  samples:
     - 'unable to configure the Docker daemon with file /etc/docker/daemon.json: the following directives are specified both as a flag and in the configuration file: hosts: (from flag: [fd://], from file: [tcp://127.0.0.1:2375])'
 
 - id: docker-start-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to start daemon: {reason...}'
     - 'Error starting daemon: {reason...}'
     - 'error initializing graphdriver: {reason...}'
@@ -1639,12 +1639,12 @@
     - node: 'journalctl -u docker -n 50 --no-pager'
       en: its last lines
       zh: 最近的日志
-  sample:
+  samples:
     - 'failed to start daemon: Error initializing network controller: Error creating default "bridge" network: Failed to program NAT chain'
 
 - id: docker-thin-pool-full
   severity: critical
-  says: 'Thin Pool has {free} free {kind} blocks which is less than minimum required'
+  patterns: 'Thin Pool has {free} free {kind} blocks which is less than minimum required'
   en:
     title: 'Docker''s storage pool on the node is full'
     why: With devicemapper, images and containers share a pool of their own. `df` does not show it.
@@ -1657,12 +1657,12 @@
     - node: docker info | grep Space
       en: how much is left
       zh: 剩余空间
-  sample:
+  samples:
     - 'devmapper: Thin Pool has 14237 free data blocks which is less than minimum required 14591 free data blocks. Create more free space in thin pool or use dm.min_free_space option to change behavior'
 
 - id: docker-address-pools-used
   severity: critical
-  says:
+  patterns:
     - 'could not find an available, non-overlapping IPv4 address pool'
     - 'all predefined address pools have been fully subnetted'
   en:
@@ -1677,12 +1677,12 @@
     - run: docker network ls
       en: which networks there are
       zh: 现有的网络
-  sample:
+  samples:
     - 'Error response from daemon: could not find an available, non-overlapping IPv4 address pool among the defaults to assign to the network'
 
 - id: wsl-no-tap
   severity: critical
-  says:
+  patterns:
     - 'opening tap interface: no such file or directory'
     - 'creating tap device {device} failed: no such file or directory'
   en:
@@ -1693,12 +1693,12 @@
     title: WSL 的内核缺少 TAP 网络设备，Docker Desktop 无法启动
     why: 预发布版 WSL 2.5.4 没有包含该模块。
     fix: 执行 `wsl --update` 和 `wsl --shutdown`，再重新启动。
-  sample:
+  samples:
     - '[init][E] FATAL: initializing TAP AF_VSOCK: opening tap interface: no such file or directory'
 
 - id: node-program-missing
   severity: critical
-  says: 'nsenter: failed to execute {program}: No such file or directory'
+  patterns: 'nsenter: failed to execute {program}: No such file or directory'
   en:
     title: 'the program {program} is missing on the node, and pods there get no network'
     why: The kubelet needs it to read the address of each pod.
@@ -1711,12 +1711,12 @@
     - node: 'command -v ip nsenter'
       en: whether they are there
       zh: 这些程序是否存在
-  sample:
+  samples:
     - 'NetworkPlugin cni failed on the status hook for pod "web-1_shop": Unexpected command output nsenter: failed to execute ip: No such file or directory'
 
 - id: iptables-chain-gone
   severity: critical
-  says:
+  patterns:
     - 'iptables: No chain/target/match by that name'
     - 'iptables failed: … No chain/target/match by that name'
     - 'CHAIN_ADD failed (No such file or directory)'
@@ -1729,15 +1729,15 @@
     title: '节点防火墙缺少程序所依赖的链或内核模块'
     why: firewalld 或其他工具重启后清除了 Docker 或 kube-proxy 的规则，或者缺少内核模块。
     fix: '重启拥有该链的程序（Docker、kube-proxy）；其他防火墙工具每次重启后也要如此。如果是 Istio 的 Init 容器，请在节点上加载内核模块 xt_REDIRECT、xt_owner 和 iptable_nat。'
-  sample:
+  samples:
     - 'iptables failed: iptables --wait -t nat -A DOCKER -p tcp -d 0/0 --dport 8080 -j DNAT: iptables: No chain/target/match by that name.'
 
 # systemd.
 
 - id: systemd-exec-missing
   severity: critical
-  rule: node-service-ends
-  says:
+  superseded_by: node-service-ends
+  patterns:
     - 'Failed at step EXEC spawning {program}: No such file or directory'
     - 'Failed to locate executable {program}: No such file or directory'
     - 'status=203/EXEC'
@@ -1749,17 +1749,17 @@
     title: 服务无法启动：其程序不存在或不可执行
     why: ExecStart 中的路径不存在、缺少执行权限，或适用于其他 CPU 架构。
     fix: 安装对应的软件包，或修正单元中的路径，然后执行 `systemctl daemon-reload` 并重启服务。
-  sample:
+  samples:
     - 'kubelet.service: Failed at step EXEC spawning /usr/bin/kubelet: No such file or directory'
 
 - id: systemd-unit-missing
   severity: critical
-  says:
+  patterns:
     - 'Unit {unit} could not be found'
     - 'Unit {unit} not found'
     - 'Failed to start {unit}: Unit {unit_again} not found'
     - 'Failed to restart {unit}: Unit {unit_again} not found'
-  not: [bird.service]
+  unless: [bird.service]
   en:
     title: this machine has no service {unit}
     why: 'The package is not installed, or the service has another name here: k3s, RKE2, microk8s and k0s have no kubelet service of their own.'
@@ -1772,12 +1772,12 @@
     - node: 'systemctl list-units --type=service ''k*'' ''rke2*'' ''snap.microk8s*'' ''containerd*'' --all --no-pager'
       en: which services there are
       zh: 现有的服务
-  sample:
+  samples:
     - 'Unit kubelet.service could not be found.'
 
 - id: systemd-unit-masked
   severity: warning
-  says:
+  patterns:
     - 'Unit {unit} is masked'
     - 'Failed to start {unit}: Unit {unit_again} is masked'
   en:
@@ -1788,12 +1788,12 @@
     title: 服务 {unit} 已被屏蔽，systemd 不能启动它
     why: 有人或某个软件包用 `systemctl mask` 锁定了它。
     fix: 先弄清原因；如需恢复，执行 `systemctl unmask` 加服务名称。
-  sample:
+  samples:
     - 'Failed to start docker.service: Unit docker.service is masked.'
 
 - id: systemd-oom-kill
   severity: critical
-  says:
+  patterns:
     - '{unit}: Failed with result ''oom-kill'''
     - '{unit}: A process of this unit has been killed by the OOM killer'
   en:
@@ -1808,13 +1808,13 @@
     - node: 'journalctl -k --no-pager -n 200 | grep -i -e oom -e ''killed process'''
       en: what the kernel killed
       zh: 内核终止了什么
-  sample:
+  samples:
     - 'containerd.service: Failed with result ''oom-kill''.'
 
 - id: systemd-start-limit
   severity: critical
-  rule: node-service-ends
-  says:
+  superseded_by: node-service-ends
+  patterns:
     - '{unit}: Start request repeated too quickly'
     - '{unit}: Failed with result ''start-limit-hit'''
     - '{unit}: Scheduled restart job, restart counter is at {count}'
@@ -1830,12 +1830,12 @@
     - node: 'journalctl -u {unit} -n 50 --no-pager'
       en: why it fails
       zh: 失败原因
-  sample:
+  samples:
     - 'kubelet.service: Start request repeated too quickly.'
 
 - id: systemd-start-timeout
   severity: critical
-  says:
+  patterns:
     - '{unit}: start operation timed out. Terminating'
     - '{unit}: Failed with result ''timeout'''
   en:
@@ -1850,13 +1850,13 @@
     - node: 'journalctl -u {unit} -n 50 --no-pager'
       en: what it waits for
       zh: 它在等待什么
-  sample:
+  samples:
     - 'k3s.service: start operation timed out. Terminating.'
 
 - id: systemd-job-failed
   severity: critical
-  rule: node-service-ends
-  says:
+  superseded_by: node-service-ends
+  patterns:
     - 'Job for {unit} failed because {reason...}'
     - 'Dependency failed for {unit}'
     - '{unit}: Job {job}/start failed with result ''dependency'''
@@ -1872,12 +1872,12 @@
     - node: 'journalctl -u {unit} -n 50 --no-pager'
       en: why it fails
       zh: 失败原因
-  sample:
+  samples:
     - 'Job for kubelet.service failed because the control process exited with error code.'
 
 - id: systemd-changed-on-disk
   severity: info
-  says: 'changed on disk. Run ''systemctl daemon-reload'' to reload units'
+  patterns: 'changed on disk. Run ''systemctl daemon-reload'' to reload units'
   en:
     title: the service's configuration was edited, and systemd has not read it yet
     why: Until then the old settings hold.
@@ -1886,12 +1886,12 @@
     title: 服务的配置已修改，但 systemd 尚未重新读取
     why: 在此之前，旧设置仍然有效。
     fix: 执行 `systemctl daemon-reload`，然后重启服务。
-  sample:
+  samples:
     - 'Warning: The unit file, source configuration file or drop-ins of kubelet.service changed on disk. Run ''systemctl daemon-reload'' to reload units.'
 
 - id: systemd-none
   severity: warning
-  says:
+  patterns:
     - 'System has not been booted with systemd as init system'
     - 'Failed to connect to bus: No such file or directory'
     - 'Failed to get D-Bus connection: Operation not permitted'
@@ -1903,15 +1903,15 @@
     title: 此处没有 systemd，`systemctl` 无法使用
     why: 常见于容器内部或 WSL。
     fix: 直接启动程序，或在真正的主机上运行；在 WSL 中可在 /etc/wsl.conf 中启用 systemd。
-  sample:
+  samples:
     - 'System has not been booted with systemd as init system (PID 1). Can''t operate.'
 
 # The kernel: memory and CPU.
 
 - id: kernel-oom-container
   severity: critical
-  rule: exit-137-oom
-  says:
+  superseded_by: exit-137-oom
+  patterns:
     - 'Memory cgroup out of memory: Killed process {pid} ({process})'
     - 'Memory cgroup out of memory: Kill process {pid} ({process})'
     - 'oom-kill:constraint=CONSTRAINT_MEMCG … task={process},pid='
@@ -1927,18 +1927,18 @@
     - run: 'kubectl get pods -A'
       en: which pod was killed (OOMKilled)
       zh: 哪个 Pod 被终止（OOMKilled）
-  sample:
+  samples:
     - 'Memory cgroup out of memory: Killed process 23711 (java) total-vm:4194304kB, anon-rss:1048576kB, file-rss:0kB, shmem-rss:0kB, UID:1000 pgtables:2048kB oom_score_adj:968'
 
 - id: kernel-oom-node
   severity: critical
-  sign: oom-killed-node
-  rule: exit-137-node-oom
-  says:
+  signal: oom-killed-node
+  superseded_by: exit-137-node-oom
+  patterns:
     - 'Out of memory: Killed process {pid} ({process})'
     - 'Out of memory: Kill process {pid} ({process})'
     - 'oom-kill:constraint=CONSTRAINT_NONE … task={process},pid='
-  not: ['Memory cgroup']
+  unless: ['Memory cgroup']
   en:
     title: the node ran out of memory, and the kernel killed {process|a process}
     why: The machine's memory was used up, not the limit of one container; the victim need not be the culprit.
@@ -1951,13 +1951,13 @@
     - run: 'kubectl top pods -A --sort-by=memory'
       en: which pods use most
       zh: 哪些 Pod 占用最多
-  sample:
+  samples:
     - 'Out of memory: Killed process 23711 (java) total-vm:4194304kB, anon-rss:1048576kB, file-rss:0kB, shmem-rss:0kB, UID:1000 pgtables:2048kB oom_score_adj:0'
 
 - id: kernel-invoked-oom
   severity: warning
-  rule: exit-137-oom exit-137-node-oom
-  says: '{process} invoked oom-killer'
+  superseded_by: [exit-137-oom, exit-137-node-oom]
+  patterns: '{process} invoked oom-killer'
   en:
     title: memory ran out when {process} asked for more, so the kernel looks for a process to kill
     why: This process only asked at that moment; the lines below name the one that was killed.
@@ -1966,12 +1966,12 @@
     title: '{process} 申请内存时内存已耗尽，内核正在选择要终止的进程'
     why: 它只是恰好在此时申请内存；后面的日志会指出被终止的进程。
     fix: 查看以 “Killed process” 或 “oom-kill:” 开头的行。
-  sample:
+  samples:
     - 'java invoked oom-killer: gfp_mask=0xcc0(GFP_KERNEL), order=0, oom_score_adj=968'
 
 - id: kernel-soft-lockup
   severity: critical
-  says:
+  patterns:
     - 'soft lockup - CPU#{cpu} stuck for {time}'
     - 'Watchdog detected hard LOCKUP on cpu {cpu}'
     - 'self-detected stall on CPU'
@@ -1989,12 +1989,12 @@
     - node: 'vmstat 1 5'
       en: 'the column st: time that the host took away'
       zh: st 列：被宿主机占用的时间
-  sample:
+  samples:
     - 'watchdog: BUG: soft lockup - CPU#3 stuck for 23s! [kworker/3:1:4711]'
 
 - id: kernel-task-blocked
   severity: critical
-  says: 'task {task} blocked for more than {seconds} seconds'
+  patterns: 'task {task} blocked for more than {seconds} seconds'
   en:
     title: processes on the node hang, since they wait for a disk or network file system
     why: 'One of them is {task}. The storage is overloaded or does not answer, for instance an NFS server that is gone.'
@@ -2007,12 +2007,12 @@
     - node: 'cat /proc/pressure/io'
       en: how much time is lost waiting for disks
       zh: 等待磁盘所耗的时间
-  sample:
+  samples:
     - 'INFO: task jbd2/dm-0-8:412 blocked for more than 120 seconds.'
 
 - id: kernel-allocation-failed
   severity: warning
-  says:
+  patterns:
     - 'page allocation failure: order:{order}'
     - 'SLUB: Unable to allocate memory on node'
   en:
@@ -2027,12 +2027,12 @@
     - node: 'free -m'
       en: how much memory is left
       zh: 剩余内存
-  sample:
+  samples:
     - 'kswapd0: page allocation failure: order:4, mode:0x40d0'
 
 - id: kernel-panic
   severity: critical
-  says: 'Kernel panic - not syncing: {reason...}'
+  patterns: 'Kernel panic - not syncing: {reason...}'
   en:
     title: 'the machine crashed: {reason}'
     why: Its pods move to other nodes after some minutes.
@@ -2045,12 +2045,12 @@
     - run: 'kubectl get nodes'
       en: whether the node is back
       zh: 节点是否已恢复
-  sample:
+  samples:
     - 'Kernel panic - not syncing: Fatal exception in interrupt'
 
 - id: kernel-bug
   severity: critical
-  says:
+  patterns:
     - 'BUG: unable to handle kernel NULL pointer dereference'
     - 'BUG: unable to handle page fault for address'
     - 'BUG: kernel NULL pointer dereference'
@@ -2064,12 +2064,12 @@
     title: 内核或某个驱动触发了缺陷
     why: 当时运行的任务已丢失，在重启之前，主机可能不稳定。
     fix: 排空并重启该节点，更新内核；向发行版报告时附上最初几行。
-  sample:
+  samples:
     - 'BUG: unable to handle kernel NULL pointer dereference at 0000000000000008'
 
 - id: kernel-hardware
   severity: critical
-  says:
+  patterns:
     - '[Hardware Error]: {reason...}'
     - 'mce: [Hardware Error]'
     - 'EDAC {controller}: {count} CE memory read error'
@@ -2087,12 +2087,12 @@
     - node: 'journalctl -k --no-pager -n 200 | grep -i -e ''hardware error'' -e edac'
       en: which part it names
       zh: 所指的部件
-  sample:
+  samples:
     - 'mce: [Hardware Error]: Machine check events logged'
 
 - id: kernel-thermal
   severity: warning
-  says:
+  patterns:
     - 'Core temperature above threshold, cpu clock throttled'
     - 'Package temperature above threshold, cpu clock throttled'
   en:
@@ -2103,12 +2103,12 @@
     title: CPU 过热，正在自动降频
     why: 散热不足：风扇故障、积尘或环境温度过高。
     fix: 检查主机的风扇和通风。
-  sample:
+  samples:
     - 'CPU0: Core temperature above threshold, cpu clock throttled (total events = 12)'
 
 - id: kernel-files-limit
   severity: critical
-  says: 'VFS: file-max limit {limit} reached'
+  patterns: 'VFS: file-max limit {limit} reached'
   en:
     title: the whole node has reached its limit of open files ({limit})
     why: Every program on it now fails to open files or connections.
@@ -2121,12 +2121,12 @@
     - node: 'cat /proc/sys/fs/file-nr'
       en: open files, and the limit
       zh: 打开的文件数及上限
-  sample:
+  samples:
     - 'VFS: file-max limit 1048576 reached'
 
 - id: kernel-nvidia-xid
   severity: critical
-  says:
+  patterns:
     - 'NVRM: Xid (PCI:{device}): {code}, {reason...}'
     - 'NVRM: Xid (PCI:{device}): {code}'
     - 'XidCriticalError: Xid={code} on Device={device}; marking device as unhealthy'
@@ -2142,14 +2142,14 @@
     - node: 'nvidia-smi -q -d ECC,PAGE_RETIREMENT'
       en: the state of the card's memory
       zh: 显存状态
-  sample:
+  samples:
     - 'NVRM: Xid (PCI:0000:3b:00): 79, pid=4711, GPU has fallen off the bus.'
 
 # The kernel: disks.
 
 - id: kernel-disk-error
   severity: critical
-  says:
+  patterns:
     - 'I/O error, dev {device}, sector {sector}'
     - 'Buffer I/O error on dev {device}, logical block {block}'
     - 'Buffer I/O error on device {device}, logical block {block}'
@@ -2161,7 +2161,7 @@
     - 'input/output error'
     - 'device offline error, dev {device}, sector {sector}'
     - 'mount {device} on … failed: No data available'
-  not: [ptmx, pts/, tty]
+  unless: [ptmx, pts/, tty]
   en:
     title: the disk {device|or volume} does not deliver its data
     why: A disk with read errors is about to fail; for a virtual or network volume the connection was lost.
@@ -2174,13 +2174,13 @@
     - node: 'lsblk'
       en: which disks and volumes are there
       zh: 现有的磁盘和卷
-  sample:
+  samples:
     - 'blk_update_request: I/O error, dev sda, sector 2048000 op 0x0:(READ)'
     - 'stat /var/lib: input/output error'
 
 - id: kernel-readonly-remount
   severity: critical
-  says:
+  patterns:
     - 'EXT4-fs ({device}): Remounting filesystem read-only'
     - 'Remounting filesystem read-only'
     - 'Aborting journal on device {device}'
@@ -2200,12 +2200,12 @@
     - node: 'grep '' ro,'' /proc/mounts'
       en: what is mounted read-only
       zh: 以只读方式挂载的内容
-  sample:
+  samples:
     - 'EXT4-fs (sda1): Remounting filesystem read-only'
 
 - id: kernel-filesystem-error
   severity: critical
-  says:
+  patterns:
     - 'EXT4-fs error (device {device}): {reason...}'
     - 'XFS ({device}): Metadata corruption detected'
     - 'XFS ({device}): Metadata I/O error'
@@ -2225,12 +2225,12 @@
     - node: 'lsblk -f'
       en: which file system it is
       zh: 是哪个文件系统
-  sample:
+  samples:
     - 'EXT4-fs error (device sda1): ext4_lookup:1785: inode #131: comm kubelet: deleted inode referenced: 4711'
 
 - id: kernel-disk-timeout
   severity: warning
-  says:
+  patterns:
     - '{device}: I/O {tag} QID {queue} timeout'
     - '{device}: controller is down; will reset'
     - '{device}: exception Emask'
@@ -2249,12 +2249,12 @@
     - node: 'cat /proc/pressure/io'
       en: how much time is lost waiting for disks
       zh: 等待磁盘所耗的时间
-  sample:
+  samples:
     - 'nvme nvme0: I/O 12 QID 3 timeout, aborting'
 
 - id: kernel-nfs-not-responding
   severity: critical
-  says:
+  patterns:
     - 'nfs: server {server} not responding, still trying'
     - 'nfs: server {server} not responding, timed out'
     - 'CIFS VFS: Server {server} has not responded'
@@ -2271,14 +2271,14 @@
     - node: 'grep -e '' nfs'' -e '' cifs'' -e '' ceph'' /proc/mounts'
       en: what is mounted from there
       zh: 从那里挂载的内容
-  sample:
+  samples:
     - 'nfs: server 10.0.0.40 not responding, still trying'
 
 # The kernel: network.
 
 - id: conntrack-full
   severity: critical
-  says:
+  patterns:
     - 'nf_conntrack: table full, dropping packet'
     - 'table full, dropping packet'
   en:
@@ -2293,12 +2293,12 @@
     - node: 'sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'
       en: entries in use, and the limit
       zh: 已用条目和上限
-  sample:
+  samples:
     - 'nf_conntrack: nf_conntrack: table full, dropping packet'
 
 - id: kernel-neighbour-table
   severity: critical
-  says:
+  patterns:
     - 'neighbor table overflow'
     - 'neighbour table overflow'
     - 'arp_cache: neighbor table overflow'
@@ -2314,12 +2314,12 @@
     - node: 'sysctl net.ipv4.neigh.default.gc_thresh3'
       en: the limit
       zh: 上限
-  sample:
+  samples:
     - 'neighbour: arp_cache: neighbor table overflow!'
 
 - id: kernel-syn-flood
   severity: info
-  says:
+  patterns:
     - 'Possible SYN flooding on port {port}. Sending cookies'
     - 'Possible SYN flooding on port {port}. Dropping request'
   en:
@@ -2330,12 +2330,12 @@
     title: 到达端口 {port} 的连接数超过程序的处理能力
     why: 很少是攻击，多半是程序过慢或等待队列过短。
     fix: 检查端口 {port} 背后的程序是否过载；调高其 backlog 和 net.core.somaxconn。
-  sample:
+  samples:
     - 'TCP: request_sock_TCP: Possible SYN flooding on port 8080. Sending cookies. Check SNMP counters.'
 
 - id: kernel-tcp-memory
   severity: critical
-  says:
+  patterns:
     - 'TCP: out of memory -- consider tuning tcp_mem'
     - 'TCP: too many orphaned sockets'
   en:
@@ -2350,18 +2350,18 @@
     - node: 'ss -s'
       en: how many connections are open
       zh: 打开的连接数
-  sample:
+  samples:
     - 'TCP: out of memory -- consider tuning tcp_mem'
 
 - id: kernel-link-down
   severity: critical
-  says:
+  patterns:
     - '{device}: Link is Down'
     - '{device}: NIC Link is Down'
     - '{device}: Lost carrier'
     - '{device}: link is not ready … carrier lost'
     - '{device}: carrier lost'
-  not: ['veth', 'cali']
+  unless: ['veth', 'cali']
   en:
     title: the network card {device} has lost its link
     why: If this is the node's main interface, the node becomes NotReady.
@@ -2374,12 +2374,12 @@
     - node: 'ip -br link'
       en: the state of each interface
       zh: 各网卡的状态
-  sample:
+  samples:
     - 'e1000e 0000:00:1f.6 eth0: NIC Link is Down'
 
 - id: kernel-nic-hangs
   severity: critical
-  says:
+  patterns:
     - 'NETDEV WATCHDOG: {device} {rest...} transmit queue'
     - 'Detected Tx Unit Hang'
     - '{device}: Reset adapter unexpectedly'
@@ -2395,12 +2395,12 @@
     - node: 'ip -s link'
       en: errors of each interface
       zh: 各网卡的错误计数
-  sample:
+  samples:
     - 'e1000e 0000:00:1f.6 eth0: Detected Hardware Unit Hang: Detected Tx Unit Hang'
 
 - id: kernel-unregister-netdevice
   severity: warning
-  says: 'unregister_netdevice: waiting for {device} to become free'
+  patterns: 'unregister_netdevice: waiting for {device} to become free'
   en:
     title: the kernel cannot remove a network interface of a pod that has ended
     why: If the line comes again and again, new pods on this node hang without a network.
@@ -2409,13 +2409,13 @@
     title: 内核无法移除已结束 Pod 的网络接口
     why: 如果该行反复出现，节点上的新 Pod 会因没有网络而卡住。
     fix: 如果几秒后消失，则没有问题；否则排空并重启节点，并更新内核。
-  sample:
+  samples:
     - 'unregister_netdevice: waiting for lo to become free. Usage count = 1'
 
 - id: kernel-noise
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'entered blocking state'
     - 'entered disabled state'
     - 'entered forwarding state'
@@ -2432,7 +2432,7 @@
     - 'oom_reaper: reaped process'
     - 'cgroup: cgroup2: unknown option'
     - 'audit: type='
-  not: ['carrier lost']
+  unless: ['carrier lost']
   en:
     title: 'harmless: the kernel notes that interfaces of pods come and go'
     why: Each pod has a virtual network card, which appears and disappears with it.
@@ -2441,14 +2441,14 @@
     title: 无害：内核记录 Pod 的网络接口创建和移除
     why: 每个 Pod 都有一个虚拟网卡，随 Pod 出现和消失。
     fix: 无需处理。
-  sample:
+  samples:
     - 'cni0: port 3(veth1a2b3c4d) entered disabled state'
 
 # The clock.
 
 - id: clock-not-synchronised
   severity: warning
-  says:
+  patterns:
     - 'Can''t synchronise: no selectable sources'
     - 'Can''t synchronise: no majority'
     - 'Timed out waiting for reply from {server}'
@@ -2470,12 +2470,12 @@
     - node: 'timedatectl'
       en: whether the clock is right and synchronised
       zh: 时钟是否准确并已同步
-  sample:
+  samples:
     - 'chronyd[812]: Can''t synchronise: no selectable sources'
 
 - id: own-host-name-unknown
   severity: critical
-  says:
+  patterns:
     - 'listen tcp: lookup {host} on … no such host'
     - 'listen tcp: lookup {host}: no such host'
   en:
@@ -2490,7 +2490,7 @@
     - node: cat /etc/hosts
       en: which names are entered
       zh: 已写入的名称
-  sample:
+  samples:
     - 'Failed to run CRI service: stream server error: listen tcp: lookup node-1 on 10.0.0.2:53: no such host'
 
 # Further faults of nodes.
@@ -2498,7 +2498,7 @@
 - id: inotify-limit
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'inotify_init: too many open files'
     - 'failed to create inotify: too many open files'
     - 'unable to create inotify watcher: too many open files'
@@ -2518,12 +2518,12 @@
     - node: 'sysctl fs.inotify'
       en: the limits in force
       zh: 当前的限制
-  sample:
+  samples:
     - 'failed to run Kubelet: inotify_init: too many open files'
 
 - id: node-host-ip-unknown
   severity: critical
-  says:
+  patterns:
     - 'host IP unknown; known addresses: [{addresses...}]'
     - 'host IP unknown; known addresses: []'
   en:
@@ -2538,13 +2538,13 @@
     - run: 'kubectl get nodes -o wide'
       en: whether the nodes have an INTERNAL-IP
       zh: 节点是否有 INTERNAL-IP
-  sample:
+  samples:
     - 'Error: host IP unknown; known addresses: []'
 
 - id: kubelet-root-cgroup
   severity: critical
   fatal: true
-  says: 'root container [{group}] doesn''t exist'
+  patterns: 'root container [{group}] doesn''t exist'
   en:
     title: the kubelet does not find the node's control groups (cgroups)
     why: They were not set up again after a restart, a controller is disabled in the kernel, or kubelet and runtime use different cgroup drivers.
@@ -2557,14 +2557,14 @@
     - node: 'cat /sys/fs/cgroup/cgroup.controllers; grep -i cgroup /var/lib/kubelet/config.yaml'
       en: which controllers there are, and the driver of the kubelet
       zh: 可用的控制器，以及 kubelet 的驱动
-  sample:
+  samples:
     - 'root container [kubepods] doesn''t exist'
 - id: systemd-exited
   severity: critical
   fatal: true
-  sign: systemd-unit-failed
-  rule: node-service-ends kubelet-config-missing kubelet-swap-on kubelet-unknown-flag kubelet-cgroup-driver-mismatch kubelet-client-cert-expired node-runtime-down
-  says:
+  signal: systemd-unit-failed
+  superseded_by: [node-service-ends, kubelet-config-missing, kubelet-swap-on, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
+  patterns:
     - '{unit}: Main process exited, code=exited, status={status}/'
     - '{unit}: Main process exited, code=killed, status={status}/'
     - '{unit}: Main process exited, code=dumped, status={status}/'
@@ -2583,12 +2583,12 @@
     - node: 'journalctl -u {unit} -n 50 --no-pager'
       en: its last lines
       zh: 最近的日志
-  sample:
+  samples:
     - 'containerd.service: Main process exited, code=exited, status=1/FAILURE'
 
 - id: kernel-segfault
   severity: warning
-  says:
+  patterns:
     - 'segfault at {address} ip {ip} sp {sp} error {code} in {library}'
     - 'segfault at {address} ip'
     - 'traps: … general protection'
@@ -2604,14 +2604,14 @@
     - run: 'kubectl get pods -A'
       en: which pod restarted
       zh: 哪个 Pod 重启过
-  sample:
+  samples:
     - 'worker[23711]: segfault at 0 ip 00007f3c2a1b4c52 sp 00007ffd4a6f6e30 error 4 in libc.so.6[7f3c2a128000+195000]'
 
 - id: kernel-disk-full-node
   severity: critical
-  rule: etcd-crashloop etcd-nospace-alarm
-  by: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
-  says: 'no space left on device'
+  superseded_by: [etcd-crashloop, etcd-nospace-alarm]
+  programs: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
+  patterns: 'no space left on device'
   en:
     title: a disk of this node is full
     why: Images, container logs, emptyDir volumes or other files took the last space (or the last inodes).
@@ -2624,14 +2624,14 @@
     - node: 'df -h; df -i'
       en: which file system is full, by space and by inodes
       zh: 哪个文件系统已满（空间和 inode）
-  sample:
+  samples:
     - 'write /var/lib/kubelet/pods/0f7a/volumes/x: no space left on device'
 
 - id: filesystem-full
   severity: warning
-  by: [df]
-  program: known
-  says:
+  programs: [df]
+  requires_program: true
+  patterns:
     - 'df: {path} has used {share} of its {what}'
   en:
     title: '{path} has used {share} of its {what}'
@@ -2645,16 +2645,16 @@
     - node: 'du -xhd1 {path} | sort -h | tail'
       en: the largest directories
       zh: 最大的目录
-  sample:
+  samples:
     - 'df: /var/lib/etcd has used 100% of its space'
     - 'df: / has used 97% of its inodes'
 
 - id: service-stopped
   severity: critical
-  by: [systemctl]
-  program: known
-  rule: node-service-ends systemd-exited
-  says:
+  programs: [systemctl]
+  requires_program: true
+  superseded_by: [node-service-ends, systemd-exited]
+  patterns:
     - 'systemctl: {unit} is inactive'
     - 'systemctl: {unit} is failed'
     - 'systemctl: {unit} is activating (auto-restart)'
@@ -2670,14 +2670,14 @@
     - node: 'journalctl -u {unit} -n 50 --no-pager'
       en: its last lines
       zh: 最近的日志
-  sample:
+  samples:
     - 'systemctl: kubelet.service is inactive'
 
 - id: etcd-manifest-missing
   severity: warning
-  by: [ls]
-  program: known
-  says: 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
+  programs: [ls]
+  requires_program: true
+  patterns: 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
   en:
     title: this host has no manifest for etcd
     why: The kubelet starts etcd from `/etc/kubernetes/manifests/etcd.yaml`. The directory has that of the API server, but not this one. With an external etcd that is as it should be.
@@ -2690,12 +2690,12 @@
     - node: 'ls -l /etc/kubernetes /var/lib/etcd'
       en: whether the file was moved, and whether the data is there
       zh: 文件是否被移走，数据是否还在
-  sample:
+  samples:
     - 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
 
 - id: node-problem-detector
   severity: warning
-  says:
+  patterns:
     - 'Node condition {condition} is now: True, reason: {reason}, message: "{message...}"'
     - 'Node condition {condition} is now: True, reason: {reason}'
   en:
@@ -2710,25 +2710,25 @@
     - node: 'journalctl -k -n 100 --no-pager'
       en: what the kernel says
       zh: 内核日志
-  sample:
+  samples:
     - 'Node condition ReadonlyFilesystem is now: True, reason: FilesystemIsReadOnly, message: "Remounting filesystem read-only"'
 
 - id: node-lease-normal
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Fast updating node status as it just became ready'
     - 'Successfully registered node'
     - 'Attempting to register node'
     - 'Node was previously registered'
-  sample:
+  samples:
     - '"Fast updating node status as it just became ready"'
 
 - id: cri-dockerd-network
   severity: critical
-  sign: node-cni-not-initialised
-  rule: node-cni-not-initialised cni-none-detected coredns-pending-no-cni cni-agent-missing-on-node cni-agent-crashloop-blast api-asked-at-localhost
-  says:
+  signal: node-cni-not-initialised
+  superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast, api-asked-at-localhost]
+  patterns:
     - 'docker: network plugin is not ready: cni config uninitialized'
     - 'Couldn''t initialize network plugin'
   en:
@@ -2743,12 +2743,12 @@
     - run: 'kubectl get pods -A -o wide'
       en: whether a network plugin runs on that node
       zh: 该节点上是否运行网络插件
-  sample:
+  samples:
     - 'container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:docker: network plugin is not ready: cni config uninitialized'
 
 - id: cgroup-create-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to start transient scope unit: {reason...}'
     - 'failed to create cgroup: {reason...}'
     - 'cannot enter cgroupv2 "{path}" with domain controllers -- it is in an invalid state'
@@ -2762,12 +2762,12 @@
     title: 节点无法为 Pod 创建 cgroup：{reason|被内核拒绝}
     why: '`unit already exists` 是先前容器的残留。'
     fix: 排空并重启节点。
-  sample:
+  samples:
     - 'failed to create cgroup: unable to start unit "kubepods-pod0f7a.slice": Unit kubepods-pod0f7a.slice already exists'
 
 - id: cgroups-used-up
   severity: critical
-  says:
+  patterns:
     - 'mkdir /sys/fs/cgroup/{path}: no space left on device'
     - 'mkdir /sys/fs/cgroup/memory/{path}: cannot allocate memory'
     - 'cgroups exist and are correctly applied: … mkdir /sys/fs/cgroup/{path}: no space left on device'
@@ -2784,14 +2784,14 @@
     - node: cat /proc/cgroups
       en: 'num_cgroups of memory: tens of thousands is a leak'
       zh: memory 一行的 num_cgroups：数以万计表示泄漏
-  sample:
+  samples:
     - 'mkdir /sys/fs/cgroup/memory/kubepods/burstable/pod0f7a: no space left on device'
     - 'failed to ensure that the pod: 0f7a cgroups exist and are correctly applied: failed to create container for [kubepods besteffort pod0f7a] : mkdir /sys/fs/cgroup/memory/kubepods/besteffort/pod0f7a: cannot allocate memory'
 
 - id: cpu-manager-state
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'start cpu manager error: could not restore state from checkpoint: {reason...}'
     - 'could not restore state from checkpoint: {reason...}'
     - 'configured policy "{new}" differs from state checkpoint policy "{old}"'
@@ -2804,13 +2804,13 @@
     title: kubelet 无法启动：保存的 CPU 或内存分配状态与新配置不符
     why: 写入该文件之后，CPU 或内存管理器的策略或 CPU 数量发生了变化。
     fix: 排空节点，停止 kubelet，删除 /var/lib/kubelet/cpu_manager_state（或 memory_manager_state），然后重新启动。
-  sample:
+  samples:
     - 'start cpu manager error: could not restore state from checkpoint: configured policy "static" differs from state checkpoint policy "none", please drain this node and delete the CPU manager checkpoint file "/var/lib/kubelet/cpu_manager_state" before restarting Kubelet'
 
 - id: kubelet-port-used
   severity: critical
   fatal: true
-  says:
+  patterns:
     - 'Failed to listen and serve … listen tcp {address}: bind: address already in use'
     - 'listen tcp 0.0.0.0:10250: bind: address already'
     - 'listen tcp 127.0.0.1:10248: bind: address already'
@@ -2826,12 +2826,12 @@
     - node: 'ss -ltnp'
       en: which process has the port
       zh: 哪个进程占用了端口
-  sample:
+  samples:
     - '"Failed to listen and serve" err="listen tcp 0.0.0.0:10250: bind: address already in use"'
 
 - id: kubelet-device-plugin
   severity: info
-  says:
+  patterns:
     - 'no registered device plugin'
     - 'Unable to register device plugin'
     - 'Unable to connect to device plugin client'
@@ -2849,14 +2849,14 @@
     - run: 'kubectl get pods -A -o wide'
       en: whether the plugin runs on that node
       zh: 插件是否在该节点上运行
-  sample:
+  samples:
     - 'listAndWatch ended unexpectedly for device plugin nvidia.com/gpu with error rpc error: code = Unavailable desc = error reading from server: EOF'
 
 # Still more of nodes.
 
 - id: node-no-processes
   severity: critical
-  says:
+  patterns:
     - 'fork/exec {program}: resource temporarily unavailable'
     - 'fork/exec {program}: cannot allocate memory'
     - 'runtime: failed to create new OS thread'
@@ -2874,14 +2874,14 @@
     - node: 'ps -eo nlwp,pid,cmd --sort=-nlwp | head'
       en: which processes have most threads
       zh: 线程最多的进程
-  sample:
+  samples:
     - 'fork/exec /usr/bin/runc: resource temporarily unavailable'
 
 - id: kubelet-container-manager
   severity: critical
   fatal: true
-  rule: kubelet-swap-on kubelet-cgroup-driver-mismatch
-  says:
+  superseded_by: [kubelet-swap-on, kubelet-cgroup-driver-mismatch]
+  patterns:
     - 'Failed to start ContainerManager … err="{reason...}'
     - 'failed to start ContainerManager {reason...}'
     - 'failed to initialize top level QOS containers'
@@ -2897,12 +2897,12 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: its last lines
       zh: 最近的日志
-  sample:
+  samples:
     - '"Failed to start ContainerManager" err="failed to initialize top level QOS containers: root container [kubelet kubepods] doesn''t exist"'
 
 - id: node-slow-start
   severity: warning
-  says: 'Node not becoming ready in time after startup'
+  patterns: 'Node not becoming ready in time after startup'
   en:
     title: the node is still not Ready minutes after its kubelet started
     why: Mostly the pod network is missing, or the runtime does not answer.
@@ -2915,12 +2915,12 @@
     - run: 'kubectl get nodes'
       en: which nodes are NotReady
       zh: 哪些节点处于 NotReady
-  sample:
+  samples:
     - '"Node not becoming ready in time after startup"'
 
 - id: address-not-here
   severity: critical
-  says:
+  patterns:
     - 'listen tcp {address}: bind: cannot assign requested address'
     - 'listen udp {address}: bind: cannot assign requested address'
   en:
@@ -2935,12 +2935,12 @@
     - node: 'ip -br address'
       en: the addresses that the machine has
       zh: 本机的地址
-  sample:
+  samples:
     - 'listen tcp 10.0.0.12:2380: bind: cannot assign requested address'
 
 - id: kernel-raid-failure
   severity: critical
-  says:
+  patterns:
     - 'Disk failure on {device}, disabling device'
     - 'md/raid1:{array}: Disk failure on {device}, disabling device'
     - 'md/raid:{array}: Disk failure on {device}, disabling device'
@@ -2956,12 +2956,12 @@
     - node: 'cat /proc/mdstat'
       en: the state of the arrays
       zh: 阵列状态
-  sample:
+  samples:
     - 'md/raid1:md0: Disk failure on sdb1, disabling device.'
 
 - id: kernel-thin-pool-full
   severity: critical
-  says:
+  patterns:
     - 'device-mapper: thin: {device}: switching pool to out-of-data-space'
     - 'device-mapper: thin: {device}: no free data space available'
     - 'reached low water mark for data device: sending event'
@@ -2977,13 +2977,13 @@
     - node: 'lvs'
       en: how full the pool is
       zh: 该池的使用率
-  sample:
+  samples:
     - 'device-mapper: thin: 253:2: switching pool to out-of-data-space (queue IO) mode'
 
 - id: kernel-apparmor
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'apparmor="DENIED" operation="{operation}" … name="{file}"'
     - 'apparmor="DENIED" operation="{operation}"'
   en:
@@ -2994,13 +2994,13 @@
     title: 该节点上的 AppArmor 阻止了程序的 {operation} 操作
     why: 程序只会看到 “permission denied”。
     fix: 在 Pod 的 securityContext.appArmorProfile 中指定允许所需操作的配置文件。
-  sample:
+  samples:
     - 'audit: type=1400 audit(1762070950.123:42): apparmor="DENIED" operation="open" profile="cri-containerd.apparmor.d" name="/proc/kcore" pid=4711 comm="cat"'
 
 - id: kernel-selinux
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'avc: denied { {access...} } for'
     - 'SELinux is preventing {program} from {what...}'
   en:
@@ -3015,12 +3015,12 @@
     - node: 'ausearch -m avc -ts recent'
       en: what was refused
       zh: 被拒绝的操作
-  sample:
+  samples:
     - 'SELinux is preventing /usr/bin/nginx from read access on the file index.html.'
 
 - id: nodes-did-not-join
   severity: critical
-  says:
+  patterns:
     - 'Instances failed to join the kubernetes cluster'
     - 'NodeCreationFailure: {reason...}'
     - 'have registered; cluster may be unhealthy'
@@ -3039,12 +3039,12 @@
     - run: 'kubectl get nodes'
       en: which nodes have joined
       zh: 已加入的节点
-  sample:
+  samples:
     - 'NodeCreationFailure: Instances failed to join the kubernetes cluster'
 
 - id: directory-still-mounted
   severity: warning
-  says:
+  patterns:
     - 'unlinkat {path}: device or resource busy'
     - 'Failed to unmount mounted directory in {where}: {path}'
     - 'errors while unmounting directories in "{where}": {reason...}'
@@ -3060,13 +3060,13 @@
     - node: findmnt -l -o TARGET,SOURCE
       en: what is still mounted
       zh: 仍存在的挂载
-  sample:
+  samples:
     - 'Error: errors received during clean-up: [failed to delete /var/lib/k0s. err: unlinkat /var/lib/k0s/kubelet/pods/0f7a/volumes/kubernetes.io~projected/kube-api-access-x2x4z: device or resource busy]'
     - '[reset] Failed to unmount mounted directory in /var/lib/kubelet/: /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/data/mount'
 
 - id: aks-node-no-way-out
   severity: critical
-  says:
+  patterns:
     - 'processing extension ''vmssCSE'' … exit status=50'
     - 'OutboundConnFailVMExtensionError'
   en:
@@ -3077,12 +3077,12 @@
     title: AKS 无法配置节点：该节点无法访问外网
     why: 主机无法访问 mcr.microsoft.com（节点镜像的来源）时，脚本以 50 退出。
     fix: 检查所在子网的网络安全组、路由表、防火墙和 DNS 服务器，然后重试该操作。
-  sample:
+  samples:
     - 'VM has reported a failure when processing extension ''vmssCSE''. Error message: "Enable failed: failed to execute command: command terminated with exit status=50"'
 
 - id: aks-node-no-api-server
   severity: critical
-  says:
+  patterns:
     - 'processing extension ''vmssCSE'' … exit status=51'
     - 'processing extension ''vmssCSE'' … exit status=52'
     - 'processing extension ''vmssCSE'' … exit status=53'
@@ -3096,12 +3096,12 @@
     title: AKS 无法配置节点：该节点无法访问 API 服务器
     why: 51 表示连接被拦截；52 和 53 表示 DNS 无法解析服务器名称，多半因为自建 DNS 服务器看不到专用区域。
     fix: 放行到 API 服务器的 443 端口，或把专用 DNS 区域链接到 DNS 服务器所在的网络，然后重试该操作。
-  sample:
+  samples:
     - 'VM has reported a failure when processing extension ''vmssCSE''. Error message: "Enable failed: failed to execute command: command terminated with exit status=52"'
 
 - id: aks-node-setup-failed
   severity: critical
-  says:
+  patterns:
     - 'processing extension ''vmssCSE'' … exit status={status}'
     - 'Provisioning of VM extension vmssCSE has timed out'
   en:
@@ -3112,12 +3112,12 @@
     title: AKS 无法配置节点：脚本退出状态：{status|超时}
     why: 数字表示失败的步骤，例如 34 表示 kubelet 没有启动。
     fix: 在微软的 vmssCSE 扩展错误代码中查找该数字，或查看主机上的 /var/log/azure/cluster-provision.log。
-  sample:
+  samples:
     - 'VM has reported a failure when processing extension ''vmssCSE'' (publisher ''Microsoft.Azure.Extensions'' and type ''CustomScript''). Error message: ''Enable failed: failed to execute command: command terminated with exit status=34'
 
 - id: journal-damaged
   severity: harmless
-  says:
+  patterns:
     - 'corrupted or uncleanly shut down, renaming and replacing'
     - 'Suppressed {count} messages from'
     - 'Time has been changed'
@@ -3131,5 +3131,5 @@
     title: 无害：主机在重启后进行清理
     why: 非正常关机后，日志和文件系统会自动检查并恢复使用。
     fix: 无需处理。
-  sample:
+  samples:
     - 'systemd-journald[312]: File /var/log/journal/0f7a/system.journal corrupted or uncleanly shut down, renaming and replacing.'

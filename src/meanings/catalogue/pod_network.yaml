@@ -5,7 +5,7 @@
 
 - id: cni-calico-not-running
   severity: critical
-  says:
+  patterns:
     - 'stat /var/lib/calico/nodename: no such file or directory'
     - 'check that the calico/node container is running and has mounted /var/lib/calico'
   en:
@@ -18,15 +18,15 @@
     fix: 查看该节点上的 calico-node Pod 及其日志。
   next:
     - kubectl get pods -A -l k8s-app=calico-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e3f9c1b7a": plugin type="calico" failed (add): stat /var/lib/calico/nodename: no such file or directory: check that the calico/node container is running and has mounted /var/lib/calico/'
 
 - id: cni-calico-unauthorized
   severity: critical
-  says:
+  patterns:
     - 'error getting ClusterInformation: connection is unauthorized: Unauthorized'
     - 'error getting ClusterInformation: connection is unauthorized'
-  not: 'is forbidden'
+  unless: 'is forbidden'
   en:
     title: the API server refuses the token of the Calico plugin on this node
     why: It has expired, because calico-node hangs or does not run, or the cluster has new keys.
@@ -37,12 +37,12 @@
     fix: 重启该节点上的 calico-node Pod，它会为插件写入新的 kubeconfig。
   next:
     - kubectl get pods -A -l k8s-app=calico-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e3f9c1b7a": plugin type="calico" failed (add): error getting ClusterInformation: connection is unauthorized: Unauthorized'
 
 - id: cni-calico-locked
   severity: critical
-  says: 'Calico is currently not ready to process requests'
+  patterns: 'Calico is currently not ready to process requests'
   en:
     title: Calico's datastore is locked, so no new pod gets a network
     why: A migration or update locks it and has not ended.
@@ -53,12 +53,12 @@
     fix: 完成迁移，然后执行 `calicoctl datastore migrate unlock`。
   next:
     - kubectl get clusterinformations.crd.projectcalico.org default -o yaml
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): Calico is currently not ready to process requests'
 
 - id: cni-calico-settings-missing
   severity: critical
-  says:
+  patterns:
     - 'error getting ClusterInformation: resource does not exist: ClusterInformation(default)'
   en:
     title: Calico's own settings are not in the cluster, so no pod gets a network
@@ -70,12 +70,12 @@
     fix: 启动 calico-node。如果已改用其他网络，请在每个节点上删除 /etc/cni/net.d 中 Calico 的文件。
   next:
     - kubectl get pods -A -l k8s-app=calico-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): error getting ClusterInformation: resource does not exist: ClusterInformation(default) with error: clusterinformations.crd.projectcalico.org "default" not found'
 
 - id: cni-kubeconfig-missing
   severity: critical
-  says:
+  patterns:
     - 'stat /etc/cni/net.d/{file}kubeconfig: no such file or directory'
     - 'open /etc/cni/net.d/{file}kubeconfig: no such file or directory'
   en:
@@ -91,12 +91,12 @@
     - node: ls -l /etc/cni/net.d
       en: which plugins are configured
       zh: 配置了哪些插件
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): error building K8s client config: stat /etc/cni/net.d/calico-kubeconfig: no such file or directory'
 
 - id: cni-cilium-not-running
   severity: critical
-  says:
+  patterns:
     - 'unable to connect to Cilium agent: {reason...}'
     - 'unable to connect to Cilium daemon: {reason...}'
     - 'failed to create cilium agent client after'
@@ -111,12 +111,12 @@
     fix: 查看该节点上的 cilium Pod 及其日志。
   next:
     - kubectl get pods -A -l k8s-app=cilium -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="cilium-cni" name="cilium" failed (add): unable to connect to Cilium agent: failed to create cilium agent client after 30.000000 seconds timeout: Get "http://localhost/v1/config": dial unix /var/run/cilium/cilium.sock: connect: no such file or directory'
 
 - id: cni-flannel-not-running
   severity: critical
-  says:
+  patterns:
     - 'loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory'
     - 'open /run/flannel/subnet.env: no such file or directory'
   en:
@@ -132,12 +132,12 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR
       en: whether every node has a pod CIDR
       zh: 各节点是否有 Pod CIDR
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="flannel" failed (add): loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory'
 
 - id: cni-weave-not-running
   severity: critical
-  says:
+  patterns:
     - 'unable to allocate IP address: Post "http://127.0.0.1:6784/{path}": dial tcp 127.0.0.1:6784: connect: connection refused'
     - 'dial tcp 127.0.0.1:6784: connect: connection refused'
   en:
@@ -150,16 +150,16 @@
     fix: 查看该节点上的 weave-net Pod 及其日志。
   next:
     - kubectl get pods -n kube-system -l name=weave-net -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="weave-net" name="weave" failed (add): unable to allocate IP address: Post "http://127.0.0.1:6784/ip/8d5e3f9c1b7a": dial tcp 127.0.0.1:6784: connect: connection refused'
 
 - id: weave-peer-lost
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'connection shutting down due to error: {reason...}'
     - 'connection shutting down due to error during handshake: {reason...}'
-  not: ['connect to ourself', 'Multiple connections', 'seeded by different peers']
+  unless: ['connect to ourself', 'Multiple connections', 'seeded by different peers']
   en:
     title: 'Weave Net lost its connection to another node: {reason}'
     why: Pods on the two nodes may not reach each other. A node that was just removed or restarted is normal.
@@ -168,13 +168,13 @@
     title: Weave Net 与另一节点的连接中断：{reason}
     why: 两个节点上的 Pod 可能无法互通。如果节点刚被移除或重启，则属于正常。
     fix: 在节点之间放行 TCP 6783 和 UDP 6783-6784。
-  sample:
+  samples:
     - '->[10.0.0.12:6783|1e:96:3e:2b:11:b5(node-2)]: connection shutting down due to error: read tcp4 10.0.0.11:6783->10.0.0.12:40112: read: connection reset by peer'
 
 - id: weave-seeded-apart
   severity: critical
-  level: info
-  says: 'IP allocation was seeded by different peers'
+  matches_info: true
+  patterns: 'IP allocation was seeded by different peers'
   en:
     title: the nodes form two Weave networks that do not join, so pods on one side do not reach the other
     why: Some nodes started without reaching the others and gave out addresses of their own.
@@ -185,12 +185,12 @@
     fix: 先在所有节点之间放行 TCP 6783 和 UDP 6783-6784，否则会再次发生。然后在节点较少的一侧，逐个腾空（drain）节点，删除 /var/lib/weave/weave-netdata.db 并重启。
   next:
     - kubectl get pods -n kube-system -l name=weave-net -o wide
-  sample:
+  samples:
     - '->[10.0.0.12:6783|1e:96:3e:2b:11:b5(node-2)]: connection shutting down due to error: IP allocation was seeded by different peers (received: [1e:96:3e:2b:11:b5(node-2)], ours: [de:4a:ad:fe:82:e2])'
 
 - id: cni-antrea-not-running
   severity: critical
-  says:
+  patterns:
     - 'dial unix /var/run/antrea/cni.sock'
   en:
     title: the Antrea agent does not run on this node, so no pod there gets a network
@@ -202,12 +202,12 @@
     fix: 查看该节点上的 antrea-agent Pod 及其两个容器的日志。
   next:
     - kubectl get pods -n kube-system -l component=antrea-agent -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing dial unix /var/run/antrea/cni.sock: connect: connection refused"'
 
 - id: cni-ovn-not-running
   severity: critical
-  says:
+  patterns:
     - 'ovn-cni-server.sock: connect: connection refused'
     - 'ovn-cni-server.sock: connect: no such file or directory'
   en:
@@ -220,12 +220,12 @@
     fix: 查看该节点上的 ovnkube-node Pod 及其 ovnkube-controller 容器的日志。
   next:
     - kubectl get pods -A -l app=ovnkube-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create pod network sandbox k8s_web-0_shop: error adding pod shop_web-0 to CNI network "multus-cni-network": failed to send CNI request: Post "http://dummy/": dial unix /var/run/ovn-kubernetes/cni//ovn-cni-server.sock: connect: connection refused'
 
 - id: cni-ovn-port-slow
   severity: critical
-  says:
+  patterns:
     - 'timed out waiting for OVS port binding'
     - 'failed to get pod annotation: timed out waiting for annotations'
   en:
@@ -238,12 +238,12 @@
     fix: 如果超过十分钟仍未恢复，请查看该节点上 ovnkube-node 以及 ovnkube-control-plane 的日志。
   next:
     - kubectl get pods -A -l app=ovnkube-node -o wide
-  sample:
+  samples:
     - "Failed to create pod sandbox: rpc error: code = Unknown desc = CNI request failed with status 400: '[shop/web-0 8d5e] failed to configure pod interface: timed out waiting for OVS port binding (ovn-installed) for 0a:58:0a:80:00:05 [10.128.0.5/23]'"
 
 - id: cni-aws-not-running
   severity: critical
-  says:
+  patterns:
     - 'Error received from AddNetwork gRPC call: … dial tcp 127.0.0.1:50051: connect: connection refused'
     - 'create pod sandbox: … dial tcp 127.0.0.1:50051: connect: connection refused'
     - 'set up pod … dial tcp 127.0.0.1:50051: connect: connection refused'
@@ -259,14 +259,14 @@
     fix: 查看该节点上的 aws-node Pod 及其日志。其角色需要策略 AmazonEKS_CNI_Policy。
   next:
     - kubectl get pods -n kube-system -l k8s-app=aws-node -o wide
-  sample:
+  samples:
     - 'level=error msg="Failed to wait for IPAM daemon to complete" error="exit status 1"'
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="aws-cni" name="aws-cni" failed (add): add cmd: Error received from AddNetwork gRPC call: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp 127.0.0.1:50051: connect: connection refused"'
 
 - id: cni-aws-starting
   severity: info
-  level: info
-  says: 'Retrying waiting for IPAM-D'
+  matches_info: true
+  patterns: 'Retrying waiting for IPAM-D'
   en:
     title: aws-node waits for its own address service to start
     why: A few such lines after a start are normal. If they go on, it does not reach the API server or AWS, or its role lacks rights.
@@ -277,12 +277,12 @@
     fix: 如果持续出现，请在节点上查看 /var/log/aws-routed-eni/ipamd.log。其角色需要策略 AmazonEKS_CNI_Policy。
   next:
     - kubectl get pods -n kube-system -l k8s-app=aws-node -o wide
-  sample:
+  samples:
     - 'Retrying waiting for IPAM-D'
 
 - id: cni-azure-not-running
   severity: critical
-  says:
+  patterns:
     - 'Failed to get IP address from CNS … connection refused'
     - 'Post "http://localhost:10090/{path}": dial tcp 127.0.0.1:10090: connect: connection refused'
   en:
@@ -295,12 +295,12 @@
     fix: 查看该节点上的 azure-cns Pod 及其日志。
   next:
     - kubectl get pods -n kube-system -l k8s-app=azure-cns -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="azure-vnet" failed (add): IPAM Invoker Add failed with error: Failed to get IP address from CNS: http request failed: Post "http://localhost:10090/network/requestipconfigs": dial tcp 127.0.0.1:10090: connect: connection refused'
 
 - id: cni-multus-waits
   severity: critical
-  says:
+  patterns:
     - 'still waiting for readinessindicatorfile @ {path}'
     - 'PollImmediate error waiting for ReadinessIndicatorFile'
   en:
@@ -313,12 +313,12 @@
     fix: 查看该节点上主网络的代理及其日志。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="multus" name="multus-cni-network" failed (add): Multus: [shop/web-0/0f7a]: have you checked that your default network is ready? still waiting for readinessindicatorfile @ /run/multus/cni/net.d/10-ovn-kubernetes.conf. pollimmediate error: timed out waiting for the condition'
 
 - id: cni-multus-not-running
   severity: critical
-  says:
+  patterns:
     - 'CmdAdd (shim): failed to send CNI request: … multus.sock: connect: {reason...}'
     - 'Daemon not reachable over socketfile: … multus.sock: connect: {reason...}'
   en:
@@ -331,12 +331,12 @@
     fix: 查看该节点上的 multus Pod。如果它被 OOMKilled，请提高其内存限制。
   next:
     - kubectl get pods -A -l app=multus -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="multus-shim" name="multus-cni-network" failed (add): CmdAdd (shim): failed to send CNI request: Post "http://dummy/cni": dial unix /run/multus/multus.sock: connect: connection refused'
 
 - id: cni-istio-not-running
   severity: critical
-  says:
+  patterns:
     - 'failed to send event request: … pluginevent.sock: connect: {reason...}'
   en:
     title: the Istio CNI agent does not run on this node, so pods of the mesh get no network there
@@ -348,12 +348,12 @@
     fix: 查看该节点上的 istio-cni-node Pod。如果已不再使用 Istio，请从 /etc/cni/net.d 的文件中删除 istio-cni。
   next:
     - kubectl get pods -A -l k8s-app=istio-cni-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="istio-cni" name="istio-cni" failed (add): failed to send event request: Post "http://localhost/cmdadd": dial unix /var/run/istio-cni/pluginevent.sock: connect: connection refused'
 
 - id: cni-ztunnel-not-running
   severity: critical
-  says:
+  patterns:
     - 'unable to push CNI event … no ztunnel connection'
     - 'no ztunnel connection'
   en:
@@ -366,12 +366,12 @@
     fix: 查看该节点上的 ztunnel Pod 及其日志。
   next:
     - kubectl get pods -A -l app=ztunnel -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="istio-cni" name="istio-cni" failed (add): unable to push CNI event (status code 500): partial add error: no ztunnel connection'
 
 - id: cni-dhcp-not-running
   severity: critical
-  says:
+  patterns:
     - 'error dialing DHCP daemon: dial unix {socket}: connect: {reason...}'
     - 'error dialing DHCP daemon: {reason...}'
   en:
@@ -382,15 +382,15 @@
     title: 网络插件的 DHCP 守护进程没有在该节点上运行，Pod 无法获得地址
     why: IPAM 类型为 dhcp 的附加网络要求每个节点都运行它。
     fix: 在节点上运行 `/opt/cni/bin/dhcp daemon`，最好使用 DaemonSet 或 systemd 服务。
-  sample:
+  samples:
     - 'plugin type="macvlan" name="office" failed (add): error dialing DHCP daemon: dial unix /run/cni/dhcp.sock: connect: no such file or directory'
 
 - id: cni-token-refused
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Unauthorized'
     - 'networkPlugin cni failed to set up pod … Unauthorized'
-  not: [ClusterInformation]
+  unless: [ClusterInformation]
   en:
     title: the API server refuses the token of the network plugin {plugin|on this node}
     why: The token has expired, or the cluster has new keys.
@@ -401,12 +401,12 @@
     fix: 重启该节点上此插件的代理 Pod，它会写入新令牌。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="multus" name="multus-cni-network" failed (add): Multus: [shop/web-0/0f7a]: error getting pod: Unauthorized'
 
 - id: cni-ca-unknown
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … x509: {reason...}'
     - 'networkPlugin cni failed to set up pod … x509: {reason...}'
   en:
@@ -421,12 +421,12 @@
     - node: ls -l /etc/cni/net.d
       en: which files are there, and how old they are
       zh: 现有文件及其时间
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": x509: certificate signed by unknown authority'
 
 - id: cni-api-unreachable
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Get "https://{server}:{port}/{path}": dial tcp … i/o timeout'
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Get "https://{server}:{port}/{path}": dial tcp … connection refused'
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Get "https://{server}:{port}/{path}": dial tcp … no route to host'
@@ -440,12 +440,12 @@
     fix: 确认该节点上的 kube-proxy 正在运行，且节点本身能访问 API 服务器。
   next:
     - kubectl get pods -n kube-system -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": dial tcp 10.96.0.1:443: i/o timeout'
 
 - id: cni-through-proxy
   severity: critical
-  says:
+  patterns:
     - 'create pod sandbox: … Get "https://{server}/{path}": Service Unavailable'
     - 'create pod sandbox: … Get "https://{server}/{path}": Forbidden'
     - 'create pod sandbox: … Get "https://{server}/{path}": Bad Gateway'
@@ -463,14 +463,14 @@
     - node: systemctl show containerd --property=Environment
       en: which proxy containerd uses
       zh: containerd 使用的代理
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): error getting ClusterInformation: Get "https://10.96.0.1:443/apis/crd.projectcalico.org/v1/clusterinformations/default": Service Unavailable'
 
 # No address is left.
 
 - id: cni-node-range-full
   severity: critical
-  says:
+  patterns:
     - 'failed to allocate for range {index}: no IP addresses available in range set: {range}'
     - 'no IP addresses available in range set: {range}'
     - 'no IP addresses available in range set'
@@ -487,12 +487,12 @@
       en: one file for each address in use
       zh: 每个已用地址对应一个文件
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="flannel" failed (add): failed to delegate add: failed to allocate for range 0: no IP addresses available in range set: 10.244.1.1-10.244.1.254'
 
 - id: cni-address-taken
   severity: critical
-  says: 'requested IP address {ip} is not available in range set {range}'
+  patterns: 'requested IP address {ip} is not available in range set {range}'
   en:
     title: the address {ip}, which the pod asks for, is already given out on this node
     why: Another pod has it, or it was never released after a crash. Each address is a file in /var/lib/cni/networks.
@@ -503,12 +503,12 @@
     fix: 如果已没有 Pod 使用该地址，删除对应的文件；否则改用其他地址。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'plugin type="bridge" name="crio" failed (add): failed to allocate for range 0: requested IP address 10.85.0.4 is not available in range set 10.85.0.1-10.85.255.254'
 
 - id: cni-whereabouts-full
   severity: critical
-  says: 'Could not allocate IP in range: ip: {first} / - {last} / range: {range}'
+  patterns: 'Could not allocate IP in range: ip: {first} / - {last} / range: {range}'
   en:
     title: the extra network of the pod has no free address left in {range}
     why: Whereabouts gives out each address once in the cluster, and pods whose node died may still hold theirs.
@@ -519,12 +519,12 @@
     fix: 扩大 NetworkAttachmentDefinition 中的范围，或在对应的 IPPool 中删除已不存在的 Pod 的分配记录。
   next:
     - kubectl get ippools.whereabouts.cni.cncf.io -A -o yaml
-  sample:
+  samples:
     - 'error adding container to network "office": error at storage engine: Could not allocate IP in range: ip: 10.10.0.1 / - 10.10.0.14 / range: 10.10.0.0/28 / excludeRanges: []'
 
 - id: cni-calico-no-address
   severity: critical
-  says:
+  patterns:
     - 'failed to request IPv4 addresses: Assigned 0 out of {count} requested IPv4 addresses'
     - 'No more free affine blocks and strict affinity enabled'
     - 'no configured Calico pools'
@@ -540,12 +540,12 @@
   next:
     - kubectl get ippools.crd.projectcalico.org
     - kubectl get blockaffinities.crd.projectcalico.org
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): failed to request IPv4 addresses: Assigned 0 out of 1 requested IPv4 addresses; No more free affine blocks and strict affinity enabled'
 
 - id: cni-cilium-no-address
   severity: critical
-  says:
+  patterns:
     - 'unable to allocate IP via local cilium agent: {reason...}'
     - 'postIpamFailure {reason...}'
   en:
@@ -558,12 +558,12 @@
     fix: 减少该节点上的 Pod，或为节点分配更大的地址段、在云上使用更大的子网。
   next:
     - kubectl get ciliumnodes
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="cilium-cni" name="cilium" failed (add): unable to allocate IP via local cilium agent: [POST /ipam][502] postIpamFailure "range is full"'
 
 - id: cni-aws-no-address
   severity: critical
-  says:
+  patterns:
     - 'add cmd: failed to assign an IP address to container'
     - 'failed to assign an IP address to container'
   en:
@@ -578,12 +578,12 @@
     - run: kubectl logs -n kube-system -l k8s-app=aws-node -c aws-node --tail=50
       en: what aws-node says about addresses
       zh: aws-node 关于地址的日志
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="aws-cni" name="aws-cni" failed (add): add cmd: failed to assign an IP address to container'
 
 - id: cni-aws-subnet-full
   severity: critical
-  says:
+  patterns:
     - 'InsufficientFreeAddressesInSubnet'
     - 'InsufficientCidrBlocks'
     - "subnet doesn't seem to have enough IPs/Prefixes"
@@ -599,12 +599,12 @@
     - run: kubectl logs -n kube-system -l k8s-app=aws-node -c aws-node --tail=50
       en: which subnet it is
       zh: 是哪个子网
-  sample:
+  samples:
     - 'Failed to CreateNetworkInterface operation error EC2: CreateNetworkInterface, api error InsufficientFreeAddressesInSubnet: The specified subnet does not have enough free addresses to satisfy the request. for subnet subnet-0a1b'
 
 - id: cni-aws-config-missing
   severity: critical
-  says:
+  patterns:
     - 'eniconfigs.crd.k8s.amazonaws.com "{config}" not found'
     - 'No ENIConfig could be found for this node'
   en:
@@ -615,13 +615,13 @@
     title: 该节点找不到 {config|对应的} ENIConfig，其 Pod 无法获得地址
     why: 使用自定义网络时，每个节点都需要一个，通常以可用区命名。
     fix: 创建 ENIConfig 并指定子网和安全组，或关闭 AWS_VPC_K8S_CNI_CUSTOM_NETWORK_CFG。
-  sample:
+  samples:
     - 'Failed to get ENI config: eniconfigs.crd.k8s.amazonaws.com "eu-west-1a" not found'
     - 'No ENIConfig could be found for this node'
 
 - id: cni-aws-no-trunk
   severity: critical
-  says: 'No trunk ENI found, cannot add a pod ENI'
+  patterns: 'No trunk ENI found, cannot add a pod ENI'
   en:
     title: the node cannot give the pod its own security group, so the pod gets no network
     why: That needs a trunk interface, which many instance types do not have, among them all t types.
@@ -632,12 +632,12 @@
     fix: 让 Pod 运行在支持该功能的实例类型上，并确认 aws-node 设置了 ENABLE_POD_ENI=true。
   next:
     - kubectl get securitygrouppolicies -A
-  sample:
+  samples:
     - 'Send AddNetworkReply: No trunk ENI found, cannot add a pod ENI'
 
 - id: cni-aws-policy-agent
   severity: critical
-  says: 'add cmd: failed to setup network policy'
+  patterns: 'add cmd: failed to setup network policy'
   en:
     title: the network policy agent of this node does not answer, so no pod there gets a network
     why: It is the container aws-eks-nodeagent in the pod aws-node, and it crashes or still starts.
@@ -648,12 +648,12 @@
     fix: 查看该节点上这个容器的日志。
   next:
     - kubectl get pods -n kube-system -l k8s-app=aws-node -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="aws-cni" name="aws-cni" failed (add): add cmd: failed to setup network policy'
 
 - id: cni-azure-no-address
   severity: critical
-  says:
+  patterns:
     - 'Failed to get IP address from CNS … not enough IPs available'
     - 'AllocateIPConfig failed: not enough IPs available'
     - 'Failed to allocate address: … No available addresses'
@@ -668,13 +668,13 @@
     fix: 如果持续出现，请检查 Pod 子网的空闲地址；已满时通过新节点池增加子网。
   next:
     - kubectl get nodenetworkconfigs -A
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "4f2c": plugin type="azure-vnet" failed (add): IPAM Invoker Add failed with error: Failed to get IP address from CNS: not enough IPs available of type Pod for 8a1c, waiting on Azure CNS to allocate more'
     - 'networkPlugin cni failed to set up pod "tea-0_shop" network: Failed to allocate pool: Failed to delegate: Failed to allocate pool: No available address pools'
 
 - id: kube-ovn-subnet-full
   severity: critical
-  says:
+  patterns:
     - 'error syncing {object_name}: NoAvailableAddress'
     - 'NoAvailableAddress'
   en:
@@ -689,13 +689,13 @@
     - run: kubectl get subnets.kubeovn.io
       en: how many addresses each has left
       zh: 各子网剩余的地址数
-  sample:
+  samples:
     - 'E0512 08:14:02.113207 7 pod.go:425] error syncing ''shop/tea-0'': NoAvailableAddress, requeuing'
 
 - id: kube-ovn-no-address
   severity: critical
-  rule: kube-ovn-subnet-full
-  says:
+  superseded_by: kube-ovn-subnet-full
+  patterns:
     - 'no address allocated to pod … please see kube-ovn-controller logs to find errors'
     - 'no address allocated to pod {waiting} provider {provider}'
     - 'request ip return 500 no available ip for pod {waiting}'
@@ -712,12 +712,12 @@
       en: why it gives no address
       zh: 没有分配地址的原因
     - kubectl get subnets.kubeovn.io
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="kube-ovn" failed (add): RPC failed; request ip return 500 no address allocated to pod shop/tea-0 provider ovn, please see kube-ovn-controller logs to find errors'
 
 - id: ovs-database-unreachable
   severity: critical
-  says:
+  patterns:
     - 'sock: database connection failed ({reason...})'
     - 'unix:{socket}: database connection failed ({reason...})'
     - 'tcp:{server}: database connection failed ({reason...})'
@@ -732,16 +732,16 @@
     fix: 查看运行该数据库的 Pod（例如 ovn-central、ovnkube-db 或 ovs-ovn）及其日志。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'ovs-vsctl: unix:/var/run/openvswitch/db.sock: database connection failed (No such file or directory)'
 
 # The plugin itself.
 
 - id: cni-plugin-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to find plugin "{plugin}" in path [{path}]'
-  not: [validating CNI config]
+  unless: [validating CNI config]
   en:
     title: the network plugin {plugin} is not installed in {path} on this node
     why: Installers copy their own plugin; loopback, bridge, host-local and portmap come with the package kubernetes-cni.
@@ -754,12 +754,12 @@
     - node: ls -l /etc/cni/net.d {path}
       en: configurations and plugins on the node
       zh: 节点上的配置和插件
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="loopback" failed (add): failed to find plugin "loopback" in path [/opt/cni/bin]'
 
 - id: cni-plugin-cannot-run
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … fork/exec /opt/cni/bin/{plugin}: {reason...}'
     - 'fork/exec /opt/cni/bin/{plugin}: {reason...}'
     - 'netplugin failed with no error message: {reason...}'
@@ -775,13 +775,13 @@
     - node: ls -l /opt/cni/bin
       en: size and mode of the plugins
       zh: 插件的大小和权限
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": fork/exec /opt/cni/bin/calico: exec format error'
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="calico" failed (add): netplugin failed with no error message: signal: killed'
 
 - id: cni-version-unsupported
   severity: critical
-  says:
+  patterns:
     - 'incompatible CNI versions; config is "{wanted}", plugin supports [{known...}]'
   en:
     title: the network plugin is too old for its configuration (CNI {wanted})
@@ -795,12 +795,12 @@
     - node: grep -r cniVersion /etc/cni/net.d
       en: the version that is asked for
       zh: 配置要求的版本
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="portmap" failed (add): incompatible CNI versions; config is "1.0.0", plugin supports ["0.1.0" "0.2.0" "0.3.0" "0.3.1" "0.4.0"]'
 
 - id: cni-version-missing
   severity: critical
-  says: 'cannot convert version ["" "0.1.0" "0.2.0"] to {wanted}'
+  patterns: 'cannot convert version ["" "0.1.0" "0.2.0"] to {wanted}'
   en:
     title: a network plugin answers in the oldest format of CNI, but version {wanted} is expected
     why: Its configuration does not name a version, and plugins then assume the oldest one.
@@ -813,12 +813,12 @@
     - node: grep -r -L cniVersion /etc/cni/net.d
       en: files without a version
       zh: 没有写明版本的文件
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to get network JSON for pod sandbox k8s_web-1_shop_0f7a_0(3f6b): cannot convert version ["" "0.1.0" "0.2.0"] to 0.4.0'
 
 - id: cni-bridge-old-address
   severity: critical
-  says:
+  patterns:
     - 'failed to set bridge addr: "{bridge}" already has an IP address different from {address}'
     - '"{bridge}" already has an IP address different from {address}'
   en:
@@ -833,12 +833,12 @@
     - node: ip address show {bridge}
       en: the address that it has now
       zh: 它当前的地址
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="flannel" failed (add): failed to delegate add: failed to set bridge addr: "cni0" already has an IP address different from 10.244.1.1/24'
 
 - id: cni-calico-old-route
   severity: critical
-  says:
+  patterns:
     - 'route (Ifindex: {index}, Dst: {ip}, Scope: {scope}) already exists for an interface other than'
   en:
     title: the pod's address {ip} still has a route to an earlier pod on this node
@@ -853,12 +853,12 @@
     - node: ip route show {ip}
       en: where the route leads
       zh: 该路由指向何处
-  sample:
+  samples:
     - "error adding host side routes for interface: cali37fa4caaf94, error: route (Ifindex: 1458, Dst: 10.44.182.230/32, Scope: 253) already exists for an interface other than 'cali37fa4caaf94'"
 
 - id: cni-extra-network-missing
   severity: critical
-  says:
+  patterns:
     - 'cannot find a network-attachment-definition ({network}) in namespace ({of})'
     - 'cannot find get a network-attachment-definition ({network}) in namespace ({of})'
   en:
@@ -871,12 +871,12 @@
     fix: 在 {of} 中创建 {network}，或修正注解；其他命名空间写作 namespace/name。
   next:
     - kubectl get network-attachment-definitions -A
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="multus" name="multus-cni-network" failed (add): Multus: [shop/web-0/0f7a]: error loading k8s delegates k8s args: TryLoadPodDelegates: error in getting k8s network for pod: GetNetworkDelegates: failed getting the delegate: getKubernetesDelegate: cannot find a network-attachment-definition (macvlan-conf) in namespace (shop): network-attachment-definitions.k8s.cni.cncf.io "macvlan-conf" not found'
 
 - id: cni-extra-network-elsewhere
   severity: critical
-  says: 'namespace isolation enabled, annotation violates permission, pod is in namespace {of} but refers to target namespace {target}'
+  patterns: 'namespace isolation enabled, annotation violates permission, pod is in namespace {of} but refers to target namespace {target}'
   en:
     title: the pod may not use an extra network of the namespace {target}
     why: Multus runs with namespaceIsolation, which admits only networks of the pod's own namespace.
@@ -887,17 +887,17 @@
     fix: 在 {of} 中创建该 NetworkAttachmentDefinition，或将 {target} 加入 Multus 的 globalNamespaces。
   next:
     - kubectl get network-attachment-definitions -A
-  sample:
+  samples:
     - 'GetNetworkDelegates: namespace isolation enabled, annotation violates permission, pod is in namespace shop but refers to target namespace office'
 
 - id: cni-plugin-failed
   severity: critical
-  rule: pod-sandbox-failed
-  says:
+  superseded_by: pod-sandbox-failed
+  patterns:
     - 'plugin type="{plugin}" failed (add): {reason...}'
     - 'plugin type="{plugin}" … failed (add): {reason...}'
     - 'plugin type="{plugin}" failed (status): {reason...}'
-  not: ['setup network for sandbox', 'create pod sandbox']
+  unless: ['setup network for sandbox', 'create pod sandbox']
   en:
     title: 'the network plugin {plugin} cannot connect the pod: {reason}'
     why: The runtime tries again by itself.
@@ -906,12 +906,12 @@
     title: '网络插件 {plugin} 无法为 Pod 接入网络：{reason}'
     why: 运行时会自动重试。
     fix: 消除插件给出的原因；其配置位于节点的 /etc/cni/net.d。
-  sample:
+  samples:
     - 'plugin type="bridge" failed (add): could not add "veth1a2b" to bridge: exchange full'
 
 - id: cni-host-interface-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to lookup master "{interface}": Link not found'
   en:
     title: the node has no network interface {interface}, on which the pod's network is built
@@ -925,12 +925,12 @@
     - node: ip link
       en: which interfaces the node has
       zh: 节点上的网络接口
-  sample:
+  samples:
     - 'plugin type="macvlan" failed (add): failed to create macvlan: failed to lookup master "eth1": Link not found'
 
 - id: cni-portmap-iptables
   severity: critical
-  says:
+  patterns:
     - 'plugin type="portmap" … unable to create chain {chain}: {reason...}'
     - 'plugin type="portmap" … failed to list chains: {reason...}'
     - 'plugin type="{plugin}" … failed to locate iptables: exec: "iptables": executable file not found'
@@ -952,14 +952,14 @@
     - node: iptables -t nat -S
       en: whether iptables works at all
       zh: iptables 能否工作
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="portmap" failed (add): unable to create chain CNI-HOSTPORT-SETMARK: failed to list chains: running [/usr/sbin/iptables -t nat -S --wait]: exit status 3'
     - 'plugin type="bridge" name="bridge" failed (add): failed to locate iptables: exec: "iptables": executable file not found in $PATH'
     - 'plugin type="portmap" name="cbr0" failed (add): neither iptables nor ip6tables is usable'
 
 - id: cni-cilium-busy
   severity: warning
-  says:
+  patterns:
     - 'putEndpointIdTooManyRequests'
     - 'Cilium API client timeout exceeded'
     - 'Unable to create endpoint: context deadline exceeded'
@@ -974,12 +974,12 @@
     fix: 等待几分钟。如果持续出现，请检查该节点上 cilium Pod 的 CPU，并重启该 Pod。
   next:
     - kubectl get pods -A -l k8s-app=cilium -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="cilium-cni" name="cilium" failed (add): unable to create endpoint: [PUT /endpoint/{id}][429] putEndpointIdTooManyRequests'
 
 - id: cilium-no-iptables
   severity: warning
-  says: 'iptables modules could not be initialized'
+  patterns: 'iptables modules could not be initialized'
   en:
     title: Cilium cannot load the iptables modules of the node's kernel
     why: One of ip_tables, iptable_nat, iptable_mangle, iptable_raw and iptable_filter is missing, often since an update of the node.
@@ -992,12 +992,12 @@
     - node: lsmod
       en: which modules are loaded
       zh: 已加载的模块
-  sample:
+  samples:
     - 'level=warning msg="iptables modules could not be initialized. It probably means that iptables is not available on this system" error="could not load module iptable_raw: exit status 1"'
 
 - id: cilium-program-refused
   severity: critical
-  says:
+  patterns:
     - 'Regeneration of endpoint failed'
     - 'Error regenerating endpoint: {reason...}'
     - 'Failed to load program for host endpoint'
@@ -1010,12 +1010,12 @@
     title: Cilium 无法将 Pod 或节点的程序加载到内核
     why: 内核过旧或缺少选项，或有其他程序占用同一网卡。
     fix: 查看同一行中的错误，并对照 Cilium 的内核要求。
-  sample:
+  samples:
     - 'level=warning msg="Regeneration of endpoint failed" error="failed to compile template program: Failed to compile bpf_lxc.o: exit status 1"'
 
 - id: cilium-kernel-old
   severity: critical
-  says: 'minimal supported kernel version is {needed}; kernel version that is running is: {version}'
+  patterns: 'minimal supported kernel version is {needed}; kernel version that is running is: {version}'
   en:
     title: the node's kernel {version} is too old for Cilium
     why: Cilium ends on this node, so no pod there gets a network.
@@ -1024,12 +1024,12 @@
     title: 节点内核 {version} 对 Cilium 来说过旧
     why: Cilium 在该节点上退出，因此那里的 Pod 没有网络。
     fix: 更新节点的内核或操作系统。
-  sample:
+  samples:
     - 'kernel version: NOT OK: minimal supported kernel version is 4.9.17; kernel version that is running is: 3.10.0'
 
 - id: cilium-no-device
   severity: critical
-  says:
+  patterns:
     - 'external facing device could not be determined'
     - 'unable to determine direct routing device'
   en:
@@ -1040,13 +1040,13 @@
     title: Cilium 找不到节点的网卡
     why: Cilium 使用默认路由或节点地址所在的网卡，但没有符合条件的网卡。
     fix: 在 Cilium 的 `devices` 设置中指明网卡。
-  sample:
+  samples:
     - 'daemon creation failed: failed to detect devices: unable to determine direct routing device. Use --direct-routing-device to specify it'
     - "Host firewall's external facing device could not be determined. Use --devices to specify."
 
 - id: cilium-no-api
   severity: critical
-  says:
+  patterns:
     - 'Unable to contact k8s api-server … /api/v1/namespaces/kube-system": dial tcp {server}:{port}: {reason...}'
     - 'Unable to contact k8s api-server'
   en:
@@ -1059,12 +1059,12 @@
     fix: 将 Cilium 的 k8sServiceHost 和 k8sServicePort 设为 API 服务器自身的地址。如果使用 kube-proxy，请检查该节点上它的 Pod。
   next:
     - kubectl get pods -n kube-system -o wide
-  sample:
+  samples:
     - 'level=error msg="Unable to contact k8s api-server" error="Get \"https://10.96.0.1:443/api/v1/namespaces/kube-system\": dial tcp 10.96.0.1:443: i/o timeout" ipAddr="https://10.96.0.1:443" subsys=k8s-client'
 
 - id: cilium-tunnel-taken
   severity: critical
-  says: 'setting up device cilium_vxlan: address already in use'
+  patterns: 'setting up device cilium_vxlan: address already in use'
   en:
     title: 'Cilium does not start: another network already has a VXLAN tunnel on this node'
     why: Mostly it is flannel.1 of an earlier flannel, or of K3s, which has flannel built in.
@@ -1077,12 +1077,12 @@
     - node: ip -d link show type vxlan
       en: which tunnels the node has
       zh: 节点上有哪些隧道
-  sample:
+  samples:
     - 'failed to setup vxlan tunnel device: setting up vxlan device: creating vxlan device: setting up device cilium_vxlan: address already in use'
 
 - id: cilium-address-gone
   severity: warning
-  says: 'drop (Stale or unroutable IP)'
+  patterns: 'drop (Stale or unroutable IP)'
   en:
     title: Cilium drops packets to an address that no pod has any more
     why: For a moment that is normal when a pod is replaced. If it lasts, a program keeps an old address.
@@ -1093,20 +1093,20 @@
     fix: 如果持续出现，重启发送方程序，并使用 Service 名称而不是 Pod 地址。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'xx drop (Stale or unroutable IP) flow 0x0 to endpoint 0, ifindex 5, identity 4711->unknown: 10.0.1.2:40912 -> 10.0.2.3:53 udp'
 
 - id: cilium-drop-noise
   severity: harmless
-  says:
+  patterns:
     - 'drop (Unsupported L3 protocol)'
     - 'drop (Unsupported L2 protocol)'
-  sample:
+  samples:
     - 'xx drop (Unsupported L3 protocol) flow 0x0 to endpoint 0, ifindex 5, identity 4711->0: fe80::1 -> ff02::2 RouterSolicitation'
 
 - id: cilium-connections-full
   severity: critical
-  says: 'CT: Map insertion failed'
+  patterns: 'CT: Map insertion failed'
   en:
     title: Cilium's connection table on this node is full, so new connections fail
     why: Each open connection takes an entry.
@@ -1115,12 +1115,12 @@
     title: 该节点上 Cilium 的连接跟踪表已满，新连接失败
     why: 每个打开的连接占用一个条目。
     fix: 调大 bpf.ctTcpMax 和 bpf.ctAnyMax，或 bpf.mapDynamicSizeRatio，并找出打开大量连接的 Pod。
-  sample:
+  samples:
     - 'xx drop (CT: Map insertion failed) flow 0x0 to endpoint 0'
 
 - id: network-policy-drops
   severity: warning
-  says:
+  patterns:
     - 'drop (Policy denied)'
     - 'Policy denied DROPPED'
     - 'policy-verdict:none … DENIED'
@@ -1132,12 +1132,12 @@
     title: NetworkPolicy 不允许该连接
     why: 只要有一条策略选中某个 Pod，就只有策略列明的流量才能通过。
     fix: 如果需要该连接，按该行显示的标签和端口在策略中放行。
-  sample:
+  samples:
     - 'xx drop (Policy denied) flow 0x0 to endpoint 1234, ifindex 5, identity 4711->8899: 10.0.1.2:40912 -> 10.0.2.3:8080 tcp SYN'
 
 - id: weave-policy-drops
   severity: warning
-  says: 'connection from {source} to {target} blocked by Weave NPC'
+  patterns: 'connection from {source} to {target} blocked by Weave NPC'
   en:
     title: 'Weave drops connections to {target}'
     why: A NetworkPolicy does not allow them, or Weave does not know the pod yet, which happens shortly after its start.
@@ -1148,12 +1148,12 @@
     fix: 如果有策略选中该 Pod，请在策略中放行；如果没有策略，请重启该节点的 weave-net Pod。
   next:
     - kubectl get networkpolicies -A
-  sample:
+  samples:
     - 'UDP connection from 10.36.0.4:51220 to 10.44.0.2:53 blocked by Weave NPC.'
 
 - id: cilium-routes-and-tunnel
   severity: critical
-  says: 'auto-direct-node-routes cannot be used with tunneling'
+  patterns: 'auto-direct-node-routes cannot be used with tunneling'
   en:
     title: 'Cilium does not start: autoDirectNodeRoutes cannot be combined with tunnel mode'
     why: With a tunnel (VXLAN or Geneve) nodes need no routes to the pods of others.
@@ -1164,14 +1164,14 @@
     fix: '设置 `autoDirectNodeRoutes: false`；如果所有节点位于同一二层网络，也可以设置 `routingMode: native`。'
   next:
     - kubectl get configmap cilium-config -n kube-system -o yaml
-  sample:
+  samples:
     - 'level=fatal msg="auto-direct-node-routes cannot be used with tunneling. Packets must be routed through the tunnel device." subsys=daemon'
 
 # The sandbox.
 
 - id: sandbox-name-reserved
   severity: critical
-  says:
+  patterns:
     - 'failed to reserve sandbox name "{sandbox}": name {name} is reserved for {id}'
     - 'error reserving pod name {sandbox} for id {id}'
   en:
@@ -1184,15 +1184,15 @@
     fix: 查看最早的 FailedCreatePodSandBox 事件和该节点上的网络代理。如果都正常，请重启容器运行时。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to reserve sandbox name "web-0_shop_0f7a_0": name "web-0_shop_0f7a_0" is reserved for "8d5e3f9c1b7a"'
 
 - id: sandbox-timeout
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded'
     - 'Failed to create pod sandbox: … context deadline exceeded'
-  not: [cilium, failed to get sandbox image]
+  unless: [cilium, failed to get sandbox image]
   en:
     title: the node did not create the pod's sandbox in time
     why: The container runtime got no answer, most often from the network plugin; an overloaded disk or CPU does the same.
@@ -1204,12 +1204,12 @@
   next:
     - kubectl get pods -A -o wide
     - kubectl describe nodes
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 - id: sandbox-runtime-ended
   severity: critical
-  says:
+  patterns:
     - 'create pod sandbox: … code = Unavailable desc = transport is closing'
     - 'create pod sandbox: … code = Unavailable desc = error reading from server: EOF'
   en:
@@ -1222,12 +1222,12 @@
     fix: 偶尔一次并无害处。如果反复出现，查看该节点上容器运行时的日志。
   next:
     - node: journalctl -u containerd -u crio -n 50 --no-pager
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unavailable desc = error reading from server: EOF'
 
 - id: sandbox-disk-full
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … no space left on device'
   en:
     title: the node's disk is full, so no new pod starts there
@@ -1241,12 +1241,12 @@
     - node: df -h; df -i
       en: which disk is full, by space or inodes
       zh: 哪个磁盘的空间或 inode 已用尽
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create containerd task: mkdir /run/containerd/io.containerd.runtime.v2.task/k8s.io/8d5e: no space left on device'
 
 - id: sandbox-no-resolv-conf
   severity: critical
-  says:
+  patterns:
     - 'Failed to create pod sandbox: … open {file}resolv.conf: no such file or directory'
     - 'open /run/systemd/resolve/resolv.conf: no such file or directory'
   en:
@@ -1261,12 +1261,12 @@
     - node: systemctl status systemd-resolved
       en: whether the service runs
       zh: 该服务是否在运行
-  sample:
+  samples:
     - 'Failed to create pod sandbox: open /run/systemd/resolve/resolv.conf: no such file or directory'
 
 - id: sandbox-refused
   severity: critical
-  says:
+  patterns:
     - 'create pod sandbox: {reason...}'
     - 'create pod sandbox: … desc = {reason...}'
     - 'create pod sandbox'
@@ -1281,12 +1281,12 @@
   next:
     - kubectl describe {object}
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="kindnet" failed (add): no route'
 
 - id: sandbox-netns-gone
   severity: warning
-  says:
+  patterns:
     - 'failed to open netns "{netns}": failed to Statfs'
     - 'failed to Statfs "{netns}": no such file or directory'
     - 'failed to create network namespace for sandbox'
@@ -1300,12 +1300,12 @@
     fix: 如果 Pod 已经运行，则无需处理。如果持续出现，请重启节点的容器运行时。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'plugin type="calico" failed (add): failed to open netns "/var/run/netns/cni-5a1c": failed to Statfs "/var/run/netns/cni-5a1c": no such file or directory'
 
 - id: sandbox-changed
   severity: info
-  says:
+  patterns:
     - 'Pod sandbox changed, it will be killed and re-created'
   en:
     title: the pod's sandbox ended, so the pod starts again with a new network address
@@ -1317,14 +1317,14 @@
     fix: Pod 正常运行时无需处理。如果反复出现，请查看 FailedCreatePodSandBox 事件。
   next:
     - kubectl get events{all} --field-selector reason=FailedCreatePodSandBox
-  sample:
+  samples:
     - 'Pod sandbox changed, it will be killed and re-created.'
 
 # What the agents log.
 
 - id: calico-starting
   severity: info
-  says:
+  patterns:
     - 'Readiness probe failed: … calico/node is not ready: felix is not ready: {reason...}'
     - 'Liveness probe failed: … calico/node is not ready: felix is not ready: {reason...}'
     - 'calico/node is not ready: felix is not ready: {reason...}'
@@ -1340,12 +1340,12 @@
     fix: calico-node 已就绪时无需处理，否则请查看其日志。
   next:
     - kubectl get pods -A -l k8s-app=calico-node -o wide
-  sample:
+  samples:
     - 'Readiness probe failed: calico/node is not ready: felix is not ready: Get "http://localhost:9099/readiness": dial tcp 127.0.0.1:9099: connect: connection refused'
 
 - id: calico-iptables-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to program iptables, loading diags before panic. error={reason...}'
     - 'Failed to program iptables, loading diags before panic'
     - 'Failed to list routing rules, retrying... error=operation not supported'
@@ -1361,13 +1361,13 @@
     - node: iptables-save | head
       en: whether iptables works at all
       zh: iptables 能否工作
-  sample:
+  samples:
     - 'Failed to program iptables, loading diags before panic. error=exit status 1 ipVersion=0x4 table="nat"'
 
 - id: calico-usage-report
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Failed to report usage/get deprecation warnings'
   en:
     title: 'harmless: Calico could not send its usage report'
@@ -1377,14 +1377,14 @@
     title: 无害：Calico 未能发送使用情况报告
     why: 网络功能不受影响。
     fix: 无需处理。
-  sample:
+  samples:
     - 'Failed to report usage/get deprecation warnings. error=Get https://usage.projectcalico.org/UsageCheck/calicoVersionCheck?size=3: x509: failed to load system roots and no roots provided'
 
 - id: calico-no-bgp
   severity: critical
-  sign: bgp-not-established
-  rule: bgp-not-established
-  says:
+  signal: bgp-not-established
+  superseded_by: bgp-not-established
+  patterns:
     - 'BIRD is not ready: BGP not established with {peers...}'
     - 'bird: Mesh_{peers}: Socket error: No route to host'
   en:
@@ -1398,13 +1398,13 @@
   next:
     - kubectl get nodes -o wide
     - kubectl get pods -A -l k8s-app=calico-node -o wide
-  sample:
+  samples:
     - 'Readiness probe failed: calico/node is not ready: BIRD is not ready: BGP not established with 10.0.0.13,10.0.0.14'
 
 - id: calico-rpf-loose
   severity: critical
-  level: info
-  says: 'Kernel''s RPF check is set to ''loose'' … This would allow endpoints to spoof'
+  matches_info: true
+  patterns: 'Kernel''s RPF check is set to ''loose'' … This would allow endpoints to spoof'
   en:
     title: 'calico-node ends: the node''s rp_filter is 2 (loose)'
     why: With it pods could use false source addresses, which Calico does not accept unless told so. Ubuntu 20.04 sets it.
@@ -1417,12 +1417,12 @@
     - node: sysctl net.ipv4.conf.all.rp_filter
       en: the present value
       zh: 当前值
-  sample:
+  samples:
     - 'Kernel''s RPF check is set to ''loose''.  This would allow endpoints to spoof their IP address.'
 
 - id: calico-typha-unreachable
   severity: critical
-  says:
+  patterns:
     - 'Failed to connect to Typha'
   en:
     title: Calico on this node does not reach Typha, its link to the API server
@@ -1434,12 +1434,12 @@
     fix: 在节点之间放行 TCP 5473 端口，并检查 calico-typha Pod。
   next:
     - kubectl get pods -A -l k8s-app=calico-typha -o wide
-  sample:
+  samples:
     - 'Failed to connect to Typha, giving up after timeout'
 
 - id: calico-address-conflict
   severity: critical
-  says:
+  patterns:
     - "Calico node '{other}' is already using the IPv4 address {ip}"
   en:
     title: 'two Calico nodes claim the address {ip}: this one and {other}'
@@ -1451,12 +1451,12 @@
     fix: 如果 {other} 已不存在，请删除旧的节点对象；否则将 IP_AUTODETECTION_METHOD 设为正确的接口。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - "startup/startup.go 983: Calico node 'node-2' is already using the IPv4 address 10.0.0.12."
 
 - id: calico-unknown-peer
   severity: warning
-  says: 'Unexpected connect from unknown address {address}'
+  patterns: 'Unexpected connect from unknown address {address}'
   en:
     title: '{address} wants a BGP session, but is not configured as a peer'
     why: Often it is a node whose calico-node took the address of another interface.
@@ -1465,12 +1465,12 @@
     title: '{address} 请求建立 BGP 会话，但未配置为对等体'
     why: 常见情况是某个节点的 calico-node 选用了另一块网卡的地址。
     fix: 与 `calicoctl get nodes -o wide` 中的地址对照。如果节点有多块网卡，设置 IP_AUTODETECTION_METHOD。
-  sample:
+  samples:
     - 'bird: BGP: Unexpected connect from unknown address 10.2.0.1 (port 40912)'
 
 - id: calico-no-interface
   severity: critical
-  says:
+  patterns:
     - 'Unable to auto-detect an IPv4 address'
     - "Couldn't autodetect an IPv4 address"
   en:
@@ -1483,12 +1483,12 @@
     fix: 改为每个节点都有的接口，或设为 `kubernetes-internal-ip`，即使用 Node 对象中的地址。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - 'Unable to auto-detect an IPv4 address using interface regexes [eth.*]: no valid host interfaces found'
 
 - id: flannel-no-subnet
   severity: critical
-  says: 'failed to acquire lease: node "{node}" pod cidr not assigned'
+  patterns: 'failed to acquire lease: node "{node}" pod cidr not assigned'
   en:
     title: 'flannel ends: its node has no address range for pods (podCIDR)'
     why: The controller manager hands out these ranges only with --allocate-node-cidrs and --cluster-cidr.
@@ -1501,12 +1501,12 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR
       en: which nodes have a range
       zh: 哪些节点有地址段
-  sample:
+  samples:
     - 'Error registering network: failed to acquire lease: node "node-1" pod cidr not assigned'
 
 - id: flannel-no-interface
   severity: critical
-  says:
+  patterns:
     - 'Failed to find any valid interface to use: {reason...}'
     - Failed to find interface to use that matches the interfaces and/or regexes provided
   en:
@@ -1521,13 +1521,13 @@
     - node: 'ip route; ip -br address'
       en: the default route and the interfaces
       zh: 默认路由和网卡
-  sample:
+  samples:
     - 'Failed to find any valid interface to use: failed to get default interface: unable to find default route'
     - Failed to find interface to use that matches the interfaces and/or regexes provided
 
 - id: flannel-old-address
   severity: critical
-  says: 'has incompatible addresses. Remove additional addresses and try again'
+  patterns: 'has incompatible addresses. Remove additional addresses and try again'
   en:
     title: flannel's interface still has an address of an earlier pod range, so flannel does not start
     why: The node joined again or the range was changed, and the interface was not removed.
@@ -1540,12 +1540,12 @@
     - node: ip address show flannel.1
       en: the addresses that it has
       zh: 该接口现有的地址
-  sample:
+  samples:
     - 'Error registering network: failed to configure interface flannel.1: failed to ensure address of interface flannel.1: link has incompatible addresses. Remove additional addresses and try again'
 
 - id: flannel-no-vxlan
   severity: critical
-  says:
+  patterns:
     - 'Error registering network: operation not supported'
     - 'failed to create vxlan interface: operation not supported'
     - 'flannel exited: operation not supported'
@@ -1561,13 +1561,13 @@
     - node: modprobe vxlan
       en: whether the kernel has the module
       zh: 内核是否有该模块
-  sample:
+  samples:
     - 'Error registering network: operation not supported'
 
 - id: network-no-pod-cidr
   severity: critical
-  rule: node-pod-cidr-missing
-  says:
+  superseded_by: node-pod-cidr-missing
+  patterns:
     - 'required IPv4 PodCIDR not available'
     - 'Failed to get pod CIDR from node spec'
     - 'node.Spec.PodCIDR not set for node: {node}'
@@ -1585,12 +1585,12 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR
       en: which nodes have a range
       zh: 哪些节点有地址段
-  sample:
+  samples:
     - 'level=warning msg="Waiting for k8s node information" error="required IPv4 PodCIDR not available" subsys=k8s'
 
 - id: flannel-no-config
   severity: critical
-  says:
+  patterns:
     - 'Couldn''t fetch network config: {reason...}'
     - 'Failed to retrieve network config: {reason...}'
     - 'Failed to create SubnetManager: {reason...}'
@@ -1603,12 +1603,12 @@
     title: flannel 无法读取配置，节点没有 Pod 网络
     why: 它的说明：{reason}。flannel 从 API 服务器读取配置，或从 etcd 的键 /coreos.com/network/config 读取。
     fix: 如果在 Pod 中运行，应用对应版本的 kube-flannel.yml（包含其角色）；如果使用 etcd，写入该键。旧版 flannel 通过 v2 API 读取，etcd 3.4 和 3.5 需要 --enable-v2 才提供该 API。
-  sample:
+  samples:
     - 'Couldn''t fetch network config: 100: Key not found (/coreos.com) [4]'
 
 - id: flannel-wrong-range
   severity: critical
-  says:
+  patterns:
     - 'specified in the flannel net config doesn''t contain "{range}" PodCIDR of the "{node}" node'
   en:
     title: the pod range {range} of {node} is outside flannel's network
@@ -1620,12 +1620,12 @@
     fix: 把 ConfigMap kube-flannel-cfg 中的 Network 改为集群的 Pod 地址段，并重启 flannel Pod。
   next:
     - kubectl get configmap -A -l app=flannel -o yaml
-  sample:
+  samples:
     - 'subnet "10.244.0.0/16" specified in the flannel net config doesn''t contain "10.42.1.0/24" PodCIDR of the "node-1" node'
 
 - id: flannel-no-br-netfilter
   severity: critical
-  says:
+  patterns:
     - 'Failed to check br_netfilter: {reason...}'
     - 'stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory'
   en:
@@ -1640,17 +1640,17 @@
     - node: lsmod
       en: which modules are loaded
       zh: 已加载的模块
-  sample:
+  samples:
     - 'Failed to check br_netfilter: stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory'
 
 - id: aws-node-no-api
   severity: critical
-  says:
+  patterns:
     - 'Failed to check API server connectivity: {reason...}'
     - 'Unable to reach API Server, Get "{url}": {reason...}'
     - 'Unable to reach API Server, {reason...}'
     - 'error communicating with apiserver'
-  by: [aws-node, aws-vpc, ipamd]
+  programs: [aws-node, aws-vpc, ipamd]
   en:
     title: aws-node does not reach the API server, so the node gives out no pod addresses
     why: 'Its Service address does not work: kube-proxy does not run on the node, or a security group blocks port 443.'
@@ -1661,5 +1661,5 @@
     fix: 检查该节点上的 kube-proxy，以及节点与控制平面之间的安全组。
   next:
     - kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide
-  sample:
+  samples:
     - 'Unable to reach API Server, Get "https://10.100.0.1:443/version?timeout=5s": context deadline exceeded'

@@ -33,8 +33,8 @@
 
 - id: host-unknown
   severity: warning
-  rule: sts-service-name
-  says:
+  superseded_by: sts-service-name
+  patterns:
     - 'getaddrinfo(host=''{host}'', err=4): Domain name not found'
     - 'could not resolve address ''{host}'''
     - 'lookup {host} on … no such host'
@@ -72,7 +72,7 @@
     - 'UnknownHostException'
     - 'getaddrinfo: Name or service not known'
     - 'getaddrinfo for host "{host}" port {port}: Name or service not known'
-  not:
+  unless:
     - 'ping is not accessible'
     - 'could not be resolved: Name'
     - 'webhook'
@@ -92,7 +92,7 @@
     - run: kubectl get svc -A
       en: which Services exist
       zh: 有哪些 Service
-  sample:
+  samples:
     - 'dial tcp: lookup db.shop on 10.96.0.10:53: no such host'
     - 'java.net.UnknownHostException: db: Name or service not known'
     - 'Error: getaddrinfo ENOTFOUND db'
@@ -104,7 +104,7 @@
 
 - id: pod-name-unknown
   severity: warning
-  says:
+  patterns:
     - 'UnknownHostException: {peer}.{headless}.{namespace}.svc.cluster.local'
     - 'lookup {peer}.{headless}.{namespace}.svc.cluster.local on … no such host'
     - 'lookup {peer}.{headless}.{namespace}.svc.cluster.local: no such host'
@@ -121,13 +121,13 @@
   next:
     - kubectl get pod {peer} -n {namespace} -o wide
     - kubectl get svc {headless} -n {namespace} -o yaml
-  sample:
+  samples:
     - 'java.net.UnknownHostException: kafka-1.kafka.shop.svc.cluster.local'
     - 'dial tcp: lookup mongo-0.mongo.shop.svc.cluster.local on 10.96.0.10:53: no such host'
 
 - id: dns-no-answer
   severity: warning
-  says:
+  patterns:
     - 'getaddrinfo(host=''{host}'', … Timeout while contacting DNS servers'
     - 'getaddrinfo EAI_AGAIN {host}'
     - 'could not translate host name "{host}" to address: Temporary failure in name resolution'
@@ -141,7 +141,7 @@
     - 'dns doesn''t work'
     - 'dns is not working'
     - 'dns not working'
-  not:
+  unless:
     - 'webhook'
     - 'failed to do request'
   en:
@@ -156,7 +156,7 @@
     - run: kubectl get pods -n kube-system -l k8s-app=kube-dns
       en: whether DNS runs
       zh: DNS 是否在运行
-  sample:
+  samples:
     - 'Error: getaddrinfo EAI_AGAIN db'
     - 'socket.gaierror: [Errno -3] Temporary failure in name resolution'
     - 'dial tcp: lookup db.shop on 10.96.0.10:53: read udp 10.244.1.7:40212->10.96.0.10:53: i/o timeout'
@@ -164,8 +164,8 @@
 
 - id: connection-refused
   severity: warning
-  rule: log-refused-joined pod-api-unreachable
-  says:
+  superseded_by: [log-refused-joined, pod-api-unreachable]
+  patterns:
     - 'Error condition on socket for SYNC: Connection refused'
     - 'ORA-12541: {reason...}'
     - 'A network-related or instance-specific error occurred while establishing a connection to SQL Server'
@@ -216,7 +216,7 @@
     - '拒绝连接'
     - 'nc: {address} ({again}): Connection refused'
     - 'nc: connect to {address} port {port} (tcp) failed: Connection refused'
-  not:
+  unless:
     - 'ping is not accessible'
     - 'probe failed'
     - 'webhook'
@@ -238,7 +238,7 @@
     - run: kubectl get pods,svc,endpoints{all}
       en: whether the server runs and its Service has endpoints
       zh: 对方是否在运行，其 Service 是否有端点
-  sample:
+  samples:
     - 'dial tcp 10.96.0.20:5432: connect: connection refused'
     - 'Error: connect ECONNREFUSED 10.96.0.20:6379'
     - 'org.postgresql.util.PSQLException: Connection to db:5432 refused. Check that the hostname and port are correct and that the postmaster is accepting TCP/IP connections.'
@@ -250,8 +250,8 @@
 
 - id: connection-not-made
   severity: warning
-  rule: connection-refused connection-refused-localhost connection-timed-out no-route-to-host host-unknown pod-name-unknown dns-no-answer db-password-refused db-missing
-  says:
+  superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing]
+  patterns:
     - 'no upstream connections available to {address}'
     - 'Could not connect to the endpoint URL: "{address}"'
     - 'Failed to connect to {address...} after … ms: Couldn''t connect to server'
@@ -280,7 +280,7 @@
     - 'connect database failed'
     - 'RemotingConnectException: connect to {address} failed'
     - 'Failed to connect to server: {address}'
-  not:
+  unless:
     - 'in URL'
     - 'to the cluster'
   en:
@@ -295,20 +295,20 @@
     - run: kubectl get pods,svc,endpoints{all}
       en: whether the server runs and its Service has endpoints
       zh: 对方是否在运行，其 Service 是否有端点
-  sample:
+  samples:
     - 'curl: (7) Failed to connect to api port 8080 after 2 ms: Couldn''t connect to server'
     - 'wordpress 10:43:37.84 ERROR ==> Could not connect to the database'
     - 'panic: failed to connect database'
 
 - id: grpc-unavailable
   severity: warning
-  rule: service-registry-silent
-  says:
+  superseded_by: service-registry-silent
+  patterns:
     - 'StatusRuntimeException: UNAVAILABLE'
     - 'code = Unavailable desc'
     - 'StatusCode.UNAVAILABLE'
     - 'failed to connect to all addresses'
-  not:
+  unless:
     - 'raylet'
     - 'webhook'
     - 'CSI'
@@ -325,12 +325,12 @@
     fix: 确认其 Pod 已就绪，并核对地址与其 Service。
   next:
     - kubectl get pods,svc,endpoints{all}
-  sample:
+  samples:
     - 'io.grpc.StatusRuntimeException: UNAVAILABLE: io exception'
 
 - id: connection-refused-localhost
   severity: warning
-  says:
+  patterns:
     - 'dial tcp 127.0.0.1:{port}: connect: … refused'
     - 'dial tcp [::1]:{port}: connect: … refused'
     - 'connect ECONNREFUSED 127.0.0.1:{port}'
@@ -352,7 +352,7 @@
     - 'createTransport failed to connect to … dial tcp 127.0.0.1:{port}: connect: connection refused'
     - 'Npgsql.NpgsqlException (0x80004005): Failed to connect to [::1]:{port}'
     - 'Npgsql.NpgsqlException (0x80004005): Failed to connect to 127.0.0.1:{port}'
-  not:
+  unless:
     - 'probe failed'
     - 'webhook'
     - ':6443'
@@ -376,15 +376,15 @@
   next:
     - kubectl describe {object}
     - kubectl get svc{all}
-  sample:
+  samples:
     - 'Error: connect ECONNREFUSED 127.0.0.1:5432'
     - 'dial tcp 127.0.0.1:6379: connect: connection refused'
     - 'ERROR 2002 (HY000): Can''t connect to local MySQL server through socket ''/var/run/mysqld/mysqld.sock'' (2)'
 
 - id: connection-timed-out
   severity: warning
-  rule: pod-api-unreachable
-  says:
+  superseded_by: pod-api-unreachable
+  patterns:
     - 'to tcp://{address} timed out after'
     - 'dial tcp {address}: i/o timeout'
     - 'dial tcp {address}: connect: connection timed out'
@@ -405,7 +405,7 @@
     - 'while trying to connect to ({address}, {port})'
     - 'Connection timed out'
     - '连接超时'
-  not:
+  unless:
     - 'ping is not accessible'
     - 'probe failed'
     - 'webhook'
@@ -425,14 +425,14 @@
     - run: kubectl get networkpolicy -A
       en: which policies may block it
       zh: 哪些策略可能拦截
-  sample:
+  samples:
     - 'dial tcp 10.0.0.40:5432: i/o timeout'
     - 'Error: connect ETIMEDOUT 10.0.0.40:443'
     - 'java.net.SocketTimeoutException: Connect timed out'
 
 - id: ping-no-answer
   severity: info
-  says: '100% packet loss'
+  patterns: '100% packet loss'
   en:
     title: nothing answers the ping
     why: The cluster IP of a Service never does. If it is the address of a pod on another node, the pod network between the nodes is broken, or a firewall drops ping alone.
@@ -445,13 +445,13 @@
     - run: kubectl get pods,svc -A -o wide
       en: what has that address, and on which node
       zh: 该地址属于谁，在哪个节点上
-  sample:
+  samples:
     - '5 packets transmitted, 0 packets received, 100% packet loss'
 
 - id: answer-too-late
   severity: warning
-  rule: pod-api-unreachable
-  says:
+  superseded_by: pod-api-unreachable
+  patterns:
     - '"{address}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
     - '"{address}": context deadline exceeded'
     - '"{address}": net/http: request canceled (Client.Timeout exceeded while awaiting headers)'
@@ -463,7 +463,7 @@
     - 'StatusCode.DEADLINE_EXCEEDED'
     - 'curl: (28) Operation timed out after'
     - 'Read timed out'
-  not:
+  unless:
     - 'probe failed'
     - 'webhook'
     - 'failed to do request'
@@ -486,14 +486,14 @@
     - run: kubectl top pods -A
       en: whether the server is overloaded
       zh: 对方是否过载
-  sample:
+  samples:
     - 'Get "http://orders.shop:8080/list": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
     - 'java.net.SocketTimeoutException: Read timed out'
 
 - id: time-limit-passed
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'deadline exceeded'
     - 'operation timed out'
     - 'i/o timeout'
@@ -506,12 +506,12 @@
     title: 操作因未能按时完成而中断
     why: 程序只等待规定的时间，例如等待应答、等待对象就绪或等待锁。
     fix: 消息前面的文字说明了它在等待什么：检查其是否正常。
-  sample:
+  samples:
     - 'failed to sync the shop index: context deadline exceeded'
 
 - id: login-refused
   severity: warning
-  says:
+  patterns:
     - 'authentication failed'
     - 'invalid credentials'
     - 'bad credentials'
@@ -536,7 +536,7 @@
     - '密码错误'
     - '密码不正确'
     - '认证失败'
-  not:
+  unless:
     - 'failed to generate manifest'
     - 'no org id'
     - 'failed to list refs'
@@ -550,13 +550,13 @@
     title: 登录被拒绝：用户名、密码或令牌缺失或无效
     why: 凭据缺失、写错、已过期，或属于另一台服务器。
     fix: 核对程序读取的 Secret 与服务器要求的凭据。来自文件的值末尾常有多余的换行符。
-  sample:
+  samples:
     - 'cannot send mail: 535 5.7.8 Error: authentication failed'
 
 - id: oauth2-proxy-no-session
   severity: harmless
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'No valid authentication in request'
     - 'Error loading cookied session: … not present'
   en:
@@ -567,13 +567,13 @@
     title: 无害：oauth2-proxy 的访问者尚未登录
     why: 请求中没有有效会话。浏览器会转到登录页，程序会收到 401。
     fix: 无需处理。如果用户反复被重定向，说明 Cookie 丢失，请检查 --cookie-domain、--cookie-secure 和 HTTPS。
-  sample:
+  samples:
     - '[oauthproxy.go:1064] No valid authentication in request. Initiating login.'
     - '[oauthproxy.go:871] Error loading cookied session: Cookie "_oauth2_proxy" not present'
 
 - id: oauth2-proxy-csrf-differs
   severity: warning
-  says:
+  patterns:
     - 'Unable to find a valid CSRF token'
     - 'Error while loading CSRF cookie'
     - 'unable to obtain CSRF cookie'
@@ -591,13 +591,13 @@
     title: 登录被拒绝：CSRF Cookie 缺失或不匹配
     why: 多个标签页同时登录、登录耗时过长，从其他主机名开始，或未使用 HTTPS。
     fix: 重新打开应用。如果 oauth2-proxy 反复出现此问题，请设置 --cookie-csrf-per-request=true，并检查 --cookie-domain 和 --redirect-url。
-  sample:
+  samples:
     - 'Login Failed: Unable to find a valid CSRF token. Please try again.'
 
 - id: access-refused
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - '403 Forbidden'
     - 'status code 403'
     - 'insufficient permission'
@@ -606,7 +606,7 @@
     - 'access denied'
     - 'PermissionDenied'
     - 'permission denied'
-  not:
+  unless:
     - 'read tcp'
   en:
     title: 'access was refused: a right is missing'
@@ -616,12 +616,12 @@
     title: 访问被拒绝：缺少权限
     why: 用户、角色或服务账号有效，但无权执行此操作。
     fix: 只授予消息所指的权限，或使用具有该权限的账号。
-  sample:
+  samples:
     - 'rpc error: code = PermissionDenied desc = caller may not read the topic'
 
 - id: requests-too-many
   severity: warning
-  says:
+  patterns:
     - 'Too Many Requests'
     - 'rate limit exceeded'
     - 'ThrottlingException'
@@ -635,13 +635,13 @@
     title: 服务器因短时间内请求过多而拒绝请求
     why: 该用户、密钥或地址已达到限制。
     fix: 稍后重试并降低请求频率，或向提供方申请提高限制。
-  sample:
+  samples:
     - 'openai: 429 Too Many Requests'
 
 - id: versions-differ
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'version mismatch'
     - 'incompatible version'
     - 'unsupported version'
@@ -655,18 +655,18 @@
     title: 两个组件的版本互不兼容
     why: 其中一个被单独升级，或其镜像没有固定标签。
     fix: 在该程序的文档中查明相互兼容的版本，并固定版本。
-  sample:
+  samples:
     - 'plugin shop-auth: version mismatch: built for 2.1, running 3.0'
 
 - id: not-supported
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'is not supported by'
     - 'is not supported on'
     - 'not supported in'
     - 'unsupported {what} {reason...}'
-  not:
+  unless:
     - 'deprecated'
   en:
     title: the program is asked for something that it does not support
@@ -676,13 +676,13 @@
     title: 请求了程序不支持的功能
     why: 其他版本、平台或发行版可能支持。
     fix: 改用该版本文档中列出的值。
-  sample:
+  samples:
     - 'unsupported storage driver "s3v9"'
 
 - id: lock-held
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'failed to acquire lock'
     - 'lock is held by'
     - 'could not obtain lock'
@@ -696,12 +696,12 @@
     title: 锁被另一个进程占用
     why: 另一个副本或旧 Pod 仍在使用同一份数据，或者崩溃后遗留了锁。
     fix: 等待或停止另一个进程。只有在没有进程使用这些数据时，才能删除锁。
-  sample:
+  samples:
     - 'ledger: lock is held by another instance, waiting'
 
 - id: file-locks-unavailable
   severity: critical
-  says: 'no locks available'
+  patterns: 'no locks available'
   en:
     title: the file system of the volume cannot lock files
     why: Databases such as SQLite and Prometheus need locks. NFS version 3 has them only if the lock service runs and can be reached.
@@ -710,12 +710,12 @@
     title: 卷的文件系统无法锁定文件
     why: SQLite、Prometheus 等数据库需要文件锁。NFSv3 仅在锁服务运行且可访问时才支持。
     fix: 这类数据请使用块存储。使用 NFSv3 时，在服务器和节点上启动锁服务（rpc.statd），或改用第 4 版挂载。
-  sample: 'opening storage failed: lock DB directory: no locks available'
+  samples: 'opening storage failed: lock DB directory: no locks available'
 
 - id: data-checksum
-  general: true
+  fallback: true
   severity: critical
-  says:
+  patterns:
     - 'checksum mismatch'
     - 'checksum does not match'
     - 'data corruption'
@@ -728,13 +728,13 @@
     title: 数据已损坏，或与预期不符
     why: 下载或磁盘出错，或者文件在计算校验和之后被修改。
     fix: 重新获取，或从备份恢复。
-  sample:
+  samples:
     - 'checksum mismatch for /data/segment.12'
 
 - id: license-refused
-  general: true
+  fallback: true
   severity: critical
-  says:
+  patterns:
     - 'license expired'
     - 'license has expired'
     - 'license is invalid'
@@ -748,13 +748,13 @@
     title: 程序的许可证无效或已过期
     why: 许可证缺失、已过期，或属于其他版本或集群。
     fix: 填写有效的许可证密钥（多半在 Secret 中），然后重启 Pod。
-  sample:
+  samples:
     - 'Error: license key is invalid'
 
 - id: thing-missing
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - '404 Not Found'
     - 'status code 404'
     - 'code = NotFound'
@@ -767,12 +767,12 @@
     title: 程序请求的内容不存在
     why: 名称或地址有误，或已被删除。
     fix: 在程序配置中修正，或创建它。
-  sample:
+  samples:
     - 'GET https://api.example/v1/items: 404 Not Found'
 
 - id: url-malformed
   severity: critical
-  says:
+  patterns:
     - 'Unable to connect to the server: … invalid control character in URL'
     - 'invalid control character in URL'
     - 'first path segment in URL cannot contain colon'
@@ -793,14 +793,14 @@
     title: 配置中的地址（URL）格式错误
     why: 缺少 https://，末尾有空格或换行，或其中的变量为空。
     fix: 写全协议、主机和端口，并去掉不可见字符；Windows 编辑器和不带 `-n` 的 `echo` 会加入这类字符。
-  sample:
+  samples:
     - 'Get "prometheus:9090/api/v1/query": unsupported protocol scheme "prometheus"'
     - 'Unable to connect to the server: parse "https://10.0.0.4:6443\r": net/url: invalid control character in URL'
 
 - id: no-route-to-host
   severity: warning
-  rule: pod-api-unreachable
-  says:
+  superseded_by: pod-api-unreachable
+  patterns:
     - 'dial tcp {address}: connect: no route to host'
     - 'dial tcp {address}: connect: network is unreachable'
     - 'Failed to connect to {address...}: No route to host'
@@ -816,7 +816,7 @@
     - 'no route to host'
     - 'network is unreachable'
     - 'EHOSTUNREACH'
-  not:
+  unless:
     - 'probe failed'
     - 'webhook'
     - 'failed to do request'
@@ -832,14 +832,14 @@
     - run: kubectl get pods -A -o wide
       en: whether a pod still has that address
       zh: 是否还有 Pod 使用该地址
-  sample:
+  samples:
     - 'dial tcp 10.244.2.9:8080: connect: no route to host'
     - 'java.net.NoRouteToHostException: No route to host (Host unreachable)'
     - 'curl: (7) Failed to connect to 10.244.2.9 port 80: No route to host'
 
 - id: connection-reset
   severity: info
-  says:
+  patterns:
     - 'fatal: early EOF'
     - 'RPC failed; curl'
     - 'read: connection reset by peer'
@@ -860,7 +860,7 @@
     - 'SocketException: Broken pipe'
     - '[Errno 32] Broken pipe'
     - 'Connection closed by peer'
-  not:
+  unless:
     - 'probe failed'
     - 'webhook'
     - 'failed to pull'
@@ -874,14 +874,14 @@
     title: 对方关闭了已建立的连接
     why: 零星出现属正常现象：对方重启，或空闲连接被切断。大量出现则说明对方崩溃或不接受该协议。
     fix: 如果反复出现，查看对方同一时刻的日志，并核对空闲超时和 TLS 设置。
-  sample:
+  samples:
     - 'read tcp 10.244.1.7:40212->10.96.0.20:443: read: connection reset by peer'
     - 'Error: read ECONNRESET'
     - 'FetchError: request to http://10.0.14.7:4000/ failed, reason: socket hang up'
 
 - id: grpc-method-unknown
   severity: critical
-  says: 'unknown method {method} for service {api}'
+  patterns: 'unknown method {method} for service {api}'
   en:
     title: the server does not know the call {method}, so the two programs are of different releases
     why: After an update one of them still runs the old image.
@@ -892,12 +892,12 @@
     fix: 将两者更新到同一版本，并重启较旧程序的 Pod。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'rpc error: code = Unimplemented desc = unknown method UpdateRevisionForPaths for service repository.RepoServerService'
 
 - id: tls-ca-unknown
   severity: warning
-  says:
+  patterns:
     - 'PKIX path building failed'
     - 'unable to find valid certification path to requested target'
     - 'unable to get local issuer certificate'
@@ -914,7 +914,7 @@
     - 'SSL routines::certificate verify failed'
     - '证书不受信任'
     - '证书不被信任'
-  not:
+  unless:
     - 'webhook'
     - 'pull image'
     - 'kubeconfig'
@@ -930,7 +930,7 @@
     title: 服务器的 TLS 证书不受信任
     why: 证书来自镜像中没有的私有 CA，或来自审查 TLS 的代理。
     fix: 挂载该 CA 证书并告知程序（SSL_CERT_FILE、NODE_EXTRA_CA_CERTS、REQUESTS_CA_BUNDLE，或 Java 的 truststore）。不要关闭证书校验。
-  sample:
+  samples:
     - 'sun.security.validator.ValidatorException: PKIX path building failed: sun.security.provider.certpath.SunCertPathBuilderException: unable to find valid certification path to requested target'
     - 'Error: unable to verify the first certificate'
     - 'ssl.SSLCertVerificationError: [SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: unable to get local issuer certificate (_ssl.c:1006)'
@@ -938,7 +938,7 @@
 
 - id: tls-cert-expired
   severity: warning
-  says:
+  patterns:
     - 'certificate has expired'
     - 'CERT_HAS_EXPIRED'
     - 'CertificateExpiredException: NotAfter: {date...}'
@@ -950,7 +950,7 @@
     - 'certificate is expired'
     - 'certificates are expired'
     - 'certificates expired'
-  not:
+  unless:
     - 'webhook'
     - 'pull image'
     - 'kubeconfig'
@@ -972,13 +972,13 @@
     - run: kubectl get certificates -A
       en: whether cert-manager renewed them
       zh: cert-manager 是否已续期
-  sample:
+  samples:
     - 'Error: certificate has expired'
     - 'curl: (60) SSL certificate problem: certificate has expired'
 
 - id: tls-name-differs
   severity: warning
-  says:
+  patterns:
     - 'certificate relies on legacy Common Name field'
     - 'Hostname/IP does not match certificate''s altnames: Host: {host}. is not'
     - 'Hostname/IP does not match certificate''s altnames'
@@ -989,7 +989,7 @@
     - 'certificate verify failed: Hostname mismatch, certificate is not valid for ''{host}'''
     - 'no alternative certificate subject name matches target host name ''{host}'''
     - 'server certificate for "{names}" … does not match host name "{host}"'
-  not:
+  unless:
     - 'webhook'
     - 'pull image'
     - 'Unable to connect to the server'
@@ -1004,12 +1004,12 @@
     title: 服务器证书不适用于该名称：{host|访问时使用的名称}
     why: TLS 会把访问地址中的主机与证书中的名称（SAN）比对。
     fix: 改用证书中列出的名称，或签发包含该名称的证书；对 Service 还应包含 NAME.NAMESPACE.svc。
-  sample:
+  samples:
     - 'java.security.cert.CertificateException: No subject alternative names matching IP address 10.0.0.40 found'
 
 - id: tls-to-plain-port
   severity: warning
-  says:
+  patterns:
     - 'SSL routines:ssl3_get_record:wrong version number'
     - 'SSL routines::wrong version number'
     - '[SSL: WRONG_VERSION_NUMBER]'
@@ -1018,7 +1018,7 @@
     - 'server does not support SSL, but SSL was required'
     - 'SSL is not enabled on the server'
     - 'wrong version number'
-  not:
+  unless:
     - 'webhook'
     - 'pull image'
     - 'registry'
@@ -1033,17 +1033,17 @@
     title: 程序用 TLS 访问了未加密的端口
     why: 该地址后的服务器以明文应答：应为 http:// 却写成 https://，或者端口写错。
     fix: 改用 http://（或在连接设置中关闭 SSL），或者改用服务器的 TLS 端口。
-  sample:
+  samples:
     - 'write EPROTO 140:error:0A00010B:SSL routines::wrong version number'
 
 - id: plain-to-tls-port
   severity: warning
-  says:
+  patterns:
     - 'The plain HTTP request was sent to HTTPS port'
     - 'speaking plain HTTP to an SSL-enabled server port'
     - 'received plaintext http traffic on an https channel'
     - 'received plaintext traffic on an encrypted channel'
-  not: 'probe failed'
+  unless: 'probe failed'
   en:
     title: a client calls a TLS port without encryption
     why: Behind an Ingress, the backend protocol is usually missing.
@@ -1052,12 +1052,12 @@
     title: 客户端以明文访问了 TLS 端口
     why: 经由 Ingress 访问时，多半没有设置后端协议。
     fix: '改用 https://，或访问明文端口。使用 ingress-nginx 时设置注解 nginx.ingress.kubernetes.io/backend-protocol: HTTPS。'
-  sample:
+  samples:
     - '400 The plain HTTP request was sent to HTTPS port'
 
 - id: tls-no-common-version
   severity: warning
-  says:
+  patterns:
     - 'tls: protocol version not supported'
     - 'SSL routines::unsupported protocol'
     - 'alert protocol version'
@@ -1068,7 +1068,7 @@
     - 'dh key too small'
     - 'no shared cipher'
     - 'unsafe legacy renegotiation disabled'
-  not: 'failed to do request'
+  unless: 'failed to do request'
   en:
     title: client and server agree on no TLS version or cipher
     why: One side is much older than the other, or the server asks for a client certificate that was not sent.
@@ -1077,12 +1077,12 @@
     title: 客户端与服务器没有共同支持的 TLS 版本或加密套件
     why: 一方的版本过旧，或者服务器要求客户端证书而客户端没有发送。
     fix: 升级较旧的一方，或让它支持 TLS 1.2。如果服务器要求客户端证书，请配置证书。
-  sample:
+  samples:
     - 'javax.net.ssl.SSLHandshakeException: Received fatal alert: handshake_failure'
 
 - id: tls-handshake-failed
   severity: warning
-  says:
+  patterns:
     - 'SSL handshake failed'
     - 'TLS handshake failed'
     - 'SSLHandshakeException'
@@ -1095,18 +1095,18 @@
     title: 双方未能建立加密连接
     why: 证书不受信任或名称不符、有一方不使用 TLS，或服务器要求客户端证书。
     fix: 附近的日志行通常会说明原因。否则用 `openssl s_client -connect HOST:PORT` 测试。
-  sample:
+  samples:
     - 'org.apache.kafka.common.errors.SslAuthenticationException: SSL handshake failed'
 
 - id: no-ca-bundle
   severity: critical
-  says:
+  patterns:
     - 'error setting certificate verify locations'
     - 'error adding trust anchors from file: {file}'
     - 'the trustAnchors parameter must be non-empty'
     - 'failed to load system roots and no roots provided'
     - 'Could not find a suitable TLS CA certificate bundle, invalid path: {file}'
-  not: 'Failed to report usage'
+  unless: 'Failed to report usage'
   en:
     title: there are no CA certificates at {file|the usual place of the image}
     why: Slim images often lack the package ca-certificates, or a volume hides its directory.
@@ -1115,19 +1115,19 @@
     title: 没有 CA 证书：{file|镜像的默认位置}
     why: 精简镜像常缺少 ca-certificates 包，或者其目录被卷遮住。
     fix: 在镜像中安装 ca-certificates，或修正 SSL_CERT_FILE 等变量中的路径。
-  sample:
+  samples:
     - 'java.security.InvalidAlgorithmParameterException: the trustAnchors parameter must be non-empty'
 
 - id: proxy-in-between
   severity: warning
-  says:
+  patterns:
     - 'proxyconnect tcp: … {reason...}'
     - 'Received HTTP code {code} from proxy after CONNECT'
     - 'CONNECT tunnel failed, response {code}'
     - 'Unable to tunnel through proxy. Proxy returns "{reason...}"'
     - 'ProxyError(''Cannot connect to proxy.'''
     - '407 Proxy Authentication Required'
-  not:
+  unless:
     - 'webhook'
     - 'pull image'
   en:
@@ -1140,7 +1140,7 @@
     fix: 把 .svc、.cluster.local 以及 Pod 和 Service 网段加入 NO_PROXY。访问外部地址时，检查代理的地址和账号。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'proxyconnect tcp: dial tcp 10.0.0.8:3128: i/o timeout'
     - 'curl: (56) Received HTTP code 403 from proxy after CONNECT'
 
@@ -1148,7 +1148,7 @@
 
 - id: port-in-use
   severity: critical
-  says:
+  patterns:
     - 'could not bind to distribution port {address}, it is in use'
     - 'eaddrinuse (address already in use)'
     - 'listen tcp {address}: bind: address already in use'
@@ -1191,7 +1191,7 @@
     - '端口被占用'
     - '端口已被占用'
     - '端口冲突'
-  not:
+  unless:
     - 'permission denied'
     - 'kubelet'
     - '[ERROR Port'
@@ -1209,7 +1209,7 @@
     fix: 为其中一方更换端口。检查该 Pod 的其他容器，以及是否启用了 hostNetwork。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Web server failed to start. Port 8080 was already in use.'
     - 'Error: listen EADDRINUSE: address already in use :::3000'
     - 'listen tcp :8080: bind: address already in use'
@@ -1218,10 +1218,10 @@
 
 - id: ipv6-not-available
   severity: critical
-  says:
+  patterns:
     - 'Address family not supported by protocol'
     - 'EAFNOSUPPORT'
-  not: [vsock, sctp, netlink]
+  unless: [vsock, sctp, netlink]
   en:
     title: the program wants to use IPv6, which the node or container does not have
     why: IPv6 is switched off in the kernel of the node or in the container.
@@ -1232,12 +1232,12 @@
     fix: 让程序只使用 IPv4，例如监听 0.0.0.0 而不是 [::]。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'nginx: [emerg] socket() [::]:80 failed (97: Address family not supported by protocol)'
 
 - id: port-not-permitted
   severity: critical
-  says:
+  patterns:
     - 'listen tcp {address}: bind: permission denied'
     - 'listen tcp :{address}: bind: permission denied'
     - 'listen tcp 0.0.0.0:{address}: bind: permission denied'
@@ -1263,13 +1263,13 @@
     fix: 让程序监听 8080 等高位端口，并让 Service 的 targetPort 指向它。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'listen tcp :80: bind: permission denied'
     - 'nginx: [emerg] bind() to 0.0.0.0:80 failed (13: Permission denied)'
 
 - id: port-reserved-by-windows
   severity: critical
-  says: 'An attempt was made to access a socket in a way forbidden by its access permissions'
+  patterns: 'An attempt was made to access a socket in a way forbidden by its access permissions'
   en:
     title: Windows does not let the program open this port
     why: Hyper-V and WSL reserve whole ranges at each start of the computer, or a system service uses the port.
@@ -1282,12 +1282,12 @@
     - run: netsh interface ipv4 show excludedportrange protocol=tcp
       en: which ranges are reserved
       zh: 已保留的端口段
-  sample:
+  samples:
     - 'unable to listen on port 8080: listen tcp4 127.0.0.1:8080: bind: An attempt was made to access a socket in a way forbidden by its access permissions.'
 
 - id: listen-address-foreign
   severity: critical
-  says:
+  patterns:
     - 'listen EADDRNOTAVAIL: address not available {address}'
     - 'BindException: Cannot assign requested address'
     - '[Errno 99] Cannot assign requested address'
@@ -1301,14 +1301,14 @@
     title: Pod 没有程序要监听的地址：{address|指定的地址}
     why: 客户端在本地端口用尽或没有启用 IPv6 时也会这样报错。
     fix: 监听 0.0.0.0（IPv6 为 ::）。如果是客户端报错，请复用连接，不要反复新建。
-  sample:
+  samples:
     - 'OSError: [Errno 99] Cannot assign requested address'
 
 # Files, rights and limits.
 
 - id: disk-full
   severity: critical
-  says:
+  patterns:
     - ': No space left on device'
     - '[Errno 28] No space left on device'
     - 'No space left on device (os error 28)'
@@ -1321,7 +1321,7 @@
     - '磁盘空间不足'
     - '磁盘写满'
     - 'out of disk space'
-  not:
+  unless:
     - 'pull image'
     - 'register layer'
     - 'inotify'
@@ -1348,14 +1348,14 @@
       en: which file system is full
       zh: 哪个文件系统已满
     - kubectl get pvc{all}
-  sample:
+  samples:
     - 'OSError: [Errno 28] No space left on device'
     - 'write /data/segment-12: no space left on device'
 
 - id: file-watches-used-up
   severity: warning
-  rule: inotify-limit
-  says:
+  superseded_by: inotify-limit
+  patterns:
     - 'System limit for number of file watchers reached, watch ''{file}'''
     - 'The configured user limit ({limit}) on the number of inotify instances has been reached'
     - 'inotify_add_watch … No space left on device'
@@ -1372,13 +1372,13 @@
     - node: sysctl fs.inotify
       en: the limits
       zh: 当前上限
-  sample:
+  samples:
     - 'Error: ENOSPC: System limit for number of file watchers reached, watch ''/app/src'''
     - 'System.IO.IOException: The configured user limit (128) on the number of inotify instances has been reached, or the per-process limit on the number of open file descriptors has been reached.'
 
 - id: file-system-read-only
   severity: critical
-  says:
+  patterns:
     - 'mkdir {file}: read-only file system'
     - 'open {file}: read-only file system'
     - '[Errno 30] Read-only file system: ''{file}'''
@@ -1391,7 +1391,7 @@
     - 'Read-only file system (os error 30)'
     - 'IOException: Read-only file system'
     - 'Read-only file system'
-  not:
+  unless:
     - 'OCI'
     - 'error mounting'
     - 'sandbox'
@@ -1406,14 +1406,14 @@
     fix: 临时文件可在该处挂载 emptyDir。数据要写入可写的卷；如果该卷以前可写，请检查节点上的磁盘错误。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'mkdir /var/app: read-only file system'
     - 'OSError: [Errno 30] Read-only file system: ''/app/cache'''
     - 'nginx: [emerg] mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)'
 
 - id: dotnet-runtime-refused
   severity: critical
-  says:
+  patterns:
     - 'Failed to create CoreCLR, HRESULT: {code}'
     - 'Starting the CLR failed with HRESULT {code}.'
   en:
@@ -1426,13 +1426,13 @@
     fix: 调高内存上限；或设置 DOTNET_EnableDiagnostics=0（.NET 6 之前为 COMPlus_EnableDiagnostics=0），或在 /tmp 挂载 emptyDir。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to create CoreCLR, HRESULT: 0x80004005'
     - 'Startup probe failed: Starting the CLR failed with HRESULT 8007000e.'
 
 - id: file-not-permitted
   severity: critical
-  says:
+  patterns:
     - 'file_put_contents({file}): failed to open stream: Permission denied'
     - 'The stream or file "{file}" could not be opened in append mode'
     - 'The stream or file "{file}" could not be opened: … Permission denied'
@@ -1466,7 +1466,7 @@
     - 'Unable to write in the {what} directory ({file})'
     - 'Unable to create the {what} directory ({file})'
     - 'connect() to unix:{file} failed (13: Permission denied)'
-  not:
+  unless:
     - 'read tcp'
     - 'OCI'
     - 'exec:'
@@ -1484,7 +1484,7 @@
     fix: 对于卷，在 Pod 的 securityContext 中设置 fsGroup；对于镜像中的目录，在 Dockerfile 中将其交给该用户，或在该处挂载 emptyDir。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'PermissionError: [Errno 13] Permission denied: ''/data/app.log'''
     - 'Error: EACCES: permission denied, mkdir ''/app/uploads'''
     - 'OpenJDK 64-Bit Server VM warning: Cannot open file /opt/app/log/gc.log due to Permission denied'
@@ -1494,7 +1494,7 @@
 
 - id: dotnet-watches-root
   severity: critical
-  says:
+  patterns:
     - "UnauthorizedAccessException: Access to the path '/proc/{path}' is denied"
   en:
     title: the .NET program watches all files below / for changes, and /proc refuses
@@ -1506,12 +1506,12 @@
     fix: 将容器的 workingDir 或 Dockerfile 中的 WORKDIR 设为程序自己的目录。设置 DOTNET_HOSTBUILDER__RELOADCONFIGONCHANGE=false 也可停止监视。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - "Unhandled exception. System.UnauthorizedAccessException: Access to the path '/proc/1/map_files' is denied."
 
 - id: chown-refused
   severity: critical
-  says:
+  patterns:
     - 'changing ownership of ''{file}'': Operation not permitted'
     - 'changing ownership of ''{file}'': Permission denied'
     - 'changing permissions of ''{file}'': Operation not permitted'
@@ -1520,7 +1520,7 @@
     - 'chown {file}: operation not permitted'
     - 'chmod {file}: operation not permitted'
     - 'chown: Operation not permitted'
-  not: [lchown, OCI, ApplyLayer, 'failed to register layer']
+  unless: [lchown, OCI, ApplyLayer, 'failed to register layer']
   en:
     title: no right to change the owner or mode of {file|a file}
     why: Only root with the capability CHOWN may do that. The container runs as another user, a policy took the capability away, or the volume is on NFS, whose server refuses root (root_squash).
@@ -1531,13 +1531,13 @@
     fix: 去掉这一步，在 Pod 的 securityContext 中设置 fsGroup。NFS 和 hostPath 不支持 fsGroup，请在服务器或节点上设置属主。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'chown: /vault/logs: Operation not permitted'
     - 'chown: changing ownership of ''/var/lib/postgresql/data'': Operation not permitted'
 
 - id: sudo-not-possible
   severity: critical
-  says:
+  patterns:
     - 'su: must be suid to work properly'
     - 'sudo: effective uid is not 0'
     - 'sudo: The "no new privileges" flag is set'
@@ -1553,13 +1553,13 @@
     fix: 让镜像的启动脚本不依赖 root。如果确有必要，为该容器允许提升权限。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'sudo: effective uid is not 0, is /usr/bin/sudo on a file system with the ''nosuid'' option set or an NFS file system without root privileges?'
     - 'sudo: The "no new privileges" flag is set, which prevents sudo from running as root.'
 
 - id: init-not-first-process
   severity: critical
-  says:
+  patterns:
     - 'fatal: can only run as pid 1'
   en:
     title: the image's init program is not the first process of the container
@@ -1571,12 +1571,12 @@
     fix: 去掉 shareProcessNamespace 和 hostPID，保留镜像的 ENTRYPOINT；或在 shell 的最后一条命令前加上 `exec`。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 's6-overlay-suexec: fatal: can only run as pid 1'
 
 - id: ansible-manifest-unreadable
   severity: critical
-  says: 'Failed to load resource definition: {reason...}'
+  patterns: 'Failed to load resource definition: {reason...}'
   en:
     title: 'Ansible cannot read the manifest: {reason}'
     why: The file is read on the machine where the task runs, as the user who logs in there.
@@ -1585,12 +1585,12 @@
     title: Ansible 无法读取清单：{reason}
     why: 文件是在执行任务的机器上以登录用户的身份读取的。
     fix: '把文件复制到目标机器并让该用户可读，或用 `definition: "{{ lookup(''file'', …) }}"` 从控制机传入。'
-  sample:
+  samples:
     - 'Failed to load resource definition: [Errno 13] Permission denied: ''/root/web.yaml'''
 
 - id: file-missing
   severity: critical
-  says:
+  patterns:
     - 'Primary script unknown'
     - 'open() "{file}" failed (2: No such file or directory) in'
     - 'open {file}: … such file'
@@ -1618,7 +1618,7 @@
     - 'file not found: {file}'
     - 'file {file} does not exist'
     - 'errno {code}: No such file or directory'
-  not:
+  unless:
     - 'open log file'
     - 'OCI'
     - 'exec:'
@@ -1651,14 +1651,14 @@
     fix: 核对路径、镜像内容和 volumeMounts：把 ConfigMap 或 Secret 挂载到目录上，会遮住镜像中该目录的内容。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'open /etc/app/config.yaml: no such file or directory'
     - 'FileNotFoundError: [Errno 2] No such file or directory: ''config.yaml'''
     - 'Error: ENOENT: no such file or directory, open ''/app/.env'''
 
 - id: webhook-server-no-certificate
   severity: critical
-  says:
+  patterns:
     - 'open /tmp/k8s-webhook-server/serving-certs/tls.crt: … such file'
     - 'stat /tmp/certs/tls.crt: … such file'
   en:
@@ -1671,12 +1671,12 @@
     fix: 如果一直如此，请检查 cert-manager 是否已安装，以及 Certificate 是否就绪。
   next:
     - kubectl get certificates,issuers -A
-  sample:
+  samples:
     - 'problem running manager: open /tmp/k8s-webhook-server/serving-certs/tls.crt: no such file or directory'
 
 - id: too-many-open-files
   severity: warning
-  says:
+  patterns:
     - 'accept: too many open files'
     - 'EMFILE: too many open files'
     - '[Errno 24] Too many open files'
@@ -1684,7 +1684,7 @@
     - 'socket: too many open files'
     - 'Too many open files (os error 24)'
     - 'too many open files'
-  not:
+  unless:
     - 'inotify'
     - 'fsnotify'
   en:
@@ -1699,12 +1699,12 @@
     - run: 'kubectl exec {pod} -- sh -c ''ulimit -n'''
       en: its limit
       zh: 它的上限
-  sample:
+  samples:
     - 'http: Accept error: accept tcp [::]:8080: accept4: too many open files; retrying in 1s'
 
 - id: no-more-threads
   severity: critical
-  says:
+  patterns:
     - 'unable to create new native thread'
     - 'unable to create native thread'
     - 'can''t start new thread'
@@ -1725,7 +1725,7 @@
     title: 程序无法再创建线程或进程
     why: Pod 的进程数已达上限（podPidsLimit），或者节点的容器运行时过旧，拦截了新镜像使用的系统调用。
     fix: 查明线程过多的原因，并限制线程池大小。如果刚启动就失败，请升级节点上的容器运行时和 libseccomp。
-  sample:
+  samples:
     - 'java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory or process/resource limits reached'
     - 'runtime/cgo: pthread_create failed: Operation not permitted'
 
@@ -1733,7 +1733,7 @@
 
 - id: variable-missing
   severity: critical
-  says:
+  patterns:
     - 'required environment variable "{variable}" is not set'
     - 'required key {variable} missing value'
     - 'environment variable not found: {variable}'
@@ -1774,7 +1774,7 @@
     - '{variable} environment variable is missing'
     - 'environment variable {variable} is missing'
     - 'could not fetch environment variable "{variable}" because it is not set'
-  not:
+  unless:
     - 'highly recommended'
     - 'must be set to'
     - 'must be set for'
@@ -1789,7 +1789,7 @@
     fix: 在容器的 env 或 envFrom 中加入 {variable}。如果它来自 ConfigMap 或 Secret，核对其中的键名。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '/entrypoint.sh: line 4: DB_HOST: unbound variable'
     - 'env: required environment variable "API_TOKEN" is not set'
     - 'error: Environment variable not found: DATABASE_URL.'
@@ -1797,7 +1797,7 @@
 
 - id: python-key-missing
   severity: critical
-  says:
+  patterns:
     - 'KeyError: ''{key}'''
     - 'key not found: "{key}" (KeyError)'
   en:
@@ -1810,12 +1810,12 @@
     fix: 在容器的 env 中，或 envFrom 引用的 ConfigMap、Secret 中加入 {key}。堆栈会显示是哪一行读取它。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'KeyError: ''DATABASE_URL'''
 
 - id: config-not-parsed
   severity: critical
-  says:
+  patterns:
     - 'failed to get config: {reason...}'
     - 'Datasource provisioning error: {reason...}'
     - 'yaml: line {line}: {reason...}'
@@ -1859,7 +1859,7 @@
     - 'failed to build pipelines: {reason...}'
     - 'expected a map, got'
     - 'got unconvertible type'
-  not:
+  unless:
     - 'permission denied'
     - 'no such file'
     - 'connection refused'
@@ -1882,13 +1882,13 @@
     fix: 修正所指的行（多半在 ConfigMap 中），然后重启 Pod，程序不会自动重新读取。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'yaml: line 12: did not find expected key'
     - 'failed parsing config: /etc/loki/config.yaml: yaml: unmarshal errors: line 4: field ruler_storage not found in type loki.ConfigWrapper'
 
 - id: google-key-not-json
   severity: critical
-  says:
+  patterns:
     - 'failed to create credentials from JSON'
   en:
     title: the key of the Google service account cannot be read
@@ -1898,13 +1898,13 @@
     title: 无法读取 Google 服务账号的密钥
     why: 该设置需要密钥文件的内容，而不是路径或账号名称。
     fix: 填入完整的 JSON 密钥；或删除该设置，改用 Pod 的账号。
-  sample:
+  samples:
     - 'create GCS client: failed to create credentials from JSON: invalid character ''s'' looking for beginning of value'
 
 - id: value-refused
-  general: true
+  fallback: true
   severity: warning
-  says:
+  patterns:
     - 'IllegalArgumentException: {reason...}'
     - 'ValueError: {reason...}'
     - 'Invalid argument: {reason...}'
@@ -1917,13 +1917,13 @@
     title: 程序拒绝了传入的值：{reason}
     why: 该值来自其设置、参数或读取的数据。
     fix: 核对 Pod 的 env、args 和 ConfigMap 与该版本的要求。
-  sample:
+  samples:
     - 'java.lang.IllegalArgumentException: System memory 259522560 must be at least 471859200'
 
 - id: program-exception
-  general: true
+  fallback: true
   severity: critical
-  says:
+  patterns:
     - 'Unhandled exception. {reason...}'
     - 'Unhandled exception: {reason...}'
     - 'Exception in thread "{thread}" {reason...}'
@@ -1950,14 +1950,14 @@
     fix: 将这段代码读取的设置和数据与上一个正常版本对照，或回退到该版本。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'Unhandled exception. System.InvalidOperationException: Sequence contains no elements'
     - 'Exception in thread "main" java.lang.IllegalStateException: no tenants are set'
     - 'config/initializers/pulse.rb:3: uninitialized constant RailsPulse (NameError)'
 
 - id: service-variable-taken
   severity: critical
-  says:
+  patterns:
     - 'invalid literal for int() with base 10: ''tcp://{value}'''
     - 'parsing "tcp://{value}": invalid syntax'
     - 'For input string: "tcp://{value}"'
@@ -1976,13 +1976,13 @@
     fix: '在 Pod 中设置 enableServiceLinks: false，或在 env 中自行定义该变量，后者优先。'
   next:
     - kubectl get svc{all}
-  sample:
+  samples:
     - 'ValueError: invalid literal for int() with base 10: ''tcp://10.96.0.20:6379'''
     - 'strconv.Atoi: parsing "tcp://10.96.0.20:6379": invalid syntax'
 
 - id: flag-unknown
   severity: critical
-  says:
+  patterns:
     - 'flag provided but not defined: -{flag}'
     - 'unknown flag: {flag}'
     - 'unknown shorthand flag: {flag...}'
@@ -1999,7 +1999,7 @@
     - 'unknown command "{flag}" for'
     - 'unknown configuration key "{flag}"'
     - 'expected command but got "{flag}"'
-  not:
+  unless:
     - 'kubelet'
     - 'kubectl'
     - 'VM'
@@ -2015,13 +2015,13 @@
     fix: 修正 Pod 中的 args；查明哪个版本增加或移除了 {flag}。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'flag provided but not defined: -log-level'
     - 'app.py: error: unrecognized arguments: --workers 4'
 
 - id: argument-missing
   severity: critical
-  says:
+  patterns:
     - 'the following arguments are required: {option...}'
     - 'one of the arguments {option...} is required'
     - 'the following required arguments were not provided: {option...}'
@@ -2040,14 +2040,14 @@
     fix: 在 args 中添加该选项，或使用相互匹配的版本。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'app.py: error: the following arguments are required: --config'
 
 # Shells and libraries.
 
 - id: shell-command-missing
   severity: critical
-  says:
+  patterns:
     - 'env: can''t execute ''{command}'': No such file or directory'
     - 'line {line}: {command}: command not found'
     - 'sh: {line}: {command}: not found'
@@ -2057,7 +2057,7 @@
     - 'env: ''{command}'': No such file or directory'
     - 'env: can''t execute ''{command}'''
     - 'exec: {command}: not found'
-  not:
+  unless:
     - 'OCI'
     - '$'''
   en:
@@ -2068,14 +2068,14 @@
     title: 此处没有安装程序 {command}
     why: 精简镜像没有 curl、bash 等许多程序。
     fix: '在镜像或主机中安装 {command}，或写出完整路径。没有 bash 时，脚本应以 #!/bin/sh 开头。'
-  sample:
+  samples:
     - '/entrypoint.sh: line 12: envsubst: command not found'
     - 'sh: 1: nodemon: not found'
     - '/usr/bin/env: ''python'': No such file or directory'
 
 - id: script-windows-line-ends
   severity: critical
-  says:
+  patterns:
     - '$''\r'': command not found'
     - '/bin/bash^M: bad interpreter'
     - '/bin/sh^M: bad interpreter'
@@ -2092,20 +2092,20 @@
     title: 脚本使用了 Windows 换行符
     why: 每行以 CR LF 结尾，shell 把 CR 当成命令的一部分。
     fix: 用 dos2unix 转换为 LF，再重新构建镜像。在 .gitattributes 中加入 `*.sh text eol=lf` 可避免再次出现。
-  sample:
+  samples:
     - '/init/start.sh: line 2: $''\r'': command not found'
     - '/usr/bin/env: ''bash\r'': No such file or directory'
 
 - id: shell-syntax
   severity: critical
-  says:
+  patterns:
     - 'syntax error: unexpected {token...}'
     - 'syntax error near unexpected token {token...}'
     - 'Syntax error: {token...} unexpected'
     - 'syntax error: unterminated quoted string'
     - 'Bad substitution'
     - 'Unterminated quoted string'
-  not:
+  unless:
     - 'nginx'
     - 'SQL'
     - 'at character'
@@ -2120,13 +2120,13 @@
     fix: 修正该行。如果脚本使用了 bash 特性，用 bash 启动它，并在镜像中安装 bash。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '/entrypoint.sh: line 7: syntax error near unexpected token `fi'''
     - '/bin/sh: 1: Syntax error: "(" unexpected'
 
 - id: shared-library-missing
   severity: critical
-  says:
+  patterns:
     - 'error while loading shared libraries: {library}: cannot open shared object file'
     - 'Error loading shared library {library}: No such file'
     - 'ImportError: {library}: cannot open shared object file'
@@ -2142,13 +2142,13 @@
     title: 镜像中缺少动态库 {library}
     why: 在 Alpine 上，出现 ld-linux 之类的名称说明混用了 musl 与 glibc。
     fix: 安装包含 {library} 的软件包，或者用同一基础镜像构建和运行。
-  sample:
+  samples:
     - '/app/server: error while loading shared libraries: libssl.so.1.1: cannot open shared object file: No such file or directory'
     - 'ImportError: libGL.so.1: cannot open shared object file: No such file or directory'
 
 - id: libc-differs
   severity: critical
-  says:
+  patterns:
     - 'version ''GLIBC_{version}'' not found'
     - 'version `GLIBC_{version}'' not found'
     - 'version `GLIBCXX_{version}'' not found'
@@ -2167,7 +2167,7 @@
     title: 程序是为其他系统构建的，与该镜像不符
     why: 在更新的发行版上构建，为 glibc 构建却在 Alpine 上运行，或从本机复制了 node_modules。
     fix: 在运行时的同一基础镜像中构建（多阶段构建），并把 node_modules 加入 .dockerignore。
-  sample:
+  samples:
     - '/app/server: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.34'' not found (required by /app/server)'
     - 'Error: /app/node_modules/bcrypt/lib/binding/napi-v3/bcrypt_lib.node: invalid ELF header'
 
@@ -2175,7 +2175,7 @@
 
 - id: java-heap-full
   severity: critical
-  says:
+  patterns:
     - 'OutOfMemoryError: Java heap space'
     - 'OutOfMemoryError: GC overhead limit exceeded'
     - 'Requested array size exceeds VM limit'
@@ -2190,12 +2190,12 @@
     fix: 同时调高堆（-XX:MaxRAMPercentage=75 或 -Xmx）和内存上限。如果占用只增不减，用堆转储排查内存泄漏。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'java.lang.OutOfMemoryError: Java heap space'
 
 - id: java-memory-outside-heap
   severity: critical
-  says:
+  patterns:
     - 'os::commit_memory({size}, … failed; error=''Cannot allocate memory'''
     - 'os::commit_memory({size}, … failed; error=''Not enough space'''
     - 'OutOfMemoryError: Metaspace'
@@ -2216,12 +2216,12 @@
     fix: 为其余部分留出约四分之一的内存上限：调低 -Xmx 或调高上限。否则调高 -XX:MaxMetaspaceSize 或 -XX:MaxDirectMemorySize。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'java.lang.OutOfMemoryError: Metaspace'
 
 - id: java-option-unknown
   severity: critical
-  says:
+  patterns:
     - 'Unrecognized VM option ''{option}'''
     - 'Unrecognized option: {option} … Could not create the Java Virtual Machine'
     - 'Invalid maximum heap size: {option}'
@@ -2239,12 +2239,12 @@
     fix: 删除或修正它，前后几行会指明是哪一个。MaxPermSize 自 Java 17、UseConcMarkSweepGC 自 Java 15 起不再接受。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Unrecognized VM option ''UseConcMarkSweepGC'''
 
 - id: java-jar-missing
   severity: critical
-  says:
+  patterns:
     - 'Unable to access jarfile {file}'
     - 'no main manifest attribute, in {file}'
     - 'Invalid or corrupt jarfile {file}'
@@ -2258,12 +2258,12 @@
     fix: 核对 Dockerfile 中 COPY 的路径，并确认没有卷挂载在那里。如果提示 no main manifest，请复制 Spring Boot 重新打包后的 jar。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: Unable to access jarfile /app/app.jar'
 
 - id: java-class-missing
   severity: critical
-  says:
+  patterns:
     - 'Could not find or load main class {class}'
     - 'ClassNotFoundException: {class}'
     - 'NoClassDefFoundError: {class}'
@@ -2280,13 +2280,13 @@
     title: Java 找不到 {class}
     why: 包含它的 jar 不在类路径中，或者其版本与编译代码时不同。
     fix: 添加依赖或统一版本（`mvn dependency:tree`、`gradle dependencies`）。如果是主类，修正容器的命令。
-  sample:
+  samples:
     - 'Error: Could not find or load main class com.example.Shop'
     - 'java.lang.ClassNotFoundException: com.mysql.cj.jdbc.Driver'
 
 - id: java-release-older
   severity: critical
-  says:
+  patterns:
     - 'has been compiled by a more recent version of the Java Runtime (class file version {version}), this'
     - 'has been compiled by a more recent version of the Java Runtime'
     - 'Unsupported major.minor version {version}'
@@ -2299,12 +2299,12 @@
     title: 镜像中的 Java 比构建时的版本旧
     why: 类文件至少需要编译时的 Java 版本：52 为 Java 8，55 为 11，61 为 17，65 为 21。
     fix: 改用较新 Java 的基础镜像，或以较旧版本为目标编译（`--release`）。
-  sample:
+  samples:
     - 'java.lang.UnsupportedClassVersionError: com/example/Shop has been compiled by a more recent version of the Java Runtime (class file version 65.0), this version of the Java Runtime only recognizes class file versions up to 61.0'
 
 - id: java-module-closed
   severity: critical
-  says:
+  patterns:
     - 'InaccessibleObjectException: Unable to make … module {module} does not "opens {package}"'
     - 'IllegalAccessError: … module {module} does not export {package} to'
   en:
@@ -2315,12 +2315,12 @@
     title: 某个库使用了 Java 的内部接口
     why: 该库对这个 Java 版本来说过旧。
     fix: 升级该库。在此之前，可加上 `--add-opens {module}/{package}=ALL-UNNAMED` 运行。
-  sample:
+  samples:
     - 'java.lang.reflect.InaccessibleObjectException: Unable to make field private final byte[] java.lang.String.value accessible: module java.base does not "opens java.lang" to unnamed module @1b2c'
 
 - id: spring-no-database-url
   severity: critical
-  says:
+  patterns:
     - 'Failed to configure a DataSource'
     - 'Failed to determine a suitable driver class'
   en:
@@ -2333,12 +2333,12 @@
     fix: 在 Pod 中设置 SPRING_DATASOURCE_URL，或激活包含它的 profile（SPRING_PROFILES_ACTIVE）。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to configure a DataSource: ''url'' attribute is not specified and no embedded datasource could be configured.'
 
 - id: spring-property-missing
   severity: critical
-  says:
+  patterns:
     - 'Could not resolve placeholder ''{property}'' in value'
     - 'Failed to bind properties under ''{property}'' to'
     - 'No spring.config.import property has been defined'
@@ -2355,12 +2355,12 @@
     fix: 在 env 中设置（shop.api-url 写作 SHOP_APIURL），挂载包含它的文件，或检查配置服务器地址。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'java.lang.IllegalArgumentException: Could not resolve placeholder ''shop.api-url'' in value "${shop.api-url}"'
 
 - id: spring-bean-missing
   severity: critical
-  says:
+  patterns:
     - 'required a bean of type ''{type}'' that could not be found'
     - 'required a bean named ''{type}'' that could not be found'
     - 'No qualifying bean of type ''{type}'' available'
@@ -2372,12 +2372,12 @@
     title: Spring 找不到提供 {type} 的 bean
     why: 扫描的包中没有该类型的组件，或者某个条件（profile、属性、依赖库）将其关闭。
     fix: 激活定义它的 profile，或补上依赖或注解。
-  sample:
+  samples:
     - 'Parameter 0 of constructor in com.example.ShopController required a bean of type ''com.example.ShopRepository'' that could not be found.'
 
 - id: spring-bean-cycle
   severity: critical
-  says:
+  patterns:
     - 'beans in the application context form a cycle'
   en:
     title: 'Spring Boot does not start: some of its parts need each other'
@@ -2387,13 +2387,13 @@
     title: Spring Boot 无法启动：某些组件互相依赖
     why: 下面几行画出了该循环。
     fix: 用 @Lazy 或第三个类打破循环。spring.main.allow-circular-references=true 可恢复旧行为。
-  sample:
+  samples:
     - 'The dependencies of some of the beans in the application context form a cycle:'
 
 - id: spring-bean-failed
-  general: true
+  fallback: true
   severity: info
-  says:
+  patterns:
     - 'Error creating bean with name ''{bean}'''
     - 'UnsatisfiedDependencyException: … name ''{bean}'''
     - 'BeanCreationException'
@@ -2408,13 +2408,13 @@
     fix: 查看最后一行“Caused by:”，并把它粘贴到这里。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'org.springframework.beans.factory.BeanCreationException: Error creating bean with name ''entityManagerFactory'' defined in class path resource'
 
 - id: spring-stopped
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'ReadinessState changed to REFUSING_TRAFFIC'
     - 'Commencing graceful shutdown. Waiting for active requests to complete'
     - 'Closing JPA EntityManagerFactory for persistence unit'
@@ -2428,17 +2428,17 @@
     fix: 如果不应停止，把启动所需的时间与探针设置对照，并添加 failureThreshold 较大的启动探针。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Commencing graceful shutdown. Waiting for active requests to complete'
 
 - id: service-registry-silent
   severity: critical
-  says:
+  patterns:
     - 'Server check fail, please check server {server}'
     - 'NacosException: Client not connected'
     - 'after all servers([{server}]) tried'
     - 'Cannot execute request on any known server'
-  not: 'ErrCode:403'
+  unless: 'ErrCode:403'
   en:
     title: 'the service registry cannot be reached: {server|Nacos or Eureka}'
     why: 'It does not run, its address is wrong, or a port is closed: clients of Nacos 2 also need 9848 (its port + 1000).'
@@ -2449,13 +2449,13 @@
     fix: 确认其 Pod 已就绪，再检查程序配置中的地址。Nacos 的 Service 必须同时开放这两个端口。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - 'Server check fail, please check server nacos ,port 9848 is available , error ={}'
     - 'com.netflix.discovery.shared.transport.TransportException: Cannot execute request on any known server'
 
 - id: service-not-registered
   severity: critical
-  says:
+  patterns:
     - 'No provider available from registry … for service {service} on consumer'
     - 'No provider available for the service {service}'
     - 'Load balancer does not contain an instance for the service {service}'
@@ -2472,17 +2472,17 @@
     fix: 查看提供 {service} 的程序的日志，再到注册中心（Nacos、Eureka、ZooKeeper）中查找其条目。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'Load balancer does not contain an instance for the service orders'
     - 'org.apache.dubbo.rpc.RpcException: No provider available from registry zookeeper:2181 for service com.shop.OrderService on consumer 10.244.1.7 use dubbo version 3.1.0'
 
 - id: java-api-call-failed
   severity: warning
-  says:
+  patterns:
     - 'KubernetesClientException: Operation: [{verb}] for kind: [{kind}]'
     - 'KubernetesClientException'
     - 'StandardPodUtils : Failed to get pod'
-  not:
+  unless:
     - 'Message: '
     - 'not ready after'
   en:
@@ -2493,11 +2493,11 @@
     title: Java 程序无法使用 Kubernetes API
     why: 其服务账号缺少权限，或无法连接 API 服务器。
     fix: 查看堆栈中最后一个 "Caused by:"。如果是 Forbidden，为服务账号绑定 Role；如果是超时或未知主机，检查 Pod 的网络和 DNS。
-  sample: 'io.fabric8.kubernetes.client.KubernetesClientException: Operation: [get]  for kind: [Pod]  with name: [web-1]  in namespace: [shop]  failed.'
+  samples: 'io.fabric8.kubernetes.client.KubernetesClientException: Operation: [get]  for kind: [Pod]  with name: [web-1]  in namespace: [shop]  failed.'
 
 - id: quarkus-setting-wrong
   severity: critical
-  says:
+  patterns:
     - 'The config property {property} is required but it could not be found'
     - 'SRCFG00011: Could not expand value {property} in property'
     - 'SRCFG00014: {reason...}'
@@ -2510,13 +2510,13 @@
     title: Quarkus 程序缺少设置或设置有误：{property|见后续几行}
     why: Keycloak 基于 Quarkus，KC_DB 写错时也会出现此消息。
     fix: 在 env 中设置（quarkus.datasource.username 写作 QUARKUS_DATASOURCE_USERNAME），并检查其他设置有无拼写错误。
-  sample:
+  samples:
     - 'java.util.NoSuchElementException: SRCFG00014: The config property shop.api.url is required but it could not be found in any config source'
     - 'io.quarkus.runtime.configuration.ConfigurationException: One or more configuration errors have prevented the application from starting. The errors are:'
 
 - id: hibernate-no-dialect
   severity: warning
-  says:
+  patterns:
     - 'Unable to determine Dialect without JDBC metadata'
     - 'Access to DialectResolutionInfo cannot be null when ''hibernate.dialect'' not set'
   en:
@@ -2529,12 +2529,12 @@
     fix: 修正数据库连接，上方几行有具体错误。手动设置方言只会掩盖问题。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'org.hibernate.HibernateException: Unable to determine Dialect without JDBC metadata (please set ''jakarta.persistence.jdbc.url'' for common cases)'
 
 - id: db-pool-empty
   severity: warning
-  says:
+  patterns:
     - 'Connection is not available, request timed out after {time}'
     - 'Exception during pool initialization'
     - 'QueuePool limit of size {size} overflow {overflow} reached, connection timed out'
@@ -2552,12 +2552,12 @@
     title: 没有可用的数据库连接
     why: 连接池被慢查询或没有归还的连接占满，或者数据库不接受连接。
     fix: 先确认数据库有响应；再排查慢查询和未关闭的连接，然后才考虑扩大连接池。
-  sample:
+  samples:
     - 'HikariPool-1 - Connection is not available, request timed out after 30000ms.'
 
 - id: db-migration-failed
   severity: critical
-  says:
+  patterns:
     - 'Migration checksum mismatch for migration version {version}'
     - 'Validate failed: Migrations have failed validation'
     - 'Detected failed migration to version {version}'
@@ -2572,7 +2572,7 @@
     - 'relation "{table}" already exists'
     - 'migration {version} failed'
     - 'The database schema is not empty'
-  not:
+  unless:
     - 'already exists, skipping'
   en:
     title: the database's migrations do not match the program
@@ -2582,12 +2582,12 @@
     title: 数据库迁移记录与程序不一致
     why: 已执行的迁移文件被修改过，某次迁移中途失败，或者数据库由其他程序写入。
     fix: 恢复被改动的文件；或在备份后手动修复失败的部分，再更新记录（`flyway repair`、`migrate force`）。
-  sample:
+  samples:
     - 'Migration checksum mismatch for migration version 12'
 
 - id: db-migration-locked
   severity: warning
-  says:
+  patterns:
     - 'Could not acquire change log lock'
     - 'Waiting for changelog lock'
     - 'Migration table is already locked'
@@ -2601,12 +2601,12 @@
     fix: 等到没有 Pod 在迁移。如果锁仍存在，将其释放（`liquibase releaseLocks`、`knex migrate:unlock`）。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'liquibase.exception.LockException: Could not acquire change log lock.  Currently locked by web-1 (10.244.1.7) since 11/2/26, 8:09 AM'
 
 - id: db-release-too-old
   severity: critical
-  says:
+  patterns:
     - '{database} {needed} or later is required (found {have})'
     - 'Unsupported Database: {database} {have}'
   en:
@@ -2617,14 +2617,14 @@
     title: 程序不支持 {database} {have}
     why: 数据库版本过旧，或者过新。
     fix: 备份后升级数据库，或使用支持该版本的程序版本。
-  sample:
+  samples:
     - 'django.db.utils.NotSupportedError: PostgreSQL 13 or later is required (found 12.9).'
 
 # Node.js, npm, TypeScript.
 
 - id: nextcloud-version-jump
   severity: critical
-  says:
+  patterns:
     - 'Can''t start Nextcloud because upgrading from {old} to {new} is not supported'
     - 'Can''t start Nextcloud because the version of the data ({old}) is higher than the docker image version ({new})'
   en:
@@ -2635,12 +2635,12 @@
     title: 'Nextcloud 无法从 {old} 升级到 {new}'
     why: 它每次只能升级一个主版本，且不能降级。
     fix: 从 {old} 开始，每次将镜像升级一个主版本，并各启动一次。如果镜像比数据旧，请使用 {old} 版本的镜像。
-  sample:
+  samples:
     - 'Can''t start Nextcloud because upgrading from 24.0.6.1 to 27.0.2.1 is not supported.'
 
 - id: node-module-missing
   severity: critical
-  says:
+  patterns:
     - 'Cannot find module ''{module}'''
     - 'Cannot find package ''{module}'' imported from'
     - 'Error: Cannot find module {module}'
@@ -2656,13 +2656,13 @@
     fix: 路径：修正命令，或 Dockerfile 的 COPY 和构建步骤。包名：把它移到 dependencies，并在镜像中安装。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error: Cannot find module ''/app/server.js'''
     - 'Error [ERR_MODULE_NOT_FOUND]: Cannot find package ''express'' imported from /app/index.js'
 
 - id: node-heap-full
   severity: critical
-  says:
+  patterns:
     - 'JavaScript heap out of memory'
     - 'Ineffective mark-compacts near heap limit'
   en:
@@ -2675,12 +2675,12 @@
     fix: 把 NODE_OPTIONS=--max-old-space-size 设为容器上限的约四分之三（单位 MB）。如果占用只增不减，排查内存泄漏。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory'
 
 - id: node-module-type
   severity: critical
-  says:
+  patterns:
     - 'Cannot use import statement outside a module'
     - 'Error [ERR_REQUIRE_ESM]: require() of ES Module {file}'
     - 'exports is not defined in ES module scope'
@@ -2696,12 +2696,12 @@
     title: Node.js 把文件当成了错误的模块类型
     why: 使用 import 的代码按 CommonJS 运行，使用 require 的代码按 ES 模块运行，或者 TypeScript 未经编译就运行。
     fix: 运行编译后的文件（如 dist/main.js），并让 package.json 中的 "type" 与代码一致。
-  sample:
+  samples:
     - 'SyntaxError: Cannot use import statement outside a module'
 
 - id: node-build-missing
   severity: critical
-  says:
+  patterns:
     - 'Could not find a production build in the ''{directory}'' directory'
     - 'Could not read package.json: {reason...}'
     - 'npm error Missing script: "{script}"'
@@ -2717,13 +2717,13 @@
     title: Node.js 没有可启动的内容：缺少 {script|package.json 或构建产物}
     why: npm 或 Next.js 启动时，所在目录没有 package.json、没有该脚本，或没有构建产物。
     fix: 在 Dockerfile 中执行构建，把产物复制到最终阶段，并检查 WORKDIR 和脚本名。
-  sample:
+  samples:
     - 'npm error Missing script: "start"'
     - 'Error: Could not find a production build in the ''.next'' directory. Try building your app with ''next build'' before starting the production server.'
 
 - id: npm-install-conflict
   severity: critical
-  says:
+  patterns:
     - 'npm ERR! code ERESOLVE'
     - 'npm error code ERESOLVE'
     - 'unable to resolve dependency tree'
@@ -2739,13 +2739,13 @@
     title: 无法安装软件包：所需版本互相矛盾
     why: package.json 与锁文件不一致，两个包要求第三个包的不同版本，或者 Node.js 版本不符。
     fix: 在本地用与镜像相同的 Node.js 版本安装，并提交新的锁文件。
-  sample:
+  samples:
     - 'npm error code ERESOLVE'
     - 'npm error `npm ci` can only install packages when your package.json and package-lock.json or npm-shrinkwrap.json are in sync.'
 
 - id: package-unavailable
   severity: critical
-  says:
+  patterns:
     - '{package} is not in this registry'
     - 'No matching version found for {package}'
     - 'No matching distribution found for {package}'
@@ -2761,13 +2761,13 @@
     title: 软件源中没有该软件包或版本：{package}
     why: 名称或版本有误，需要其他 Python 或 Node.js 版本，或者它位于未配置的私有仓库中。
     fix: 修正名称和版本，配置私有仓库及其登录信息，或先更新软件包列表（`apt-get update`）。
-  sample:
+  samples:
     - 'ERROR: No matching distribution found for shop-client==1.2.3'
 
 - id: kubernetes-repository-gone
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - '{host}.kubernetes.io kubernetes-xenial'
     - 'packages.cloud.google.com/apt kubernetes-xenial'
     - 'packages.cloud.google.com/apt/dists/kubernetes-xenial'
@@ -2784,13 +2784,13 @@
     - node: grep -rl kubernetes /etc/apt/sources.list.d /etc/yum.repos.d
       en: where it is entered
       zh: 配置所在的文件
-  sample:
+  samples:
     - 'E: The repository ''https://apt.kubernetes.io kubernetes-xenial Release'' does not have a Release file.'
 
 - id: package-key-missing
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'the public key is not available: NO_PUBKEY {key}'
     - 'The following signatures were invalid: {key...}'
   en:
@@ -2801,12 +2801,12 @@
     title: apt 不信任某个软件包仓库：其签名密钥 {key} 缺失或已过期
     why: 没有该密钥就不会安装来自该仓库的软件包。
     fix: 按照该仓库的说明重新获取密钥，保存到其源列表中 signed-by 指定的文件。
-  sample:
+  samples:
     - 'The following signatures couldn''t be verified because the public key is not available: NO_PUBKEY 234654DA9A296436'
 
 - id: apt-sources-old
   severity: critical
-  says:
+  patterns:
     - 'does not have a Release file'
     - 'no longer has a Release file'
     - 'Unable to fetch some archives'
@@ -2819,12 +2819,12 @@
     title: apt 无法从某个软件源获取软件包
     why: 软件包列表已过时（缓存的镜像层）、该软件源不含此发行版版本，或者无法访问。
     fix: 使用仍受支持的发行版版本，或修正软件源。在 Dockerfile 中，把 `apt-get update && apt-get install` 写在同一行 RUN 中。
-  sample:
+  samples:
     - 'E: The repository ''http://deb.debian.org/debian buster Release'' does not have a Release file.'
 
 - id: program-ended
   severity: info
-  says:
+  patterns:
     - 'npm ERR! code ELIFECYCLE'
     - 'npm error Lifecycle script `{script}` failed with error'
     - 'npm ERR! errno 1'
@@ -2866,13 +2866,13 @@
     fix: 查看前后的日志。如果程序由 npm 启动，建议改为直接启动 `node`，程序才能自己收到信号。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'npm ERR! code ELIFECYCLE'
     - 'RuntimeError: Engine core initialization failed. See root cause above.'
 
 - id: build-step-failed
   severity: warning
-  says:
+  patterns:
     - 'failed to solve: process {command...} did not complete successfully: exit code: {code}'
     - 'executor failed running {command...}: exit code: {code}'
     - 'The command {command...} returned a non-zero code: {code}'
@@ -2885,12 +2885,12 @@
     title: 镜像构建失败：Dockerfile 中的某个 RUN 步骤出错
     why: 原因在上方该步骤的输出中。
     fix: 请粘贴上方的几行。用 `--progress=plain` 构建可看到完整输出。
-  sample:
+  samples:
     - 'ERROR: failed to solve: process "/bin/sh -c npm run build" did not complete successfully: exit code: 1'
 
 - id: build-file-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to read dockerfile: open {file}: no such file'
     - 'failed to compute cache key: … "{file}": not found'
     - 'failed to calculate checksum of ref … "{file}": not found'
@@ -2904,12 +2904,12 @@
     title: '构建镜像时找不到 {file}'
     why: COPY 只能看到传给构建的目录，且不含 .dockerignore 排除的内容。前一个 CI 作业的产物需要作为制品传递。
     fix: 按该目录修正路径；如果是 Dockerfile，修正 -f 参数。
-  sample:
+  samples:
     - 'ERROR: failed to solve: failed to compute cache key: failed to calculate checksum of ref abc::def: "/dist": not found'
 
 - id: build-compiler-missing
   severity: critical
-  says:
+  patterns:
     - 'Could not build wheels for {package}'
     - 'Failed building wheel for {package}'
     - 'command ''gcc'' failed'
@@ -2923,12 +2923,12 @@
     title: 需要为该镜像编译 {package|某个软件包}，但编译失败
     why: 没有适用于该系统（常见于 Alpine 或较新的 Python）的预编译包，而镜像缺少编译器或头文件。
     fix: 改用 Debian（slim）镜像，或在构建阶段安装编译器和 -dev 软件包。
-  sample:
+  samples:
     - 'ERROR: Could not build wheels for psycopg2, which is required to install pyproject.toml-based projects'
 
 - id: build-tool-older
   severity: critical
-  says:
+  patterns:
     - 'go.mod requires go >= {version}'
     - 'invalid target release: {version}'
     - 'release version {version} not supported'
@@ -2940,16 +2940,16 @@
     title: 构建镜像的版本低于代码要求
     why: 代码要求的 Go 或 Java 版本比镜像中的新。
     fix: 使用包含该版本的基础镜像进行构建。
-  sample:
+  samples:
     - 'go: go.mod requires go >= 1.22 (running go 1.20.5; GOTOOLCHAIN=local)'
 
 - id: already-there
-  general: true
+  fallback: true
   severity: info
-  says:
+  patterns:
     - 'already exists'
     - 'AlreadyExists'
-  not:
+  unless:
     - 'skipping'
   en:
     title: something of that name exists already, so it is not created again
@@ -2959,12 +2959,12 @@
     title: 同名的内容已存在，因此不会再次创建
     why: 由之前的运行创建，或者两个程序使用了相同的名称。
     fix: 如果正是所需的内容，可以继续。否则将其删除或换一个名称。
-  sample:
+  samples:
     - 'Error while executing topic command : Topic ''orders'' already exists.'
 
 - id: cancelled-from-outside
   severity: info
-  says:
+  patterns:
     - 'context canceled'
     - 'context cancelled'
     - 'The operation was canceled'
@@ -2976,12 +2976,12 @@
     title: 操作被外部取消
     why: 客户端已断开、另一个步骤先失败，或者程序正在停止。
     fix: 原因在更早的日志行或调用方的日志中。
-  sample:
+  samples:
     - 'setting volume permissions: context canceled'
 
 - id: node-openssl-old-hash
   severity: critical
-  says:
+  patterns:
     - 'error:0308010C:digital envelope routines'
     - 'ERR_OSSL_EVP_UNSUPPORTED'
   en:
@@ -2992,12 +2992,12 @@
     title: 构建工具对该 Node.js 版本来说过旧
     why: 自 Node.js 17 起，OpenSSL 3 拒绝 webpack 4 使用的哈希算法（MD4）。
     fix: 升级 webpack 或框架。在此之前，用 Node.js 16 构建，或设置 NODE_OPTIONS=--openssl-legacy-provider。
-  sample:
+  samples:
     - 'Error: error:0308010C:digital envelope routines::unsupported'
 
 - id: node-release-older
   severity: critical
-  says:
+  patterns:
     - 'Unsupported engine'
     - 'EBADENGINE'
     - 'fetch is not defined'
@@ -3009,12 +3009,12 @@
     title: 镜像中的 Node.js 对该程序或其软件包来说过旧
     why: 消息或 package.json（engines）指明了所需版本。
     fix: 在 Dockerfile 中使用较新的 node 镜像。
-  sample:
+  samples:
     - 'ReferenceError: fetch is not defined'
 
 - id: prisma-engine-missing
   severity: critical
-  says:
+  patterns:
     - 'Prisma Client could not locate the Query Engine for runtime "{runtime}"'
     - '@prisma/client did not initialize yet'
     - 'Unable to require(`{file}`). The Prisma engines do not seem to be compatible with your system'
@@ -3026,12 +3026,12 @@
     title: Prisma 引擎与镜像不匹配
     why: '`prisma generate` 在其他系统上执行，或根本没有执行：引擎取决于发行版和 OpenSSL。'
     fix: 在 Dockerfile 中执行 `prisma generate`，安装 openssl，并把镜像平台加入 schema.prisma 的 binaryTargets。
-  sample:
+  samples:
     - 'PrismaClientInitializationError: Prisma Client could not locate the Query Engine for runtime "linux-musl-openssl-3.0.x".'
 
 - id: node-exception
   severity: critical
-  says:
+  patterns:
     - 'UnhandledPromiseRejection'
     - 'Uncaught TypeError: {reason...}'
     - 'TypeError: Cannot read properties of undefined (reading ''{property}'')'
@@ -3046,20 +3046,20 @@
     fix: 查看堆栈，并核对该行读取的内容与 Pod 的设置。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'TypeError: Cannot read properties of undefined (reading ''split'')'
 
 # Python, Django, gunicorn, Celery.
 
 - id: airflow-provider-skipped
   severity: harmless
-  says: 'Exception when importing ''{class}'' from ''{package}'' package'
-  sample:
+  patterns: 'Exception when importing ''{class}'' from ''{package}'' package'
+  samples:
     - 'WARNING - Exception when importing ''airflow.providers.example.hooks.store.StoreHook'' from ''apache-airflow-providers-example'' package: No module named ''store'''
 
 - id: python-module-missing
   severity: critical
-  says:
+  patterns:
     - 'No module named ''{module}'''
     - 'No module named {module}'
     - 'Error loading {module} module: No module named'
@@ -3072,12 +3072,12 @@
     title: Python 找不到 {module}
     why: 运行时使用的 Python 中没有安装它，其版本已变化，或者程序的启动目录不对。
     fix: 把它以固定版本加入 requirements.txt 或 pyproject.toml，重新构建镜像。如果是自己的模块，修正 WORKDIR 或 PYTHONPATH。
-  sample:
+  samples:
     - 'ModuleNotFoundError: No module named ''requests'''
 
 - id: python-name-missing
   severity: critical
-  says:
+  patterns:
     - 'cannot import name ''{name}'' from ''{module}'''
     - 'module ''{module}'' has no attribute ''{name}'''
   en:
@@ -3088,18 +3088,18 @@
     title: '{module} 中没有 {name}：版本不匹配'
     why: 依赖的版本与预期不同，或者自己的文件与它重名。
     fix: 在 requirements.txt 或锁文件中把 {module} 固定到可用的版本，重新构建镜像。
-  sample:
+  samples:
     - 'ImportError: cannot import name ''url_quote'' from ''werkzeug.urls'' (/usr/local/lib/python3.11/site-packages/werkzeug/urls.py)'
 
 - id: python-settings-invalid
   severity: critical
-  says:
+  patterns:
     - 'validation error for {class}'
     - 'validation errors for {class}'
     - 'ZodError'
     - 'Invalid environment variables'
     - 'Config validation error'
-  not:
+  unless:
     - 'pull'
     - 'certificate'
   en:
@@ -3112,13 +3112,13 @@
     fix: 如果是设置，在容器中定义对应的环境变量；如果是数据，修正发送的内容。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'pydantic_core._pydantic_core.ValidationError: 1 validation error for Settings'
     - '❌ Invalid environment variables: { SESSION_SECRET: [ Required ] }'
 
 - id: web-framework-key-missing
   severity: critical
-  says:
+  patterns:
     - 'The SECRET_KEY setting must not be empty'
     - 'settings are not configured. You must either define the environment variable {variable}'
     - 'Set the {variable} environment variable … ImproperlyConfigured'
@@ -3136,13 +3136,13 @@
     fix: 把密钥放入 Secret，并以环境变量传入（SECRET_KEY、SECRET_KEY_BASE、RAILS_MASTER_KEY、APP_KEY）。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'django.core.exceptions.ImproperlyConfigured: The SECRET_KEY setting must not be empty.'
     - 'ArgumentError: Missing `secret_key_base` for ''production'' environment, set this string with `bin/rails credentials:edit`'
 
 - id: host-header-refused
   severity: warning
-  says:
+  patterns:
     - 'Invalid HTTP_HOST header: ''{host}'''
     - 'DisallowedHost'
     - 'Blocked hosts: {host}'
@@ -3156,12 +3156,12 @@
     title: Web 框架拒绝了对该主机名的请求：{host|见原文}
     why: 探针和负载均衡器常用 IP 地址访问。
     fix: 把该名称加入 ALLOWED_HOSTS（Django）或 config.hosts（Rails）。对于探针，在 httpHeaders 中设置 Host。
-  sample:
+  samples:
     - 'Invalid HTTP_HOST header: ''10.244.1.7:8000''. You may need to add ''10.244.1.7'' to ALLOWED_HOSTS.'
 
 - id: migrations-pending
   severity: warning
-  says:
+  patterns:
     - 'You need to initialize the database'
     - 'unapplied migration(s)'
     - 'ActiveRecord::PendingMigrationError'
@@ -3177,13 +3177,13 @@
     title: 程序比数据库结构新
     why: 该版本的迁移尚未执行，访问新表和新列的查询会失败。
     fix: 在发布前以 Job 或 Init 容器执行迁移：`manage.py migrate`、`rails db:migrate`、`airflow db migrate`、`kong migrations bootstrap` 或 `up`。
-  sample:
+  samples:
     - 'You have 3 unapplied migration(s). Your project may not work properly until you apply the migrations for app(s): shop.'
     - 'TimeoutError: There are still unapplied migrations after 60 seconds'
 
 - id: worker-timeout
   severity: warning
-  says:
+  patterns:
     - 'WORKER TIMEOUT (pid:{pid})'
     - 'Timeout reached for worker, killing it'
   en:
@@ -3198,12 +3198,12 @@
     - run: kubectl top {object}
       en: what uses memory and CPU
       zh: 内存和 CPU 的占用情况
-  sample:
+  samples:
     - '[2026-11-02 08:09:10 +0000] [1] [CRITICAL] WORKER TIMEOUT (pid:12)'
 
 - id: airflow-webserver-late
   severity: critical
-  says: 'No response from gunicorn master within {seconds} seconds'
+  patterns: 'No response from gunicorn master within {seconds} seconds'
   en:
     title: the Airflow webserver did not start within {seconds} seconds
     why: It got too little CPU or memory, or its database is slow.
@@ -3214,11 +3214,11 @@
     fix: 增加 CPU 和内存，或将 AIRFLOW__WEBSERVER__WORKERS 设为 2。AIRFLOW__WEBSERVER__WEB_SERVER_MASTER_TIMEOUT 可放宽时限。
   next:
     - kubectl top {object}
-  sample: '[2021-06-24 13:02:10,551] {webserver_command.py:430} ERROR - No response from gunicorn master within 120 seconds'
+  samples: '[2021-06-24 13:02:10,551] {webserver_command.py:430} ERROR - No response from gunicorn master within 120 seconds'
 
 - id: airflow-dag-missing
   severity: critical
-  says:
+  patterns:
     - 'Dag ''{dag}'' could not be found; either it does not exist or it failed to parse'
     - 'dag_id could not be found: {dag}'
   en:
@@ -3229,12 +3229,12 @@
     title: 'Airflow 任务的 Pod 中没有 DAG {dag}'
     why: DAG 文件没有同步到该 Pod（git-sync、卷或镜像），或该文件在其中无法加载。
     fix: 让 worker 使用与 scheduler 相同的 DAG 和镜像，再执行 `airflow dags list-import-errors`。
-  sample:
+  samples:
     - 'airflow.exceptions.AirflowException: Dag ''etl'' could not be found; either it does not exist or it failed to parse.'
 
 - id: airflow-scheduler-silent
   severity: critical
-  says: 'The scheduler does not appear to be running'
+  patterns: 'The scheduler does not appear to be running'
   en:
     title: the Airflow scheduler does not run
     why: Its pod has ended or hangs, or it has no connection to the database.
@@ -3245,11 +3245,11 @@
     fix: 查看 scheduler Pod 的日志。
   next:
     - kubectl get pods{all}
-  sample: 'The scheduler does not appear to be running. Last heartbeat was received 5 minutes ago.'
+  samples: 'The scheduler does not appear to be running. Last heartbeat was received 5 minutes ago.'
 
 - id: airflow-log-gone
   severity: warning
-  says:
+  patterns:
     - 'Could not read served logs'
     - 'Failed to fetch log file from worker'
   en:
@@ -3260,11 +3260,11 @@
     title: Airflow 无法从 worker 获取任务日志
     why: 使用 KubernetesExecutor 时，任务结束后 Pod 即被删除。403 表示各组件的 secret_key 或时钟不一致。
     fix: 将日志保存到卷或对象存储（remote_logging）。出现 403 时，为所有组件设置相同的 secret_key。
-  sample: 'Could not read served logs: Client error ''403 FORBIDDEN'' for url ''http://10.244.1.9:8793/log/etl'''
+  samples: 'Could not read served logs: Client error ''403 FORBIDDEN'' for url ''http://10.244.1.9:8793/log/etl'''
 
 - id: airflow-fernet-key
   severity: critical
-  says:
+  patterns:
     - 'Fernet key must be 32 url-safe base64-encoded bytes'
     - 'fernet.InvalidToken'
   en:
@@ -3275,11 +3275,11 @@
     title: 程序无法用当前 Fernet 密钥解密已保存的密码
     why: 密钥格式有误，或与保存时使用的不同。未固定密钥时，重新安装 Chart 会生成新的密钥。
     fix: 恢复原来的密钥（AIRFLOW__CORE__FERNET_KEY），或重新录入连接信息。
-  sample: 'cryptography.fernet.InvalidToken'
+  samples: 'cryptography.fernet.InvalidToken'
 
 - id: worker-killed
   severity: critical
-  says:
+  patterns:
     - 'was sent SIGKILL! Perhaps out of memory?'
     - 'Worker exited prematurely: signal 9 (SIGKILL)'
     - 'line {line}: {pid} Killed'
@@ -3295,13 +3295,13 @@
     fix: 调高内存上限，或减少工作进程数。对于 Celery，降低 --concurrency 或设置 --max-memory-per-child。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '[ERROR] Worker (pid:12) was sent SIGKILL! Perhaps out of memory?'
     - 'Killed'
 
 - id: worker-died
   severity: critical
-  says:
+  patterns:
     - 'Worker {worker} pid {pid} died, exit code: {code}'
   en:
     title: 'a worker process ended ({code}), and the program with it'
@@ -3313,13 +3313,13 @@
     fix: 在前面的日志中找到工作进程的第一个错误。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'ERROR 11-23 20:11:02 multiproc_worker_utils.py:120] Worker VllmWorkerProcess pid 143 died, exit code: -15'
 
 - id: python-app-not-loaded
   severity: critical
-  rule: python-module-missing python-name-missing python-settings-invalid python-key-missing
-  says:
+  superseded_by: [python-module-missing, python-name-missing, python-settings-invalid, python-key-missing]
+  patterns:
     - 'Failed to find attribute ''{name}'' in ''{module}'''
     - 'Error loading ASGI app. Could not import module "{module}"'
     - 'Error loading ASGI app. Attribute "{name}" not found in module "{module}"'
@@ -3341,13 +3341,13 @@
     fix: 修正容器的命令和 WORKDIR，或解决上方的导入错误。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'gunicorn.errors.HaltServer: <HaltServer ''Worker failed to boot.'' 3>'
     - 'ERROR:    Error loading ASGI app. Could not import module "main".'
 
 - id: celery-broker-unreachable
   severity: warning
-  says:
+  patterns:
     - 'consumer: Cannot connect to {broker}: … Trying again in … seconds'
     - 'consumer: Cannot connect to {broker}: … Connection refused.. Trying again'
     - 'kombu.exceptions.OperationalError: {reason...}'
@@ -3362,12 +3362,12 @@
     fix: 确认代理正在运行，并核对 broker URL 中的地址和密码。
   next:
     - kubectl get pods,svc{all}
-  sample:
+  samples:
     - '[ERROR/MainProcess] consumer: Cannot connect to redis://redis:6379/0: Error 111 connecting to redis:6379. Connection refused.. Trying again in 2.00 seconds... (1/100)'
 
 - id: celery-task-unknown
   severity: warning
-  says: 'Received unregistered task of type ''{task}'''
+  patterns: 'Received unregistered task of type ''{task}'''
   en:
     title: the Celery worker does not know the task {task}
     why: It was sent by newer code than the worker runs, or its module is not imported there.
@@ -3376,12 +3376,12 @@
     title: Celery 工作进程不认识任务 {task}
     why: 发送方的代码比工作进程新，或者工作进程没有导入该模块。
     fix: 让工作进程与发送方使用同一镜像，并在 include 或 autodiscover_tasks 中列出该模块。
-  sample:
+  samples:
     - 'Received unregistered task of type ''shop.tasks.send_mail''.'
 
 - id: airflow-connection-missing
   severity: critical
-  says:
+  patterns:
     - 'The conn_id `{connection}` isn''t defined'
   en:
     title: Airflow has no connection named {connection}
@@ -3391,12 +3391,12 @@
     title: Airflow 没有名为 {connection} 的连接
     why: 任务从中读取地址和密码。
     fix: 在 Admin > Connections 中添加，或设置名为 AIRFLOW_CONN_ 加大写连接名的环境变量。
-  sample:
+  samples:
     - 'airflow.exceptions.AirflowNotFoundException: The conn_id `warehouse` isn''t defined'
 
 - id: gpu-memory-full
   severity: critical
-  says:
+  patterns:
     - 'CUDA out of memory'
     - 'CUDA error: out of memory'
     - 'torch.OutOfMemoryError'
@@ -3415,13 +3415,13 @@
     - run: kubectl exec {pod} -- nvidia-smi
       en: what uses the GPU
       zh: 哪些进程占用 GPU
-  sample:
+  samples:
     - 'torch.OutOfMemoryError: CUDA out of memory. Tried to allocate 2.00 GiB.'
     - 'ValueError: The model''s max seq len (131072) is larger than the maximum number of tokens that can be stored in KV cache (60000).'
 
 - id: gpu-call-failed
   severity: critical
-  says:
+  patterns:
     - 'CUDA error: {reason...}'
     - 'CUDA runtime error: {reason...}'
     - 'CUDNN_STATUS_{reason...}'
@@ -3434,11 +3434,11 @@
     title: 对 GPU 或其库的调用失败
     why: 程序有缺陷、库与驱动不匹配、显存不足，或 GPU 故障（内核日志中有 Xid）。对于 NCCL，还可能是 Pod 之间的网络问题，或 /dev/shm 过小。
     fix: 在另一个节点上重启该 Pod；如果同样失败，回退到上一个正常的镜像。
-  sample: 'RuntimeError: CUDA error: an illegal memory access was encountered'
+  samples: 'RuntimeError: CUDA error: an illegal memory access was encountered'
 
 - id: gpu-not-visible
   severity: critical
-  says:
+  patterns:
     - 'No CUDA GPUs are available'
     - 'Found no NVIDIA driver on your system'
     - 'CUDA driver version is insufficient for CUDA runtime version'
@@ -3455,13 +3455,13 @@
     fix: 在 limits 中申请 nvidia.com/gpu，然后核对节点驱动与镜像的 CUDA 版本。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'RuntimeError: No CUDA GPUs are available'
 
 - id: gpu-runtime-not-used
   severity: critical
-  rule: crashloop
-  says:
+  superseded_by: crashloop
+  patterns:
     - 'exec: "nvidia-smi": executable file not found'
     - 'nvidia-smi: command not found'
     - 'nvidia-smi: not found'
@@ -3475,12 +3475,12 @@
     fix: '在 Pod 中设置 `runtimeClassName: nvidia`，或把 nvidia 设为节点的默认运行时。节点上必须已安装驱动。'
   next:
     - kubectl get runtimeclasses
-  sample:
+  samples:
     - 'exec: "nvidia-smi": executable file not found in $PATH: unknown'
 
 - id: gpu-fabric-missing
   severity: critical
-  says:
+  patterns:
     - 'system not yet initialized'
     - 'CUDA_ERROR_SYSTEM_NOT_READY'
     - 'cudaErrorSystemNotReady'
@@ -3496,14 +3496,14 @@
     - node: systemctl status nvidia-fabricmanager
       en: whether it runs
       zh: 是否正在运行
-  sample:
+  samples:
     - 'Failed to allocate device vector A (error code system not yet initialized)!'
 
 # Go, .NET, PHP, Ruby, Rust.
 
 - id: model-access-refused
   severity: critical
-  says:
+  patterns:
     - 'Cannot access gated repo'
     - 'trying to access a gated repo'
     - 'Access to model {model} is restricted'
@@ -3515,12 +3515,12 @@
     title: Hugging Face 要求登录并获得批准后才能下载{model|该模型}
     why: Pod 所用令牌的账户必须先接受该模型的许可协议。
     fix: 在模型页面接受协议，再将该账户的令牌以 HF_TOKEN 提供给 Pod。
-  sample:
+  samples:
     - 'OSError: You are trying to access a gated repo.'
 
 - id: go-panic
   severity: critical
-  says:
+  patterns:
     - 'panic: runtime error: {reason...}'
     - 'invalid memory address or nil pointer dereference'
     - 'signal SIGSEGV: segmentation violation'
@@ -3538,12 +3538,12 @@
     fix: 在该项目的 issue 中搜索此堆栈并升级，或回退到上一版本。缺少某项设置也常会触发。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'panic: runtime error: invalid memory address or nil pointer dereference'
 
 - id: dotnet-runtime-missing
   severity: critical
-  says:
+  patterns:
     - 'a compatible .NET SDK is not installed'
     - 'The command could not be loaded, possibly because'
     - 'It was not possible to find any compatible framework version'
@@ -3564,12 +3564,12 @@
     title: 镜像中的 .NET 与应用不匹配
     why: 镜像中是其他 .NET 版本，只有运行时而没有 ASP.NET Core，或者 dll 的名称或位置不符。
     fix: 使用与项目目标版本一致的 aspnet 镜像，并核对 ENTRYPOINT 中的 dll 名称。
-  sample:
+  samples:
     - 'You must install or update .NET to run this application.'
 
 - id: dotnet-service-unregistered
   severity: critical
-  says:
+  patterns:
     - 'Unable to resolve service for type ''{type}'' while attempting to activate ''{user}'''
     - 'No service for type ''{type}'' has been registered'
     - 'Some services are not able to be constructed'
@@ -3581,12 +3581,12 @@
     title: '.NET 程序中没有注册该服务：{type|见原文}'
     why: 依赖注入容器中没有它，常因某项设置关闭了该部分。
     fix: 在 Program.cs 中注册，或补上注册所依赖的设置。
-  sample:
+  samples:
     - 'System.InvalidOperationException: Unable to resolve service for type ''Shop.IOrders'' while attempting to activate ''Shop.OrdersController''.'
 
 - id: dotnet-setting-empty
   severity: critical
-  says:
+  patterns:
     - 'The ConnectionString property has not been initialized'
     - 'Value cannot be null. (Parameter ''{name}'')'
     - 'Format of the initialization string does not conform to specification'
@@ -3601,12 +3601,12 @@
     fix: 设置该值，例如 ConnectionStrings__Default。如果它在 appsettings 文件中，检查 ASPNETCORE_ENVIRONMENT。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'System.ArgumentNullException: Value cannot be null. (Parameter ''connectionString'')'
 
 - id: dotnet-icu-missing
   severity: critical
-  says:
+  patterns:
     - 'Couldn''t find a valid ICU package installed on the system'
     - 'Only the invariant culture is supported in globalization-invariant mode'
   en:
@@ -3617,12 +3617,12 @@
     title: '.NET 缺少所需的语言数据（ICU）'
     why: 精简镜像和 Alpine 镜像不包含它。
     fix: 安装 icu-libs（Alpine）或 libicu；如果程序不需要区域设置，可设 DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=true。
-  sample:
+  samples:
     - 'Process terminated. Couldn''t find a valid ICU package installed on the system.'
 
 - id: dotnet-https-certificate
   severity: critical
-  says: 'Unable to configure HTTPS endpoint. No server certificate was specified'
+  patterns: 'Unable to configure HTTPS endpoint. No server certificate was specified'
   en:
     title: ASP.NET Core is to serve HTTPS but has no certificate
     why: The developer certificate of a laptop does not exist in the image.
@@ -3631,12 +3631,12 @@
     title: ASP.NET Core 要提供 HTTPS，却没有证书
     why: 镜像中没有本机的开发证书。
     fix: 位于 Ingress 之后时只需 HTTP：ASPNETCORE_URLS=http://+:8080。否则挂载证书，并用 Kestrel__Certificates__Default__Path 指定。
-  sample:
+  samples:
     - 'System.InvalidOperationException: Unable to configure HTTPS endpoint. No server certificate was specified, and the default developer certificate could not be found or is out of date.'
 
 - id: dotnet-keys-not-kept
   severity: info
-  says:
+  patterns:
     - 'Failed to determine the https port for redirect'
     - 'No XML encryptor configured'
     - 'that may not be persisted outside of the container'
@@ -3649,12 +3649,12 @@
     title: ASP.NET Core 仅把登录密钥保存在容器内
     why: 重启后或在其他副本上，之前的登录和表单会失效。
     fix: 把数据保护密钥存放在共享卷、Redis 或数据库中。
-  sample:
+  samples:
     - 'Storing keys in a directory ''/root/.aspnet/DataProtection-Keys'' that may not be persisted outside of the container.'
 
 - id: php-memory-limit
   severity: warning
-  says: 'Allowed memory size of {size} bytes exhausted'
+  patterns: 'Allowed memory size of {size} bytes exhausted'
   en:
     title: a PHP request needed more memory than PHP allows
     why: The memory_limit ({size} bytes) applies to each request; the container's limit was not reached.
@@ -3663,12 +3663,12 @@
     title: PHP 请求所需内存超过 PHP 的限制
     why: memory_limit（{size} 字节）针对每个请求，并未达到容器上限。
     fix: 调高 memory_limit，并保证“进程数 × memory_limit”低于容器上限；更好的做法是减少一次加载的数据量。
-  sample:
+  samples:
     - 'PHP Fatal error:  Allowed memory size of 134217728 bytes exhausted (tried to allocate 20480 bytes) in /app/src/Report.php on line 12'
 
 - id: php-part-missing
   severity: critical
-  says:
+  patterns:
     - 'Call to undefined function {name}()'
     - 'Uncaught Error: Class "{name}" not found'
     - 'Class ''{name}'' not found'
@@ -3683,13 +3683,13 @@
     title: PHP 缺少组件：{name|数据库驱动}
     why: 镜像中没有安装该扩展，或者没有执行 `composer install`，因而没有加载该类。
     fix: 用 docker-php-ext-install 安装（如 pdo_mysql），并在构建镜像时执行 `composer install`。
-  sample:
+  samples:
     - 'PDOException: could not find driver'
     - 'PHP Fatal error:  Uncaught Error: Call to undefined function mysqli_connect()'
 
 - id: php-fpm-full
   severity: warning
-  says:
+  patterns:
     - 'reached pm.max_children setting ({number})'
     - 'server reached pm.max_children'
   en:
@@ -3700,12 +3700,12 @@
     title: PHP 工作进程已全部占用
     why: 多半是缓慢的数据库或 API 占住了进程。
     fix: 找出缓慢的请求。只有在容器内存允许时才调高 pm.max_children。
-  sample:
+  samples:
     - 'WARNING: [pool www] server reached pm.max_children setting (5), consider raising it'
 
 - id: ruby-gem-missing
   severity: critical
-  says:
+  patterns:
     - 'An error occurred while installing {gem} ('
     - 'bundler: command not found: {gem}'
     - 'Could not find {gem} in any of the sources'
@@ -3722,13 +3722,13 @@
     title: Ruby 找不到 {gem|Gemfile 要求的 gem 或版本}
     why: gem 是为其他 Ruby 版本或平台安装的，安装时不含该分组，或没有复制到最终镜像。
     fix: 在镜像中用 Gemfile 指定的 Ruby 版本执行 `bundle install`，并用 `bundle lock --add-platform x86_64-linux` 添加平台。
-  sample:
+  samples:
     - 'Could not find nokogiri-1.15.4 in any of the sources (Bundler::GemNotFound)'
     - 'LoadError: cannot load such file -- bootsnap/setup'
 
 - id: rails-pid-left
   severity: critical
-  says:
+  patterns:
     - 'A server is already running. Check {file}'
     - 'A server is already running (pid: {pid}, file: {file})'
   en:
@@ -3739,12 +3739,12 @@
     title: Rails 把遗留的 pid 文件当成了正在运行的服务器
     why: '{file} 是上次被强制终止时留在卷或镜像中的。'
     fix: 启动前删除 {file}：在入口脚本中执行 `rm -f tmp/pids/server.pid`。不要把 tmp/ 放入镜像。
-  sample:
+  samples:
     - 'A server is already running. Check /app/tmp/pids/server.pid.'
 
 - id: rust-panic
   severity: critical
-  says:
+  patterns:
     - 'thread ''{thread}'' panicked at ''{reason...}'', src'
     - 'thread ''{thread}'' panicked at'
     - 'called `Result::unwrap()` on an `Err` value: {reason...}'
@@ -3758,14 +3758,14 @@
     fix: 查看该原因：多半是缺少设置或文件，或无法连接某个服务器。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'thread ''main'' panicked at src/main.rs:12:34:'
 
 # nginx, Apache, Envoy, HAProxy, Caddy.
 
 - id: nginx-host-unknown
   severity: critical
-  says:
+  patterns:
     - 'host not found in upstream "{host}"'
     - '{host} could not be resolved (3: Host not found)'
   en:
@@ -3778,12 +3778,12 @@
     fix: 创建 Service {host}，或修正 proxy_pass、upstream 中的名称。其他命名空间要写 {host}.NAMESPACE.svc.cluster.local。
   next:
     - kubectl get svc{all}
-  sample:
+  samples:
     - 'nginx: [emerg] host not found in upstream "api" in /etc/nginx/conf.d/default.conf:3'
 
 - id: nginx-config-wrong
   severity: critical
-  says:
+  patterns:
     - '[emerg] no "{what}" is defined for'
     - '[emerg] invalid host in upstream "{what}"'
     - '[emerg] unknown directive {what...} in {file}'
@@ -3794,7 +3794,7 @@
     - '[emerg] unknown {what...} variable'
     - '[emerg] directive {what...} is not terminated by ";" in {file}'
     - 'nginx: configuration file {file} test failed'
-  not: ['/tmp/nginx']
+  unless: ['/tmp/nginx']
   en:
     title: 'the configuration of nginx has an error: {what|the lines above name it}'
     why: A misspelled or misplaced directive, a missing semicolon, or a variable of a template that was not replaced.
@@ -3805,12 +3805,12 @@
     fix: 修正所指的行（多半在 ConfigMap 中），然后重启 Pod。可先用 `nginx -t` 检查。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'nginx: [emerg] unknown directive "proxy_pas" in /etc/nginx/conf.d/default.conf:12'
 
 - id: web-certificate-missing
   severity: critical
-  says:
+  patterns:
     - 'cannot load certificate "{file}"'
     - 'cannot load certificate key "{file}"'
     - 'PEM_read_bio_X509_AUX("{file}") failed'
@@ -3830,13 +3830,13 @@
     fix: 确认包含 tls.crt 和 tls.key 的 Secret 挂载在该路径，且两者来自同一次签发。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'nginx: [emerg] cannot load certificate "/etc/nginx/tls/tls.crt": BIO_new_file() failed (SSL: error:80000002:system library::No such file or directory)'
 
 - id: upstream-refused
   severity: warning
-  rule: log-refused-joined
-  says:
+  superseded_by: log-refused-joined
+  patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: connection failure'
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure'
     - 'upstream connect error or disconnect/reset before headers. reset reason: remote connection failure'
@@ -3866,12 +3866,12 @@
     - run: kubectl get pods,svc,endpoints{all}
       en: whether the backend is ready
       zh: 后端是否就绪
-  sample:
+  samples:
     - 'connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.5, server: shop.example.com, request: "GET / HTTP/1.1", upstream: "http://10.244.1.17:8080/", host: "shop.example.com"'
 
 - id: upstream-none-left
   severity: warning
-  says:
+  patterns:
     - 'Server {upstream} is DOWN, reason: Layer7 wrong status'
     - 'no live upstreams while connecting to upstream … upstream: "{upstream}"'
     - 'no live upstreams while connecting to upstream'
@@ -3893,12 +3893,12 @@
     - run: kubectl get pods,endpoints{all}
       en: whether the backend is ready
       zh: 后端是否就绪
-  sample:
+  samples:
     - 'backend ''shop'' has no server available!'
 
 - id: upstream-slow
   severity: warning
-  says:
+  patterns:
     - 'upstream connect error or disconnect/reset before headers. reset reason: connection timeout'
     - 'Server {upstream} is DOWN, reason: Layer4 timeout'
     - 'upstream timed out (110: {reason}) while reading response header from upstream … upstream: "{upstream}"'
@@ -3919,12 +3919,12 @@
     - run: kubectl top pods{all}
       en: what uses memory and CPU
       zh: 内存和 CPU 的占用情况
-  sample:
+  samples:
     - 'upstream timed out (110: Connection timed out) while reading response header from upstream'
 
 - id: web-server-full
   severity: warning
-  says:
+  patterns:
     - 'worker_connections are not enough'
     - 'server reached MaxRequestWorkers setting'
   en:
@@ -3935,12 +3935,12 @@
     title: Web 服务器没有空闲的连接或工作进程，客户端只能等待
     why: 通常是后端过慢占用了它们，或访问量超过配置。
     fix: 先排查缓慢的后端。然后调高 worker_connections（nginx）或 MaxRequestWorkers（Apache），或增加副本。
-  sample:
+  samples:
     - '[alert] 1#1: 1024 worker_connections are not enough'
 
 - id: upstream-closed
   severity: warning
-  says:
+  patterns:
     - 'upstream prematurely closed connection while reading response header from upstream … upstream: "{upstream}"'
     - 'upstream prematurely closed connection'
     - 'recv() failed (104: Connection reset by peer) while reading response header from upstream'
@@ -3957,12 +3957,12 @@
     fix: 查看当时其 Pod 是否重启。如果没有，让程序的 keep-alive 超时长于代理。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'upstream prematurely closed connection while reading response header from upstream, client: 10.0.0.5, upstream: "http://10.244.1.17:8080/"'
 
 - id: proxy-request-too-large
   severity: warning
-  says:
+  patterns:
     - 'client intended to send too large body: {size} bytes'
     - 'client intended to send too large chunked body'
     - 'upstream sent too big header while reading response header'
@@ -3982,12 +3982,12 @@
     title: 请求体或响应头超过代理允许的大小
     why: 请求体超过 client_max_body_size（默认 1 MB）时 nginx 返回 413；响应头超过 proxy_buffer_size 时返回 502。
     fix: 调高相应设置。使用 ingress-nginx 时，设置注解 nginx.ingress.kubernetes.io/proxy-body-size 或 proxy-buffer-size。
-  sample:
+  samples:
     - 'client intended to send too large body: 10485761 bytes'
 
 - id: web-page-missing
   severity: info
-  says:
+  patterns:
     - 'open() "{file}" failed (2: No such file or directory), client'
     - 'directory index of "{file}" is forbidden'
     - 'AH01276: Cannot serve directory {file}'
@@ -4001,12 +4001,12 @@
     title: 有人访问了 Web 服务器未提供的 {file}
     why: 文件不存在，或目录没有首页。零星出现多为浏览器或扫描器访问，无害。
     fix: 如果本应存在，核对服务器的根目录与镜像或卷中的文件位置。
-  sample:
+  samples:
     - 'open() "/usr/share/nginx/html/favicon.ico" failed (2: No such file or directory), client: 10.0.0.5, server: localhost'
 
 - id: web-server-noise
   severity: harmless
-  says:
+  patterns:
     - 'the "user" directive makes sense only if the master process runs with super-user privileges'
     - 'Could not reliably determine the server''s fully qualified domain name'
     - 'can not modify /etc/nginx/conf.d/default.conf'
@@ -4020,12 +4020,12 @@
     title: 无害：Web 服务器只是提示使用了默认值
     why: 它会以默认值继续运行，正常提供服务。
     fix: 无需处理。如果服务器没有启动，原因在其他行。
-  sample:
+  samples:
     - 'AH00558: httpd: Could not reliably determine the server''s fully qualified domain name, using 10.244.1.7. Set the ''ServerName'' directive globally to suppress this message'
 
 - id: web-server-config-wrong
   severity: critical
-  says:
+  patterns:
     - 'AH00526: Syntax error on line {line} of {file}'
     - 'Invalid command ''{directive}'', perhaps misspelled or defined by a module not included'
     - '[ALERT] … Fatal errors found in configuration'
@@ -4042,14 +4042,14 @@
     fix: 修正配置（多半在 ConfigMap 中），然后重启 Pod。可先用 `httpd -t`、`haproxy -c -f FILE` 或 `caddy validate` 检查。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'AH00526: Syntax error on line 12 of /usr/local/apache2/conf/httpd.conf:'
 
 # CI runners, git, curl.
 
 - id: git-login-refused
   severity: critical
-  says:
+  patterns:
     - 'could not read Username for ''{repository}'''
     - 'could not read Password for ''{repository}'''
     - 'Authentication failed for ''{repository}'''
@@ -4058,7 +4058,7 @@
     - 'Support for password authentication was removed'
     - 'remote: Invalid username or token'
     - '": error in libcrypto'
-  not: 'sshd'
+  unless: 'sshd'
   en:
     title: the Git server refuses the login to {repository|the repository}
     why: 'No token or SSH key was given, it has expired, or it may not read this repository. Passwords are no longer accepted by GitHub. "error in libcrypto" means a damaged key, often one without its last line break.'
@@ -4067,13 +4067,13 @@
     title: Git 服务器拒绝登录：{repository|所需仓库}
     why: '没有提供令牌或 SSH 密钥，凭据已过期，或无权读取该仓库。GitHub 已不接受密码。“error in libcrypto”表示密钥已损坏，常见原因是缺少末尾的换行符。'
     fix: 在任务或 Pod 使用的 Secret 中放入有效的令牌或部署密钥，并授予读取该仓库的权限。
-  sample:
+  samples:
     - 'fatal: could not read Username for ''https://git.example.com'': terminal prompts disabled'
     - 'git@git.example.com: Permission denied (publickey).'
 
 - id: git-host-key-unknown
   severity: critical
-  says:
+  patterns:
     - 'Host key verification failed'
     - 'No ECDSA host key is known for {host}'
     - 'No ED25519 host key is known for {host}'
@@ -4088,12 +4088,12 @@
     title: 服务器的 SSH 主机密钥未知或已变更
     why: SSH 只连接 known_hosts 中已有密钥的主机，而新容器中没有该文件。
     fix: 从可信来源取得主机密钥（官方文档，或用 `ssh-keyscan` 获取后核对），并挂载为 known_hosts。
-  sample:
+  samples:
     - 'Host key verification failed.'
 
 - id: git-owner-differs
   severity: critical
-  says:
+  patterns:
     - 'detected dubious ownership in repository at ''{directory}'''
     - 'unsafe repository (''{directory}'' is owned by someone else)'
   en:
@@ -4104,12 +4104,12 @@
     title: git 拒绝使用 {directory}：它属于其他用户
     why: 检出文件的用户与当前运行 git 的用户不同，常见于卷或 CI。
     fix: 以同一用户运行，或允许该目录：`git config --global --add safe.directory {directory}`。
-  sample:
+  samples:
     - 'fatal: detected dubious ownership in repository at ''/workspace/shop'''
 
 - id: git-repository-missing
   severity: critical
-  says:
+  patterns:
     - 'repository ''{repository}'' not found'
     - 'Remote branch {repository} not found in upstream origin'
     - 'couldn''t find remote ref {repository}'
@@ -4124,12 +4124,12 @@
     title: Git 服务器上没有该仓库或分支：{repository|见原文}
     why: 地址或分支写错、已改名或删除；也可能是私有仓库，而当前凭据无权查看。
     fix: 修正地址或分支，并确认令牌或密钥有权读取该仓库。
-  sample:
+  samples:
     - 'fatal: repository ''https://git.example.com/shop/web.git/'' not found'
 
 - id: ci-docker-missing
   severity: critical
-  says:
+  patterns:
     - 'lookup docker on … no such host'
     - 'error during connect: … lookup docker'
     - 'dial unix /var/run/docker.sock: connect: {reason...}'
@@ -4142,19 +4142,19 @@
     title: CI 任务没有可用的 Docker 守护进程
     why: docker:dind 服务缺失、未就绪或没有特权。
     fix: 改用无需守护进程的 BuildKit、Buildah 或 Kaniko；否则在任务旁运行 docker:dind 并设置 DOCKER_HOST。
-  sample:
+  samples:
     - 'error during connect: Get "http://docker:2375/v1.24/info": dial tcp: lookup docker on 10.96.0.10:53: no such host'
 
 - id: ci-runner-pod-late
   severity: critical
-  says:
+  patterns:
     - 'prepare environment: waiting for pod running: {reason...}'
     - 'timed out waiting for pod to start'
     - 'ERROR: Job failed (system failure): {reason...}'
     - 'prepare environment: waiting for pod running: {reason...}. Check https'
     - 'ERROR: Job failed (system failure): prepare environment: {reason...}. Check https'
     - 'Job failed: prepare environment: {reason...}'
-  not: 'prepare environment: exit status'
+  unless: 'prepare environment: exit status'
   en:
     title: 'the CI job''s pod did not start: {reason|too late}'
     why: It got no node, no image or no permission in time.
@@ -4165,12 +4165,12 @@
     fix: 查看 Runner 所在命名空间的事件。如果只是启动较慢，在 Runner 的 config.toml 中调高 poll_timeout。
   next:
     - kubectl get events{all}
-  sample:
+  samples:
     - 'ERROR: Job failed (system failure): prepare environment: waiting for pod running: timed out waiting for pod to start'
 
 - id: ci-job-not-prepared
   severity: critical
-  says:
+  patterns:
     - 'ERROR: Preparation failed: {reason...}'
     - 'Preparation failed: failed to pull image {image}: {reason...}'
   en:
@@ -4181,12 +4181,12 @@
     title: GitLab Runner 无法准备作业环境：{reason}
     why: 作业自身的脚本尚未执行。
     fix: 按消息修正 Runner 的 config.toml 或其主机。
-  sample:
+  samples:
     - 'ERROR: Preparation failed: adding cache volume: set volume permissions: running permission container'
 
 - id: ci-job-container-failed
   severity: critical
-  says:
+  patterns:
     - 'pod failed to come online with error: {reason...}'
     - 'Executing the custom container implementation failed'
     - 'running command ''PrepareJob'' did not execute successfully'
@@ -4200,12 +4200,12 @@
     fix: 查看 Runner 所在命名空间的事件，以及 Runner 的 ServiceAccount。
   next:
     - kubectl get events{all}
-  sample:
+  samples:
     - 'Error: pod failed to come online with error: Error: Pod web-workflow is unhealthy with phase status Failed'
 
 - id: jenkins-agent-ended
   severity: critical
-  says: 'Pod has terminated containers: {pod} ({container...})'
+  patterns: 'Pod has terminated containers: {pod} ({container...})'
   en:
     title: the container {container} of the Jenkins agent ended before the build began
     why: The container jnlp needs an image with the Jenkins agent, no command that replaces it, and a way to Jenkins.
@@ -4214,12 +4214,12 @@
     title: Jenkins 代理的容器 {container} 在构建开始前就已结束
     why: 容器 jnlp 需要包含 Jenkins 代理的镜像，不能用其他命令覆盖，并且要能访问 Jenkins。
     fix: '查看其日志。在 Pod 模板中设置 `podRetention: onFailure()` 可保留该 Pod。'
-  sample:
+  samples:
     - 'java.lang.IllegalStateException: Pod has terminated containers: jenkins/agent-2gwl3 (jnlp)'
 
 - id: jenkins-agent-awaited
   severity: warning
-  says:
+  patterns:
     - 'Still waiting to schedule task'
     - 'doesn''t have label ''{label}'''
     - 'Agent is not connected after {seconds} seconds'
@@ -4234,12 +4234,12 @@
     fix: 构建日志的下一行有代理的名称，请检查它的 Pod。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'Still waiting to schedule task'
 
 - id: jenkins-script-approval
   severity: warning
-  says:
+  patterns:
     - 'Scripts not permitted to use {method...}'
   en:
     title: Jenkins does not allow the pipeline to use {method}
@@ -4249,12 +4249,12 @@
     title: Jenkins 不允许流水线使用 {method}
     why: 流水线在沙箱中运行，只允许列出的方法。
     fix: 请管理员在 Manage Jenkins > In-process Script Approval 中批准，或改用其他方法。
-  sample:
+  samples:
     - 'Scripts not permitted to use method java.lang.String getBytes'
 
 - id: jupyter-server-late
   severity: warning
-  says:
+  patterns:
     - 'pod/{pod} did not start in {seconds} seconds'
     - 'pod {pod} did not start in {seconds} seconds'
     - 'Server at {url} didn''t respond in {seconds} seconds'
@@ -4270,13 +4270,13 @@
     fix: 查看该 Pod 的事件和日志。如果只是启动较慢，调高 singleuser.startTimeout。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'pod jhub/jupyter-ann did not start in 300 seconds!'
     - 'Preventing implicit spawn for ann because last spawn failed: Timeout'
 
 - id: ci-runner-unregistered
   severity: critical
-  says:
+  patterns:
     - 'is deprecated and cannot receive messages'
     - 'A session for this runner already exists'
     - 'The runner registration has been deleted from the server'
@@ -4292,12 +4292,12 @@
     title: CI 服务器不接受该 Runner
     why: 它已在服务器上被删除，令牌过期，版本过旧，或有另一个同名的 Runner。
     fix: 更新 Runner 镜像，然后用新令牌重新注册。
-  sample:
+  samples:
     - 'Runner version v2.300.0 is deprecated and cannot receive messages.'
 
 - id: ci-job-too-long
   severity: critical
-  says:
+  patterns:
     - 'Job failed: execution took longer than {time}'
     - 'has exceeded the maximum execution time of {time}'
   en:
@@ -4308,12 +4308,12 @@
     title: CI 作业运行时间过长，在 {time} 后被终止
     why: 某个步骤挂起，或作业所需时间超过时限。
     fix: 在日志中查看停在哪一步。如果只是需要更长时间，请调高作业的超时时间。
-  sample:
+  samples:
     - 'ERROR: Job failed: execution took longer than 1h0m0s seconds'
 
 - id: ci-runner-none
   severity: warning
-  says:
+  patterns:
     - 'doesn''t have any runners online assigned to it'
     - 'No runner matching the specified labels was found'
     - 'No agent found in pool {pool}'
@@ -4327,12 +4327,12 @@
     fix: 确认 runner 的 Pod 正在运行并已注册，并核对其标签与作业的标签。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'This job is stuck because the project doesn''t have any runners online assigned to it.'
 
 - id: ci-runner-lost
   severity: critical
-  says:
+  patterns:
     - 'runner: {runner} lost communication with the server'
     - 'The channel is closing down or has closed down'
     - 'Cannot contact {runner}: java'
@@ -4348,12 +4348,12 @@
     fix: 查看 runner Pod 的上一状态和事件。调高内存限制，或避免自动扩缩器迁移它。
   next:
     - kubectl get events -A
-  sample:
+  samples:
     - 'The self-hosted runner: runner-7 lost communication with the server. Verify the machine is running and has a healthy network connection.'
 
 - id: ci-scale-set-session
   severity: warning
-  says:
+  patterns:
     - 'already has an active session for owner {owner}'
   en:
     title: 'another listener still holds the session of this runner scale set: {owner}'
@@ -4363,13 +4363,13 @@
     title: 另一个监听器仍占用该 Runner Scale Set 的会话：{owner}
     why: 之前的监听器没有正常结束，或有第二个集群使用同一个 Scale Set。
     fix: 等待几分钟，直到旧会话过期。为每个集群设置各自的 runnerScaleSetName。
-  sample:
+  samples:
     - 'The runner scale set arc-runner-set already has an active session for owner arc-runner-set-754b578d-listener.'
 
 - id: download-refused
   severity: warning
-  rule: upstream-refused upstream-closed upstream-slow
-  says:
+  superseded_by: [upstream-refused, upstream-closed, upstream-slow]
+  patterns:
     - 'The requested URL returned error: {code}'
     - 'server returned error: HTTP/1.1 {code}'
     - 'ERROR {code}: Not Found'
@@ -4386,7 +4386,7 @@
     - 'Bad Gateway'
     - 'Service Unavailable'
     - 'Internal Server Error'
-  not:
+  unless:
     - 'AttachVolume.'
     - 'MountVolume.'
     - 'provision volume'
@@ -4406,12 +4406,12 @@
     title: 服务器以 {code|错误} 应答该请求
     why: 401 和 403 表示缺少凭据或权限，404 表示路径错误，429 表示请求过多，5xx 表示服务器故障。
     fix: '4xx：修正地址或凭据；5xx：查看该服务器的日志。'
-  sample:
+  samples:
     - 'curl: (22) The requested URL returned error: 404'
 
 - id: memory-refused
   severity: critical
-  says:
+  patterns:
     - 'Cannot allocate memory for the buffer pool'
     - 'MemoryError'
     - 'std::bad_alloc'
@@ -4425,7 +4425,7 @@
     - 'out of memory'
     - 'mmap({size} bytes) failed; errno 12'
     - 'could not map anonymous shared memory: Cannot allocate memory'
-  not:
+  unless:
     - '-XX:'
     - 'OCI'
     - 'cgroup'
@@ -4440,12 +4440,12 @@
     fix: 调高内存上限，或减少一次处理的数据量。如果占用只增不减，排查内存泄漏。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'numpy.core._exceptions._ArrayMemoryError: Unable to allocate 8.00 GiB for an array'
 
 - id: process-killed
   severity: critical
-  says:
+  patterns:
     - 'signal: killed'
     - 'exit code 137'
     - 'exit code: 137'
@@ -4464,12 +4464,12 @@
     fix: 提高容器的内存上限，或减少一次处理的数据量。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to get the cluster status: signal: killed'
 
 - id: process-crashed
   severity: critical
-  says:
+  patterns:
     - 'Segmentation fault'
     - 'Aborted (core dumped)'
     - 'Bus error'
@@ -4479,7 +4479,7 @@
     - 'crashed by signal: {signal}'
     - 'exit code 139'
     - 'exited with code 139'
-  not:
+  unless:
     - 'kernel'
     - 'segfault at'
     - 'dbus'
@@ -4494,14 +4494,14 @@
     fix: 回退到上一个正常的镜像。Bus error 时在 /dev/shm 挂载 medium 为 Memory 的 emptyDir。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Segmentation fault (core dumped)'
 
 # Noise of a start that ends well.
 
 - id: program-noise
   severity: harmless
-  says:
+  patterns:
     - 'Configurations based on environment variables will not be applied'
     - 'Using a password on the command line interface can be insecure'
     - 'SLF4J: {text...}'
@@ -4522,5 +4522,5 @@
     - 'Valkey version='
     - 'Configuration loaded'
     - 'Server initialized'
-  sample:
+  samples:
     - 'spring.jpa.open-in-view is enabled by default. Therefore, database queries may be performed during view rendering.'

@@ -7,8 +7,8 @@
 
 - id: no-node-fits
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says: 'nodes are available: {reason...}'
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns: 'nodes are available: {reason...}'
   en:
     title: 'no node takes the pod'
     why: 'The number of nodes with each reason: {reason}.'
@@ -20,12 +20,12 @@
   next:
     - kubectl describe {object}
     - kubectl describe nodes
-  sample:
+  samples:
     - '0/3 nodes are available: 3 node(s) had unknown conditions.'
 
 - id: no-nodes-at-all
   severity: critical
-  says:
+  patterns:
     - 'no nodes available to schedule pods'
     - 'no minions available to schedule pods'
   en:
@@ -38,15 +38,15 @@
     fix: 添加节点，或查明节点为何无法加入。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'no nodes available to schedule pods'
 
 # Resources.
 
 - id: no-node-with-room
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - '0/{count} nodes are available: … Insufficient {resource}'
     - 'predicates: Insufficient {resource}'
     - 'failed to fit in any node: … Insufficient {resource}'
@@ -64,14 +64,14 @@
   next:
     - kubectl describe nodes
     - kubectl describe {object}
-  sample:
+  samples:
     - '0/3 nodes are available: 3 Insufficient cpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
     - '0/4 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 3 Insufficient memory.'
 
 - id: no-node-with-room-nor-label
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - '0/{count} nodes are available: … Insufficient {resource}, … node(s) didn''t match node selector'
     - '0/{count} nodes are available: … Insufficient {resource}, … node(s) didn''t match Pod''s node affinity/selector'
     - '0/{count} nodes are available: … node(s) didn''t match Pod''s node affinity/selector, … Insufficient {resource}'
@@ -87,13 +87,13 @@
   next:
     - kubectl describe nodes
     - kubectl describe {object}
-  sample:
+  samples:
     - "0/4 nodes are available: 1 Insufficient memory, 3 node(s) didn't match node selector."
 
 - id: no-node-with-device
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - '0/{count} nodes are available: … Insufficient {vendor}.{domain}/{device}'
   en:
     title: 'no node has a free device {vendor}.{domain}/{device}'
@@ -105,13 +105,13 @@
     fix: 如果 `kubectl describe nodes` 的 Allocatable 中没有该设备，请安装或修复设备插件。否则请等待设备空闲，或添加节点。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - '0/3 nodes are available: 3 Insufficient nvidia.com/gpu. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod.'
 
 - id: nodes-full-of-pods
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - '0/{count} nodes are available: … Too many pods'
     - '0/{count} nodes are available: … Insufficient pods'
     - 'Too many pods'
@@ -127,14 +127,14 @@
     - run: kubectl get pods -A -o wide
       en: how many pods run on each node
       zh: 各节点上运行的 Pod
-  sample:
+  samples:
     - '0/2 nodes are available: 2 Too many pods. preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.'
 
 - id: no-node-with-free-port
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says: "didn't have free ports for the requested pod ports"
-  not: [trigger scale-up]
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns: "didn't have free ports for the requested pod ports"
+  unless: [trigger scale-up]
   en:
     title: 'the host port that the pod asks for is taken on every node'
     why: With `hostPort` or `hostNetwork` there can be no more replicas than nodes, and during a rollout the old pod still holds the port.
@@ -147,19 +147,19 @@
     - run: kubectl get pods -A -o wide
       en: which pod runs where
       zh: 各 Pod 所在的节点
-  sample:
+  samples:
     - "0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports."
 
 # Nodes that take no pods.
 
 - id: nodes-cordoned
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - '0/{count} nodes are available: {cordoned} node(s) were unschedulable'
     - 'node(s) were unschedulable'
     - 'node.kubernetes.io/unschedulable'
-  not: [trigger scale-up, Insufficient, affinity, 'key:']
+  unless: [trigger scale-up, Insufficient, affinity, 'key:']
   en:
     title: 'the nodes are cordoned and take no new pods'
     why: Somebody ran `kubectl cordon` or `drain`, or an upgrade did. What runs there goes on.
@@ -170,19 +170,19 @@
     fix: 维护结束后执行 `kubectl uncordon`。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - '0/2 nodes are available: 2 node(s) were unschedulable. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.'
 
 - id: taint-not-tolerated
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - 'node(s) had untolerated taint'
     - "node(s) had taints that the pod didn't tolerate"
     - 'node(s) had taint … that the pod'
     - 'had untolerated taint'
     - 'that the pod didn''t tolerate'
-  not: [trigger scale-up]
+  unless: [trigger scale-up]
   en:
     title: 'the nodes have a taint that the pod does not tolerate'
     why: Control planes have one, and so have nodes that are reserved for certain workloads or are in trouble.
@@ -195,19 +195,19 @@
     - run: kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'
       en: the taints of each node
       zh: 各节点的污点
-  sample:
+  samples:
     - '0/2 nodes are available: 2 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.'
     - "0/1 nodes are available: 1 node(s) had taints that the pod didn't tolerate."
 
 - id: taint-control-plane-only
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - 'node(s) had untolerated taint … node-role.kubernetes.io/control-plane'
     - 'node(s) had untolerated taint … node-role.kubernetes.io/master'
     - 'node(s) had taint … node-role.kubernetes.io/control-plane'
     - 'node(s) had taint … node-role.kubernetes.io/master'
-  not: [trigger scale-up, Insufficient, affinity, not-ready, unreachable, volume, uninitialized]
+  unless: [trigger scale-up, Insufficient, affinity, not-ready, unreachable, volume, uninitialized]
   en:
     title: 'only control-plane nodes are left, and they take no ordinary pods'
     why: Control planes carry a taint, so that applications stay away from them.
@@ -218,20 +218,20 @@
     fix: 添加工作节点。在单节点的测试集群中，可用 `kubectl taint nodes --all node-role.kubernetes.io/control-plane-` 去掉污点。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - '0/1 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.'
 
 - id: taint-node-not-ready
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - 'node(s) had untolerated taint … node.kubernetes.io/not-ready'
     - 'node(s) had taint … node.kubernetes.io/not-ready'
     - 'node(s) had untolerated taint … node.kubernetes.io/unreachable'
     - 'node(s) had taint … node.kubernetes.io/unreachable'
     - 'nodes are available: … node(s) were not ready'
     - 'predicates: … NodeNotReady'
-  not: [trigger scale-up, Insufficient]
+  unless: [trigger scale-up, Insufficient]
   en:
     title: 'the worker nodes are not ready, so the pod finds no place'
     why: Most often its pod network is missing or its kubelet is down.
@@ -243,17 +243,17 @@
   next:
     - kubectl get nodes
     - kubectl describe nodes
-  sample:
+  samples:
     - "0/3 nodes are available: 1 node(s) had taint {node-role.kubernetes.io/master: }, that the pod didn't tolerate, 2 node(s) had taint {node.kubernetes.io/not-ready: }, that the pod didn't tolerate."
 
 - id: taint-node-pressure
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - 'node(s) had untolerated taint … node.kubernetes.io/{pressure}-pressure'
     - 'node(s) had taint … node.kubernetes.io/{pressure}-pressure'
     - 'nodes are available: … node(s) had {pressure} pressure'
-  not: [trigger scale-up, Insufficient]
+  unless: [trigger scale-up, Insufficient]
   en:
     title: 'the node is short of {pressure} and takes no new pods'
     why: The kubelet reports {pressure} pressure, and the node gets a taint for as long as that lasts.
@@ -264,16 +264,16 @@
     fix: 在节点上释放相应的资源。几分钟后污点会自动消失。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - '0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/disk-pressure: }.'
 
 - id: taint-being-removed
   severity: warning
-  says:
+  patterns:
     - 'ToBeDeletedByClusterAutoscaler'
     - 'node(s) had untolerated taint … karpenter.sh/disrupted'
     - 'node(s) had untolerated taint … karpenter.sh/disruption'
-  not: [trigger scale-up, Insufficient]
+  unless: [trigger scale-up, Insufficient]
   en:
     title: 'the autoscaler is about to remove the node, so it takes no new pods'
     why: The node carries a taint of the autoscaler while its pods are moved away.
@@ -284,16 +284,16 @@
     fix: 如果会有其他节点加入，则无需处理。如果 Pod 一直等待，请查看自动扩缩组件的相关消息。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - '0/2 nodes are available: 2 node(s) had untolerated taint {ToBeDeletedByClusterAutoscaler: 1766052672}.'
 
 - id: taint-network-agent
   severity: warning
-  says:
+  patterns:
     - 'node.cilium.io/agent-not-ready'
     - 'node(s) had untolerated taint … node.kubernetes.io/network-unavailable'
     - 'node(s) had taint … node.kubernetes.io/network-unavailable'
-  not: [trigger scale-up, Insufficient]
+  unless: [trigger scale-up, Insufficient]
   en:
     title: 'the node has no pod network yet, so it takes no pods'
     why: The agent of the network plugin removes this taint when it is ready on the node. For a new node that takes a minute or two.
@@ -304,22 +304,22 @@
     fix: 如果一直存在，请检查该节点上网络插件的 Pod。
   next:
     - kubectl get pods -n kube-system -o wide
-  sample:
+  samples:
     - '0/2 nodes are available: 2 node(s) had untolerated taint {node.cilium.io/agent-not-ready: }.'
 
 # Labels.
 
 - id: no-node-with-labels
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - "node(s) didn't match Pod's node affinity/selector"
     - "node(s) didn't match node selector"
     - "node(s) didn't match Pod's node affinity"
     - "node(s) didn't match scheduler-enforced node affinity"
     - 'didn''t match Pod''s node affinity/selector'
     - 'didn''t match node selector'
-  not: [trigger scale-up, Predicate]
+  unless: [trigger scale-up, Predicate]
   en:
     title: 'no node has the labels that the pod asks for'
     why: A misspelled label is as common as a node group that is missing.
@@ -335,14 +335,14 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.nodeSelector} {.spec.affinity.nodeAffinity}'
       en: which labels the pod asks for
       zh: Pod 要求的标签
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
 
 - id: no-node-of-that-name
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says: "node(s) didn't match the requested node name"
-  not: [trigger scale-up]
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns: "node(s) didn't match the requested node name"
+  unless: [trigger scale-up]
   en:
     title: 'the pod names a node that does not exist'
     why: spec.nodeName, or the affinity of a DaemonSet pod, names one node, and it is gone or was renamed.
@@ -353,15 +353,15 @@
     fix: 从工作负载中去掉 nodeName，或按 `kubectl get nodes` 显示的名称填写。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match the requested node name."
 
 - id: node-lacks-features
   severity: critical
-  says:
+  patterns:
     - "node(s) didn't match Pod's required features"
     - 'Pod requires node features that are not available: {feature...}'
-  not: [trigger scale-up]
+  unless: [trigger scale-up]
   en:
     title: 'the nodes lack a feature that the pod needs'
     why: The pod uses something that only newer kubelets can do, and the nodes are older or have it switched off.
@@ -372,20 +372,20 @@
     fix: 升级 kubelet，或从 Pod 中去掉该设置。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match Pod's required features."
 
 # Other pods.
 
 - id: anti-affinity-leaves-no-node
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod anti-affinity rules"
     - "node(s) didn't satisfy existing pods anti-affinity rules"
     - "0/{count} nodes are available: … node(s) didn't match pod affinity/anti-affinity"
     - 'didn''t match pod anti-affinity rules'
-  not: [trigger scale-up]
+  unless: [trigger scale-up]
   en:
     title: 'the pod must not share a node with others, and no node is free of them'
     why: Replicas run one per node, so as many replicas as nodes leave no room for a new pod during a rollout.
@@ -398,14 +398,14 @@
     - run: kubectl get pods{all} -o wide
       en: which pod runs where
       zh: 各 Pod 所在的节点
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match pod anti-affinity rules. preemption: 0/3 nodes are available: 3 No preemption victims found for incoming pod."
     - "0/3 nodes are available: 3 node(s) didn't match pod affinity/anti-affinity, 3 node(s) didn't satisfy existing pods anti-affinity rules."
 
 - id: affinity-finds-no-pod
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod affinity rules"
     - 'didn''t match pod affinity rules'
   en:
@@ -420,13 +420,13 @@
     - run: kubectl get pods{all} --show-labels -o wide
       en: where the pods with these labels run
       zh: 带有这些标签的 Pod 在何处运行
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match pod affinity rules."
 
 - id: spread-leaves-no-node
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod topology spread constraints"
     - 'didn''t match pod topology spread constraints'
   en:
@@ -444,14 +444,14 @@
     - run: kubectl get nodes -L topology.kubernetes.io/zone
       en: the zone of each node
       zh: 各节点所在的区域
-  sample:
+  samples:
     - "0/6 nodes are available: 6 node(s) didn't match pod topology spread constraints."
 
 - id: spread-label-missing
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says: "node(s) didn't match pod topology spread constraints (missing required label)"
-  not: [trigger scale-up]
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns: "node(s) didn't match pod topology spread constraints (missing required label)"
+  unless: [trigger scale-up]
   en:
     title: 'the nodes lack the label by which the pod is to be spread'
     why: On bare metal and in local clusters that label is not set by itself.
@@ -464,15 +464,15 @@
     - run: kubectl get nodes -L topology.kubernetes.io/zone
       en: the zone of each node
       zh: 各节点所在的区域
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't match pod topology spread constraints (missing required label)."
 
 # Volumes.
 
 - id: claim-unbound
   severity: critical
-  rule: pvc-unbound pvc-pending-class-missing pvc-pending-no-class pvc-provisioner-absent pvc-provisioning-failed
-  says:
+  superseded_by: [pvc-unbound, pvc-pending-class-missing, pvc-pending-no-class, pvc-provisioner-absent, pvc-provisioning-failed]
+  patterns:
     - 'pod has unbound immediate PersistentVolumeClaims'
     - 'pod has unbound PersistentVolumeClaims'
     - 'PersistentVolumeClaim is not bound: "{claim}"'
@@ -488,14 +488,14 @@
   next:
     - kubectl describe pvc{in}
     - kubectl get storageclass
-  sample:
+  samples:
     - '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
     - 'pod has unbound immediate PersistentVolumeClaims (repeated 2 times)'
 
 - id: claim-missing
   severity: critical
-  rule: pvc-unbound
-  says:
+  superseded_by: pvc-unbound
+  patterns:
     - 'persistentvolumeclaim "{claim}" not found'
   en:
     title: 'the claim {claim}, which the pod mounts, does not exist'
@@ -507,12 +507,12 @@
     fix: 在 Pod 所在的命名空间中创建 PVC {claim}，或在工作负载中修正名称。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - '0/3 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
 
 - id: claim-being-deleted
   severity: critical
-  says: 'persistentvolumeclaim "{claim}" is being deleted'
+  patterns: 'persistentvolumeclaim "{claim}" is being deleted'
   en:
     title: 'the claim {claim} is being deleted, so no new pod may use it'
     why: It goes away as soon as the last pod that uses it has ended.
@@ -523,17 +523,17 @@
     fix: 待其消失后，以相同名称重新创建。如果对应卷的回收策略是 Delete，请先备份数据。
   next:
     - kubectl describe pvc {claim}{in}
-  sample:
+  samples:
     - '0/3 nodes are available: persistentvolumeclaim "data-db-0" is being deleted.'
 
 - id: claim-lost-its-volume
   severity: critical
-  rule: pvc-lost
-  says:
+  superseded_by: pvc-lost
+  patterns:
     - 'persistentvolumeclaim "{claim}" bound to non-existent persistentvolume "{volume}"'
     - 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)'
     - 'could not find v1.PersistentVolume "{volume}"'
-  not: [trigger scale-up]
+  unless: [trigger scale-up]
   en:
     title: 'the claim {claim|of the pod} is bound to a volume that no longer exists'
     why: The disk behind it may still exist.
@@ -545,12 +545,12 @@
   next:
     - kubectl get pvc{in}
     - kubectl get pv
-  sample:
+  samples:
     - '0/3 nodes are available: persistentvolumeclaim "data-db-0" bound to non-existent persistentvolume "pvc-3f6b1c9e".'
 
 - id: claim-of-ephemeral-volume
   severity: harmless
-  says: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
+  patterns: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
   en:
     title: 'harmless: the claim {claim} is just being created'
     why: The pod has an ephemeral volume, and the control plane makes the claim for it right after the pod.
@@ -559,13 +559,13 @@
     title: '无害：PVC {claim} 正在创建'
     why: Pod 使用临时卷，控制平面会在创建 Pod 之后立即为其创建 PVC。
     fix: 无需处理。如果持续数分钟，则可能是配额或策略拒绝了该 PVC。
-  sample:
+  samples:
     - '0/3 nodes are available: waiting for ephemeral volume controller to create the persistentvolumeclaim "web-0-scratch".'
 
 - id: volume-on-other-node
   severity: critical
-  rule: sched-insufficient sched-request-exceeds-largest-node extended-resource-missing sched-untolerated-taint sched-node-selector-none sched-anti-affinity-replicas-gt-nodes sched-topology-spread sched-volume-node-affinity hostport-conflict pvc-unbound node-cordoned coredns-pending-no-cni
-  says:
+  superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
+  patterns:
     - "0/{count} nodes are available: … node(s) had volume node affinity conflict"
     - "0/{count} nodes are available: … node(s) didn't match PersistentVolume's node affinity"
     - "0/{count} nodes are available: … node(s) had no available volume zone"
@@ -585,12 +585,12 @@
     - run: kubectl get nodes -L topology.kubernetes.io/zone
       en: the zone of each node
       zh: 各节点所在的区域
-  sample:
+  samples:
     - '0/3 nodes are available: 3 node(s) had volume node affinity conflict. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
 
 - id: volume-limit-of-nodes
   severity: critical
-  says: '0/{count} nodes are available: … node(s) exceed max volume count'
+  patterns: '0/{count} nodes are available: … node(s) exceed max volume count'
   en:
     title: 'the nodes have as many disks attached as they can hold'
     why: Each type of machine takes only a certain number of volumes, and the driver reports that limit.
@@ -604,12 +604,12 @@
       en: how many volumes each node takes
       zh: 各节点可挂接的卷数
     - kubectl get volumeattachments
-  sample:
+  samples:
     - '0/2 nodes are available: 2 node(s) exceed max volume count. preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.'
 
 - id: volume-driver-not-on-node
   severity: critical
-  says: '{driver} CSI driver is not installed on the node'
+  patterns: '{driver} CSI driver is not installed on the node'
   en:
     title: 'the storage driver {driver} does not run on the nodes'
     why: Its node plugin is missing there, crashes, or has only just started.
@@ -622,13 +622,13 @@
     - run: kubectl get csinodes -o custom-columns='NAME:.metadata.name,DRIVERS:.spec.drivers[*].name'
       en: which drivers each node has
       zh: 各节点上的驱动
-  sample:
+  samples:
     - '0/3 nodes are available: 3 ebs.csi.aws.com CSI driver is not installed on the node.'
 
 - id: no-volume-to-bind
   severity: critical
-  says: "node(s) didn't find available persistent volumes to bind"
-  not: [trigger scale-up]
+  patterns: "node(s) didn't find available persistent volumes to bind"
+  unless: [trigger scale-up]
   en:
     title: 'there is no free volume for the claim of the pod'
     why: All of them are taken, too small, or tied to other nodes.
@@ -640,13 +640,13 @@
   next:
     - kubectl get pv
     - kubectl get pvc{in}
-  sample:
+  samples:
     - "0/3 nodes are available: 3 node(s) didn't find available persistent volumes to bind."
 
 - id: no-storage-left-on-nodes
   severity: critical
-  says: 'node(s) did not have enough free storage'
-  not: [trigger scale-up]
+  patterns: 'node(s) did not have enough free storage'
+  unless: [trigger scale-up]
   en:
     title: 'the storage has too little free space for the new volume'
     why: The driver reports how much it can still provide for each node or zone, and the claim asks for more.
@@ -657,12 +657,12 @@
     fix: 减少 PVC 的请求量，或扩容驱动背后的存储。
   next:
     - kubectl get csistoragecapacities -A
-  sample:
+  samples:
     - '0/3 nodes are available: 3 node(s) did not have enough free storage.'
 
 - id: claim-for-one-pod-only
   severity: critical
-  says: 'PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
+  patterns: 'PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
   en:
     title: 'another pod uses the claim, and its access mode allows only one'
     why: During a rollout the old pod holds it until it has ended.
@@ -673,13 +673,13 @@
     fix: '把 Deployment 的策略设为 Recreate，或只运行一个副本。需要多个 Pod 共用时，请使用 ReadWriteMany。'
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - '0/3 nodes are available: 3 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod.'
 
 - id: disk-conflict
   severity: critical
-  says: 'node(s) had no available disk'
-  not: [trigger scale-up]
+  patterns: 'node(s) had no available disk'
+  unless: [trigger scale-up]
   en:
     title: 'another pod on the node uses the same disk'
     why: Two pods name the same disk directly, and it can be mounted for writing only once.
@@ -690,12 +690,12 @@
     fix: 通过 PersistentVolumeClaim 为每个 Pod 分配自己的磁盘。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '0/1 nodes are available: 1 node(s) had no available disk.'
 
 - id: volume-binding-timeout
   severity: critical
-  says:
+  patterns:
     - 'running PreBind plugin "VolumeBinding": binding volumes: {reason...}'
     - 'binding volumes: timed out waiting for the condition'
     - 'binding volumes: context deadline exceeded'
@@ -711,14 +711,14 @@
     fix: 用 describe 查看 Pod 的 PVC，其事件会说明驱动的回答。调度器会自动重试。
   next:
     - kubectl describe pvc{in}
-  sample:
+  samples:
     - 'running PreBind plugin "VolumeBinding": binding volumes: timed out waiting for the condition'
 
 # Gates, groups and dynamic resources.
 
 - id: scheduling-gated
   severity: info
-  says:
+  patterns:
     - 'Scheduling is blocked due to non-empty scheduling gates'
     - 'waiting for scheduling gates: {gates...}'
   en:
@@ -733,12 +733,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.schedulingGates}'
       en: which gates hold it
       zh: 是哪些门控在阻止它
-  sample:
+  samples:
     - 'Scheduling is blocked due to non-empty scheduling gates'
 
 - id: gang-incomplete
   severity: info
-  says:
+  patterns:
     - 'waiting for minCount pods from a gang'
     - "waiting for pods's pod group \"{group}\" to appear in scheduling queue"
   en:
@@ -751,12 +751,12 @@
     fix: 检查该组的 Pod 是否都已创建，以及集群能否同时容纳全部。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'waiting for minCount pods from a gang to appear in scheduling queue'
 
 - id: volcano-gang-waits
   severity: warning
-  says:
+  patterns:
     - 'tasks in gang unschedulable: {reason...}'
   en:
     title: 'Volcano holds the pods back, because there is no room for the whole group'
@@ -769,12 +769,12 @@
   next:
     - kubectl get podgroups{all}
     - kubectl describe nodes
-  sample:
+  samples:
     - '3/3 tasks in gang unschedulable: pod group is not ready, 3 Pending, 3 minAvailable'
 
 - id: kueue-waits-for-quota
   severity: info
-  says:
+  patterns:
     - "couldn't assign flavors to pod set {podset}: insufficient unused quota for {resource} in flavor {flavor}, {missing} more needed"
     - "couldn't assign flavors to pod set {podset}: insufficient unused quota for {resource}"
   en:
@@ -788,12 +788,12 @@
   next:
     - kubectl get workloads{all}
     - kubectl get clusterqueues
-  sample:
+  samples:
     - "couldn't assign flavors to pod set main: insufficient unused quota for cpu in flavor default-flavor, 2 more needed"
 
 - id: kueue-never-fits
   severity: critical
-  says:
+  patterns:
     - "couldn't assign flavors to pod set {podset}: insufficient quota for {resource}"
     - "couldn't assign flavors to pod set {podset}: {reason...}"
   en:
@@ -807,12 +807,12 @@
   next:
     - kubectl get clusterqueues
     - kubectl describe workloads{all}
-  sample:
+  samples:
     - "couldn't assign flavors to pod set main: insufficient quota for memory in flavor default, previously considered podsets requests (0) + current podset request (6Gi) > maximum capacity (4Gi)"
 
 - id: device-class-missing
   severity: critical
-  says: 'device class {class} does not exist'
+  patterns: 'device class {class} does not exist'
   en:
     title: 'the device class {class}, which the pod asks for, does not exist'
     why: It comes with the driver of the device, which is not installed, or is called otherwise there.
@@ -823,12 +823,12 @@
     fix: 安装设备驱动，或在 ResourceClaim 中修正 deviceClassName。
   next:
     - kubectl get deviceclasses
-  sample:
+  samples:
     - '0/3 nodes are available: 3 request gpu: device class gpu.nvidia.com does not exist.'
 
 - id: devices-not-allocatable
   severity: critical
-  says:
+  patterns:
     - 'cannot allocate all claims'
     - 'resourceclaim not available on the node'
     - 'ResourceClaim not available on the node'
@@ -843,12 +843,12 @@
   next:
     - kubectl get resourceclaims{all}
     - kubectl get resourceslices
-  sample:
+  samples:
     - '0/3 nodes are available: 3 cannot allocate all claims.'
 
 - id: resource-claim-missing
   severity: critical
-  says:
+  patterns:
     - 'resourceclaim "{claim}" not found'
     - 'resourceclaim.resource.k8s.io "{claim}" not found'
     - 'resource claim template "{claim}": … not found'
@@ -863,12 +863,12 @@
   next:
     - kubectl get resourceclaims{all}
     - kubectl get resourceclaimtemplates{all}
-  sample:
+  samples:
     - '0/3 nodes are available: resourceclaim "gpu" not found.'
 
 - id: resource-claim-busy
   severity: warning
-  says:
+  patterns:
     - 'nodes are available: … resourceclaim in use'
     - 'resourceclaim in use'
     - 'resource claim {claim} is in the process of being allocated'
@@ -884,12 +884,12 @@
     fix: 稍等片刻。如果一直如此，请查看是哪个 Pod 预留了该申领。
   next:
     - kubectl get resourceclaims{all}
-  sample:
+  samples:
     - '0/3 nodes are available: 3 resourceclaim in use.'
 
 - id: dra-prepare-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to prepare dynamic resources: {reason...}'
     - 'prepare dynamic resources: {reason...}'
   en:
@@ -904,14 +904,14 @@
     - run: kubectl get pods -A -o wide
       en: whether the driver runs on that node
       zh: 该节点上的驱动是否在运行
-  sample:
+  samples:
     - 'Failed to prepare dynamic resources: prepare dynamic resources: NodePrepareResources: rpc error: code = Unavailable desc = connection error'
 
 # Priority.
 
 - id: pod-preempted
   severity: warning
-  says:
+  patterns:
     - 'Preempted by pod {preemptor} on node {node}'
     - 'Preempted by a pod on node {node}'
     - 'Preempted by {namespace}/{preemptor} on node {node}'
@@ -929,12 +929,12 @@
     - run: kubectl get pods{all} --field-selector status.phase=Pending
       en: which pods wait for room
       zh: 哪些 Pod 在等待空间
-  sample:
+  samples:
     - 'Preempted by pod 0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11 on node node-1'
 
 - id: preemption-forbidden
   severity: info
-  says: 'not eligible due to preemptionPolicy=Never'
+  patterns: 'not eligible due to preemptionPolicy=Never'
   en:
     title: 'the pod may not push others aside, so it waits for free room'
     why: Its PriorityClass says preemptionPolicy Never.
@@ -945,15 +945,15 @@
     fix: 腾出空间或添加节点。只有允许该 Pod 终止其他 Pod 时，才修改 PriorityClass。
   next:
     - kubectl get priorityclasses
-  sample:
+  samples:
     - 'preemption: not eligible due to preemptionPolicy=Never.'
 
 - id: preemption-no-help
   severity: info
-  says:
+  patterns:
     - 'Preemption is not helpful for scheduling'
     - 'No preemption victims found for incoming pod'
-  not: [trigger scale-up, are available]
+  unless: [trigger scale-up, are available]
   en:
     title: 'ending other pods would not give this one a place'
     why: What the pod lacks stands before it.
@@ -964,13 +964,13 @@
     fix: 查看消息中“preemption”之前的部分。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '3 Preemption is not helpful for scheduling.'
 
 - id: descheduler-idle
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'the cluster size is 0 or 1'
     - 'underutilized, nothing to do here'
     - 'under target utilization, nothing to do here'
@@ -984,7 +984,7 @@
     fix: 无需处理，或调整 LowNodeUtilization 的阈值。
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'The cluster size is 0 or 1 meaning eviction causes service disruption or degradation. So aborting..'
     - '"No node is underutilized, nothing to do here, you might tune your thresholds further"'
 
@@ -992,7 +992,7 @@
 
 - id: pod-already-assigned
   severity: harmless
-  says:
+  patterns:
     - 'pod {pod} is already assigned to node'
     - 'skip schedule deleting pod'
     - "is in the cache, so can't be assumed"
@@ -1004,13 +1004,13 @@
     title: '无害：调度器处理该 Pod 时已晚了一步'
     why: 该 Pod 已有节点，或在此期间被删除。
     fix: 无需处理。如果许多 Pod 反复出现，可能有两个调度器在处理相同的 Pod。
-  sample:
+  samples:
     - 'Operation cannot be fulfilled on pods/binding "web-7d4b9c6f5-x2x4z": pod web-7d4b9c6f5-x2x4z is already assigned to node "node-1"'
 
 - id: autoscaler-group-unfit
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Pod {waiting} can''t be scheduled on {group}, predicate checking error: {reason...}; predicateName='
     - 'Pod {waiting} can''t be scheduled on {group}, predicate checking error: {reason...}'
     - 'Pod {waiting} can''t be scheduled on {group}, predicate failed: {reason...}'
@@ -1022,12 +1022,12 @@
     title: 自动扩缩器不会为 {waiting} 扩大节点组 {group}：{reason}
     why: 该组的新节点同样不适合此 Pod。只有在没有其他合适的节点组时才是故障。
     fix: 如果该 Pod 一直等待，将其请求量、nodeSelector、亲和性和容忍度与各节点组核对。
-  sample:
+  samples:
     - 'I0211 15:35:46.498813 1 scale_up.go:288] Pod tea-0 can''t be scheduled on web-nodes, predicate checking error: node(s) didn''t match Pod''s node affinity; predicateName=NodeAffinity; reasons: node(s) didn''t match Pod''s node affinity; debugInfo='
 
 - id: autoscaler-group-in-backoff
   severity: critical
-  says:
+  patterns:
     - 'pod didn''t trigger scale-up: … in backoff after failed scale-up'
     - 'Nodepool in backoff after failed scale-up'
   en:
@@ -1040,12 +1040,12 @@
     fix: 查看 FailedScaleUp 事件或自动扩缩器的日志，找到并排除原因。
   next:
     - kubectl get events -A --field-selector reason=FailedScaleUp
-  sample:
+  samples:
     - 'pod didn''t trigger scale-up: 1 in backoff after failed scale-up, 2 node(s) didn''t match Pod''s node affinity/selector'
 
 - id: autoscaler-addresses-used-up
   severity: critical
-  says:
+  patterns:
     - 'Node scale up in zones … associated with this pod failed: IP space exhausted'
     - 'associated with this pod failed: IP space exhausted'
   en:
@@ -1058,12 +1058,12 @@
     fix: 为集群添加新的 Pod 地址段并创建使用它的节点池，或新建每节点 Pod 上限更低的节点池。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'Node scale up in zones europe-west1-b associated with this pod failed: IP space exhausted. Pod is at risk of not being scheduled.'
 
 - id: karpenter-spread-unmet
   severity: critical
-  says: 'unsatisfiable topology constraint for {kind...}, key={key} (counts'
+  patterns: 'unsatisfiable topology constraint for {kind...}, key={key} (counts'
   en:
     title: 'no new node could meet the pod''s rule on where its copies run: {kind} over {key}'
     why: No NodePool may create a node in the zone, or on the kind of machine, that the rule asks for next.
@@ -1075,12 +1075,12 @@
   next:
     - kubectl describe nodepools
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed to schedule pod, incompatible with nodepool "default", daemonset overhead={"cpu":"180m"}, unsatisfiable topology constraint for topology spread, key=topology.kubernetes.io/zone (counts = eu-west-1a:1, podDomains = topology.kubernetes.io/zone Exists, nodeDomains = topology.kubernetes.io/zone In [eu-west-1a])'
 
 - id: karpenter-claim-unbound
   severity: critical
-  says:
+  patterns:
     - 'pvc with immediate volume binding mode must be bound'
   en:
     title: Karpenter adds no node until the pod's volume exists
@@ -1092,5 +1092,5 @@
     fix: 查看该 PVC 的事件。
   next:
     - kubectl describe pvc{in}
-  sample:
+  samples:
     - 'Failed to schedule pod, failed to validate pvc, pvc with immediate volume binding mode must be bound (PersistentVolumeClaim=shop/data)'

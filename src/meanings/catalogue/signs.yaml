@@ -1,13 +1,13 @@
 # Lines of logs that only rules make something of: no word for the reader, so neither id nor samples (tests/logs/signatures.txt has them).
 
-- sign: kubeadm-cert-expired
-  by: kubeadm
-  program: known
-  says: <invalid>
-- sign: kubeadm-control-plane
-  by: kubeadm
-  program: known
-  says:
+- signal: kubeadm-cert-expired
+  programs: kubeadm
+  requires_program: true
+  patterns: <invalid>
+- signal: kubeadm-control-plane
+  programs: kubeadm
+  requires_program: true
+  patterns:
     - is not healthy after
     - phase wait-control-plane
     - phase kubelet-start
@@ -16,79 +16,79 @@
     - It seems like the kubelet isn't running
     - failed to init node with kubeadm
     - Unfortunately, an error has occurred
-- sign: kubeadm-done
-  by: kubeadm
-  program: known
-  says:
+- signal: kubeadm-done
+  programs: kubeadm
+  requires_program: true
+  patterns:
     - control-plane has initialized successfully
     - This node has joined the cluster
     - Your cluster was upgraded to
 
-- sign: etcd-cert-expired
-  says: rejected connection … bad certificate
-- sign: etcd-cert-expired
-  by: etcd
-  program: known
-  not: is before
-  says: ['remote error: tls: bad certificate', 'tls: expired certificate', certificate has expired]
-- sign: etcd-cert-expired
-  by: kube-apiserver
-  not: is before
-  says: authentication handshake failed … certificate has expired
-- sign: etcd-no-leader
-  by: [etcd, kube-apiserver]
-  level: info
-  says:
+- signal: etcd-cert-expired
+  patterns: rejected connection … bad certificate
+- signal: etcd-cert-expired
+  programs: etcd
+  requires_program: true
+  unless: is before
+  patterns: ['remote error: tls: bad certificate', 'tls: expired certificate', certificate has expired]
+- signal: etcd-cert-expired
+  programs: kube-apiserver
+  unless: is before
+  patterns: authentication handshake failed … certificate has expired
+- signal: etcd-no-leader
+  programs: [etcd, kube-apiserver]
+  matches_info: true
+  patterns:
     - 'etcdserver: no leader'
     - is starting a new election at term
     - failed to publish local member to cluster through raft
     - 'publish error: etcdserver: request timed out'
-- sign: etcd-leader-changes
-  by: etcd
-  level: info
-  says:
+- signal: etcd-leader-changes
+  programs: etcd
+  matches_info: true
+  patterns:
     - elected leader … at term
     - lost leader … at term
     - changed leader from … at term
     - became leader at term
-- sign: etcd-leader-changes
-  says: 'etcdserver: leader changed'
+- signal: etcd-leader-changes
+  patterns: 'etcdserver: leader changed'
 
-- sign: apiserver-etcd-unreachable
-  by: kube-apiserver
-  says: 'retrying of unary invoker failed … :2379 … deadline exceeded'
-- sign: apiserver-request-timeout-etcd
-  says: apiserver received an error that is not … context deadline exceeded
-- sign: apiserver-flag-file-not-mounted
-  by: kube-apiserver
-  program: known
-  says: 'open /… no such file or directory'
-- sign: metrics-server-kubelet-san
-  says:
+- signal: apiserver-etcd-unreachable
+  programs: kube-apiserver
+  patterns: 'retrying of unary invoker failed … :2379 … deadline exceeded'
+- signal: apiserver-request-timeout-etcd
+  patterns: apiserver received an error that is not … context deadline exceeded
+- signal: apiserver-flag-file-not-mounted
+  programs: kube-apiserver
+  requires_program: true
+  patterns: 'open /… no such file or directory'
+- signal: metrics-server-kubelet-san
+  patterns:
     - Failed to scrape node … doesn't contain any IP SANs
     - unable to fully scrape metrics … doesn't contain any IP SANs
-- sign: controlplane-container-exits
-  by: kubelet
-  says: [restarting failed container=etcd, restarting failed container=kube-apiserver]
-- sign: bgp-not-established
-  by: calico
-  says: Unexpected connect from unknown address
+- signal: controlplane-container-exits
+  programs: kubelet
+  patterns: [restarting failed container=etcd, restarting failed container=kube-apiserver]
+- signal: bgp-not-established
+  programs: calico
+  patterns: Unexpected connect from unknown address
 
-- sign: node-service-up
-  by: kubelet
-  level: info
-  says: [Successfully registered node, was previously registered, as it just became ready]
-- sign: node-service-up
-  by: [k3s, rke2]
-  program: known
-  level: info
-  says: is up and running
-- sign: systemd-unit-failed
-  level: info
-  says: ['Active: failed (', 'Active: activating (auto-restart)', 'Active: inactive (dead)']
-- sign: kubelet-api-unreachable
-  by: kubelet
-  says:
+- signal: node-service-up
+  programs: kubelet
+  matches_info: true
+  patterns: [Successfully registered node, was previously registered, as it just became ready]
+- signal: node-service-up
+  programs: [k3s, rke2]
+  requires_program: true
+  matches_info: true
+  patterns: is up and running
+- signal: systemd-unit-failed
+  matches_info: true
+  patterns: ['Active: failed (', 'Active: activating (auto-restart)', 'Active: inactive (dead)']
+- signal: kubelet-api-unreachable
+  programs: kubelet
+  patterns:
     - connection refused … :6443
     - :6443 … connection refused
     - :6443 … no route to host

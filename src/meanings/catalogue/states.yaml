@@ -3,14 +3,14 @@
 
 - id: named-unknown-metric
   severity: warning
-  says:
+  patterns:
     - '<unknown>'
     - 'FailedGetResourceMetric'
     - 'unable to get metrics'
     - 'hpa … unknown'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: '<unknown>: the autoscaler gets no metrics'
     why: metrics-server is missing or does not work, or the containers have no CPU or memory request to compare with.
@@ -22,18 +22,18 @@
   next:
     - kubectl top pods{all}
     - kubectl describe hpa{all}
-  sample:
+  samples:
     - my hpa shows <unknown>/80%
 - id: named-external-pending
   severity: warning
-  says:
+  patterns:
     - 'EXTERNAL-IP'
     - 'external ip'
     - '外部 IP'
     - 'LoadBalancer … pending'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: The Service of type LoadBalancer has no external address
     why: Kubernetes itself gives none. A cloud's controller does, or MetalLB, kube-vip or `minikube tunnel` on your own machines.
@@ -44,17 +44,17 @@
     fix: 安装其中一种，或改用 NodePort、Ingress。
   next:
     - kubectl get services{all}
-  sample:
+  samples:
     - why is the EXTERNAL-IP of my service pending
 - id: named-cordoned
   severity: warning
-  says:
+  patterns:
     - 'SchedulingDisabled'
     - 'is cordoned'
     - 'are cordoned'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'SchedulingDisabled: the node takes no new pods'
     why: '`kubectl drain` or `kubectl cordon` marked it so, by hand or in an upgrade, and nobody took it back. Pods on it keep running.'
@@ -65,18 +65,18 @@
     fix: '维护结束后，执行 `kubectl uncordon NODE`。'
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'my node shows SchedulingDisabled since the upgrade'
 - id: named-claim-pending
   severity: warning
-  says:
+  patterns:
     - 'pvc … Pending'
     - 'claim … Pending'
     - '存储卷声明 … Pending'
     - '存储卷声明 … 绑定'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Pending: a PersistentVolumeClaim has no volume yet'
     why: 'Its StorageClass is missing or has no working provisioner, or no PersistentVolume fits in size, access mode and class. With WaitForFirstConsumer it waits for a pod.'
@@ -88,19 +88,19 @@
   next:
     - kubectl describe pvc{all}
     - kubectl get storageclasses
-  sample:
+  samples:
     - 'pvc 一直 Pending 绑定不上'
     - 'why is my pvc still Pending'
 - id: named-no-room
   severity: warning
-  says:
+  patterns:
     - '资源不足'
     - 'cpu 不足'
     - 'CPU不足'
-  not: ['磁盘', '存储']
-  by: [people]
-  program: known
-  general: true
+  unless: ['磁盘', '存储']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'No node has enough free CPU or memory for the pod'
     why: 'The scheduler adds up the requests of all pods, whatever they really use.'
@@ -111,15 +111,15 @@
     fix: '调低该 Pod 或其他 Pod 的 request，或增加节点。'
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'cpu 不足，0/3 节点可用'
 - id: named-taint
   severity: warning
-  says:
+  patterns:
     - '污点'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'A node with a taint takes only pods that tolerate it'
     why: 'Control-plane nodes have such a taint from the start, and nodes with a fault get one.'
@@ -130,16 +130,16 @@
     fix: '节点故障排除后，对应的污点会自动消失。其他污点需为 Pod 添加对应的容忍度。单节点集群可删除控制平面的污点：`kubectl taint nodes --all node-role.kubernetes.io/control-plane-`。'
   next:
     - kubectl describe nodes
-  sample:
+  samples:
     - 'master 节点不能调度 pod，提示有污点'
 - id: named-evicted
   severity: warning
-  says:
+  patterns:
     - 'Evicted'
     - '被驱逐'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Evicted: disk or memory ran short, so the kubelet ended pods'
     why: 'Pods that use more than they request go first. An evicted pod never comes back; its workload makes a new one.'
@@ -151,12 +151,12 @@
   next:
     - kubectl describe nodes
     - kubectl get pods -A --field-selector status.phase=Failed
-  sample:
+  samples:
     - 'why are my pods Evicted every night'
     - 'pod 半夜被驱逐是什么原因'
 - id: named-probe
   severity: warning
-  says:
+  patterns:
     - '探针失败'
     - '健康检查失败'
     - '探测失败'
@@ -164,10 +164,10 @@
     - 'probes fail'
     - 'failing probe'
     - 'failing health check'
-  not: ['load balancer', 'target group', '负载均衡']
-  by: [people]
-  program: known
-  general: true
+  unless: ['load balancer', 'target group', '负载均衡']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'A probe of a container fails'
     why: 'After a failed liveness or startup probe the container is restarted; after a failed readiness probe its Services leave it out. The program is down, slow to start, or answers on another port or path.'
@@ -178,18 +178,18 @@
     fix: '核对探针的端口和路径。如果只是启动较慢，添加 failureThreshold 较高的启动探针。'
   next:
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - '存活探针失败导致容器一直重启'
     - 'my readiness probe fails after the update'
 - id: named-container-config
   severity: warning
-  says:
+  patterns:
     - 'CreateContainerConfigError'
     - 'CreateContainerError'
     - 'RunContainerError'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: The container cannot be created from its configuration
     why: Mostly a ConfigMap, a Secret or a key in one of them is missing, or the command is not in the image. The pod's events name it.
@@ -200,11 +200,11 @@
     fix: 查看事件，并粘贴到这里。
   next:
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - my pod shows CreateContainerConfigError
 - id: named-image-pull
   severity: warning
-  says:
+  patterns:
     - 'ImagePullBackOff'
     - 'ErrImagePull'
     - '拉取镜像失败'
@@ -219,10 +219,10 @@
     - 'can''t pull'
     - 'pull fails'
     - 'fails to pull'
-  not: ['from git ', 'git pull', '代码']
-  by: [people]
-  program: known
-  general: true
+  unless: ['from git ', 'git pull', '代码']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'ImagePullBackOff: the node cannot get the image'
     why: The name or tag is wrong, the registry asks for a login, or the node does not reach it. The pod's events quote the registry's answer.
@@ -233,12 +233,12 @@
     fix: 查看事件，并粘贴到这里。
   next:
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - why does it say ImagePullBackOff
     - Pod 一直 ImagePullBackOff 怎么办
 - id: named-oom-killed
   severity: warning
-  says:
+  patterns:
     - 'OOMKilled'
     - 'OOM killed'
     - 'exit code 137'
@@ -250,9 +250,9 @@
     - '退出码为 137'
     - '被 OOM'
     - 'OOM 了'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'OOMKilled: a container used more memory than its limit'
     why: The kernel ends the process at the limit. Exit code 137 alone can also mean that a failed liveness probe or a deletion ended it.
@@ -264,20 +264,20 @@
   next:
     - kubectl describe pod {pod}
     - kubectl top pod {pod} --containers
-  sample:
+  samples:
     - why do I get OOMKilled all the time
 - id: named-mount
   severity: warning
-  says:
+  patterns:
     - 'FailedMount'
     - 'FailedAttachVolume'
     - '挂载失败'
     - '挂载不'
     - '挂载超时'
     - '无法挂载'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: A volume of the pod cannot be attached or mounted
     why: The disk is still attached to another node, the storage does not answer, or a ConfigMap or Secret is missing. The event's message says which.
@@ -289,11 +289,11 @@
   next:
     - kubectl describe pod {pod}
     - kubectl get volumeattachments
-  sample:
+  samples:
     - we see FailedMount on one node
 - id: named-crash-loop
   severity: warning
-  says:
+  patterns:
     - 'CrashLoopBackOff'
     - 'crash loop'
     - 'crashloop'
@@ -313,9 +313,9 @@
     - 'container restarts every'
     - 'exits immediately'
     - 'keeps crashing'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'CrashLoopBackOff: a container starts and ends again and again'
     why: The program in it ends by itself, is killed, or cannot be started. Its last log lines and its exit code say why.
@@ -327,21 +327,21 @@
   next:
     - kubectl logs {pod} --previous --all-containers
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - my pod is in CrashLoopBackOff, what now?
     - Pod 一直重启怎么办
 - id: named-exit-code
   severity: warning
-  says:
+  patterns:
     - 'exit code'
     - 'exit status'
     - 'exited with code'
     - '退出码'
     - '退出状态码'
     - '退出代码'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: The exit code tells how the container ended
     why: '137: killed, for memory or after a failed probe. 143: told to stop. 139: crashed. 126, 127: its command cannot be run. 255: lost when its node restarted, or ended with -1. Other codes come from the program itself.'
@@ -353,17 +353,17 @@
   next:
     - kubectl logs {pod} --previous --all-containers
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - what does exit code 1 mean for my pod
     - 容器的退出状态码是 255，从哪里看原因
 - id: named-creating
   severity: warning
-  says:
+  patterns:
     - 'ContainerCreating'
     - 'FailedCreatePodSandBox'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'ContainerCreating: the node cannot prepare the network or a volume of the pod'
     why: Its events say what fails.
@@ -374,11 +374,11 @@
     fix: 查看事件，并粘贴到这里。
   next:
     - kubectl describe pod {pod}
-  sample:
+  samples:
     - the pods hang in ContainerCreating, what can I do?
 - id: named-gateway-error
   severity: warning
-  says:
+  patterns:
     - 'bad gateway'
     - 'gateway time-out'
     - 'gateway timeout'
@@ -387,10 +387,10 @@
     - 'get a 50'
     - '报错 50'
     - '返回 50'
-  not: [probe, 探针]
-  by: [people]
-  program: known
-  general: true
+  unless: [probe, 探针]
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'The proxy in front gets no answer from the application behind it'
     why: '502 and 503 mostly mean that no ready pod stands behind the Service, or that its port is not the one that the program listens on; 504 that the program answers too slowly.'
@@ -402,21 +402,21 @@
   next:
     - kubectl get endpointslices{all}
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - why do I get a 502 from my ingress
 - id: named-terminating
   severity: warning
-  says:
+  patterns:
     - 'Terminating'
     - '删不掉'
     - '无法删除'
     - '删除不了'
     - 'cannot delete'
     - 'can''t delete'
-  not: ['权限', forbidden, permission]
-  by: [people]
-  program: known
-  general: true
+  unless: ['权限', forbidden, permission]
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Terminating: something was deleted and does not go away'
     why: Its processes have not ended, its node does not answer, or a finalizer waits for a controller that is gone.
@@ -428,21 +428,21 @@
   next:
     - kubectl get pods{all} -o wide
     - kubectl get namespaces
-  sample:
+  samples:
     - my namespace is stuck in Terminating
 - id: named-node-not-ready
   severity: warning
-  says:
+  patterns:
     - 'NotReady'
     - 'node is not ready'
     - 'nodes are not ready'
     - 'node not ready'
     - '未就绪'
     - '不就绪'
-  not: [pod, '容器']
-  by: [people]
-  program: known
-  general: true
+  unless: [pod, '容器']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'NotReady: a node cannot run pods'
     why: Its kubelet has stopped reporting, or reports that the container runtime or the pod network is not ready.
@@ -456,18 +456,18 @@
     - node: journalctl -u kubelet -n 50 --no-pager
       en: why the kubelet is not ready
       zh: kubelet 未就绪的原因
-  sample:
+  samples:
     - my node is NotReady since the update
     - 节点 NotReady 怎么排查
 - id: named-pending
   severity: warning
-  says:
+  patterns:
     - 'Pending'
     - 'FailedScheduling'
-  not: [external, 外部]
-  by: [people]
-  program: known
-  general: true
+  unless: [external, 外部]
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Pending: no node has been found for the pod, or its images are still being pulled'
     why: The scheduler writes the reason into an event of the pod, such as too little CPU or memory, a taint, a node selector or a volume.
@@ -479,21 +479,21 @@
   next:
     - kubectl describe pod {pod}
     - kubectl get events -A --field-selector reason=FailedScheduling
-  sample:
+  samples:
     - my pod stays Pending, why?
     - Pod 一直处于 Pending 状态怎么办
 - id: named-websocket
   severity: warning
-  says:
+  patterns:
     - 'websocket … disconnect'
     - 'websocket … break'
     - 'websocket … close'
     - 'websocket … drop'
     - 'websocket … 断'
     - 'websocket … 超时'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'A proxy ends WebSocket connections that are silent for a while'
     why: 'ingress-nginx does so after 60 seconds, many cloud load balancers too. It also ends all of them some minutes after it reloads its configuration.'
@@ -504,11 +504,11 @@
     fix: '让程序每 30 秒发送一次 ping，或调高 Ingress 的注解 proxy-read-timeout 和 proxy-send-timeout。'
   next:
     - kubectl describe ingress{all}
-  sample:
+  samples:
     - 'my websocket connections break after 60 seconds behind the ingress'
 - id: named-api-silent
   severity: warning
-  says:
+  patterns:
     - 'kubectl 连不'
     - 'kubectl 连接不'
     - 'kubectl 无法连接'
@@ -529,10 +529,10 @@
     - 'api server is down'
     - 'apiserver is down'
     - 'cluster is down'
-  not: ['cluster ip', 'cluster dns']
-  by: [people]
-  program: known
-  general: true
+  unless: ['cluster ip', 'cluster dns']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'kubectl gets no answer from the API server'
     why: 'kube-apiserver or its etcd does not run, its certificate has expired, or kubectl has an old address.'
@@ -551,18 +551,18 @@
     - node: 'journalctl -u kubelet -n 50 --no-pager'
       en: what the kubelet says
       zh: kubelet 的日志
-  sample:
+  samples:
     - 'after a reboot kubectl cannot connect, please help'
     - '重启服务器后整个集群都挂了，kubectl 连不上 6443 端口'
 - id: named-forbidden
   severity: warning
-  says:
+  patterns:
     - 'forbidden'
     - '没有权限'
     - '权限不足'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Forbidden: the user or service account lacks a right'
     why: 'The message names the user, the verb and the resource. A pod without its own service account uses `default`, which may do next to nothing.'
@@ -573,19 +573,19 @@
     fix: '将包含该权限的 Role 或 ClusterRole 绑定到该用户或服务账号。'
   next:
     - kubectl get rolebindings,clusterrolebindings -A -o wide
-  sample:
+  samples:
     - 'how do I fix the forbidden error in my pod'
     - 'serviceaccount 没有权限，提示报错 forbidden'
 - id: named-init-waits
   severity: warning
-  says:
+  patterns:
     - 'Init:0/'
     - 'Init:1/'
     - 'Init:2/'
     - 'PodInitializing'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Init: the pod waits for its init containers'
     why: 'They run one after the other, and the program starts after the last one. Mostly one of them waits for a database or another Service.'
@@ -597,12 +597,12 @@
   next:
     - kubectl describe pod {pod}
     - kubectl logs {pod} --all-containers --tail=20
-  sample:
+  samples:
     - 'my pod is stuck in Init:0/1 forever'
     - 'pod 一直卡在 Init:0/1'
 - id: named-no-internet
   severity: warning
-  says:
+  patterns:
     - 'not reach the internet'
     - 'can''t reach the internet'
     - 'not access the internet'
@@ -616,9 +616,9 @@
     - '不了外网'
     - '不上外网'
     - '外网不通'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Pods do not get out to the internet'
     why: 'A NetworkPolicy or firewall blocks it, the nodes do not forward or translate the addresses of pods, or their subnet has no NAT gateway.'
@@ -629,12 +629,12 @@
     fix: '先在节点上测试。如果节点正常，检查网络插件的地址伪装、`sysctl net.ipv4.ip_forward` 和 NetworkPolicy。'
   next:
     - kubectl get networkpolicies -A
-  sample:
+  samples:
     - 'my pods cannot reach the internet'
     - 'Pod 里面 ping 不通外网，但是宿主机可以'
 - id: named-ingress-no-address
   severity: warning
-  says:
+  patterns:
     - 'ingress … no address'
     - 'ingress … address is empty'
     - 'ingress … without address'
@@ -642,9 +642,9 @@
     - 'ingress 没有 ADDRESS'
     - 'ingress … 没有地址'
     - 'ADDRESS 为空'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'The Ingress has no address: no controller serves it, or that has none itself'
     why: 'Kubernetes has no ingress controller of its own, and each serves only its own class.'
@@ -655,12 +655,12 @@
     fix: '安装控制器，并将 ingressClassName 设为 `kubectl get ingressclass` 中的一个。如果控制器已在运行，查看其 Service 的 EXTERNAL-IP。'
   next:
     - kubectl get ingressclass
-  sample:
+  samples:
     - 'my ingress has no ADDRESS'
     - 'ingress 没有地址怎么办，一直卡住'
 - id: named-web-404
   severity: warning
-  says:
+  patterns:
     - 'get a 404'
     - 'a 404 from'
     - 'gives a 404'
@@ -674,10 +674,10 @@
     - '报404'
     - '是 404'
     - '404 错误'
-  not: [helm, 'apt-get', 'docker build', pull, download]
-  by: [people]
-  program: known
-  general: true
+  unless: [helm, 'apt-get', 'docker build', pull, download]
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: '404: nobody serves this host and path'
     why: 'Either no rule of the Ingress fits, then its controller answers, or the application does not know the path.'
@@ -689,12 +689,12 @@
   next:
     - kubectl get ingress{all}
     - kubectl describe ingress{all}
-  sample:
+  samples:
     - 'I get a 404 from the ingress'
     - 'ingress 配置了域名，访问是 404，无法打开'
 - id: named-cronjob-idle
   severity: warning
-  says:
+  patterns:
     - 'cronjob … not run'
     - 'cronjob not start'
     - 'cronjob does not start'
@@ -705,9 +705,9 @@
     - 'cronjob … 没执行'
     - '定时任务 … 没有执行'
     - '定时任务 … 不执行'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'The CronJob does not start its jobs'
     why: 'It is suspended, the last job still runs (`concurrencyPolicy: Forbid`), or the schedule is meant in another time zone: without `timeZone` that of the control plane counts, mostly UTC.'
@@ -719,12 +719,12 @@
   next:
     - kubectl get cronjobs{all}
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'why does my cronjob not run at night'
     - 'cronjob 到时间没有执行，是不是卡住了'
 - id: named-old-image
   severity: warning
-  says:
+  patterns:
     - '还是旧版本'
     - '还是旧镜像'
     - '还是旧的镜像'
@@ -733,9 +733,9 @@
     - 'still running the old'
     - 'still uses the old'
     - 'still use the old'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'The pods still run the old image'
     why: 'With an unchanged tag nothing changes in the Deployment, and nodes take the image that they have already.'
@@ -746,12 +746,12 @@
     fix: '每次构建使用新标签。如果标签固定，设置 `imagePullPolicy: Always`，并执行 `kubectl rollout restart deployment NAME`。'
   next:
     - kubectl get pods{all} -o jsonpath='{.items[*].status.containerStatuses[*].imageID}'
-  sample:
+  samples:
     - 'deployment 更新后 pod 还是旧版本，不能更新'
     - 'my deployment still runs the old version of my app'
 - id: named-config-not-read
   severity: warning
-  says:
+  patterns:
     - 'configmap … 没有变'
     - 'configmap … 不生效'
     - 'configmap … 没有更新'
@@ -760,9 +760,9 @@
     - 'configmap … not reflect'
     - 'configmap … not picked up'
     - 'configmap … not see'
-  by: [people]
-  program: known
-  general: true
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'A changed ConfigMap does not reach the program'
     why: 'Variables are read only when a container starts. Mounted files follow after about a minute, but not with subPath, and most programs read them only once.'
@@ -773,12 +773,12 @@
     fix: '每次修改后重启 Pod：`kubectl rollout restart deployment NAME`。'
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'configmap 更新后 pod 里的配置没有变化'
     - 'my pod does not see the new ConfigMap, the configmap is not updated'
 - id: named-not-reached
   severity: warning
-  says:
+  patterns:
     - '访问不通'
     - '访问不了'
     - '无法访问'
@@ -795,10 +795,10 @@
     - 'can''t open … browser'
     - 'cannot reach'
     - 'can''t reach'
-  not: [file, directory, volume, permission, '文件', '目录']
-  by: [people]
-  program: known
-  general: true
+  unless: [file, directory, volume, permission, '文件', '目录']
+  programs: [people]
+  requires_program: true
+  fallback: true
   en:
     title: 'Something in the cluster cannot be reached'
     why: 'A Service needs a selector that matches ready pods and a targetPort on which they listen. From outside it also takes a NodePort, LoadBalancer or Ingress, and open firewalls.'
@@ -809,12 +809,12 @@
     fix: '依次确认：Pod 已就绪，Service 有端点，在集群内可以访问。'
   next:
     - kubectl get pods,svc,endpoints{all} -o wide
-  sample:
+  samples:
     - 'nodeport 在集群外访问不了'
     - 'I cannot access my service from the browser'
 - id: node-without-figures
   severity: warning
-  says: 'usage: <unknown>'
+  patterns: 'usage: <unknown>'
   en:
     title: metrics-server gets no figures from this node
     why: It does not reach the kubelet's port 10250 there, or does not trust its certificate. Autoscalers lack the figures of its pods.
@@ -825,5 +825,5 @@
     fix: 在 metrics-server 的日志中查找该节点的名称。
   next:
     - kubectl logs -n kube-system deployment/metrics-server --tail=50
-  sample:
+  samples:
     - 'usage: <unknown>'

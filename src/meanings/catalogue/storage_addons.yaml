@@ -5,7 +5,7 @@
 
 - id: longhorn-not-ready
   severity: critical
-  says:
+  patterns:
     - 'volume {volume} is not ready for workloads'
     - 'volume {volume} failed to attach to node {machine} with attachmentID'
     - 'Action [attach] not available'
@@ -25,13 +25,13 @@
   next:
     - kubectl describe volumes.longhorn.io {volume} -n longhorn-system
     - kubectl get nodes.longhorn.io -n longhorn-system
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-3f6b1c9e" : rpc error: code = Aborted desc = volume pvc-3f6b1c9e is not ready for workloads'
     - 'rpc error: code = Internal desc = Action [attach] not available'
 
 - id: longhorn-engine-missing
   severity: critical
-  says:
+  patterns:
     - 'data engine … image {image} is not ready on node {machine}'
     - 'because the engine image {image} is not deployed on'
     - 'because the data engine image {image} is not deployed on'
@@ -47,13 +47,13 @@
     fix: 让该 Pod 在此节点上运行，或将副本移到其他节点。
   next:
     - kubectl get pods -n longhorn-system -o wide
-  sample:
+  samples:
     - 'cannot attach volume pvc-1 because the engine image longhornio/longhorn-engine:v1.5.1 is not deployed on at least one of the the replicas'' nodes or the node that the volume is going to attach to'
     - 'data engine v1 image longhornio/longhorn-engine:v1.10.0 is not ready on node n3 for replica pvc-1-r-1 instance creation'
 
 - id: longhorn-engine-silent
   severity: critical
-  says:
+  patterns:
     - 'timeout_handler: Timeout request {number} due to disconnection'
     - 'bs_longhorn_request({line}) fail to'
   en:
@@ -66,12 +66,12 @@
     fix: 检查节点负载及其 instance-manager 的日志，然后重新挂接该卷。
   next:
     - kubectl get pods -n longhorn-system -o wide
-  sample:
+  samples:
     - 'tgtd: bs_longhorn_request(111) fail to read at 0 for 4096'
 
 - id: longhorn-no-space
   severity: critical
-  says:
+  patterns:
     - 'precheck new replica failed: … insufficient storage'
     - 'replica scheduling failed: … insufficient storage'
     - 'volume {volume} cannot be scheduled due to lack of nodes or disks satisfied the space requirement'
@@ -88,12 +88,12 @@
     fix: 增加磁盘或节点，清理旧的快照和卷，或减少该卷的副本数。
   next:
     - kubectl describe nodes.longhorn.io -n longhorn-system
-  sample:
+  samples:
     - 'precheck new replica failed: insufficient storage'
 
 - id: longhorn-disk-unused
   severity: warning
-  says:
+  patterns:
     - 'Disk {disk} on node {machine} is not ready: {reason...}'
     - 'Disk {disk} ({path}) on the node {machine} is not schedulable for more replica; {reason...}'
   en:
@@ -104,12 +104,12 @@
     title: 'Longhorn 不再向 {machine} 的某个磁盘放置副本：{reason}'
     why: 卷可能缺少副本，新卷可能没有位置。
     fix: 释放磁盘空间或扩容；如果路径有变化，在 Longhorn 节点设置中更正该磁盘。
-  sample:
+  samples:
     - 'Disk default-disk-fd00(/var/lib/longhorn/) on node worker-3 is not ready: cannot find disk config file, maybe due to a mount error'
 
 - id: longhorn-node-lacks
   severity: warning
-  says:
+  patterns:
     - 'Kernel modules {what...} are not loaded'
     - 'NFS clients {what...} not found. At least one should be enabled'
   en:
@@ -120,12 +120,12 @@
     title: 节点缺少部分 Longhorn 卷所需的内核支持：{what}
     why: 加密卷需要 dm_crypt，共享卷（ReadWriteMany）需要 NFS 4 客户端。
     fix: 用 modprobe 加载模块，并写入 /etc/modules-load.d。其他卷不受影响。
-  sample:
+  samples:
     - 'Kernel modules [dm_crypt] are not loaded'
 
 - id: longhorn-no-place
   severity: critical
-  says:
+  patterns:
     - 'precheck new replica failed: {reason...}'
     - 'unable to attach volume {volume} to {node}: volume {same} not scheduled'
     - 'Replica Scheduling Failure'
@@ -141,12 +141,12 @@
     fix: 恢复缺失的节点或磁盘，修正标签，或减少该卷的副本数。
   next:
     - kubectl get nodes.longhorn.io -n longhorn-system
-  sample:
+  samples:
     - 'precheck new replica failed: nodes are unavailable'
 
 - id: longhorn-object-failed
   severity: warning
-  says:
+  patterns:
     - 'Failed to sync Longhorn {kind}: {reason...}'
     - 'Dropping Longhorn {what...} out of the queue: {reason...}'
     - 'Failed to sync Longhorn {what...} error="{reason...}"'
@@ -160,12 +160,12 @@
     fix: 排除该原因；先检查该节点上的 Longhorn Pod。
   next:
     - kubectl get pods -n longhorn-system -o wide
-  sample:
+  samples:
     - 'Dropping Longhorn replica out of the queue: failed to get instance manager for instance pvc-1-r-2'
 
 - id: longhorn-copy-failed
   severity: warning
-  says:
+  patterns:
     - 'Detected replica {replica} ({address}) in error'
     - 'Detected corrupted replica {replica}'
     - 'Failed rebuilding replica with Address {replica}: {reason...}'
@@ -179,12 +179,12 @@
     fix: 确认该卷恢复为 Healthy。如果某个节点上的副本反复出错，请检查其磁盘和网络。
   next:
     - kubectl get volumes.longhorn.io -n longhorn-system
-  sample:
+  samples:
     - 'Detected replica pvc-3f6b1c9e-r-7d2a (10.244.2.9:10000) in error'
 
 - id: longhorn-no-manager
   severity: critical
-  says:
+  patterns:
     - 'invalid Instance Manager {manager}, state'
   en:
     title: the Longhorn pod {manager} does not run, so the volumes on its node stop
@@ -196,12 +196,12 @@
     fix: 检查名称以 instance-manager 开头的 Pod 及其节点。
   next:
     - kubectl get pods -n longhorn-system -o wide
-  sample:
+  samples:
     - 'fail to sync replica for longhorn-system/pvc-3f6b1c9e-r-7d2a: invalid Instance Manager instance-manager-r-6978a019, state: , IP: '
 
 - id: longhorn-webhook-unreachable
   severity: critical
-  says:
+  patterns:
     - 'webhook service is not accessible on cluster after'
   en:
     title: longhorn-manager ends, because it does not reach its own webhook
@@ -213,12 +213,12 @@
     fix: 检查节点之间的 Pod 网络（防火墙、CNI）和 DNS。
   next:
     - kubectl get pods -n longhorn-system -o wide
-  sample:
+  samples:
     - 'Error starting webhooks: admission webhook service is not accessible on cluster after 2m0s sec: timed out waiting for endpoint'
 
 - id: longhorn-uninstall-flag
   severity: warning
-  says:
+  patterns:
     - 'deleting-confirmation-flag is set to'
     - 'Deleting confirmation flag is set to'
   en:
@@ -229,12 +229,12 @@
     title: Longhorn 的设置 deleting-confirmation-flag 为 false，因此不能卸载
     why: 该设置用于保护数据：卸载会删除所有卷。
     fix: 备份所需数据，然后执行 `kubectl -n longhorn-system edit settings.longhorn.io deleting-confirmation-flag`，将值改为 true。
-  sample:
+  samples:
     - 'cannot uninstall Longhorn because deleting-confirmation-flag is set to `false`. Please set it to `true` using Longhorn UI'
 
 - id: longhorn-backup-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to list backup volumes in {target}: … error: {reason...}'
     - 'failed to list backup volumes in {target}: {reason...}'
     - 'fail to backup snapshot: {reason...}'
@@ -253,12 +253,12 @@
     fix: 检查 URL（s3://bucket@region/）、其 Secret 中的密钥以及存储的地址。
   next:
     - kubectl get backuptargets.longhorn.io -n longhorn-system -o yaml
-  sample:
+  samples:
     - 'failed to list backup volumes in s3://shop@us-east-1/: error listing backup volume names: NoSuchBucket'
 
 - id: longhorn-release-skipped
   severity: critical
-  says:
+  patterns:
     - 'upgrading from {old} to {new} for minor version is not supported'
   en:
     title: Longhorn cannot go from {old} to {new} in one step
@@ -268,19 +268,19 @@
     title: Longhorn 不能从 {old} 直接升级到 {new}
     why: 每次升级只能前进一个次要版本。
     fix: 先安装下一个次要版本，并等所有卷都使用其引擎。
-  sample:
+  samples:
     - 'failed to upgrade since upgrading from v1.4.2 to v1.6.0 for minor version is not supported'
 
 - id: longhorn-noise
   severity: harmless
-  says:
+  patterns:
     - 'Failed to get device type of {path}'
-  sample:
+  samples:
     - 'Failed to get device type of /var/lib/longhorn/'
 
 - id: longhorn-no-iscsi
   severity: critical
-  says:
+  patterns:
     - 'please make sure you have iscsiadm/open-iscsi installed on the host'
     - 'nsenter: failed to execute iscsiadm: No such file or directory'
   en:
@@ -295,12 +295,12 @@
     - node: systemctl status iscsid
       en: whether it is there and runs
       zh: 是否已安装并运行
-  sample:
+  samples:
     - 'Error starting manager: Failed environment check, please make sure you have iscsiadm/open-iscsi installed on the host'
 
 - id: iscsid-not-running
   severity: critical
-  says:
+  patterns:
     - 'can not connect to iSCSI daemon'
     - 'could not connect to iscsid'
     - 'could not communicate to iscsid'
@@ -317,15 +317,15 @@
     fix: 在每个节点上安装 open-iscsi，并执行 `systemctl enable --now iscsid`。
   next:
     - node: systemctl status iscsid
-  sample:
+  samples:
     - 'iscsiadm: can not connect to iSCSI daemon (111)!'
     - 'iscsiadm: initiator reported error (18 - could not communicate to iscsid)'
     - 'MountVolume.MountDevice failed for volume "tea" : rpc error: code = Internal desc = iscsi: error adding node record to db: exit status 127'
 
 - id: iscsi-login-failed
   severity: critical
-  rule: iscsid-not-running
-  says:
+  superseded_by: iscsid-not-running
+  patterns:
     - 'initiator reported error ({code} - {reason...})'
     - 'iscsi: error logging in target: {reason...}'
     - 'iscsi: failed to get any path for iscsi disk'
@@ -334,7 +334,7 @@
     - 'failed to sendtargets to portal {portal}, err: {reason...}'
     - 'iscsiadm: cannot make connection to {address}: {reason...}'
     - 'discovery login to {address} rejected: {reason...}'
-  not: [session exists]
+  unless: [session exists]
   en:
     title: 'the node cannot log in to the iSCSI target: {reason|it is refused or gets no answer}'
     why: The storage is not reachable, does not know the name (IQN) or password of the node, or has given the volume to another node.
@@ -345,12 +345,12 @@
     fix: 确认节点上的 iscsid 正在运行，再检查网络以及存储上允许的主机列表。
   next:
     - node: systemctl status iscsid
-  sample:
+  samples:
     - 'iscsiadm: initiator reported error (19 - encountered non-retryable iSCSI login failure)'
 
 - id: iscsi-module-missing
   severity: critical
-  says:
+  patterns:
     - 'iSCSI driver tcp is not loaded'
     - 'could not find module by name=''iscsi_tcp'''
   en:
@@ -365,12 +365,12 @@
     - node: modinfo iscsi_tcp
       en: whether the module exists
       zh: 模块是否存在
-  sample:
+  samples:
     - 'iscsiadm: iSCSI driver tcp is not loaded. Load the module then retry the command.'
 
 - id: iscsi-connection-lost
   severity: warning
-  says:
+  patterns:
     - 'connection{number}: ping timeout of {time} secs expired'
     - 'connection{number}: detected conn error ({code})'
     - 'Kernel reported iSCSI connection {number} error ({code} - {reason...})'
@@ -384,14 +384,14 @@
     fix: 检查双方的网络和负载。如果文件系统已变为只读，重启使用它的 Pod。
   next:
     - node: systemctl status iscsid
-  sample:
+  samples:
     - 'connection5:0: detected conn error (1022)'
 
 # Ceph.
 
 - id: ceph-unreachable
   severity: critical
-  says:
+  patterns:
     - 'rbd: map failed: (110) Connection timed out'
     - 'mount error 110 = Connection timed out'
     - 'connecting failed: rados: ret=-110'
@@ -413,12 +413,12 @@
     - node: dmesg
       en: what the Ceph client of the kernel reports
       zh: 内核 Ceph 客户端的报错
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = Internal desc = rbd: map failed with error an error (exit status 110) occurred while running rbd args: [map], rbd error output: rbd: sysfs write failed rbd: map failed: (110) Connection timed out'
 
 - id: ceph-no-monitor
   severity: critical
-  says:
+  patterns:
     - 'failed to fetch mon config'
     - 'unable to get monitor info from DNS SRV with service name'
     - 'handle_auth_bad_method server allowed_methods'
@@ -433,12 +433,12 @@
     fix: 确认 mon Pod 正在运行。只有在旧集群及其数据都已放弃时，才删除它留在各节点 /var/lib/rook 中的内容。
   next:
     - kubectl get pods -n rook-ceph -o wide
-  sample:
+  samples:
     - 'failed to fetch mon config (--no-mon-config to skip)'
 
 - id: ceph-login-refused
   severity: critical
-  says:
+  patterns:
     - 'rbd: map failed: (1) Operation not permitted'
     - 'rbd: map failed: (13) Permission denied'
     - 'mount error 13 = Permission denied'
@@ -458,12 +458,12 @@
     fix: 将 Secret 中的密钥与 Ceph 中该用户的密钥对照，并检查用户的 caps。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-13, Permission denied'
 
 - id: ceph-key-unreadable
   severity: critical
-  says:
+  patterns:
     - 'connecting failed: rados: ret=-22, Invalid argument'
     - 'auth: failed to decode key'
   en:
@@ -476,12 +476,12 @@
     fix: 将 `ceph auth get-key` 输出的密钥原样写入 Secret 的 `stringData`。如果是新类型的密钥，请升级 ceph-csi。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "reports": rpc error: code = Internal desc = failed to get connection: connecting failed: rados: ret=-22, Invalid argument'
 
 - id: ceph-secret-incomplete
   severity: critical
-  says:
+  patterns:
     - 'missing ID field ''{field}'' in secrets'
     - 'missing key field ''{field}'' in secrets'
   en:
@@ -494,12 +494,12 @@
     fix: 在 StorageClass 指定的 Secret 中添加 {field}。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'rpc error: code = InvalidArgument desc = missing ID field ''userID'' in secrets'
 
 - id: ceph-no-subvolume-group
   severity: critical
-  says: 'subvolume group ''{group}'' does not exist'
+  patterns: 'subvolume group ''{group}'' does not exist'
   en:
     title: the CephFS file system has no subvolume group {group}
     why: The storage driver creates its volumes in this group.
@@ -510,12 +510,12 @@
     fix: 在 Ceph 中用 `ceph fs subvolumegroup create` 加文件系统名称和 {group} 创建它。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "reports": rpc error: code = Internal desc = rados: ret=-2, No such file or directory: "subvolume group ''csi'' does not exist"'
 
 - id: ceph-protocol-differs
   severity: critical
-  says:
+  patterns:
     - 'failed to get mon address (possible ms_mode mismatch)'
   en:
     title: 'the kernel of the node gets no Ceph monitor that speaks its protocol'
@@ -529,12 +529,12 @@
     - run: kubectl get storageclass -o yaml
       en: its mapOptions
       zh: 其中的 mapOptions
-  sample:
+  samples:
     - 'rbd output: rbd: failed to get mon address (possible ms_mode mismatch) rbd: map failed: (2) No such file or directory'
 
 - id: ceph-map-failed
   severity: critical
-  says:
+  patterns:
     - 'rbd: map failed: ({code}) {reason...}'
     - 'Volume.… rbd: map failed: ({code}) {reason...}'
     - 'rbd: map failed'
@@ -550,12 +550,12 @@
     - node: dmesg
       en: what the Ceph client of the kernel reports
       zh: 内核 Ceph 客户端的报错
-  sample:
+  samples:
     - 'rbd: sysfs write failed rbd: map failed: (5) Input/output error'
 
 - id: ceph-image-features
   severity: critical
-  says:
+  patterns:
     - 'RBD image feature set mismatch'
   en:
     title: the kernel of the node does not know a feature of the Ceph image
@@ -569,12 +569,12 @@
     - run: kubectl get nodes -o wide
       en: the kernel of each node
       zh: 各节点的内核版本
-  sample:
+  samples:
     - 'rbd: sysfs write failed RBD image feature set mismatch. You can disable features unsupported by the kernel with "rbd feature disable".'
 
 - id: ceph-image-in-use
   severity: critical
-  says:
+  patterns:
     - 'rbd image {image} is still being used'
     - 'rbd {image} is still being used'
   en:
@@ -587,12 +587,12 @@
     fix: 结束另一个 Pod。如果该节点已停机，请为其添加 out-of-service 污点（恢复后去掉），Rook 随后会将其隔离。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = Internal desc = rbd image replicapool/csi-vol-0a1b is still being used'
 
 - id: ceph-image-missing
   severity: critical
-  says:
+  patterns:
     - 'image not found (internal RBD image not found'
     - 'RBD image not found'
     - 'rpc error: code = … RBD image not found'
@@ -607,12 +607,12 @@
     fix: 在存储池及其回收站（`rbd trash ls`）中查找。如果确已不存在，从备份中恢复该卷。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'rpc error: code = Internal desc = rbd image k8s/csi-vol-8e3d was not found: RBD image not found'
 
 - id: ceph-pool-missing
   severity: critical
-  says:
+  patterns:
     - 'pool ({pool}) not found in Ceph cluster'
     - 'error opening pool {pool}: (2) No such file or directory'
   en:
@@ -625,12 +625,12 @@
     fix: 创建 CephBlockPool，或修正 StorageClass 中的 `pool`，并确认 Ceph 有运行中的 OSD。
   next:
     - kubectl get cephblockpools,cephclusters -A
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "rook-ceph-block": rpc error: code = Internal desc = pool not found: pool (replicapool) not found in Ceph cluster'
 
 - id: csi-volume-id-foreign
   severity: warning
-  says: 'invalid VolumeID'
+  patterns: 'invalid VolumeID'
   en:
     title: the storage driver did not create this volume, so it cannot delete or resize it
     why: Somebody wrote the PersistentVolume by hand.
@@ -641,13 +641,13 @@
     fix: '删除该 PersistentVolume 之前，将 persistentVolumeReclaimPolicy 设为 Retain。对于 Ceph，在 volumeAttributes 中设置 `staticVolume: "true"` 后 Pod 即可挂载。'
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'volume deletion failed: rpc error: code = InvalidArgument desc = invalid VolumeID'
 
 - id: csi-call-failed
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'GRPC error: … desc = {reason...}'
     - 'GRPC error" err="… desc = {reason...}"'
     - 'method failed" error="… desc = {reason...}"'
@@ -663,12 +663,12 @@
     fix: 排除该原因。
   next:
     - kubectl get events -A --field-selector type=Warning
-  sample:
+  samples:
     - 'GRPC error: rpc error: code = Unknown desc = volume state is still Creating, not Succeeded'
 
 - id: csi-driver-ended
   severity: critical
-  says:
+  patterns:
     - 'provision volume … code = Unavailable desc = error reading from server: EOF'
     - 'provision volume … code = Unavailable desc = transport is closing'
     - 'for volume "{volume}" … code = Unavailable desc = error reading from server: EOF'
@@ -683,14 +683,14 @@
     fix: 查看驱动 Pod 的重启次数，并查看上次重启之前日志的末尾。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "tea" : rpc error: code = Unavailable desc = error reading from server: EOF'
     - 'failed to provision volume with StorageClass "fast": rpc error: code = Unavailable desc = transport is closing'
 
 - id: csi-socket-silent
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Still connecting to unix://'
     - 'Still connecting" address="unix://'
     - 'Lost connection to CSI driver'
@@ -708,12 +708,12 @@
     fix: 查看驱动容器的日志，并核对两个容器的 socket 路径。
   next:
     - kubectl logs {pod} --all-containers --tail=50
-  sample:
+  samples:
     - 'Still connecting to unix:///csi/csi.sock'
 
 - id: ceph-cluster-id-unknown
   severity: critical
-  says:
+  patterns:
     - 'missing configuration for cluster ID "{cluster}"'
   en:
     title: the Ceph driver does not know the cluster {cluster}
@@ -726,12 +726,12 @@
   next:
     - kubectl get configmaps -A
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "ceph-rbd": rpc error: code = InvalidArgument desc = failed to fetch monitor list using clusterID (b9127830): missing configuration for cluster ID "b9127830"'
 
 - id: rook-no-devices
   severity: critical
-  says:
+  patterns:
     - 'skipping OSD configuration as no devices matched the storage settings for this node "{node}"'
     - 'skipping OSD configuration as no devices matched the storage settings'
   en:
@@ -746,12 +746,12 @@
     - run: kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare --tail=100
       en: why each disk was skipped
       zh: 各磁盘被跳过的原因
-  sample:
+  samples:
     - 'cephosd: skipping OSD configuration as no devices matched the storage settings for this node "node-1"'
 
 - id: rook-osd-failed
   severity: critical
-  says:
+  patterns:
     - 'rookcmd: failed to configure devices: {reason...}'
     - 'failed to provision OSD(s) on node {node}. … Message:{reason...}'
   en:
@@ -764,13 +764,13 @@
     fix: 排除该原因。仅当确定不再需要磁盘上的数据时，才清空磁盘。然后重启 Operator。
   next:
     - kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare
-  sample:
+  samples:
     - 'rookcmd: failed to configure devices: failed to generate osd keyring: failed to get or create auth key for client.bootstrap-osd: exit status 1'
 
 - id: rook-device-used
   severity: info
-  level: info
-  says: 'skipping device "{device}" because it contains a filesystem'
+  matches_info: true
+  patterns: 'skipping device "{device}" because it contains a filesystem'
   en:
     title: Rook leaves the disk {device} alone, because it has a file system
     why: Rook takes empty disks only.
@@ -779,12 +779,12 @@
     title: Rook 不使用磁盘 {device}，因为其中已有文件系统
     why: Rook 只使用空磁盘。
     fix: 只有在该磁盘应交给 Ceph 且数据不再需要时，才清空磁盘。
-  sample:
+  samples:
     - 'skipping device "sdb" because it contains a filesystem "ext4"'
 
 - id: ceph-no-quorum
   severity: critical
-  says:
+  patterns:
     - 'exceeded max retry count waiting for monitors to reach quorum'
     - 'failed to start ceph monitors: {reason...}'
   en:
@@ -797,12 +797,12 @@
     fix: 检查 rook-ceph-mon Pod 和 Pod 网络。只有在彻底放弃旧集群时才能删除 /var/lib/rook，其数据会因此丢失。
   next:
     - kubectl get pods -n rook-ceph -l app=rook-ceph-mon -o wide
-  sample:
+  samples:
     - 'failed to reconcile cluster "rook-ceph": failed to start ceph monitors: exceeded max retry count waiting for monitors to reach quorum'
 
 - id: ceph-too-few-osds
   severity: critical
-  says: 'OSD count {count} < osd_pool_default_size {copies}'
+  patterns: 'OSD count {count} < osd_pool_default_size {copies}'
   en:
     title: 'Ceph has too few disks: {count} OSDs, and it keeps {copies} copies of its data'
     why: Rook turns each empty disk into one.
@@ -815,12 +815,12 @@
     - run: kubectl logs -n rook-ceph -l app=rook-ceph-osd-prepare --tail=100
       en: why each disk was skipped
       zh: 各磁盘被跳过的原因
-  sample:
+  samples:
     - 'OSD count 0 < osd_pool_default_size 3'
 
 - id: ceph-osd-no-disk
   severity: critical
-  says:
+  patterns:
     - 'BlueFS::_replay'
     - 'unable to open OSD superblock on {path}: {reason...}'
     - 'OSD::init(): unable to mount object store'
@@ -836,16 +836,16 @@
     fix: 确认没有第二个 ceph-osd 在运行，并在节点的内核日志中检查磁盘。如果数据损坏，待 Ceph 其余副本完整后，重建该 OSD。
   next:
     - kubectl get pods -n rook-ceph -l app=rook-ceph-osd -o wide
-  sample:
+  samples:
     - 'osd.1 0 OSD::init(): unable to mount object store'
     - 'bluestore(/var/lib/ceph/osd/ceph-1) _lock_fsid failed to lock /var/lib/ceph/osd/ceph-1/fsid (is another ceph-osd still running?)(11) Resource temporarily unavailable'
 
 - id: ceph-data-unavailable
   severity: critical
-  says:
+  patterns:
     - 'Reduced data availability: {what...}'
     - 'PGs: [{{StateName:unknown'
-  not: [peering]
+  unless: [peering]
   en:
     title: 'Ceph cannot serve a part of its data: {what|no OSD reports its placement groups}'
     why: Programs whose volumes are on it hang.
@@ -856,12 +856,12 @@
     fix: 恢复停止的 OSD，其余会自动恢复。
   next:
     - kubectl get pods -n rook-ceph -l app=rook-ceph-osd -o wide
-  sample:
+  samples:
     - 'Reduced data availability: 12 pgs inactive'
 
 - id: ceph-part-down
   severity: warning
-  says:
+  patterns:
     - 'osds down'
     - 'mons down, quorum'
     - 'Degraded data redundancy'
@@ -880,14 +880,14 @@
     fix: 恢复没有运行的 Pod，之后 Ceph 会自动补齐缺少的副本。
   next:
     - kubectl get pods -n rook-ceph -o wide
-  sample:
+  samples:
     - '1 osds down'
     - '1/3 mons down, quorum a,b'
     - 'Degraded data redundancy: 866/5694 objects degraded (15.209%), 38 pgs degraded'
 
 - id: ceph-slow
   severity: warning
-  says:
+  patterns:
     - 'slow ops, oldest one blocked for {time} sec'
     - 'slow requests are blocked'
   en:
@@ -900,12 +900,12 @@
     fix: 如果消息指出了 OSD，先检查其磁盘和节点。
   next:
     - kubectl get pods -n rook-ceph -o wide
-  sample:
+  samples:
     - '7 slow ops, oldest one blocked for 323 sec, daemons [osd.1,osd.2] have slow ops'
 
 - id: ceph-full
   severity: critical
-  says:
+  patterns:
     - '{count} full osd(s)'
     - '{count} pool(s) full'
   en:
@@ -918,12 +918,12 @@
     fix: 增加磁盘，或删除不再需要的卷和快照。分布不均可由 balancer 调整。
   next:
     - kubectl get cephclusters -A
-  sample:
+  samples:
     - 'HEALTH_ERR 1 full osd(s); 3 pool(s) full'
 
 - id: ceph-nearfull
   severity: warning
-  says:
+  patterns:
     - '{count} nearfull osd(s)'
     - '{count} pool(s) nearfull'
   en:
@@ -936,15 +936,15 @@
     fix: 在此之前增加磁盘，或删除不再需要的卷和快照。
   next:
     - kubectl get cephclusters -A
-  sample:
+  samples:
     - 'HEALTH_WARN 2 nearfull osd(s); 4 pool(s) nearfull'
 
 - id: ceph-warns
   severity: warning
-  says:
+  patterns:
     - 'HEALTH_WARN {reason...}'
     - 'HEALTH_ERR {reason...}'
-  not: [nearfull, osds down, mons down, Degraded data, Reduced data, clock skew, full osd, OSD count]
+  unless: [nearfull, osds down, mons down, Degraded data, Reduced data, clock skew, full osd, OSD count]
   en:
     title: 'Ceph warns: {reason}'
     why: With HEALTH_WARN it still serves all data, with HEALTH_ERR a part may be lost or locked.
@@ -953,14 +953,14 @@
     title: Ceph 发出警告：{reason}
     why: HEALTH_WARN 时数据仍可访问；HEALTH_ERR 时部分数据可能丢失或被锁定。
     fix: 在 toolbox Pod 中执行 `ceph health detail`，查看涉及的部分和处理方法。
-  sample:
+  samples:
     - 'HEALTH_WARN mon a is low on available space'
 
 # NFS and SMB.
 
 - id: nfs-client-missing
   severity: critical
-  says:
+  patterns:
     - 'for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program'
     - 'you might need a /sbin/mount.{type} helper program'
     - 'bad option; for several filesystems'
@@ -979,14 +979,14 @@
     - node: ls /sbin/mount.nfs /sbin/mount.cifs
       en: which of the two is there
       zh: 两者是否存在
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "reports" : mount failed: exit status 32 Mounting command: mount Mounting arguments: -t nfs 10.0.0.40:/exports/reports /var/lib/kubelet/pods/0f7a/volumes/reports Output: mount: /var/lib/kubelet/pods/0f7a/volumes/reports: bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program.'
     - 'mount: wrong fs type, bad option, bad superblock on 10.0.8.9:/data, missing codepage or helper program, or other error'
 
 - id: nfs-option-unknown
   severity: critical
-  rule: nfs-statd
-  says:
+  superseded_by: nfs-statd
+  patterns:
     - 'an incorrect mount option was specified'
     - 'nfs: Unknown parameter ''{option}'''
   en:
@@ -999,12 +999,12 @@
     fix: 修正 PersistentVolume 的 mountOptions。StorageClass 中的选项只对新卷生效。
   next:
     - kubectl get pv -o yaml
-  sample:
+  samples:
     - 'mount.nfs: an incorrect mount option was specified'
 
 - id: share-refuses-owner
   severity: warning
-  says:
+  patterns:
     - 'preserving times for ''{file}'': Operation not permitted'
     - 'preserving permissions for ''{file}'': Operation not permitted'
     - 'failed to preserve ownership for ''{file}'': Operation not permitted'
@@ -1016,18 +1016,18 @@
     title: 该卷不允许程序设置文件的时间或所有者
     why: 在 NFS 和 SMB 共享上，所有文件都属于挂载选项或服务器所指定的用户。
     fix: 对于 SMB，在卷的 mountOptions 中将 uid 和 gid 设为容器的用户；对于 NFS，修改导出设置。
-  sample:
+  samples:
     - 'cp: preserving times for ''/var/jenkins_home/plugins/git.jpi'': Operation not permitted'
 
 - id: nfs-access-denied
   severity: critical
-  says:
+  patterns:
     - 'mount.nfs: access denied by server while mounting {share}'
     - 'mount.nfs4: access denied by server while mounting {share}'
     - 'access denied by server while mounting {share}'
     - 'Mounting arguments: -t nfs {share} … mount.nfs: Operation not permitted'
     - 'mount.nfs: Operation not permitted'
-  not: ['mounting 127.0.0.1:', '-t efs']
+  unless: ['mounting 127.0.0.1:', '-t efs']
   en:
     title: the NFS server does not let this node mount {share|its directory}
     why: The address of the node is not in the export list, or the path is not exported.
@@ -1040,12 +1040,12 @@
     - run: kubectl get nodes -o wide
       en: the addresses that the server must admit
       zh: 服务器需要放行的地址
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "reports" : mount failed: exit status 32 Output: mount.nfs: access denied by server while mounting 10.0.0.40:/exports/reports'
 
 - id: nfs-unreachable
   severity: critical
-  says:
+  patterns:
     - 'mount.nfs: Connection timed out'
     - 'mount.nfs: No route to host'
     - 'mount.nfs: Connection refused'
@@ -1070,12 +1070,12 @@
     fix: 检查地址和服务，并放行所有节点到服务器的端口。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "reports" : mount failed: exit status 32 Output: mount.nfs: Connection timed out'
 
 - id: nfs-path-missing
   severity: critical
-  says:
+  patterns:
     - 'mount.nfs: mounting {share} failed, reason given by server: No such file or directory'
     - 'mount.nfs4: mounting {share} failed, reason given by server: No such file or directory'
     - 'mount error(2): No such file or directory'
@@ -1090,12 +1090,12 @@
     fix: 在服务器上创建该目录，或修正卷中的路径。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'Output: mount.nfs: mounting 10.0.0.40:/exports/reports failed, reason given by server: No such file or directory'
 
 - id: nfs-name-unknown
   severity: critical
-  says:
+  patterns:
     - 'mount.nfs: Failed to resolve server {server}: {reason...}'
     - 'mount.nfs4: Failed to resolve server {server}: {reason...}'
     - 'mount error: could not resolve address for {server}: {reason...}'
@@ -1109,13 +1109,13 @@
     fix: 使用服务器的地址，或节点自身 DNS 能解析的名称。集群内的 Service 请使用其 ClusterIP。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Output: mount.nfs: Failed to resolve server nfs.shop.svc.cluster.local: Name or service not known'
     - 'Output: mount error: could not resolve address for files.shop.example: Unknown error'
 
 - id: nfs-statd
   severity: critical
-  says:
+  patterns:
     - 'rpc.statd is not running but is required for remote locking'
   en:
     title: the node lacks rpc.statd, which NFS version 3 needs for file locks
@@ -1129,12 +1129,12 @@
     - node: systemctl status rpc-statd
       en: whether it runs
       zh: 是否在运行
-  sample:
+  samples:
     - 'Output: mount.nfs: rpc.statd is not running but is required for remote locking. mount.nfs: Either use ''-o nolock'' to keep locks local, or start statd.'
 
 - id: nfs-version-refused
   severity: critical
-  says:
+  patterns:
     - 'requested NFS version or transport protocol is not supported'
     - 'mount.nfs: Protocol not supported'
   en:
@@ -1147,12 +1147,12 @@
     fix: 在挂载选项中设置服务器支持的版本，例如 nfsvers=4.1 或 nfsvers=3。
   next:
     - kubectl describe pv
-  sample:
+  samples:
     - 'Output: mount.nfs: requested NFS version or transport protocol is not supported'
 
 - id: nfs-export-read-only
   severity: critical
-  says:
+  patterns:
     - 'unable to create directory to provision new pv: mkdir {path}: read-only file system'
     - 'failed to make subdirectory: mkdir {path}: read-only file system'
   en:
@@ -1165,12 +1165,12 @@
     fix: 在服务器上以 `rw` 导出该目录并执行 `exportfs -ra`，同时确认其磁盘没有错误。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "nfs": unable to create directory to provision new pv: mkdir /persistentvolumes/shop-data: read-only file system'
 
 - id: nfs-stale
   severity: critical
-  says:
+  patterns:
     - 'Stale file handle'
     - 'Stale NFS file handle'
     - 'Volume.… "{volume}" : … Stale file handle'
@@ -1184,12 +1184,12 @@
     fix: 重启使用该卷的 Pod，使其重新挂载。如果仍报同样的错误，请在服务器上执行 `exportfs -f`。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'ls: cannot access /data: Stale file handle'
 
 - id: nfs-directory-refused
   severity: critical
-  says:
+  patterns:
     - 'failed to make subdirectory: mkdir {path}: permission denied'
     - 'unable to create directory to provision new pv: mkdir {path}: permission denied'
   en:
@@ -1202,12 +1202,12 @@
     fix: 在服务器上为该用户授予导出目录的写入权限，或仅对节点设置 no_root_squash，并确认导出为 rw。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'rpc error: code = Internal desc = failed to make subdirectory: mkdir /tmp/pvc-3f6b1c9e/pvc-3f6b1c9e: permission denied'
 
 - id: smb-login-refused
   severity: critical
-  says:
+  patterns:
     - 'mount error(13): Permission denied'
     - 'mount error(126): Required key not available'
     - 'cifs_mount failed w/return code = -13'
@@ -1223,12 +1223,12 @@
   next:
     - kubectl get secrets{in}
     - kubectl describe pv
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "share" : rpc error: code = Internal desc = mount failed: exit status 32 Output: mount error(13): Permission denied Refer to the mount.cifs(8) manual page'
 
 - id: smb-version-refused
   severity: critical
-  says: 'mount error(95): Operation not supported'
+  patterns: 'mount error(95): Operation not supported'
   en:
     title: the file server does not speak the SMB version that the node asks for
     why: The mount options name a version that the server has switched off, such as vers=1.0.
@@ -1239,12 +1239,12 @@
     fix: 在挂载选项中设置服务器支持的版本，例如 vers=3.0。
   next:
     - kubectl describe pv
-  sample:
+  samples:
     - 'Output: mount error(95): Operation not supported Refer to the mount.cifs(8) manual page'
 
 - id: smb-unreachable
   severity: critical
-  says:
+  patterns:
     - 'mount error(112): Host is down'
     - 'mount error(113): No route to host'
     - 'mount error(115): Operation now in progress'
@@ -1261,19 +1261,19 @@
     fix: 放行节点到服务器的 445 端口。对于旧服务器，请在挂载选项中设置版本，例如 vers=3.0。
   next:
     - kubectl describe pv
-  sample:
+  samples:
     - 'Output: mount error(115): Operation now in progress Refer to the mount.cifs(8) manual page'
 
 # Amazon.
 
 - id: ebs-forbidden
   severity: critical
-  says:
+  patterns:
     - 'could not create volume in EC2: … UnauthorizedOperation'
     - 'could not create volume in EC2: … AccessDenied'
     - 'Could not attach volume "{volume}" to node "{node}": … UnauthorizedOperation'
     - 'operation error EC2: {action}, … UnauthorizedOperation'
-  not: [AssignPrivateIpAddresses, NetworkInterface]
+  unless: [AssignPrivateIpAddresses, NetworkInterface]
   en:
     title: the EBS driver lacks the IAM permission to create or attach disks
     why: Its role lacks the rights, or it uses the node's role instead of its own.
@@ -1286,12 +1286,12 @@
     - run: kubectl get serviceaccount -n kube-system ebs-csi-controller-sa -o yaml
       en: which role the driver uses
       zh: 驱动使用的角色
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gp3": rpc error: code = Internal desc = Could not create volume "pvc-3f6b1c9e": could not create volume in EC2: operation error EC2: CreateVolume, https response error StatusCode: 403, api error UnauthorizedOperation: You are not authorized to perform this operation.'
 
 - id: ebs-key-unusable
   severity: critical
-  says: 'failed to get an available volume in EC2: … InvalidVolume.NotFound'
+  patterns: 'failed to get an available volume in EC2: … InvalidVolume.NotFound'
   en:
     title: AWS dropped the new disk at once, most likely because its encryption key cannot be used
     why: AWS accepts the request and checks the KMS key afterwards, so the message speaks only of a missing disk.
@@ -1302,12 +1302,12 @@
     fix: 允许驱动的角色使用该密钥（kms:CreateGrant、kms:Decrypt、kms:GenerateDataKey* 和 kms:DescribeKey），密钥自身的策略也要允许。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "sealed": rpc error: code = Internal desc = Could not create volume "pvc-2": failed to get an available volume in EC2: InvalidVolume.NotFound: The volume ''vol-0a1b'' does not exist.'
 
 - id: ebs-no-instance-id
   severity: critical
-  says:
+  patterns:
     - 'did not find aws instance ID in node providerID string'
     - 'node providerID empty, cannot parse'
   en:
@@ -1320,12 +1320,12 @@
     fix: 安装 AWS 云控制器管理器，并为 kubelet 设置 `cloud-provider=external`，或允许 Pod 访问实例元数据（IMDS）。
   next:
     - kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
-  sample:
+  samples:
     - 'panic: did not find aws instance ID in node providerID string'
 
 - id: aws-role-not-assumable
   severity: critical
-  says:
+  patterns:
     - 'failed to provision volume with StorageClass … Not authorized to perform sts:AssumeRoleWithWebIdentity'
     - 'failed to provision volume with StorageClass … WebIdentityErr: failed to retrieve credentials'
     - 'Not authorized to perform sts:AssumeRoleWithWebIdentity'
@@ -1342,12 +1342,12 @@
     - run: kubectl get serviceaccounts -A -o custom-columns='NS:.metadata.namespace,NAME:.metadata.name,ROLE:.metadata.annotations.eks\.amazonaws\.com/role-arn'
       en: which service account has which role
       zh: 各 ServiceAccount 对应的角色
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "fast": rpc error: code = Internal desc = WebIdentityErr: failed to retrieve credentials caused by: AccessDenied: Not authorized to perform sts:AssumeRoleWithWebIdentity'
 
 - id: ebs-changed-recently
   severity: warning
-  says:
+  patterns:
     - 'resize volume "{volume}" by resizer "{driver}" failed: … VolumeModificationRateExceeded'
     - 'resize volume {volume} failed: … VolumeModificationRateExceeded'
     - 'VolumeModificationRateExceeded'
@@ -1363,18 +1363,18 @@
     fix: 请等待，驱动会自动重试。下次可一次扩容更多。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'resize volume "pvc-3f6b1c9e" by resizer "ebs.csi.aws.com" failed: rpc error: code = Internal desc = Could not resize volume "vol-0a1b2c3d4e5f67890": operation error EC2: ModifyVolume, api error VolumeModificationRateExceeded: You''ve reached the maximum modification rate per volume limit. Wait at least 6 hours between modifications per EBS volume.'
 
 - id: cloud-disk-limit
   severity: critical
-  says:
+  patterns:
     - 'AttachmentLimitExceeded'
     - 'AttachVolume.… "{volume}" : … Could not attach volume … AttachmentLimitExceeded'
     - 'The maximum number of data disks allowed to be attached to a VM of this size is {limit}'
     - 'could not get a free device name to assign to node'
     - 'Exceeded limit ''maximum_persistent_disks'''
-  not:
+  unless:
     - 'NetworkInterface'
   en:
     title: the node already has as many disks as its machine type allows
@@ -1386,12 +1386,12 @@
     fix: 把部分带卷的 Pod 移到其他节点，或使用更大的机型。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-3f6b1c9e" : rpc error: code = Internal desc = Could not attach volume "vol-0a1b" to node "i-0a1b": api error AttachmentLimitExceeded'
 
 - id: cloud-disk-type-unfit
   severity: critical
-  says:
+  patterns:
     - '{type} disk type cannot be used by {model} machine type'
     - 'AttachVolume.… "{volume}" : … [{type}] features are not compatible for creating instance'
   en:
@@ -1406,13 +1406,13 @@
     - run: kubectl get nodes -L node.kubernetes.io/instance-type
       en: the machine type of each node
       zh: 各节点的机型
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-2" : rpc error: code = InvalidArgument desc = googleapi: Error 400: pd-balanced disk type cannot be used by c4-standard-8 machine type., badRequest'
 
 - id: cloud-attach-paused
   severity: warning
-  rule: cloud-disk-type-unfit cloud-disk-limit cloud-disk-missing cloud-disk-other-zone cloud-disk-held
-  says: 'ControllerPublish not permitted on node "{machine}" due to backoff condition'
+  superseded_by: [cloud-disk-type-unfit, cloud-disk-limit, cloud-disk-missing, cloud-disk-other-zone, cloud-disk-held]
+  patterns: 'ControllerPublish not permitted on node "{machine}" due to backoff condition'
   en:
     title: the driver waits before it tries again to attach the disk, because an earlier attempt failed
     why: This message hides the reason, which is in an earlier event FailedAttachVolume.
@@ -1423,12 +1423,12 @@
     fix: 查看 Pod 更早的事件。如果已不存在，请在 Google Cloud 控制台中查看该磁盘和机器。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-2" : rpc error: code = Unavailable desc = ControllerPublish not permitted on node "projects/shop/zones/europe-west1-b/instances/node-2" due to backoff condition'
 
 - id: cloud-disk-missing
   severity: critical
-  says:
+  patterns:
     - 'ControllerPublishVolume could not find volume with ID {disk}'
     - 'InvalidVolume.NotFound'
     - "The resource 'projects/{project}/zones/{zone}/disks/{disk}' was not found"
@@ -1443,12 +1443,12 @@
     fix: 从快照恢复磁盘，并为新磁盘创建 PersistentVolume。原来的卷无法恢复。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-3f6b1c9e" : rpc error: code = NotFound desc = ControllerPublishVolume could not find volume with ID projects/shop/zones/europe-west1-b/disks/pvc-3f6b1c9e: googleapi: Error 404: The resource ''projects/shop/zones/europe-west1-b/disks/pvc-3f6b1c9e'' was not found, notFound'
 
 - id: cloud-disk-other-zone
   severity: critical
-  says:
+  patterns:
     - 'InvalidVolume.ZoneMismatch'
     - 'cannot be attached to the VM because it is not in {where...}'
     - 'is not in the same availability zone as instance'
@@ -1465,12 +1465,12 @@
     - run: kubectl get nodes -L topology.kubernetes.io/zone
       en: the zone of each node
       zh: 各节点的可用区
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "data" : Disk /subscriptions/0000/disks/data cannot be attached to the VM because it is not in zone ''1''.'
 
 - id: cloud-disk-held
   severity: warning
-  says:
+  patterns:
     - 'disk({disk}) is still attached to node({holder}) on lun({lun})'
     - 'disk({disk}) already attached to node({holder}), could not be attached to node({wanted})'
     - "The disk resource '{disk}' is already being used by '{holder}'"
@@ -1499,14 +1499,14 @@
     fix: 等待几分钟。如果仍未释放，请确认那里已没有 Pod 使用该磁盘，然后在存储系统或云平台中手动分离。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'disk(/subscriptions/0000/resourceGroups/MC_shop/providers/Microsoft.Compute/disks/pvc-3f6b1c9e) is still attached to node(aks-node-1) on lun(2), vmState: Succeeded'
     - 'volume pvc-3f6b1c9e failed to attach to node node-3 with attachmentID csi-a782: the volume is currently attached to different node node-4'
     - 'failed to publish volume: volume is already attached to a server, please detach it first (service_error)'
 
 - id: cloud-disk-not-seen
   severity: critical
-  says:
+  patterns:
     - 'failed to find disk on lun {place}'
     - 'Failed to find device path {place}'
     - 'failed to find and re-link disk {place} with udevadm'
@@ -1520,12 +1520,12 @@
     fix: 封锁（cordon）该节点并删除该 Pod，使磁盘挂接到其他节点。重新启用该节点前先将其重启。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3" : rpc error: code = Internal desc = failed to find disk on lun 3. timed out waiting for the condition'
 
 - id: efs-no-mount-target
   severity: critical
-  says:
+  patterns:
     - 'Failed to resolve "{host}" - check that your file system ID is correct'
     - 'Failed to resolve "{host}". The file system mount target ip address cannot be found'
     - 'No mount target for file system {host} is in available state'
@@ -1539,12 +1539,12 @@
     fix: 在节点所在的子网中创建挂载目标，并让其安全组放行来自节点的 TCP 2049 端口。
   next:
     - kubectl describe pv
-  sample:
+  samples:
     - 'Output: Failed to resolve "fs-0a1b2c3d.efs.eu-west-1.amazonaws.com" - check that your file system ID is correct.'
 
 - id: efs-missing
   severity: critical
-  says: 'provision volume … desc = File System does not exist'
+  patterns: 'provision volume … desc = File System does not exist'
   en:
     title: the EFS file system that the StorageClass names does not exist
     why: Its fileSystemId is wrong, or the file system is in another region or account.
@@ -1555,12 +1555,12 @@
     fix: 删除 StorageClass，并以正确的 fileSystemId 重新创建。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "shared": rpc error: code = InvalidArgument desc = File System does not exist: Resource was not found'
 
 - id: s3-bucket-not-mounted
   severity: critical
-  says: 'initial ListObjectsV2 failed for bucket {bucket} in region {region}'
+  patterns: 'initial ListObjectsV2 failed for bucket {bucket} in region {region}'
   en:
     title: the S3 driver cannot read the bucket {bucket}
     why: It has no credentials, its role may not list the bucket, or the bucket does not exist.
@@ -1573,12 +1573,12 @@
     - run: kubectl get serviceaccount -n kube-system s3-csi-driver-sa -o yaml
       en: which role the driver uses
       zh: 驱动使用的角色
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "photos" : rpc error: code = Internal desc = Could not mount "shop-photos": Mount failed: Error: Failed to create S3 client Caused by: 0: initial ListObjectsV2 failed for bucket shop-photos in region eu-west-1 1: Client error 2: Forbidden: Access Denied'
 
 - id: efs-access-denied
   severity: critical
-  says: 'access denied by server while mounting 127.0.0.1:'
+  patterns: 'access denied by server while mounting 127.0.0.1:'
   en:
     title: Amazon EFS refuses the mount
     why: The file system has a policy that asks for IAM, or the access point does not exist.
@@ -1589,12 +1589,12 @@
     fix: 在 PersistentVolume 或 StorageClass 的 mountOptions 中，除 `tls` 外再加上 `iam`，并允许 EFS 驱动的角色执行 elasticfilesystem:ClientMount 和 ClientWrite。
   next:
     - kubectl get pv -o yaml
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "efs-pv" : rpc error: code = Internal desc = Could not mount "fs-0a1b2c3d:/" at "/var/lib/kubelet/pods/0f7a/volumes/efs-pv/mount": mount failed: exit status 32 Output: mount.nfs4: access denied by server while mounting 127.0.0.1:/'
 
 - id: efs-no-port
   severity: critical
-  says:
+  patterns:
     - 'Failed to locate an available port in the range'
   en:
     title: EFS finds no free port on the node for its encrypted connection
@@ -1606,12 +1606,12 @@
     fix: 升级驱动。重启 efs-csi-node 可释放端口，但该节点上的 Pod 可能失去卷。
   next:
     - kubectl get pods -n kube-system -l app=efs-csi-node -o wide
-  sample:
+  samples:
     - 'Failed to locate an available port in the range [20049, 20449], try specifying a different port range in /etc/amazon/efs/efs-utils.conf'
 
 - id: efs-no-right
   severity: critical
-  says: 'Access Denied. Please ensure you have the right AWS permissions'
+  patterns: 'Access Denied. Please ensure you have the right AWS permissions'
   en:
     title: the EFS driver lacks the IAM permission to manage access points
     why: The role of its controller is missing or does not allow these calls.
@@ -1620,12 +1620,12 @@
     title: EFS 驱动缺少管理接入点的 IAM 权限
     why: 其控制器的角色不存在，或不允许这些调用。
     fix: 为服务账号 efs-csi-controller-sa 绑定带有 AmazonEFSCSIDriverPolicy 策略的角色。
-  sample:
+  samples:
     - 'rpc error: code = Unauthenticated desc = Access Denied. Please ensure you have the right AWS permissions: AccessDenied'
 
 - id: azure-resource-missing
   severity: critical
-  says: 'The Resource ''{resource}'' under resource group ''{group}'' was not found'
+  patterns: 'The Resource ''{resource}'' under resource group ''{group}'' was not found'
   en:
     title: 'the Azure resource {resource} does not exist in the resource group {group}'
     why: It was deleted, or is in another resource group. For volumes the driver looks in the group of the nodes unless told otherwise.
@@ -1634,12 +1634,12 @@
     title: 资源组 {group} 中没有 Azure 资源 {resource}
     why: 该资源已被删除，或位于其他资源组。对于卷，驱动默认在节点所在的资源组中查找。
     fix: 修正名称或资源组；对于卷，请修改 StorageClass 的参数。
-  sample:
+  samples:
     - 'Status=404 Code="ResourceNotFound" Message="The Resource ''Microsoft.Storage/storageAccounts/shopfiles'' under resource group ''MC_shop'' was not found."'
 
 - id: cinder-zone-unknown
   severity: critical
-  says: 'provision volume … Availability zone ''{zone}'' is invalid'
+  patterns: 'provision volume … Availability zone ''{zone}'' is invalid'
   en:
     title: 'the disk service of OpenStack has no availability zone {zone}'
     why: The zones of the machines and those of the disks are separate lists. The driver takes over the zone of the node.
@@ -1650,12 +1650,12 @@
     fix: 在 StorageClass 的参数中，将 `availability` 设为磁盘服务（Cinder）的可用区。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "cinder": rpc error: code = Internal desc = error message: {"badRequest": {"message": "Availability zone ''hall-1'' is invalid."}}'
 
 - id: cloud-disk-quota
   severity: critical
-  says:
+  patterns:
     - 'VolumeSizeExceedsAvailableQuota'
     - "Quota 'SSD_TOTAL_GB' exceeded"
     - "Quota 'DISKS_TOTAL_GB' exceeded"
@@ -1671,12 +1671,12 @@
     fix: 删除不再需要的磁盘，或申请提高配额。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "cinder": rpc error: code = Internal desc = CreateVolume failed with error VolumeSizeExceedsAvailableQuota: Requested volume or snapshot exceeds allowed gigabytes quota.'
 
 - id: cloud-disk-type-absent
   severity: critical
-  says:
+  patterns:
     - 'InvalidDataDiskCategory.NotSupported'
     - 'InvalidDataDiskCatagory.NotSupported'
     - 'The specified AZone inventory is insufficient'
@@ -1690,12 +1690,12 @@
     fix: 在 StorageClass 中改用其他类型，或让 Pod 运行在其他可用区。
   next:
     - kubectl get storageclass -o yaml
-  sample:
+  samples:
     - 'ErrorCode: InvalidDataDiskCategory.NotSupported Message: The specified AZone inventory is insufficient.'
 
 - id: azure-pod-identity-missing
   severity: critical
-  says:
+  patterns:
     - 'no azure identity found for request clientID'
     - 'BackupStorageLocation … is unavailable: … no azure identity found for request clientID'
     - 'getting assigned identities for pod {pod} in CREATED state failed'
@@ -1709,12 +1709,12 @@
     fix: 为 Pod 添加标签 `aadpodidbinding`，值为 AzureIdentityBinding 的选择算符。使用节点标识的 Pod 需要 AzurePodIdentityException。
   next:
     - kubectl get azureidentity,azureidentitybinding,azurepodidentityexception -A
-  sample:
+  samples:
     - 'adal: Refresh request failed. Status Code = ''404''. Response body: no azure identity found for request clientID 4e95##### REDACTED #####0777'
 
 - id: azure-action-denied
   severity: critical
-  says:
+  patterns:
     - 'does not have authorization to perform action ''{action}'''
     - 'AuthorizationFailed'
     - 'rpc error: code = … AuthorizationFailed'
@@ -1727,12 +1727,12 @@
     title: 该 Azure 身份无权执行 {action|消息中的操作}
     why: 集群或程序的身份在该资源上没有相应的角色。
     fix: 在该资源或其资源组上为它分配相应角色，几分钟后才会生效。
-  sample:
+  samples:
     - 'RawError: {"error":{"code":"AuthorizationFailed","message":"The client ''x'' with object id ''x'' does not have authorization to perform action ''Microsoft.Compute/disks/write'' over scope ''/subscriptions/0''"}}'
 
 - id: azure-policy-refuses
   severity: critical
-  says:
+  patterns:
     - 'Resource ''{resource}'' was disallowed by policy'
     - 'RequestDisallowedByPolicy'
   en:
@@ -1743,13 +1743,13 @@
     title: 'Azure Policy 禁止创建 {resource|集群所需的资源}'
     why: 该策略在 Kubernetes 之外分配给订阅或资源组，其名称在消息中。
     fix: 请策略负责人豁免节点所在的资源组，或修改不符合策略的设置。
-  sample:
+  samples:
     - '"code":"RequestDisallowedByPolicy","message":"Resource ''aks-nic-0'' was disallowed by policy.'
     - 'RESPONSE 403: 403 Forbidden ERROR CODE: RequestDisallowedByPolicy'
 
 - id: azure-login-refused
   severity: critical
-  says:
+  patterns:
     - 'AADSTS{code}: {reason...}'
     - 'rpc error: code = … desc = … AADSTS{code}: {reason...}'
     - 'error_description":"AADSTS{code}: {reason...}'
@@ -1757,7 +1757,7 @@
     - 'failed to acquire a token … AADSTS{code}: {reason...}'
     - 'adal: Refresh request failed. … error_description":"{reason...}'
     - 'adal: Refresh request failed. Status Code = ''{reason}'''
-  not: ['no azure identity found', 'getting assigned identities']
+  unless: ['no azure identity found', 'getting assigned identities']
   en:
     title: 'Azure refuses the login of the program: {reason}'
     why: Most often the client secret of the service principal has expired. With workload identity, the federated credential does not fit the service account.
@@ -1766,13 +1766,13 @@
     title: Azure 拒绝该程序登录：{reason}
     why: 最常见的是服务主体的客户端密码已过期。使用工作负载身份时，则是联合凭据与服务账号不符。
     fix: 更新该密码（AKS：`az aks update-credentials`），或修正联合凭据。
-  sample:
+  samples:
     - 'adal: Refresh request failed. Status Code = ''401''. Response body: {"error":"invalid_client","error_description":"AADSTS7000222: The provided client secret keys are expired."}'
     - 'azure.BearerAuthorizer#WithAuthorization: Failed to refresh the Token for request to https://management.azure.com/subscriptions/0: StatusCode=0 -- Original Error: adal: Refresh request failed. Status Code = ''401'''
 
 - id: azure-disk-resize-attached
   severity: warning
-  says: 'disk resize is only supported on Unattached disk'
+  patterns: 'disk resize is only supported on Unattached disk'
   en:
     title: the Azure disk can be enlarged only while no pod uses it
     why: This driver does not allow it while the disk is attached. The disk keeps working with its present size.
@@ -1783,12 +1783,12 @@
     fix: 将工作负载缩容到 0，待磁盘达到新的大小后再恢复。较新版本的驱动可以对大多数使用中的磁盘扩容。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'resize volume "pvc-2" by resizer "disk.csi.azure.com" failed: rpc error: code = Internal desc = azureDisk - disk resize is only supported on Unattached disk, current disk state: Attached'
 
 - id: azure-busy
   severity: info
-  says:
+  patterns:
     - 'failed due to conflict with a concurrent request'
     - 'AnotherOperationInProgress'
     - 'OperationPreempted'
@@ -1801,12 +1801,12 @@
     title: Azure 仍在处理同一资源的另一项更改
     why: 请求会自动重发。
     fix: 等待几分钟。如果仍然如此，在 Azure 中查看其活动日志。
-  sample:
+  samples:
     - 'Status=409 Code="Conflict" Message="The request failed due to conflict with a concurrent request. "'
 
 - id: google-action-denied
   severity: critical
-  says:
+  patterns:
     - 'Required ''{action}'' permission for'
     - 'Request had insufficient authentication scopes'
   en:
@@ -1817,12 +1817,12 @@
     title: 该 Google 服务账号无权执行 {action|此操作}
     why: 其角色不允许，或创建节点时的访问范围太窄。
     fix: 为该服务账号授予包含此权限的角色。更改访问范围需要新建节点。
-  sample:
+  samples:
     - 'googleapi: Error 403: Required ''compute.disks.create'' permission for ''projects/shop/zones/europe-west1-b/disks/pvc-1'', forbidden'
 
 - id: google-api-off
   severity: critical
-  says:
+  patterns:
     - 'API has not been used in project {project} before or it is disabled'
     - 'API has not been used in project {project} before or it is disabled. Enable it by visiting {link} then retry'
   en:
@@ -1833,12 +1833,12 @@
     title: 项目 {project} 未启用此处所需的 Google Cloud API
     why: 每个项目都必须启用其使用的 API，例如共享卷需要 Filestore 的 API。
     fix: 打开消息中的链接并启用该 API，几分钟后生效。
-  sample:
+  samples:
     - 'googleapi: Error 403: Cloud Filestore API has not been used in project 424242 before or it is disabled. Enable it by visiting https://console.example/enable then retry.'
 
 - id: gcsfuse-no-sidecar
   severity: critical
-  says:
+  patterns:
     - 'failed to find the sidecar container in Pod spec'
     - 'the webhook failed to inject the sidecar container into the Pod spec'
   en:
@@ -1851,12 +1851,12 @@
     fix: '在 Pod 模板上设置 `gke-gcsfuse/volumes: "true"`；如果已经设置，请删除该 Pod。'
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "bucket" : rpc error: code = FailedPrecondition desc = failed to find the sidecar container in Pod spec'
 
 - id: vsphere-disk-not-seen
   severity: critical
-  says: 'disk: {disk} not attached to node'
+  patterns: 'disk: {disk} not attached to node'
   en:
     title: the node does not find the vSphere disk that was attached to it
     why: Most often its virtual machine lacks the setting disk.EnableUUID, so that disks have no ID there.
@@ -1870,12 +1870,12 @@
       en: which disks have an ID; those of vSphere begin with wwn-0x
       zh: 哪些磁盘有 ID；vSphere 磁盘以 wwn-0x 开头
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "tea" : rpc error: code = NotFound desc = disk: 6000c291aa58 not attached to node'
 
 - id: vsphere-no-datastore
   severity: critical
-  says:
+  patterns:
     - 'failed to get shared datastores {reason...}'
     - 'Empty List of Node VMs returned from nodeManager'
     - 'Datastore: {datastore} specified in the storage class is not accessible to all nodes'
@@ -1891,12 +1891,12 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
       en: which nodes the driver can find
       zh: 驱动能找到的节点
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "vsphere": rpc error: code = Internal desc = failed to get shared datastores in kubernetes cluster. Error: Empty List of Node VMs returned from nodeManager'
 
 - id: vsphere-policy-unmet
   severity: critical
-  says:
+  patterns:
     - 'No compatible datastores found for storage policy'
     - 'No compatible datastores found for accessibility requirements'
     - 'No compatible datastores found that satisfy the storage policy requirements'
@@ -1910,12 +1910,12 @@
     fix: 在 vCenter 中查看该策略匹配哪些数据存储，并将其中之一连接到该区域的所有主机。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gold": rpc error: code = Internal desc = failed to create volume. Error: No compatible datastores found for storage policy "gold"'
 
 - id: vsphere-no-provider-id
   severity: critical
-  says: 'Node: "{machine}" with empty providerId found in the cluster'
+  patterns: 'Node: "{machine}" with empty providerId found in the cluster'
   en:
     title: the node {machine} has no provider ID, so the vSphere driver creates no volumes
     why: The cloud provider for vSphere does not run, or the kubelet started without `--cloud-provider=external`.
@@ -1926,12 +1926,12 @@
     fix: 安装 vSphere 的 cloud provider，或查看其日志。
   next:
     - kubectl get pods -n kube-system
-  sample:
+  samples:
     - 'Node: "k8s-worker-2" with empty providerId found in the cluster. aborting get all nodes'
 
 - id: vsphere-login-refused
   severity: critical
-  says:
+  patterns:
     - 'ServerFaultCode: NotAuthenticated'
     - 'ServerFaultCode: Cannot complete login due to an incorrect user name or password'
   en:
@@ -1944,12 +1944,12 @@
     fix: 将驱动的 Secret（vsphere-config-secret）中的用户和密码与 vCenter 核对，然后重启 vsphere-csi-controller 的 Pod。
   next:
     - kubectl get secrets,pods -n vmware-system-csi
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "default": rpc error: code = Internal desc = failed to create volume. Error: ServerFaultCode: NotAuthenticated'
 
 - id: vsphere-no-right
   severity: critical
-  says:
+  patterns:
     - 'ServerFaultCode: Permission to perform this operation was denied'
     - 'ServerFaultCode: NoPermission'
   en:
@@ -1960,12 +1960,12 @@
     title: 驱动使用的 vCenter 用户缺少权限
     why: 该用户可以登录，但无权执行卷所需的操作。
     fix: 按 vSphere CSI 驱动文档的说明，在其列出的各层级为该用户的角色授予权限。
-  sample:
+  samples:
     - 'ServerFaultCode: Permission to perform this operation was denied.'
 
 - id: vsphere-failed
   severity: critical
-  says:
+  patterns:
     - 'ServerFaultCode: {reason...}'
     - 'Volume.… ServerFaultCode: {reason...}'
     - 'POST "/vsanHealth": {reason...}'
@@ -1983,13 +1983,13 @@
     title: vCenter 拒绝或未能完成存储驱动的请求：{reason}
     why: vCenter 中同一时间的任务有详细信息。
     fix: 查看该任务，并在 vSphere 中排除原因。
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gold": rpc error: code = Internal desc = Failed to create volume. Error: ServerFaultCode: ManagedObjectNotFound'
     - 'failed to create volume. Error: POST "/vsanHealth": 503 Service Unavailable'
 
 - id: vsphere-no-vm
   severity: critical
-  says:
+  patterns:
     - 'failed to discover with err: virtual machine wasn''t found'
     - 'failed to get VirtualMachine for node'
     - 'Error: node wasn''t found'
@@ -2004,12 +2004,12 @@
     fix: 检查驱动配置中的 vCenter、数据中心和用户，然后重启其控制器。
   next:
     - kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
-  sample:
+  samples:
     - 'Couldn''t find VM instance with nodeUUID 4203c4a5, failed to discover with err: virtual machine wasn''t found'
 
 - id: trident-backend-failed
   severity: critical
-  says:
+  patterns:
     - 'Could not initialize storage driver. error="{reason...}"'
     - 'problem initializing storage driver … : {reason...}'
     - 'no available backends for storage class'
@@ -2023,12 +2023,12 @@
     fix: 修正 TridentBackendConfig 中的地址、用户或 SVM，或修正 StorageClass。
   next:
     - kubectl get tridentbackendconfigs,tridentbackends -A
-  sample:
+  samples:
     - 'problem initializing storage driver ''ontap-nas'': error initializing ontap-nas driver: could not create Data ONTAP API client'
 
 - id: vsphere-datastore-denied
   severity: critical
-  says: 'ServerFaultCode: createSpecs.datastores is empty'
+  patterns: 'ServerFaultCode: createSpecs.datastores is empty'
   en:
     title: the vSphere driver finds no datastore that it may use
     why: Most often its user lacks the right to work with files on them.
@@ -2039,12 +2039,12 @@
     fix: 在 vCenter 中为该用户授予每个用于卷的数据存储的“低级别文件操作”（Low level file operations）权限。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "vsphere": rpc error: code = Internal desc = failed to create volume. Error: ServerFaultCode: createSpecs.datastores is empty'
 
 - id: vsphere-no-file-service
   severity: critical
-  says: 'no file service enabled vsan datastore'
+  patterns: 'no file service enabled vsan datastore'
   en:
     title: vSphere offers no storage for ReadWriteMany volumes
     why: A volume that several nodes write to is a file share, and only vSAN with its File Service provides those.
@@ -2055,12 +2055,12 @@
     fix: 启用 vSAN File Service，或改用 ReadWriteOnce。
   next:
     - kubectl get pvc -A
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "vsan": rpc error: code = Internal desc = failed to create volume. Error: No file service enabled vsan datastore is present in the environment.'
 
 - id: local-path-helper-stuck
   severity: critical
-  says:
+  patterns:
     - 'create process timeout after {seconds} seconds'
   en:
     title: the helper pod that prepares the volume's directory does not finish
@@ -2072,12 +2072,12 @@
     fix: 在制备器所在的命名空间中查看辅助 Pod 的事件。
   next:
     - kubectl get events -A
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "local-path": failed to create volume pvc-3f6b1c9e: create process timeout after 120 seconds'
 
 - id: local-path-no-directory
   severity: critical
-  says:
+  patterns:
     - 'config doesn''t contain node {machine}, and no DEFAULT_PATH_FOR_NON_LISTED_NODES available'
     - 'provision volume … no local path available on node {machine}'
     - 'no local path available on node {machine}'
@@ -2093,13 +2093,13 @@
     - run: kubectl get configmaps -A --field-selector metadata.name=local-path-config -o yaml
       en: the present setting
       zh: 当前设置
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "local-path": config doesn''t contain node box-3, and no DEFAULT_PATH_FOR_NON_LISTED_NODES available'
     - 'failed to provision volume with StorageClass "local-path": no local path available on node box-3'
 
 - id: openebs-no-pool
   severity: critical
-  says:
+  patterns:
     - 'provision volume … Not enough suitable pools available'
     - 'Not enough suitable pools available'
   en:
@@ -2114,12 +2114,12 @@
     - run: kubectl get diskpools -A
       en: state and free space of the pools
       zh: 各磁盘池的状态和剩余空间
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "triple": rpc error: code = Internal desc = Operation failed: Not enough suitable pools available, 2/3'
 
 - id: openebs-no-volume-group
   severity: critical
-  says:
+  patterns:
     - 'no vg available to serve volume request having regex="{group}"'
   en:
     title: 'OpenEBS finds no LVM volume group {group} with enough space'
@@ -2131,12 +2131,12 @@
     fix: 在节点上创建或扩大卷组，或用正确的 volgroup 新建 StorageClass。
   next:
     - kubectl get lvmnodes -A
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "openebs-lvmpv": rpc error: code = ResourceExhausted desc = no vg available to serve volume request having regex="^lvmvg$" & capacity="4294967296"'
 
 - id: zfs-create-failed
   severity: critical
-  says: 'zfs: could not create volume … error: cannot create ''{path}'': {reason...}'
+  patterns: 'zfs: could not create volume … error: cannot create ''{path}'': {reason...}'
   en:
     title: 'ZFS on the node cannot create the volume: {reason}'
     why: The pool is full, does not exist on this node, or the parameters of the StorageClass do not fit.
@@ -2149,12 +2149,12 @@
     - node: zpool list
       en: pools and their free space
       zh: 存储池及其剩余空间
-  sample:
+  samples:
     - 'zfs: could not create volume tank/pvc-3f6b1c9e cmd [create -o quota=4294967296 tank/pvc-3f6b1c9e] error: cannot create ''tank/pvc-3f6b1c9e'': out of space'
 
 - id: linstor-drbd-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to provision volume with StorageClass … (Node: ''{machine}'') Failed to adjust DRBD resource'
     - '(Node: ''{machine}'') Failed to adjust DRBD resource'
   en:
@@ -2167,12 +2167,12 @@
     fix: 用 `linstor error-reports show` 查看消息中提到的报告。
   next:
     - kubectl get nodes -o wide
-  sample:
+  samples:
     - 'CreateVolume failed for pvc-3f6b1c9e: Message: ''(Node: ''node-3'') Failed to adjust DRBD resource pvc-3f6b1c9e'''
 
 - id: linstor-no-node
   severity: critical
-  says:
+  patterns:
     - 'Message: ''Not enough available nodes'''
     - 'Not enough nodes fulfilling the following auto-place criteria'
   en:
@@ -2185,12 +2185,12 @@
     fix: 为存储池增加空间或节点，或在 StorageClass 中减少副本数。
   next:
     - kubectl get pods -A -o wide -l app.kubernetes.io/component=linstor-satellite
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "fast": rpc error: code = Internal desc = CreateVolume failed for pvc-1: rpc error: code = ResourceExhausted desc = failed to enough replicas on requisite nodes: Message: ''Not enough available nodes''; Details: ''Not enough nodes fulfilling the following auto-place criteria:'''
 
 - id: minio-full
   severity: critical
-  says:
+  patterns:
     - 'XMinioStorageFull: Storage backend has reached its minimum free drive threshold'
     - 'Storage backend has reached its minimum free drive threshold. Please delete a few objects'
     - 'XMinioStorageFull'
@@ -2204,12 +2204,12 @@
     fix: 扩容 MinIO 的卷，或删除不再需要的对象并设置生命周期规则。
   next:
     - kubectl get pvc -A
-  sample:
+  samples:
     - 'XMinioStorageFull: Storage backend has reached its minimum free drive threshold. Please delete a few objects to proceed.'
 
 - id: minio-drives-missing
   severity: critical
-  says:
+  patterns:
     - 'Waiting for a minimum of {count} drives to come online (elapsed'
     - 'Waiting for a minimum of {count} disks to come online (elapsed'
     - 'Storage resources are insufficient for the read operation .minio.sys'
@@ -2217,7 +2217,7 @@
     - 'Unable to use the drive {drive}: {reason...}'
     - 'InsufficientReadQuorum'
     - 'InsufficientWriteQuorum'
-  not: [backend type]
+  unless: [backend type]
   en:
     title: MinIO cannot use some of its drives
     why: Servers of the pool are not running or not reachable, or volumes are missing or empty.
@@ -2228,7 +2228,7 @@
     fix: 让该池的所有 Pod 正常运行，并检查每个 Pod 的卷。
   next:
     - kubectl get pods,pvc{all}
-  sample:
+  samples:
     - 'Waiting for a minimum of 2 drives to come online (elapsed 3m7s)'
     - 'Storage resources are insufficient for the read operation .minio.sys/config'
 
@@ -2236,7 +2236,7 @@
 
 - id: velero-location-unavailable
   severity: critical
-  says:
+  patterns:
     - 'BackupStorageLocation "{location}" is unavailable: rpc error: … desc = {reason...}'
     - 'BackupStorageLocation "{location}" is unavailable: {reason...}'
     - "backup can't be created because BackupStorageLocation {location} is in Unavailable status"
@@ -2259,13 +2259,13 @@
     fix: 修正备份位置或其 Secret。Velero 会在一分钟内重新检查。
   next:
     - kubectl describe backupstoragelocations -A
-  sample:
+  samples:
     - 'BackupStorageLocation "default" is unavailable: rpc error: code = Unknown desc = NoSuchBucket: The specified bucket does not exist'
     - 'Error listing backups in backup store: rpc error: code = Unknown desc = RequestError: send request failed caused by: Get "http://minio.velero.svc:9000/velero?list-type=2": dial tcp 10.96.0.33:9000: i/o timeout'
 
 - id: velero-location-read-only
   severity: critical
-  says:
+  patterns:
     - 'backup storage location {location} is currently in read-only mode'
   en:
     title: Velero's storage {location} is set to read-only, so no backup can be made or deleted
@@ -2277,12 +2277,12 @@
     fix: 如果没有正在进行的恢复，请把 BackupStorageLocation 的 accessMode 设为 ReadWrite。
   next:
     - kubectl get backupstoragelocations -A
-  sample:
+  samples:
     - "backup can't be created because backup storage location default is currently in read-only mode"
 
 - id: velero-no-default-location
   severity: warning
-  says:
+  patterns:
     - 'There is no existing BackupStorageLocation set as default'
     - 'an existing backup storage location was not specified at backup creation time and the'
   en:
@@ -2295,12 +2295,12 @@
     fix: 在一个 BackupStorageLocation 的 spec 中把 `default` 设为 true，或在每个备份和计划中指定位置。
   next:
     - kubectl get backupstoragelocations -A
-  sample:
+  samples:
     - 'There is no existing BackupStorageLocation set as default. Please see `velero backup-location -h` for options.'
 
 - id: velero-plugin-missing
   severity: critical
-  says:
+  patterns:
     - 'unable to locate {kind} plugin named {plugin}'
   en:
     title: Velero lacks the plugin {plugin}
@@ -2314,12 +2314,12 @@
     - run: kubectl get deployment -n velero velero -o jsonpath='{.spec.template.spec.initContainers[*].image}'
       en: which plugins are installed
       zh: 已安装的插件
-  sample:
+  samples:
     - 'unable to locate ObjectStore plugin named velero.io/aws'
 
 - id: velero-no-snapshots
   severity: critical
-  says:
+  patterns:
     - 'Error getting volume snapshotter for volume snapshot location: … desc = {reason...}'
     - 'Error getting volume snapshotter for volume snapshot location: {reason...}'
     - 'CSI modules are not ready for restore. {reason...}'
@@ -2333,12 +2333,12 @@
     fix: 修正 VolumeSnapshotLocation 的 spec.provider 和 spec.config（AWS 需要 `region`），然后重新备份。
   next:
     - kubectl get volumesnapshotlocations -A -o yaml
-  sample:
+  samples:
     - 'Error getting volume snapshotter for volume snapshot location: rpc error: code = Unknown desc = missing region in aws configuration'
 
 - id: velero-ended-during-backup
   severity: critical
-  says:
+  patterns:
     - 'found a backup with status "{phase}" during the server starting, mark it as'
     - 'found a restore with status "{phase}" during the server starting, mark it as'
     - 'found a podvolumebackup with status "{phase}" during the server starting, mark it as'
@@ -2352,12 +2352,12 @@
     fix: 重新开始备份。如果容器上次的状态是 OOMKilled，请提高 velero Deployment 的内存限制。
   next:
     - kubectl describe pods -n velero
-  sample:
+  samples:
     - 'found a backup with status "InProgress" during the server starting, mark it as "Failed"'
 
 - id: velero-files-timeout
   severity: critical
-  says:
+  patterns:
     - 'timed out waiting for all PodVolumeBackups to complete'
     - 'timed out waiting for all PodVolumeRestores to complete'
   en:
@@ -2371,12 +2371,12 @@
   next:
     - kubectl get podvolumebackups -A
     - kubectl get pods -n velero -o wide
-  sample:
+  samples:
     - 'timed out waiting for all PodVolumeBackups to complete'
 
 - id: velero-restore-waits
   severity: info
-  says:
+  patterns:
     - 'Not found: /restores/{volume_name}/.velero/'
     - 'restore done file /restores/{volume_name}/.velero/'
   en:
@@ -2389,12 +2389,12 @@
     fix: 查看 PodVolumeRestore 的进度。
   next:
     - kubectl get podvolumerestores,pods -n velero
-  sample:
+  samples:
     - 'Not found: /restores/www/.velero/0b8f1c52-7f0e-4d2a-b8b1-5d0d0a1f6b11'
 
 - id: velero-copy-broke-off
   severity: critical
-  says:
+  patterns:
     - 'unable to find summary in restic backup command output'
     - 'running backup, … signal: killed'
     - 'error running restic backup … signal: killed'
@@ -2408,12 +2408,12 @@
     fix: 提高 DaemonSet node-agent 的内存上限，然后重新备份。
   next:
     - kubectl get pods -n velero -o wide
-  sample:
+  samples:
     - 'pod volume backup failed: running backup, stderr=error running restic backup command restic backup --repo=gs:shop --json with error: signal: killed stderr: '
 
 - id: velero-volume-failed
   severity: critical
-  says:
+  patterns:
     - 'pod volume backup failed: {reason...}'
     - 'pod volume restore failed: {reason...}'
     - 'pod volume backup failed: error running restic backup … "Err":2'
@@ -2427,12 +2427,12 @@
     title: Velero 未能复制某个卷，备份或恢复不完整：{reason|某个文件在读取时消失}
     why: 备份时，常有文件在读取过程中消失。
     fix: 如果程序持续写入，请用 hook 在备份期间暂停它，或改用快照。
-  sample:
+  samples:
     - 'pod volume backup failed: error running restic backup, stderr={"message_type":"error","error":{"Op":"lstat"}}: exit status 3'
 
 - id: velero-repository-missing
   severity: critical
-  says: 'repository not initialized in the provided storage'
+  patterns: 'repository not initialized in the provided storage'
   en:
     title: Velero does not find its repository for volumes in the storage, so it cannot copy them
     why: Its data was deleted from the bucket, or bucket or prefix changed.
@@ -2443,12 +2443,12 @@
     fix: 修正存储桶和前缀。如果数据已无法找回，删除该命名空间的 BackupRepository，下次备份会重新创建。
   next:
     - kubectl get backuprepositories,backupstoragelocations -A
-  sample:
+  samples:
     - 'error to connect backup repo: error to connect repo with storage: error to connect to repository: repository not initialized in the provided storage'
 
 - id: velero-host-path
   severity: critical
-  says: 'expected one matching path: {path}, got 0'
+  patterns: 'expected one matching path: {path}, got 0'
   en:
     title: Velero's node agent does not find the volume on the node
     why: This kubelet keeps its data elsewhere than /var/lib/kubelet (MicroK8s, k0s), or the volume is of a kind that cannot be copied as files, such as hostPath.
@@ -2459,12 +2459,12 @@
     fix: 将 node agent 的主机路径设为 kubelet 实际的 Pod 目录，或排除该卷。
   next:
     - kubectl get daemonset -n velero -o yaml
-  sample:
+  samples:
     - 'error identifying unique volume path on host: expected one matching path: /host_pods/0f7a/volumes/*/data, got 0'
 
 - id: velero-snapshot-late
   severity: critical
-  says:
+  patterns:
     - 'Failed to wait for VolumeSnapshot {snapshot} to become ReadyToUse within timeout'
     - 'Timed out awaiting reconciliation of volumesnapshot'
     - 'Fail to wait VolumeSnapshot snapshot handle created'
@@ -2478,12 +2478,12 @@
     fix: 查看 VolumeSnapshot 的状态。如果只是耗时较长，请调大 Backup 或 Schedule 的 csiSnapshotTimeout。
   next:
     - kubectl get volumesnapshots,volumesnapshotcontents -A
-  sample:
+  samples:
     - 'Timed out awaiting reconciliation of volumesnapshot shop/velero-data-x7k2p'
 
 - id: velero-no-node-agent
   severity: critical
-  says:
+  patterns:
     - 'daemonset pod not found in running state in node {machine}'
   en:
     title: 'Velero cannot copy the volume: its node agent does not run on {machine}'
@@ -2495,12 +2495,12 @@
     fix: 安装 Velero 时加上 `--use-node-agent`，并为 DaemonSet node-agent 添加该节点所需的容忍度。
   next:
     - kubectl get pods -n velero -o wide
-  sample:
+  samples:
     - 'node-agent pod is not running in node node-3: daemonset pod not found in running state in node node-3'
 
 - id: velero-helper-late
   severity: critical
-  says:
+  patterns:
     - 'timeout on preparing {what...}'
   en:
     title: the pod that copies the volume did not start in time
@@ -2512,13 +2512,13 @@
     fix: 重新开始备份，并查看该 Pod 的事件。
   next:
     - kubectl get events -n velero --sort-by=.metadata.creationTimestamp
-  sample:
+  samples:
     - 'timeout on preparing data upload'
 
 - id: velero-incomplete
   severity: critical
-  rule: velero-item-failed velero-volume-failed velero-snapshot-late velero-files-timeout velero-no-node-agent velero-helper-late
-  says:
+  superseded_by: [velero-item-failed, velero-volume-failed, velero-snapshot-late, velero-files-timeout, velero-no-node-agent, velero-helper-late]
+  patterns:
     - 'PartiallyFailed (run `velero {what} logs {backup}`'
   en:
     title: the {what} {backup} is incomplete
@@ -2528,12 +2528,12 @@
     title: '{what} {backup} 不完整'
     why: 部分对象或卷失败，其余已完成。
     fix: 执行 `velero {what} logs {backup}`，查找 level=error。
-  sample:
+  samples:
     - 'Phase:  PartiallyFailed (run `velero backup logs nightly` for more information)'
 
 - id: velero-item-failed
   severity: critical
-  says:
+  patterns:
     - 'error executing custom action (… desc = {reason...}'
     - 'error executing custom action (…): {reason...}'
     - 'error taking snapshot of volume: {reason...}'
@@ -2547,13 +2547,13 @@
     title: Velero 跳过了某个对象或卷，备份或恢复不完整：{reason}
     why: 其余部分已完成。
     fix: 排除该原因，然后重新执行备份或恢复。
-  sample:
+  samples:
     - 'error restoring services/shop/web: Service "web" is invalid: spec.ports[0].nodePort: provided port is already allocated'
     - 'error executing custom action (groupResource=persistentvolumeclaims, namespace=shop, name=data): rpc error: code = Unknown desc = failed to get volumesnapshot shop/velero-data-1'
 
 - id: velero-no-snapshot-class
   severity: critical
-  says:
+  patterns:
     - 'failed to get VolumeSnapshotClass for provisioner {driver}: {reason...}'
     - 'failed to get VolumeSnapshotClass for StorageClass {class}'
   en:
@@ -2566,12 +2566,12 @@
     fix: 在该驱动的 VolumeSnapshotClass 上把此标签设为 "true"。
   next:
     - kubectl get volumesnapshotclass --show-labels
-  sample:
+  samples:
     - 'failed to get VolumeSnapshotClass for provisioner ebs.csi.aws.com: ensure that the desired VolumeSnapshotClass has the velero.io/csi-volumesnapshot-class label'
 
 - id: velero-object-kept
   severity: info
-  says:
+  patterns:
     - 'could not restore, {kind} "{kept}" already exists'
     - 'could not restore, {kind}:{kept} already exists'
   en:
@@ -2584,12 +2584,12 @@
     fix: 此类对象无需处理。如需备份中的状态，请恢复到其他命名空间，或使用 `--existing-resource-policy=update`，它会覆盖现有对象。
   next:
     - kubectl get restores -A
-  sample:
+  samples:
     - 'could not restore, ConfigMap "kube-root-ca.crt" already exists. Warning: the in-cluster version is different than the backed-up version'
 
 - id: backup-password-wrong
   severity: critical
-  says:
+  patterns:
     - 'wrong password or no key found'
     - 'invalid repository password'
   en:
@@ -2602,12 +2602,12 @@
     fix: 在 Secret 中恢复原来的密码。没有它就无法读取旧备份，新备份则需要新的仓库。
   next:
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'Fatal: wrong password or no key found'
 
 - id: restic-locked
   severity: warning
-  says:
+  patterns:
     - 'repository is already locked by {holder...}'
     - 'repository is already locked exclusively by {holder...}'
   en:
@@ -2620,12 +2620,12 @@
     fix: 确认没有其他备份在运行，然后用 `restic unlock` 清除旧锁，不会影响数据。
   next:
     - kubectl get pods -A
-  sample:
+  samples:
     - 'unable to create lock in backend: repository is already locked exclusively by PID 12 on backup-0 by root (UID 0, GID 0)'
 
 - id: cnpg-archive-failing
   severity: critical
-  says:
+  patterns:
     - 'unexpected failure invoking barman-cloud-wal-archive: {reason...}'
     - 'unexpected failure invoking barman-cloud-wal-archive'
     - 'Error invoking barman-cloud-wal-archive: {reason...}'
@@ -2640,12 +2640,12 @@
   next:
     - kubectl get clusters.postgresql.cnpg.io -A
     - kubectl get pvc -A
-  sample:
+  samples:
     - 'unexpected failure invoking barman-cloud-wal-archive: exit status 4'
 
 - id: cnpg-no-backup-found
   severity: critical
-  says: 'no target backup found'
+  patterns: 'no target backup found'
   en:
     title: CloudNativePG finds no backup to restore from
     why: 'It looks under the name of the entry in externalClusters, unless serverName is set there. Archived logs alone are not enough: a base backup is needed.'
@@ -2656,5 +2656,5 @@
     fix: 将 serverName 设为存储桶中存放备份的目录名，通常是旧集群的名称。
   next:
     - kubectl describe clusters.postgresql.cnpg.io{all}
-  sample:
+  samples:
     - '{"level":"error","msg":"Error while restoring a backup","logging_pod":"db-1-full-recovery","error":"no target backup found"}'

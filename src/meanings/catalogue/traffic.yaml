@@ -5,9 +5,9 @@
 
 - id: nginx-no-endpoint
   severity: critical
-  sign: svc-no-endpoints
-  rule: svc-no-endpoints svc-selector-no-pods svc-scaled-to-zero
-  says: 'Service "{namespace}/{service}" does not have any active Endpoint'
+  signal: svc-no-endpoints
+  superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
+  patterns: 'Service "{namespace}/{service}" does not have any active Endpoint'
   en:
     title: no pod behind the Service {service} is ready, so visitors get 503
     why: Its selector matches no pod, or the pods do not start or fail their readiness probe.
@@ -21,14 +21,14 @@
     - run: kubectl get pods -n {namespace} --show-labels
       en: whether pods match and are ready
       zh: 是否有匹配且就绪的 Pod
-  sample:
+  samples:
     - 'Service "shop/web" does not have any active Endpoint.'
     - 'Service "shop/web" does not have any active Endpoint for TCP port 8080'
 
 - id: service-no-ready-pod
   severity: critical
-  rule: svc-no-endpoints svc-selector-no-pods svc-scaled-to-zero
-  says:
+  superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
+  patterns:
     - 'no endpoints available for service "{service}"'
     - 'no endpoints available for service "http:{service}:"'
   en:
@@ -41,12 +41,12 @@
     fix: 核对选择算符与 Pod 的标签，再检查未就绪的 Pod。
   next:
     - kubectl get pods,svc,endpoints -A
-  sample:
+  samples:
     - 'error trying to reach service: no endpoints available for service "web"'
 
 - id: gke-backend-unhealthy
   severity: critical
-  says:
+  patterns:
     - 'backend services are in UNHEALTHY state'
     - 'ingress.kubernetes.io/backends: … "UNHEALTHY"'
   en:
@@ -59,12 +59,12 @@
     fix: 让 Pod 按要求应答，或在 BackendConfig 中设置路径。防火墙需放行 130.211.0.0/22 和 35.191.0.0/16。
   next:
     - kubectl describe ingress{in}
-  sample:
+  samples:
     - 'Some backend services are in UNHEALTHY state'
 
 - id: gcp-still-changing
   severity: info
-  says:
+  patterns:
     - 'is not ready, resourceNotReady'
     - 'Invalid fingerprint., conditionNotMet'
     - 'failed to ensure load balancer: … RetryableErrorDueToAnotherOperation'
@@ -78,14 +78,14 @@
     title: 云平台拒绝了修改：同一资源的上一次修改尚未完成
     why: 控制器会自动重试。
     fix: 如果几分钟内不再出现，则无需处理；否则检查是否有其他控制器或工具在修改同一资源。
-  sample:
+  samples:
     - 'googleapi: Error 400: The resource ''projects/shop/global/backendServices/k8s-be-30871'' is not ready, resourceNotReady'
     - 'Error syncing load balancer: failed to ensure load balancer: load balancer 4f2c is not ACTIVE, current provisioning status: PENDING_CREATE'
     - 'Error syncing load balancer: failed to ensure load balancer: Code="RetryableError" Message="A retryable error occurred." Details=[{"code":"RetryableErrorDueToAnotherOperation"}]'
 
 - id: nginx-placeholder-upstream
   severity: critical
-  says:
+  patterns:
     - 'connect() failed (111: Connection refused) while connecting to upstream … upstream: "http://127.0.0.1:8181'
     - 'upstream: "http://127.0.0.1:8181'
     - 'nginx-502-server.sock'
@@ -101,13 +101,13 @@
     - run: kubectl get ingress,svc,endpoints{all}
       en: whether the Service has endpoints
       zh: Service 是否有端点
-  sample:
+  samples:
     - 'connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.5, server: shop.example.com, upstream: "http://127.0.0.1:8181/tea"'
 
 - id: ingress-default-backend
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'default backend - 404'
     - '[upstream-default-backend]'
     - 'response 404 (backend NotFound), service rules for the path non-existent'
@@ -121,14 +121,14 @@
     fix: 将请求地址与 Ingress 的 host、path 和 pathType 核对，并检查 ingressClassName。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'default backend - 404'
     - '"GET /lab HTTP/2.0" 404 548 "-" "curl/8.5.0" 31 0.000 [upstream-default-backend] [] 127.0.0.1:8181 548 0.001 404 c5527ae0'
 
 - id: ingress-no-server
   severity: critical
-  rule: svc-no-endpoints svc-selector-no-pods svc-scaled-to-zero
-  says:
+  superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
+  patterns:
     - 'No server is available to handle this request'
     - 'The application is currently not serving requests at this endpoint'
     - 'failure to get a peer from the ring-balancer'
@@ -143,13 +143,13 @@
     fix: 检查 Service 是否有端点；如果有，请查看 Ingress 控制器的日志。
   next:
     - kubectl get pods,svc,endpoints -A
-  sample:
+  samples:
     - 'No server is available to handle this request.'
     - '{"message":"failure to get a peer from the ring-balancer"}'
 
 - id: ingress-bad-gateway
   severity: warning
-  says:
+  patterns:
     - '<h1>502 Bad Gateway'
     - '<h1>504 Gateway Time-out'
   en:
@@ -162,13 +162,13 @@
     fix: 核对 targetPort 与程序的端口，并查看 Pod 和代理的日志。
   next:
     - kubectl get pods,svc,endpoints -A
-  sample:
+  samples:
     - '<center><h1>502 Bad Gateway</h1></center>'
 
 - id: path-not-found-page
   severity: warning
-  says: '404 page not found'
-  not: [probe, kubectl]
+  patterns: '404 page not found'
+  unless: [probe, kubectl]
   en:
     title: 'the server that answered does not know this address: 404'
     why: Traefik says so if no route fits; programs in Go say it for unknown paths.
@@ -179,13 +179,13 @@
     fix: 核对 Ingress 或 IngressRoute 的主机名、路径和入口点；如果一致，则是 Pod 自身的应答。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - '404 page not found'
 
 - id: ingress-service-missing
   severity: critical
-  rule: ingress-backend-missing
-  says:
+  superseded_by: ingress-backend-missing
+  patterns:
     - 'error getting service {namespace}/{service} from the cache'
     - 'Error obtaining Endpoints for Service "{namespace}/{service}": no object matching key'
     - 'Error getting Service "{namespace}/{service}": no object matching key'
@@ -209,7 +209,7 @@
     fix: 创建该 Service，或修正 Ingress 中的后端。
   next:
     - kubectl get services -n {namespace}
-  sample:
+  samples:
     - 'can''t add target for backend shop.web.80: no kubernetes service found'
     - 'Error obtaining Endpoints for Service "shop/web": no object matching key "shop/web" in local store'
     - 'failed to resolve Kubernetes Service for backend: failed to fetch Service shop/web: Service shop/web not found'
@@ -217,8 +217,8 @@
 
 - id: ingress-certificate-missing
   severity: critical
-  rule: ingress-tls-missing certmanager-not-ready
-  says:
+  superseded_by: [ingress-tls-missing, certmanager-not-ready]
+  patterns:
     - 'Error getting SSL certificate "{namespace}/{secret}": local SSL certificate'
     - 'local SSL certificate {namespace}/{secret} was not found'
     - 'Error configuring TLS … secret {namespace}/{secret} does not exist'
@@ -236,14 +236,14 @@
   next:
     - kubectl get secret {secret} -n {namespace}
     - kubectl get certificates -n {namespace}
-  sample:
+  samples:
     - 'Error getting SSL certificate "shop/web-tls": local SSL certificate shop/web-tls was not found. Using default certificate'
     - 'Could not find TLS certificate: secrets "web-tls" not found'
 
 - id: nginx-cert-expired
   severity: critical
-  rule: certmanager-not-ready
-  says: 'SSL certificate for server "{host}" expired'
+  superseded_by: certmanager-not-ready
+  patterns: 'SSL certificate for server "{host}" expired'
   en:
     title: the TLS certificate of {host} has expired
     why: The certificate was not renewed, or its Secret not replaced.
@@ -254,12 +254,12 @@
     fix: 续期证书并更新 Secret。使用 cert-manager 时，请检查 Certificate 未就绪的原因。
   next:
     - kubectl get certificates -A
-  sample:
+  samples:
     - 'SSL certificate for server "shop.example.com" expired (2025-12-10 08:30:00 +0000 UTC)'
 
 - id: nginx-cert-expires-soon
   severity: warning
-  says: 'SSL certificate for server "{host}" is about to expire'
+  patterns: 'SSL certificate for server "{host}" is about to expire'
   en:
     title: the TLS certificate of {host} expires soon
     why: nginx warns ten days ahead. cert-manager would have renewed it by now.
@@ -270,12 +270,12 @@
     fix: 续期证书并更新其 Secret。
   next:
     - kubectl get certificates -A
-  sample:
+  samples:
     - 'SSL certificate for server "shop.example.com" is about to expire (2025-12-20 08:30:00 +0000 UTC)'
 
 - id: nginx-cert-other-name
   severity: critical
-  says:
+  patterns:
     - 'SSL certificate "{namespace}/{secret}" does not contain a Common Name or Subject Alternative Name for server "{host}"'
     - 'SSL certificate "{namespace}/{secret}" does not contain a valid SSL certificate for server "{host}"'
   en:
@@ -288,12 +288,12 @@
     fix: 重新签发包含 {host} 的证书，或在 Ingress 中引用其他 Secret。
   next:
     - kubectl get certificates -n {namespace}
-  sample:
+  samples:
     - 'SSL certificate "shop/web-tls" does not contain a Common Name or Subject Alternative Name for server "www.example.com": x509: certificate is valid for shop.example.com, not www.example.com'
 
 - id: nginx-upstream-unreachable
   severity: critical
-  says:
+  patterns:
     - 'upstream timed out (110: Connection timed out) while connecting to upstream'
     - 'upstream timed out (110: Operation timed out) while connecting to upstream'
     - 'connect() failed (113: Host is unreachable) while connecting to upstream'
@@ -311,13 +311,13 @@
     - run: kubectl get pods -A -o wide
       en: on which nodes both pods run
       zh: 两个 Pod 所在的节点
-  sample:
+  samples:
     - 'upstream timed out (110: Operation timed out) while connecting to upstream, client: 10.0.0.5, upstream: "http://10.244.1.17:8080/"'
     - 'connect() failed (113: Host is unreachable) while connecting to upstream'
 
 - id: dns-kubernetes-unknown
   severity: warning
-  says:
+  patterns:
     - 'server can''t find kubernetes: NXDOMAIN'
     - 'server can''t find kubernetes.default: NXDOMAIN'
     - 'server can''t find kubernetes.default.svc.cluster.local: NXDOMAIN'
@@ -336,14 +336,14 @@
     - run: kubectl get pods,svc -n kube-system -l k8s-app=kube-dns -o wide
       en: whether CoreDNS runs, and its address
       zh: CoreDNS 是否在运行，及其地址
-  sample:
+  samples:
     - '** server can''t find kubernetes.default: NXDOMAIN'
     - 'nslookup: can''t resolve ''kubernetes.default'''
 
 - id: dns-answers-failure
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'server can''t find {host}: SERVFAIL'
     - 'server can''t find {host}: REFUSED'
     - '{type} IN {host} {protocol} … SERVFAIL qr'
@@ -363,13 +363,13 @@
     - run: kubectl logs -n kube-system -l k8s-app=kube-dns --tail=50
       en: errors of CoreDNS
       zh: CoreDNS 的错误
-  sample:
+  samples:
     - '** server can''t find shop.example.com: SERVFAIL'
     - '[INFO] 10.244.1.7:35509 - 60408 "A IN shop.example.com. udp 32 false 512" SERVFAIL qr,rd 32 0.001466945s'
 
 - id: nginx-backend-protocol
   severity: critical
-  says:
+  patterns:
     - 'upstream sent no valid HTTP/1.0 header while reading response header from upstream'
     - 'SSL_do_handshake() failed … wrong version number … while SSL handshaking to upstream'
     - 'Unrecognized SSL message, plaintext connection'
@@ -385,12 +385,12 @@
     - run: kubectl get ingress{all} -o yaml
       en: its annotations
       zh: 其注解
-  sample:
+  samples:
     - 'upstream sent no valid HTTP/1.0 header while reading response header from upstream, client: 10.0.0.5'
 
 - id: nginx-proxy-protocol
   severity: critical
-  says:
+  patterns:
     - 'while reading PROXY protocol'
   en:
     title: nginx expects the PROXY protocol, and whoever connects does not speak it
@@ -402,12 +402,12 @@
     fix: 在负载均衡器上启用 PROXY 协议，或在控制器的 ConfigMap 中关闭它。
   next:
     - kubectl get configmaps -A
-  sample:
+  samples:
     - 'broken header: "GET / HTTP/1.1" while reading PROXY protocol, client: 10.0.0.5, server: 0.0.0.0:80'
 
 - id: nginx-auth-failed
   severity: critical
-  says:
+  patterns:
     - 'auth request unexpected status: {code}'
   en:
     title: the login service behind auth-url answers {code}, so clients get 500
@@ -419,12 +419,12 @@
     fix: 恢复该服务，或修正注解 auth-url。
   next:
     - kubectl describe ingress{all}
-  sample:
+  samples:
     - 'auth request unexpected status: 502 while sending to client'
 
 - id: nginx-address-forbidden
   severity: warning
-  says: 'access forbidden by rule'
+  patterns: 'access forbidden by rule'
   en:
     title: 'nginx does not admit this client address: 403'
     why: 'An allow list (whitelist-source-range) or a deny rule excludes it. With externalTrafficPolicy: Cluster, nginx sees the address of a node instead of the client.'
@@ -433,12 +433,12 @@
     title: nginx 拒绝了该客户端地址（403）
     why: '允许列表（whitelist-source-range）或 deny 规则不包含该地址。externalTrafficPolicy 为 Cluster 时，nginx 看到的是节点地址，而不是客户端地址。'
     fix: '如果允许该客户端访问，添加其地址。如果是节点地址，在控制器的 Service 上设置 externalTrafficPolicy: Local。'
-  sample:
+  samples:
     - 'access forbidden by rule, client: 10.0.0.5, server: shop.example.com'
 
 - id: nginx-path-defined-twice
   severity: warning
-  says: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
+  patterns: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
   en:
     title: the Ingress {ingress} already serves {host}{path}
     why: nginx admits one Ingress for each pair of host and path.
@@ -449,12 +449,12 @@
     fix: 若旧的 Ingress 已不需要，请将其删除；否则改用其他主机名或路径。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: host "shop.example.com" and path "/" is already defined in ingress shop/web-old'
 
 - id: nginx-snippet-forbidden
   severity: warning
-  says:
+  patterns:
     - '{annotation} annotation cannot be used. Snippet directives are disabled by the Ingress administrator'
     - 'annotation group {annotation} contains risky annotation based on ingress configuration'
   en:
@@ -469,13 +469,13 @@
     - run: kubectl get configmaps -A
       en: the controller's settings are in one of them
       zh: 其中之一保存控制器的设置
-  sample:
+  samples:
     - 'nginx.ingress.kubernetes.io/configuration-snippet annotation cannot be used. Snippet directives are disabled by the Ingress administrator'
     - 'annotation group ConfigurationSnippet contains risky annotation based on ingress configuration'
 
 - id: nginx-annotation-refused
   severity: critical
-  says:
+  patterns:
     - 'error reading Ingress annotation" err="{reason...}" name'
     - 'Error parsing annotations: {reason...}'
     - 'ingress contains invalid annotation value" err="{reason...}"'
@@ -496,12 +496,12 @@
     fix: 修正该注解，或创建它所引用的对象。
   next:
     - kubectl describe ingress{all}
-  sample:
+  samples:
     - '"error reading Ingress annotation" err="unexpected error reading secret shop/auth: no object matching key \"shop/auth\" in local store" name="BasicDigestAuth" ingress="shop/web"'
 
 - id: nginx-path-type
   severity: warning
-  says: 'path {path} cannot be used with pathType {type}'
+  patterns: 'path {path} cannot be used with pathType {type}'
   en:
     title: the path {path} needs the pathType ImplementationSpecific
     why: Prefix and Exact take plain paths only; this one has characters of a regular expression.
@@ -512,12 +512,12 @@
     fix: 将 pathType 设为 ImplementationSpecific，或改用普通路径。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'ingress contains invalid paths: path /shop(/|$)(.*) cannot be used with pathType Prefix'
 
 - id: nginx-check-killed
   severity: critical
-  says: 'validate.nginx.ingress.kubernetes.io" denied the request: … Error: signal: killed'
+  patterns: 'validate.nginx.ingress.kubernetes.io" denied the request: … Error: signal: killed'
   en:
     title: 'the Ingress itself may be right: its check was killed for lack of memory'
     why: The controller tests the whole configuration with a second nginx, and its memory limit is too low for both.
@@ -528,12 +528,12 @@
     fix: 提高 ingress-nginx 控制器的内存限制，然后重新应用该 Ingress。
   next:
     - kubectl get pods -A -l app.kubernetes.io/name=ingress-nginx -o wide
-  sample:
+  samples:
     - 'admission webhook "validate.nginx.ingress.kubernetes.io" denied the request: ------------------------------------------------------------------------------- Error: signal: killed'
 
 - id: nginx-host-taken
   severity: critical
-  says: 'All hosts are taken by other resources'
+  patterns: 'All hosts are taken by other resources'
   en:
     title: another Ingress or VirtualServer already has this host, so this one is not served
     why: F5's NGINX controller gives a host to one object only. cert-manager's own Ingress for the domain check meets this, too.
@@ -544,18 +544,18 @@
     fix: 将路径合并到一个 Ingress 中，或将它们标记为可合并（mergeable）。对于 cert-manager，将 `acme.cert-manager.io/http01-edit-in-place` 设为 "true"。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'All hosts are taken by other resources'
 
 - id: nginx-config-invalid
   severity: critical
-  says:
+  patterns:
     - 'Unexpected failure reloading the backend'
     - 'exit status 1 … nginx: [emerg] {reason...}'
     - 'nginx: [emerg] {reason...} in /tmp/nginx'
     - '[emerg] {process}: {reason...} in /tmp/nginx'
     - '{process}#{number}: {reason...} in /tmp/nginx'
-  not: ['[warn]', 'is obsolete', 'is deprecated', 'ignored in', 'duplicate MIME type', 'protocol options redefined']
+  unless: ['[warn]', 'is obsolete', 'is deprecated', 'ignored in', 'duplicate MIME type', 'protocol options redefined']
   en:
     title: 'nginx refuses its new configuration: {reason|an annotation is wrong}'
     why: An Ingress refused by the admission webhook changes nothing. Otherwise the controller keeps the last good configuration, and no later change of any Ingress takes effect.
@@ -566,13 +566,13 @@
     fix: 撤销最近对注解、代码片段或控制器 ConfigMap 的更改。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'nginx: [emerg] unknown directive "more_set_header" in /tmp/nginx/nginx-cfg1234:812'
     - 'Unexpected failure reloading the backend:'
 
 - id: nginx-class-ignored
   severity: harmless
-  says:
+  patterns:
     - 'Ignoring ingress because of error while validating ingress class'
     - 'ingress does not contain a valid IngressClass'
   en:
@@ -585,12 +585,12 @@
     fix: 无需处理。如应由此控制器处理，请设置 spec.ingressClassName。
   next:
     - kubectl get ingress,ingressclass -A
-  sample:
+  samples:
     - '"Ignoring ingress because of error while validating ingress class" ingress="shop/web" error="ingress does not contain a valid IngressClass"'
 
 - id: nginx-canary-alone
   severity: critical
-  says: 'cannot merge alternative backend {backend} into hostname {host} that does not exist'
+  patterns: 'cannot merge alternative backend {backend} into hostname {host} that does not exist'
   en:
     title: the canary Ingress has no main Ingress for {host}, so it gets no traffic
     why: ingress-nginx adds a canary only to an Ingress with the same host and path that is none itself.
@@ -601,25 +601,25 @@
     fix: 创建该 Ingress，或删除注解 `nginx.ingress.kubernetes.io/canary`。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - 'cannot merge alternative backend shop-tea-80 into hostname shop.example.com that does not exist'
 
 - id: nginx-noise
   severity: harmless
-  says:
+  patterns:
     - 'Configuration changes detected, backend reload required'
     - 'Backend successfully reloaded'
     - 'Dynamic reconfiguration failed (retrying'
     - 'successfully validated configuration, accepting'
-  sample:
+  samples:
     - '"Configuration changes detected, backend reload required"'
 
 # Traefik, Kong, Contour, HAProxy
 
 - id: traefik-no-endpoints
   severity: critical
-  rule: svc-no-endpoints
-  says:
+  superseded_by: svc-no-endpoints
+  patterns:
     - 'Skipping service: no endpoints found'
     - 'subset not found for {namespace}/{service}'
     - 'Endpoints not available for {namespace}/{service}'
@@ -638,13 +638,13 @@
     fix: 核对选择算符与 Pod 的标签，再检查未就绪的 Pod。
   next:
     - kubectl get endpointslices -A
-  sample:
+  samples:
     - 'Skipping service: no endpoints found'
     - 'subset not found for shop/web'
 
 - id: traefik-middleware-missing
   severity: critical
-  says:
+  patterns:
     - 'middleware "{middleware}" does not exist'
     - 'invalid middleware "{middleware}" configuration'
   en:
@@ -657,12 +657,12 @@
     fix: 创建该 Middleware，或修正路由中的名称。
   next:
     - kubectl get middlewares.traefik.io -A
-  sample:
+  samples:
     - 'middleware "shop-auth@kubernetescrd" does not exist'
 
 - id: traefik-service-missing
   severity: critical
-  says:
+  patterns:
     - 'the service "{backend}@{provider}" does not exist'
     - 'the service "{backend}@{provider}" does not have any type defined'
   en:
@@ -675,12 +675,12 @@
     fix: 定义该服务，或修正路由中的名称。
   next:
     - kubectl get traefikservices.traefik.io,services -A
-  sample:
+  samples:
     - 'the service "shop-backend@file" does not exist'
 
 - id: traefik-other-namespace
   severity: critical
-  says:
+  patterns:
     - '{what} not in the parent resource namespace {namespace}'
     - '{what} is not in the IngressRoute namespace {namespace}'
   en:
@@ -693,12 +693,12 @@
     fix: 把两者放在同一命名空间；若所有租户都可信，也可启用 allowCrossNamespace。
   next:
     - kubectl get ingressroutes.traefik.io -A
-  sample:
+  samples:
     - 'service default/web not in the parent resource namespace shop'
 
 - id: traefik-service-port
   severity: critical
-  says:
+  patterns:
     - 'Cannot create service … service port not found'
     - 'service port not found: {port}'
     - 'TCP Port {port} not found on service'
@@ -715,7 +715,7 @@
     fix: 使用 Service 的端口，而不是容器的端口。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Cannot create service error="service port not found" ingress=web namespace=shop'
     - 'service port not found: 8080'
     - 'Failed build model due to ingress: shop/web: unable to find port 80 on service shop/web'
@@ -724,10 +724,10 @@
 
 - id: traefik-acme-failed
   severity: critical
-  says:
+  patterns:
     - 'Unable to obtain ACME certificate for domain'
     - 'Error renewing ACME certificate'
-  not: [urn:ietf]
+  unless: [urn:ietf]
   en:
     title: Traefik got no certificate from Let's Encrypt
     why: Mostly port 80 or 443 is not reachable from the internet, or the DNS record leads elsewhere.
@@ -738,12 +738,12 @@
     fix: 让域名指向 Traefik。消息末尾有具体原因。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Unable to obtain ACME certificate for domains error="unable to generate a certificate for the domains [shop.example.com]"'
 
 - id: traefik-name-unknown
   severity: critical
-  says:
+  patterns:
     - "EntryPoint doesn't exist"
     - 'Router uses a nonexistent certificate resolver'
   en:
@@ -754,12 +754,12 @@
     title: 路由引用了 Traefik 中不存在的入口点或证书解析器
     why: 两者都在 Traefik 启动时定义（启动参数或 Helm values），而不是由集群中的对象定义。
     fix: 更正路由中的名称，或补充定义后重启 Traefik。
-  sample:
+  samples:
     - "ERR EntryPoint doesn't exist entryPointName=web-secure routerName=shop-web@kubernetescrd"
 
 - id: traefik-rule-refused
   severity: critical
-  says:
+  patterns:
     - 'error while adding rule {matcher}: unexpected number of parameters; {reason...}'
     - 'error while parsing rule {rule...}: {reason...}'
   en:
@@ -772,12 +772,12 @@
     fix: 用 || 连接多个条件，例如 Host(`a.example`) || Host(`b.example`)，或将 ruleSyntax 设为 v2。
   next:
     - kubectl get ingressroutes.traefik.io -A -o yaml
-  sample:
+  samples:
     - 'error while adding rule Host: unexpected number of parameters; got 2, expected one of [1]'
 
 - id: traefik-acme-file
   severity: critical
-  says: 'permissions {mode} for {file} are too open, please use 600'
+  patterns: 'permissions {mode} for {file} are too open, please use 600'
   en:
     title: 'Traefik requests no certificates: others may read its file {file}'
     why: A volume with fsGroup often widens its permissions.
@@ -786,12 +786,12 @@
     title: Traefik 不申请证书：其他用户可以读取文件 {file}
     why: 使用 fsGroup 的卷常会放宽其权限。
     fix: 将权限设为 600（如果卷会重置权限，使用 Init 容器），并重启 Traefik。
-  sample:
+  samples:
     - 'unable to get ACME account: permissions 660 for /data/acme.json are too open, please use 600'
 
 - id: ingress-external-name
   severity: warning
-  says:
+  patterns:
     - 'externalName services not allowed: {namespace}/{service}'
     - 'Service "{namespace}/{service}" of type ExternalName not allowed due to Ingress configuration'
   en:
@@ -802,13 +802,13 @@
     title: Ingress 控制器不代理 {service}，因为其类型为 ExternalName
     why: 此类 Service 指向集群外部，控制器的配置禁止这样做。
     fix: 如果信任所有可以创建 Service 的人，在控制器配置中允许 ExternalName。
-  sample:
+  samples:
     - 'externalName services not allowed: shop/api'
 
 - id: haproxy-backend-missing
   severity: warning
-  rule: ingress-service-missing
-  says:
+  superseded_by: ingress-service-missing
+  patterns:
     - 'unable to find required default_backend: ''{backend}'''
     - 'unable to find required use_backend: ''{backend}'''
   en:
@@ -821,12 +821,12 @@
     fix: 修正该 Ingress，或在 haproxy.cfg 中定义该后端。
   next:
     - kubectl get ingress,services -A
-  sample:
+  samples:
     - '[ALERT] 080/140512 (88) : Proxy ''front'': unable to find required default_backend: ''shop-web-80''.'
 
 - id: kong-no-route
   severity: critical
-  says: 'no Route matched with those values'
+  patterns: 'no Route matched with those values'
   en:
     title: 'Kong has no route for this host and path: 404'
     why: No Ingress or HTTPRoute of Kong's class fits the request, or Kong did not accept its latest configuration.
@@ -837,19 +837,19 @@
     fix: 核对 Ingress 的主机名和路径，并确认 ingressClassName 是 Kong 的类。
   next:
     - kubectl get ingress -A
-  sample:
+  samples:
     - '{"message":"no Route matched with those values"}'
 
 - id: kong-object-refused
   severity: critical
-  says:
+  patterns:
     - 'KongConfigurationApplyFailed … "message": "{reason...}", "error"'
     - 'KongConfigurationTranslationFailed … "message": "{reason...}", "error"'
     - 'failed to resolve Kubernetes Service for backend: {reason...}'
     - 'failed to get backend for ingress path "{path}": {reason...}'
     - 'uniqueness violation: {reason...}'
     - 'failed posting new config to /config: {reason...}'
-  not: 'making HTTP request'
+  unless: 'making HTTP request'
   en:
     title: 'Kong cannot use an object: {reason}'
     why: Until it is corrected, Kong may keep its last good configuration, so other changes do not take effect either.
@@ -858,12 +858,12 @@
     title: Kong 无法使用某个对象：{reason}
     why: 在修正之前，Kong 可能沿用上一个有效配置，其他更改也不会生效。
     fix: 修正该对象。
-  sample:
+  samples:
     - '{"kind": "KongConsumer", "reason": "KongConfigurationApplyFailed", "message": "invalid consumer:: uniqueness violation", "error": "object failed to apply"}'
 
 - id: apisix-no-etcd
   severity: critical
-  says: 'has no healthy etcd endpoint available'
+  patterns: 'has no healthy etcd endpoint available'
   en:
     title: APISIX does not reach its etcd
     why: It keeps its routes there, so new ones do not take effect.
@@ -874,12 +874,12 @@
     fix: 恢复 APISIX 的 etcd Pod。如果它们正常运行，请检查 APISIX 配置中的地址。
   next:
     - kubectl get pods -A -l app.kubernetes.io/name=etcd
-  sample:
+  samples:
     - 'failed to list routes: unexpected status code 503; error message: {"error_msg":"has no healthy etcd endpoint available"}'
 
 - id: contour-reference-missing
   severity: critical
-  says:
+  patterns:
     - 'Spec.Routes unresolved service reference: {reason...}'
     - 'Spec.VirtualHost.TLS Secret "{secret}" is invalid: {reason...}'
   en:
@@ -892,13 +892,13 @@
     fix: 创建该对象，或在 HTTPProxy 中修正名称或端口。
   next:
     - kubectl get httpproxies -A
-  sample:
+  samples:
     - 'Spec.Routes unresolved service reference: service "shop/web" not found'
     - 'Spec.VirtualHost.TLS Secret "web-tls" is invalid: Secret not found'
 
 - id: contour-host-twice
   severity: critical
-  says: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
+  patterns: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
   en:
     title: 'several HTTPProxies claim {host}, so Contour serves none of them: {proxies}'
     why: Only one HTTPProxy may name a host in virtualhost.fqdn.
@@ -909,12 +909,12 @@
     fix: 保留一个作为根，其他的去掉 virtualhost，并通过 includes 引入。
   next:
     - kubectl get httpproxies -A
-  sample:
+  samples:
     - 'fqdn "shop.example.com" is used in multiple HTTPProxies: shop/tea, shop/web'
 
 - id: contour-proxy-orphaned
   severity: warning
-  says: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
+  patterns: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
   en:
     title: the HTTPProxy has no host and no other includes it, so it gets no requests
     why: Contour starts at HTTPProxies with a virtualhost and follows their includes.
@@ -925,14 +925,14 @@
     fix: 为它设置 virtualhost，或在拥有该主机名的 HTTPProxy 的 includes 中引用它。
   next:
     - kubectl get httpproxies -A
-  sample:
+  samples:
     - 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
 
 # Envoy: Istio, Envoy Gateway, Contour, Cilium
 
 - id: envoy-no-route
   severity: critical
-  says:
+  patterns:
     - 'NR route_not_found'
     - 'NR filter_chain_not_found'
   en:
@@ -945,12 +945,12 @@
     fix: 将请求的主机名与 VirtualService 的 hosts 和 gateways 核对。Service 端口需要正确的名称或 appProtocol。
   next:
     - kubectl get virtualservices,httproutes -A
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 404 NR route_not_found - "-" 0 0 0 - "10.0.0.5" "curl/8.5.0"'
 
 - id: envoy-no-cluster
   severity: critical
-  says:
+  patterns:
     - 'NC cluster_not_found'
     - '503 NC'
   en:
@@ -963,12 +963,12 @@
     fix: 在同一主机的 DestinationRule 中定义该子集，或修正目标。
   next:
     - kubectl get virtualservices,destinationrules -A
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 503 NC cluster_not_found - "-" 0 0 0 - "10.0.0.5" "curl/8.5.0"'
 
 - id: envoy-authorization-refused
   severity: warning
-  says:
+  patterns:
     - '403 UAEX'
     - '401 UAEX'
   en:
@@ -979,12 +979,12 @@
     title: 外部授权服务拒绝了该请求
     why: Envoy 转发请求前会先询问该服务（ext_authz），后面的程序没有收到请求。
     fix: 如果应允许该调用方，请查看授权服务的日志。
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 403 UAEX ext_authz_denied - "-" 0 0 2 - "10.0.0.5" "curl/8.5.0"'
 
 - id: envoy-rate-limited
   severity: warning
-  says:
+  patterns:
     - 'RL request_rate_limited'
     - '429 RL'
   en:
@@ -995,12 +995,12 @@
     title: 客户端收到 429：已达到 Envoy 的速率限制
     why: 该时段内的请求数超过了速率限制服务允许的数量。
     fix: 如果请求正当，请提高限制。
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 429 RL request_rate_limited - "-" 0 18 2 - "10.0.0.5" "curl/8.5.0"'
 
 - id: envoy-upstream-closed
   severity: critical
-  says:
+  patterns:
     - 'upstream_reset_before_response_started{{connection_termination'
     - 'upstream_reset_before_response_started{{remote_reset'
     - 'upstream_reset_after_response_started'
@@ -1018,13 +1018,13 @@
     - run: kubectl get pods{all}
       en: whether pods were restarted
       zh: Pod 是否重启过
-  sample:
+  samples:
     - '"GET /list HTTP/1.1" 503 UC upstream_reset_before_response_started{connection_termination} - "-" 0 95 1 - "10.0.0.5"'
     - '"GET /list HTTP/1.1" 503 UR upstream_reset_before_response_started{remote_reset} - "-" 0 95 1 -'
 
 - id: envoy-upstream-unreachable
   severity: critical
-  says:
+  patterns:
     - 'upstream_reset_before_response_started{{connection_failure'
     - 'upstream_reset_before_response_started{{remote_connection_failure'
     - 'upstream_reset_before_response_started{{local_connection_failure'
@@ -1043,13 +1043,13 @@
     - run: kubectl get endpoints{all}
       en: the addresses and ports behind each Service
       zh: 各 Service 后面的地址和端口
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 503 UF upstream_reset_before_response_started{remote_connection_failure,delayed_connect_error:_111} - "delayed_connect_error:_111" 0 145 2'
     - '"response_flags":"UF,URX","response_code_details":"upstream_reset_before_response_started{connection_failure}"'
 
 - id: envoy-timeout
   severity: critical
-  says:
+  patterns:
     - 'UT response_timeout'
     - 'upstream_response_timeout'
     - 'upstream_per_try_timeout'
@@ -1065,12 +1065,12 @@
     fix: 查明程序缓慢的原因。如确需更长时间，请在 VirtualService 或 HTTPRoute 中调大该路由的超时。
   next:
     - kubectl get virtualservices,httproutes -A
-  sample:
+  samples:
     - '"GET /report HTTP/1.1" 504 UT response_timeout - "-" 0 24 15000 - "-"'
 
 - id: envoy-overflow
   severity: critical
-  says:
+  patterns:
     - 'upstream_reset_before_response_started{{overflow'
     - 'UO upstream_overflow'
     - 'reset reason: overflow'
@@ -1085,12 +1085,12 @@
     fix: 调大其中的 maxConnections、http1MaxPendingRequests 或 http2MaxRequests，或增加 Pod。
   next:
     - kubectl get destinationrules -A
-  sample:
+  samples:
     - '"GET / HTTP/1.1" 503 UO upstream_reset_before_response_started{overflow} - "-" 0 81 0 - "-"'
 
 - id: envoy-protocol-differs
   severity: warning
-  says:
+  patterns:
     - 'upstream_reset_before_response_started{{protocol_error'
     - 'reset reason: protocol error'
     - '502 UPE'
@@ -1109,12 +1109,12 @@
     - run: kubectl get services{all} -o wide
       en: the ports of the Services
       zh: 各 Service 的端口
-  sample:
+  samples:
     - '"POST /rpc HTTP/2" 502 UPE upstream_reset_before_response_started{protocol_error} - "-" 5 87 3 - "-"'
 
 - id: envoy-client-left
   severity: info
-  says: 'downstream_remote_disconnect'
+  patterns: 'downstream_remote_disconnect'
   en:
     title: the client closed the connection before it had the answer
     why: Often its own timeout is shorter than the program needs.
@@ -1123,12 +1123,12 @@
     title: 客户端在收到应答前关闭了连接
     why: 多半是客户端的超时短于程序所需的时间。
     fix: 如果请求很慢，请检查程序；否则无需处理。
-  sample:
+  samples:
     - '"GET /export HTTP/1.1" 0 DC downstream_remote_disconnect - "-" 0 0 4999 - "10.0.0.5"'
 
 - id: envoy-program-answered
   severity: warning
-  says:
+  patterns:
     - '500 - via_upstream'
     - '502 - via_upstream'
     - '503 - via_upstream'
@@ -1141,12 +1141,12 @@
     title: 服务器错误来自程序本身
     why: Envoy 只是转发（via_upstream）。
     fix: 查看程序当时的日志。
-  sample:
+  samples:
     - '"GET /cart HTTP/1.1" 503 - via_upstream - "-" 0 19 4 3 "-" "curl/8.5.0"'
 
 - id: envoy-tls-failed
   severity: critical
-  says:
+  patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure, transport failure reason: TLS_error'
     - 'upstream connect error or disconnect/reset before headers. reset reason: remote connection failure, transport failure reason: TLS_error'
     - 'upstream connect error or disconnect/reset before headers. reset reason: connection failure, transport failure reason: TLS error'
@@ -1165,14 +1165,14 @@
     fix: 使 DestinationRule 的 tls 模式与 PeerAuthentication 一致，并确认两个 Pod 都有 Sidecar。
   next:
     - kubectl get destinationrules,peerauthentications -A
-  sample:
+  samples:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure, transport failure reason: TLS_error:|268435703:SSL routines:OPENSSL_internal:WRONG_VERSION_NUMBER'
     - '"GET / HTTP/1.1" 503 UF upstream_reset_before_response_started{connection_failure,TLS_error:_268435703:SSL_routines:OPENSSL_internal:WRONG_VERSION_NUMBER} - "TLS_error:_268435703:SSL_routines:OPENSSL_internal:WRONG_VERSION_NUMBER" 0 91'
 
 - id: envoy-no-certificate
   severity: critical
-  rule: gateway-certificate-missing
-  says: 'Secret is not supplied by SDS'
+  superseded_by: gateway-certificate-missing
+  patterns: 'Secret is not supplied by SDS'
   en:
     title: 'clients are refused: Envoy has no certificate for this connection'
     why: For a gateway, the Secret in credentialName is missing in the gateway's namespace; for a sidecar, istiod does not answer.
@@ -1183,16 +1183,16 @@
     fix: 在该命名空间中创建 Secret，或查看 istiod 的日志。
   next:
     - kubectl get secrets{all}
-  sample:
+  samples:
     - '"GET /status HTTP/1.1" 503 UF,URX "-" "TLS error: Secret is not supplied by SDS" 0 91 67'
 
 # Gateway API
 
 - id: gateway-no-controller
   severity: critical
-  says: 'Waiting for controller'
-  not: [controller to, controller-manager, controller manager, controllers, controller pod]
-  reason: [Pending]
+  patterns: 'Waiting for controller'
+  unless: [controller to, controller-manager, controller manager, controllers, controller pod]
+  event_reasons: [Pending]
   en:
     title: no gateway controller has taken this object yet
     why: The controller that its class names is not installed, not running, or runs without the Gateway API turned on.
@@ -1203,12 +1203,12 @@
     fix: 核对 GatewayClass 的 controllerName 与集群中的控制器。
   next:
     - kubectl get gatewayclasses,gateways.gateway.networking.k8s.io -A
-  sample:
+  samples:
     - 'Waiting for controller'
 
 - id: gateway-proxy-not-running
   severity: critical
-  says:
+  patterns:
     - 'Envoy replicas unavailable'
     - 'Deployment replicas unavailable'
     - 'envoy deployment {deployment} is not available yet'
@@ -1224,12 +1224,12 @@
     - run: kubectl get pods -A -l app.kubernetes.io/managed-by=envoy-gateway -o wide
       en: the pods of all gateways
       zh: 所有网关的 Pod
-  sample:
+  samples:
     - 'Envoy replicas unavailable'
 
 - id: gateway-no-address
   severity: warning
-  says: 'No addresses have been assigned to the Gateway'
+  patterns: 'No addresses have been assigned to the Gateway'
   en:
     title: the gateway has no address yet
     why: Outside of clouds, nothing hands out addresses unless MetalLB or the like is installed.
@@ -1240,17 +1240,17 @@
     fix: 安装 MetalLB 等负载均衡器，或将网关的 Service 改为 NodePort 类型。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'No addresses have been assigned to the Gateway'
 
 - id: gateway-backend-missing
   severity: critical
-  says:
+  patterns:
     - 'Failed to process route rule … service {namespace}/{service} not found'
     - 'backend({service}) not found'
     - 'Object requested backendRef to target, but it does not exist'
     - 'backendRefs[{index}].name: Not found: "{service}"'
-  reason: [BackendNotFound, ResolvedRefs]
+  event_reasons: [BackendNotFound, ResolvedRefs]
   en:
     title: 'the route leads to a Service that does not exist: {service|see its backendRefs}'
     why: Requests on this route get 500.
@@ -1261,7 +1261,7 @@
     fix: 创建该 Service，或修正 backendRefs。
   next:
     - kubectl get services{all}
-  sample:
+  samples:
     - 'backend(web.shop.svc.cluster.local) not found'
     - 'Failed to process route rule 0 backendRef 0: service shop/web not found'
     - 'Object requested backendRef to target, but it does not exist, skipping...'
@@ -1269,7 +1269,7 @@
 
 - id: gateway-route-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to process route rule {rule} backendRef {index}: {reason...}'
     - 'Failed to process route rule {rule}: {reason...}'
     - 'Cannot load HTTPBackendRef {backend}: {reason...}'
@@ -1288,13 +1288,13 @@
     fix: 创建缺失的对象，或修正引用它的路由或策略。
   next:
     - kubectl get httproutes,ingresses -A
-  sample:
+  samples:
     - 'Failed to process route rule 0 backendRef 0: failed to locate TLS secret for client auth: gw-system/client-auth specified in EnvoyProxy gw-system/main.'
     - 'Cannot load HTTPBackendRef shop/web: getting service: service not found'
 
 - id: gateway-reference-not-permitted
   severity: critical
-  says:
+  patterns:
     - 'not permitted by any ReferenceGrant'
     - '(missing a ReferenceGrant?)'
     - 'RefNotPermitted'
@@ -1308,13 +1308,13 @@
     fix: 在该 Service 或 Secret 所在的命名空间创建 ReferenceGrant，只允许这个类型和命名空间。
   next:
     - kubectl get referencegrants -A
-  sample:
+  samples:
     - 'Backend ref to Service data/api not permitted by any ReferenceGrant.'
     - 'backendRef api/data not accessible to a HTTPRoute in namespace "shop" (missing a ReferenceGrant?)'
 
 - id: gateway-route-not-allowed
   severity: critical
-  says:
+  patterns:
     - 'No listeners included by this parent ref allowed this attachment'
     - 'hostnames matched parent hostname {host} but namespace "{namespace}" is not allowed by the parent'
     - 'is not allowed to attach to this Gateway due to namespace restrictions'
@@ -1329,13 +1329,13 @@
     fix: 在监听器的 allowedRoutes.namespaces 中允许该命名空间。
   next:
     - kubectl get gateways.gateway.networking.k8s.io -A
-  sample:
+  samples:
     - 'No listeners included by this parent ref allowed this attachment.'
     - 'hostnames matched parent hostname "*.example.com", but namespace "shop" is not allowed by the parent'
 
 - id: gateway-hostname-differs
   severity: critical
-  says:
+  patterns:
     - 'There were no hostname intersections between'
     - 'no hostnames matched parent hostname "{host}"'
     - 'No matching listener hostname'
@@ -1350,13 +1350,13 @@
     fix: 修正路由的 hostnames 或监听器的 hostname。
   next:
     - kubectl get gateways.gateway.networking.k8s.io,httproutes -A
-  sample:
+  samples:
     - 'There were no hostname intersections between the HTTPRoute and this parent ref''s Listener(s).'
     - 'no hostnames matched parent hostname "shop.example.com"'
 
 - id: gateway-listener-missing
   severity: critical
-  says:
+  patterns:
     - 'No listeners match this parent ref'
     - 'NoMatchingParent'
   en:
@@ -1369,12 +1369,12 @@
     fix: 修正 parentRefs，或在 Gateway 中添加该监听器。
   next:
     - kubectl get gateways.gateway.networking.k8s.io,httproutes -A -o yaml
-  sample:
+  samples:
     - 'No listeners match this parent ref'
 
 - id: gateway-listener-conflict
   severity: critical
-  says:
+  patterns:
     - 'All listeners for a given port must use a unique hostname'
     - 'All listeners for a given port must use a compatible protocol'
     - 'Port, protocol and hostname tuple must be unique for every listener'
@@ -1388,12 +1388,12 @@
     fix: 修改其中一个的主机名或端口，或将两者合并。
   next:
     - kubectl get gateways.gateway.networking.k8s.io -A
-  sample:
+  samples:
     - 'All listeners for a given port must use a unique hostname'
 
 - id: gateway-certificate-missing
   severity: critical
-  says:
+  patterns:
     - 'invalid certificate reference {reference}, secret {secret} not found'
     - 'certificate refs … Secret {secret} does not exist'
     - 'Certificate reference not found'
@@ -1411,7 +1411,7 @@
     fix: '创建该 TLS Secret，或修正监听器的 certificateRefs。对于 credentialName，Istio 在网关 Pod 所在的命名空间中查找。'
   next:
     - kubectl get secrets,certificates{all}
-  sample:
+  samples:
     - 'invalid certificate reference web-tls, secret shop/web-tls not found'
     - 'certificate refs 0: Secret shop/web-tls does not exist.'
     - 'secretFetcherLog cannot find secret shop-credential and cannot find fallback secret gateway-fallback'
@@ -1421,7 +1421,7 @@
 
 - id: certificate-http-check-status
   severity: critical
-  says: 'wrong status code ''{code}'', expected ''200'''
+  patterns: 'wrong status code ''{code}'', expected ''200'''
   en:
     title: the domain check gets {code} instead of the token
     why: Another ingress controller or load balancer, a redirect or a login answers, or DNS leads elsewhere.
@@ -1432,13 +1432,13 @@
     fix: 访问该域名的 /.well-known/acme-challenge/，确认由谁应答。求解器的 Ingress 类必须与该域名后面的控制器一致。
   next:
     - kubectl get challenges,ingress -A
-  sample:
+  samples:
     - 'Waiting for HTTP-01 challenge propagation: wrong status code ''404'', expected ''200'''
     - '"propagation check failed" err="wrong status code ''404'', expected ''200''" resource_name="web-tls-1-2-3"'
 
 - id: certificate-http-check-unreachable
   severity: critical
-  says:
+  patterns:
     - 'Waiting for HTTP-01 challenge propagation: failed to perform self check GET request'
     - 'failed to perform self check GET request'
   en:
@@ -1451,12 +1451,12 @@
     fix: 消息末尾说明了具体原因：创建 DNS 记录、开放 80 端口，或改用 DNS-01 求解器。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - 'Waiting for HTTP-01 challenge propagation: failed to perform self check GET request ''http://shop.example.com/.well-known/acme-challenge/abc'': Get "http://shop.example.com/.well-known/acme-challenge/abc": dial tcp 203.0.113.7:80: connect: connection timed out'
 
 - id: certificate-http-check-other-answer
   severity: critical
-  says: 'did not get expected response … when querying endpoint'
+  patterns: 'did not get expected response … when querying endpoint'
   en:
     title: another program answers the domain check
     why: The solver's Ingress is not served, or the domain leads to another server.
@@ -1467,13 +1467,13 @@
     fix: 确认 DNS 记录指向本集群，且求解器使用正确的 Ingress 类。
   next:
     - kubectl get challenges,ingress -A
-  sample:
+  samples:
     - 'Waiting for HTTP-01 challenge propagation: did not get expected response "abc.def" when querying endpoint, expected "abc.def" but got: <!doctype html>'
 
 - id: certificate-self-check
   severity: critical
-  rule: certificate-http-check-status certificate-http-check-unreachable certificate-http-check-other-answer
-  says: 'http-01 self check failed for domain "{domain}"'
+  superseded_by: [certificate-http-check-status, certificate-http-check-unreachable, certificate-http-check-other-answer]
+  patterns: 'http-01 self check failed for domain "{domain}"'
   en:
     title: 'cert-manager asks for no certificate yet: its own check of {domain} fails'
     why: The domain leads elsewhere, port 80 is closed, another ingress class answers, or the cluster cannot reach its own public address.
@@ -1484,12 +1484,12 @@
     fix: 分别从 Pod 内和集群外访问 http://{domain}/.well-known/acme-challenge/，确认由谁应答。
   next:
     - kubectl get challenges,ingress -A
-  sample:
+  samples:
     - 'http-01 self check failed for domain "shop.example.com"'
 
 - id: certificate-dns-check-waiting
   severity: warning
-  says:
+  patterns:
     - 'DNS record for "{host}" not yet propagated'
     - 'Could not determine authoritative nameservers for "_acme-challenge.{host}."'
     - 'returned REFUSED for _acme-challenge.{host}'
@@ -1506,13 +1506,13 @@
     fix: 10 分钟后在公网 DNS 中查询 _acme-challenge.{host}。若已存在，请设置 --dns01-recursive-nameservers。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - 'Waiting for DNS-01 challenge propagation: DNS record for "shop.example.com" not yet propagated'
     - 'Waiting for DNS-01 challenge propagation: NS ns1.example.com.:53 returned REFUSED for _acme-challenge.shop.example.com.'
 
 - id: certificate-dns-server-unreachable
   severity: critical
-  says:
+  patterns:
     - 'Waiting for DNS-01 challenge propagation: dial tcp {server}:53: {reason...}'
     - 'Waiting for DNS-01 challenge propagation: read udp {from}->{server}:53: {reason...}'
     - 'propagation check failed" err="dial tcp {server}:53: {reason...}'
@@ -1529,17 +1529,17 @@
     fix: 放行到外部的 53 端口，或设置 --dns01-recursive-nameservers-only，并用 --dns01-recursive-nameservers 指定可访问的服务器。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - 'Waiting for DNS-01 challenge propagation: dial tcp 192.0.2.53:53: i/o timeout'
     - '"propagation check failed" err="dial tcp 192.0.2.53:53: i/o timeout" resource_name="tea-tls-1" type="DNS-01"'
 
 - id: acme-dns-missing
   severity: critical
-  says:
+  patterns:
     - 'urn:ietf:params:acme:error:dns: … looking up {type} for {host}'
     - 'urn:ietf:params:acme:error:dns'
     - 'DNS problem: NXDOMAIN looking up {type} for {host}'
-  not: [rateLimited, 'SERVFAIL', 'networking error', 'timed out', 'DNSSEC']
+  unless: [rateLimited, 'SERVFAIL', 'networking error', 'timed out', 'DNSSEC']
   en:
     title: the certificate authority finds no DNS record for {host|the domain}
     why: The name does not resolve on the internet, or its DNS servers answer with errors.
@@ -1550,12 +1550,12 @@
     fix: 创建公网 DNS 记录。只在内部 DNS 服务器上有记录是不够的。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - 'acme: authorization error for shop.example.com: 400 urn:ietf:params:acme:error:dns: DNS problem: NXDOMAIN looking up A for shop.example.com - check that a DNS record exists for this domain'
 
 - id: acme-dns-broken
   severity: critical
-  says:
+  patterns:
     - 'networking error looking up {type} for {host}'
     - 'DNS problem: query timed out … looking up {type} for {host}'
     - 'DNS problem: looking up {type} for {host}: DNSSEC'
@@ -1570,13 +1570,13 @@
     fix: 如果只是偶尔发生，重试即可；否则 `dig CAA {host}` 的状态必须为 NOERROR，请检查该域名的委派和 DNSSEC 设置。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - '400 urn:ietf:params:acme:error:dns: DNS problem: SERVFAIL looking up CAA for example.com - the domain''s nameservers may be malfunctioning'
     - 'DNS problem: query timed out looking up CAA for example.com'
 
 - id: acme-connection-failed
   severity: critical
-  says:
+  patterns:
     - 'urn:ietf:params:acme:error:connection: {address}: Fetching {url}: {reason...}'
     - 'urn:ietf:params:acme:error:connection'
   en:
@@ -1591,12 +1591,12 @@
     - run: kubectl get services -A
       en: the public address of the ingress controller
       zh: Ingress 控制器的公网地址
-  sample:
+  samples:
     - 'acme: authorization error for shop.example.com: 400 urn:ietf:params:acme:error:connection: 203.0.113.7: Fetching http://shop.example.com/.well-known/acme-challenge/abc: Timeout during connect (likely firewall problem)'
 
 - id: acme-wrong-answer
   severity: critical
-  says:
+  patterns:
     - 'urn:ietf:params:acme:error:unauthorized: {address}: Invalid response from {url}: {reason...}'
     - 'urn:ietf:params:acme:error:unauthorized'
   en:
@@ -1609,12 +1609,12 @@
     fix: 确认所有 A 和 AAAA 记录都指向本集群。过时的 AAAA 记录是常见原因。
   next:
     - kubectl get challenges,ingress -A
-  sample:
+  samples:
     - 'acme: authorization error for shop.example.com: 403 urn:ietf:params:acme:error:unauthorized: 203.0.113.7: Invalid response from http://shop.example.com/.well-known/acme-challenge/abc: 404'
 
 - id: acme-rate-limited
   severity: critical
-  says: 'urn:ietf:params:acme:error:rateLimited: {reason...}'
+  patterns: 'urn:ietf:params:acme:error:rateLimited: {reason...}'
   en:
     title: 'the certificate authority issues no more for now: a limit is reached'
     why: With Let's Encrypt, mostly five equal certificates within a week, or five failed checks of a name within an hour.
@@ -1625,15 +1625,15 @@
     fix: 等到消息中给出的时间。测试时请使用 staging 服务器，不要通过删除 Secret 来强制续期。
   next:
     - kubectl get orders -A
-  sample:
+  samples:
     - '429 urn:ietf:params:acme:error:rateLimited: too many certificates (5) already issued for this exact set of identifiers in the last 168h0m0s'
 
 - id: acme-name-refused
   severity: critical
-  says:
+  patterns:
     - 'urn:ietf:params:acme:error:rejectedIdentifier: {reason...}'
     - 'urn:ietf:params:acme:error:caa'
-  not: ['DNS problem']
+  unless: ['DNS problem']
   en:
     title: the certificate authority may not issue for this name
     why: The name is internal or not public, such as .local, or a CAA record of the domain admits only other authorities.
@@ -1644,12 +1644,12 @@
     fix: 内部名称请使用 CA 类型的 Issuer；公网名称请在 CAA 记录中加入该颁发机构。
   next:
     - kubectl get orders -A
-  sample:
+  samples:
     - '400 urn:ietf:params:acme:error:rejectedIdentifier: Cannot issue for "web.local": Domain name does not end with a valid public suffix (TLD)'
 
 - id: acme-account-refused
   severity: critical
-  says:
+  patterns:
     - 'Failed to register ACME account: {reason...}'
     - 'Failed to verify ACME account: {reason...}'
   en:
@@ -1662,12 +1662,12 @@
     fix: 修正 Issuer 的 spec.acme.email 或 spec.acme.server，或允许 cert-manager 访问互联网。
   next:
     - kubectl get clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Failed to register ACME account: 400 urn:ietf:params:acme:error:invalidContact: Error creating new account :: contact email has forbidden domain "example.com"'
 
 - id: certificate-order-invalid
   severity: critical
-  says:
+  patterns:
     - 'The certificate request has failed to complete and will be retried: Failed to wait for order resource "{order}" to become ready: order is in'
     - 'order is in "invalid" state'
     - 'order is in "errored" state'
@@ -1682,12 +1682,12 @@
   next:
     - kubectl describe challenges -A
     - kubectl describe orders -A
-  sample:
+  samples:
     - 'The certificate request has failed to complete and will be retried: Failed to wait for order resource "web-tls-1-1234" to become ready: order is in "invalid" state:'
 
 - id: certificate-request-failed
   severity: critical
-  says:
+  patterns:
     - 'The certificate request has failed to complete and will be retried: {reason...}'
     - 'Error accepting challenge: {reason...}'
     - 'Error accepting authorization: {reason...}'
@@ -1702,13 +1702,13 @@
     fix: 排除该原因，再用 `cmctl renew` 重新申请。
   next:
     - kubectl describe certificaterequests -A
-  sample:
+  samples:
     - 'The certificate request has failed to complete and will be retried: Error signing certificate'
     - 'Error accepting challenge: 404 urn:ietf:params:acme:error:malformed: No such challenge'
 
 - id: certificate-issuer-missing
   severity: critical
-  says:
+  patterns:
     - 'Referenced "{kind}" not found: … "{issuer}" not found'
     - 'Referenced Issuer {issuer} not found'
     - 'Referenced ClusterIssuer {issuer} not found'
@@ -1724,12 +1724,12 @@
     fix: 修正 issuerRef 中的名称或 kind，或创建该签发者。
   next:
     - kubectl get clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Referenced "Issuer" not found: issuer.cert-manager.io "letsencrypt" not found'
 
 - id: certificate-issuer-not-ready
   severity: critical
-  says:
+  patterns:
     - 'Referenced issuer does not have a Ready status condition'
     - 'does not have a Ready status condition'
   en:
@@ -1742,12 +1742,12 @@
     fix: 用 describe 查看签发者并修复其状况中的问题，证书随后会自动签发。
   next:
     - kubectl describe clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Referenced issuer does not have a Ready status condition'
 
 - id: certificate-ca-secret-missing
   severity: critical
-  says:
+  patterns:
     - 'Referenced secret {secret} not found'
     - 'Error getting keypair for CA issuer: secret "{secret}" not found'
     - 'Error getting keypair for CA issuer: secrets "{secret}" not found'
@@ -1761,13 +1761,13 @@
     fix: 在相应的命名空间创建该 Secret，包含 CA 的 tls.crt 和 tls.key。
   next:
     - kubectl get clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Referenced secret shop/ca-key-pair not found'
     - 'Error getting keypair for CA issuer: secrets "ca-key-pair" not found'
 
 - id: certificate-ca-is-none
   severity: critical
-  says:
+  patterns:
     - 'Error getting keypair for CA issuer: certificate is not a CA'
     - 'signing certificate is not a CA'
   en:
@@ -1780,12 +1780,12 @@
     fix: 将 isCA 设为 true 后重新签发。
   next:
     - kubectl get certificates -A
-  sample:
+  samples:
     - 'Error getting keypair for CA issuer: certificate is not a CA'
 
 - id: certificate-issuer-broken
   severity: critical
-  says:
+  patterns:
     - 'Error getting keypair for CA issuer: {reason...}'
     - 'Error initializing issuer: {reason...}'
     - 'Error initializing acme client: {reason...}'
@@ -1799,12 +1799,12 @@
     fix: 在 Issuer 或其引用的 Secret 中排除该原因。
   next:
     - kubectl describe issuers,clusterissuers -A
-  sample:
+  samples:
     - 'Error getting keypair for CA issuer: error decoding certificate PEM block'
 
 - id: certificate-no-solver
   severity: critical
-  says:
+  patterns:
     - 'no configured challenge solvers can be used for this challenge'
     - 'Failed to determine a valid solver configuration for the set of domains'
     - 'no configured and supported challenge type found'
@@ -1819,12 +1819,12 @@
     fix: 在签发者中为该域名添加求解器，或修正 dnsZones 和 dnsNames。
   next:
     - kubectl describe clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Failed to determine a valid solver configuration for the set of domains on the Order: no configured challenge solvers can be used for this challenge'
 
 - id: cloudflare-token-right
   severity: critical
-  says: 'requires permission ''com.cloudflare.api.{right}'''
+  patterns: 'requires permission ''com.cloudflare.api.{right}'''
   en:
     title: the Cloudflare token lacks the right {right}
     why: It can log in, but may not look for the DNS zone or change it.
@@ -1833,12 +1833,12 @@
     title: Cloudflare 令牌缺少权限 {right}
     why: 该令牌可以登录，但不能查找或修改 DNS 区域。
     fix: 创建对所有区域具有 Zone Read 和 DNS Edit 权限的令牌。
-  sample:
+  samples:
     - 'Error: 0: Actor ''com.cloudflare.api.token.3a1f'' requires permission ''com.cloudflare.api.account.zone.list'' to list zones'
 
 - id: kube-webhook-through-proxy
   severity: critical
-  says:
+  patterns:
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Forbidden'
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Service Unavailable'
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Bad Gateway'
@@ -1855,14 +1855,14 @@
     - node: grep -i proxy /etc/kubernetes/manifests/kube-apiserver.yaml
       en: which proxy the API server uses
       zh: API 服务器使用的代理
-  sample:
+  samples:
     - 'failed calling webhook "webhook.cert-manager.io": failed to call webhook: Post "https://cert-manager-webhook.cert-manager.svc:443/validate?timeout=30s": Forbidden'
 
 - id: certificate-present-failed
   severity: critical
-  not: [is not authorized to perform, InvalidClientTokenId]
-  rule: cloudflare-token-right
-  says:
+  unless: [is not authorized to perform, InvalidClientTokenId]
+  superseded_by: cloudflare-token-right
+  patterns:
     - 'Error presenting challenge: {reason...}'
     - 'while querying the Cloudflare API for {call...} Error: {reason...}'
     - 'error instantiating {provider} challenge solver: {reason...}'
@@ -1878,13 +1878,13 @@
     fix: 排除该原因。ClusterIssuer 引用的 Secret 必须位于 cert-manager 所在的命名空间。
   next:
     - kubectl describe challenges -A
-  sample:
+  samples:
     - 'Error presenting challenge: error getting cert-manager/cloudflare: secrets "cloudflare" not found'
     - 'error instantiating route53 challenge solver: unable to construct route53 provider: empty credentials; perhaps you meant to enable ambient credentials?'
 
 - id: certificate-dns-zone-missing
   severity: critical
-  says:
+  patterns:
     - 'zone {zone} not found in Route 53 for domain {host}'
     - 'Zone {zone} not found for domain {host}'
     - 'Could not find the SOA record in the DNS tree for the domain ''{host}'''
@@ -1900,12 +1900,12 @@
     fix: 检查该区域和令牌的权限。若 DNS 服务器有内部区域，请设置 --dns01-recursive-nameservers。
   next:
     - kubectl get challenges -A
-  sample:
+  samples:
     - 'zone example.com. not found in Route 53 for domain _acme-challenge.shop.example.com.'
 
 - id: certificate-two-for-one-secret
   severity: critical
-  says: 'Secret was issued for "{certificate_name}". If this message is not transient'
+  patterns: 'Secret was issued for "{certificate_name}". If this message is not transient'
   en:
     title: two Certificates write to the same Secret
     why: The other one is {certificate_name}. They overwrite each other, and order new certificates without end.
@@ -1916,13 +1916,13 @@
     fix: 为每个 Certificate 设置各自的 secretName。其中一个往往来自 Ingress 的注解。
   next:
     - kubectl get certificates -A
-  sample:
+  samples:
     - 'Secret was issued for "web-old". If this message is not transient, you might have two conflicting Certificates pointing to the same secret.'
 
 - id: certificate-being-issued
   severity: info
-  rule: certmanager-not-ready
-  says:
+  superseded_by: certmanager-not-ready
+  patterns:
     - 'Issuing certificate as Secret does not exist'
     - 'Issuing certificate as Secret was previously issued by'
     - 'Existing issued Secret is not up to date for spec'
@@ -1939,12 +1939,12 @@
     fix: 请稍候。几分钟后仍未完成时，依次查看这些对象。
   next:
     - kubectl get certificaterequests,orders,challenges -A
-  sample:
+  samples:
     - 'Issuing certificate as Secret does not exist'
 
 - id: certificate-key-kept
   severity: critical
-  says: 'User intervention required: existing private key in Secret "{secret}" does not match requirements'
+  patterns: 'User intervention required: existing private key in Secret "{secret}" does not match requirements'
   en:
     title: the old private key does not fit the Certificate, and cert-manager may not replace it
     why: Size or algorithm of the key were changed, and rotationPolicy is Never.
@@ -1955,12 +1955,12 @@
     fix: 如果没有其他程序依赖旧私钥，请将 spec.privateKey.rotationPolicy 设为 Always。
   next:
     - kubectl get certificates{all}
-  sample:
+  samples:
     - 'User intervention required: existing private key in Secret "web-tls" does not match requirements on Certificate resource, mismatching fields: [spec.privateKey.size], but cert-manager cannot create new private key'
 
 - id: certificate-ingress-annotation
   severity: critical
-  says:
+  patterns:
     - 'Could not determine issuer for ingress due to bad annotations: {reason...}'
     - 'Skipped a TLS block: {reason...}'
   en:
@@ -1973,13 +1973,13 @@
     fix: 补全注解或 tls 块。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Could not determine issuer for ingress due to bad annotations: failed to determine issuer name to be used for ingress resource'
     - 'Skipped a TLS block: spec.tls[0].secretName: Required value'
 
 - id: certificate-vault-unreachable
   severity: critical
-  says:
+  patterns:
     - 'Failed to initialize Vault client'
     - 'Failed to verify Vault is initialized and unsealed'
   en:
@@ -1992,25 +1992,25 @@
     fix: 检查服务器地址、Vault 是否已解封，以及签发者 auth 部分的角色。
   next:
     - kubectl describe clusterissuers,issuers -A
-  sample:
+  samples:
     - 'Failed to verify Vault is initialized and unsealed'
 
 - id: certificate-noise
   severity: harmless
-  says:
+  patterns:
     - 're-queuing item due to optimistic locking on resource'
     - 'Not signing CertificateRequest until it is Approved'
     - 'Renewing certificate as renewal was scheduled at'
     - 'Failed to generate serving certificate, retrying'
-  sample:
+  samples:
     - 're-queuing item due to optimistic locking on resource'
 
 # external-dns, MetalLB, load balancers of clouds
 
 - id: external-dns-up-to-date
   severity: harmless
-  level: info
-  says: 'All records are already up to date'
+  matches_info: true
+  patterns: 'All records are already up to date'
   en:
     title: external-dns has nothing to change
     why: If a record is missing, its Service or Ingress has no host name or external address yet, or --source or --domain-filter leaves it out.
@@ -2019,12 +2019,12 @@
     title: external-dns 没有需要修改的记录
     why: 如果缺少记录，说明其 Service 或 Ingress 没有主机名或外部地址，或者被 --source、--domain-filter 排除。
     fix: 如果记录齐全，则无需处理。
-  sample:
+  samples:
     - 'All records are already up to date'
 
 - id: external-dns-type-skipped
   severity: harmless
-  says: 'Failed to extract targets for ''{record}'' with type ''{type}'''
+  patterns: 'Failed to extract targets for ''{record}'' with type ''{type}'''
   en:
     title: 'harmless: external-dns skips the DNS record {record}, because it does not read the type {type} or this form of it'
     why: It reads the whole zone, also records it did not create.
@@ -2033,12 +2033,12 @@
     title: 无害：external-dns 跳过 DNS 记录 {record}，因为它不读取 {type} 类型或这种形式的记录
     why: 它会读取整个区域，包括不是由它创建的记录。
     fix: 无需处理。
-  sample:
+  samples:
     - 'Failed to extract targets for ''lab'' with type ''NS''.'
 
 - id: external-dns-no-right
   severity: critical
-  says: 'is not authorized to perform: route53:{action}'
+  patterns: 'is not authorized to perform: route53:{action}'
   en:
     title: 'the AWS role may not change DNS: route53:{action} is refused'
     why: external-dns or cert-manager is logged in, but its IAM role lacks this right for Route 53.
@@ -2051,12 +2051,12 @@
     - run: kubectl get serviceaccounts -A -o yaml
       en: eks.amazonaws.com/role-arn names the role
       zh: eks.amazonaws.com/role-arn 注明所用角色
-  sample:
+  samples:
     - 'Failed to do run once: soft error records retrieval failed: soft error failed to list hosted zones: operation error Route 53: ListHostedZones, https response error StatusCode: 403, AccessDenied: User: arn:aws:sts::123456789012:assumed-role/node-role/i-0a1b2c3d4e5f67890 is not authorized to perform: route53:ListHostedZones'
 
 - id: cloudflare-token-refused
   severity: critical
-  says:
+  patterns:
     - 'Invalid request headers (6003)'
     - '6003: Invalid request headers'
     - 'Authentication error (10000)'
@@ -2069,12 +2069,12 @@
     title: Cloudflare 不接受该 API 令牌
     why: Secret 中存放的是全局 API 密钥而非令牌、多了换行符，或令牌无权编辑该区域。
     fix: 创建具有 Zone Read 和 DNS Edit 权限的令牌，存入时不要带换行符。
-  sample:
+  samples:
     - 'Invalid request headers (6003)'
 
 - id: aws-api-throttled
   severity: warning
-  says:
+  patterns:
     - 'Throttling: Rate exceeded'
     - 'ThrottlingException: Rate exceeded'
     - 'RequestLimitExceeded: Request limit exceeded'
@@ -2086,12 +2086,12 @@
     title: AWS 拒绝了请求，因为短时间内请求过多
     why: 该限制针对整个账号和区域。被拒绝的请求会重试。
     fix: 如果持续出现，请降低请求频率：对于 external-dns，调大 --interval 并设置 --aws-zones-cache-duration。
-  sample:
+  samples:
     - 'Throttling: Rate exceeded status code: 400, request id: 2c3d4e5f'
 
 - id: external-dns-failed
   severity: critical
-  says:
+  patterns:
     - 'Failed to do run once: {reason...}'
     - 'records retrieval failed: {reason...}'
     - 'Failed submitting change (error: {reason...}'
@@ -2111,13 +2111,13 @@
     - run: kubectl get pods -A
       en: the pod of external-dns, whose log tells more
       zh: external-dns 的 Pod，其日志包含更多信息
-  sample:
+  samples:
     - 'Failed to do run once: googleapi: Error 403: Forbidden'
 
 - id: external-dns-other-owner
   severity: warning
-  level: info
-  says: 'because owner id does not match, found: "{found}", required: "{required}"'
+  matches_info: true
+  patterns: 'because owner id does not match, found: "{found}", required: "{required}"'
   en:
     title: a DNS record is left alone, because another external-dns owns it
     why: Its TXT record names the owner {found}, this one is {required}.
@@ -2128,12 +2128,12 @@
     fix: 若应由本集群管理，请删除旧记录及其 TXT 记录，或使用相同的 --txt-owner-id。
   next:
     - kubectl get services,ingress -A
-  sample:
+  samples:
     - 'Skipping endpoint shop.example.com 300 IN A 10.0.0.12 [] because owner id does not match, found: "old", required: "prod"'
 
 - id: external-dns-record-exists
   severity: warning
-  says: "Tried to create resource record set [name='{record}', type='{type}'] but it already exists"
+  patterns: "Tried to create resource record set [name='{record}', type='{type}'] but it already exists"
   en:
     title: the DNS record {record} exists already, and external-dns did not create it
     why: All changes of the same batch fail with it.
@@ -2142,13 +2142,13 @@
     title: DNS 记录 {record} 已存在，且不是由 external-dns 创建
     why: 同一批次的其他修改也随之失败。
     fix: 删除旧记录，external-dns 会重新创建。
-  sample:
+  samples:
     - "InvalidChangeBatch: [Tried to create resource record set [name='shop.example.com.', type='A'] but it already exists]"
 
 - id: external-dns-no-zone
   severity: warning
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Skipping record {record} because no hosted zone matching record DNS Name was detected'
     - 'Skipping record {{ … Name: "{record}" … because no hosted zone matching record DNS Name was detected'
     - 'Ignoring changes to {record} because a suitable … zone was not found'
@@ -2162,12 +2162,12 @@
     fix: 创建该区域，或修正过滤条件。
   next:
     - kubectl get services,ingress -A
-  sample:
+  samples:
     - 'Skipping record shop.example.com because no hosted zone matching record DNS Name was detected'
 
 - id: external-dns-no-txt
   severity: warning
-  says:
+  patterns:
     - 'unsupported endpoint {record} TXT'
   en:
     title: the DNS provider does not support TXT records, which external-dns uses to mark its own records
@@ -2177,12 +2177,12 @@
     title: 该 DNS 服务商不支持 TXT 记录，而 external-dns 用它标记自己的记录
     why: '{record} 的记录本身会照常创建。'
     fix: 启动 external-dns 时使用 `--registry=noop` 和 `--policy=upsert-only`。
-  sample:
+  samples:
     - 'Skipping unsupported endpoint shop.example.com TXT "heritage=external-dns"'
 
 - id: watch-not-synced
   severity: critical
-  says:
+  patterns:
     - 'failed to sync *v1.{kind}: context deadline exceeded'
     - 'failed to sync *v1.{kind} after'
     - 'failed to sync cache: timed out waiting for the condition'
@@ -2194,16 +2194,16 @@
     title: 程序无法列出 {kind|所需的对象}，因此退出
     why: 其 ClusterRole 无权列出它们、缺少相应的 CRD，或 API 服务器没有应答。
     fix: 核对 ClusterRole 与它监视的对象；对 external-dns 来说是每个 `--source`。
-  sample:
+  samples:
     - 'failed to sync *v1.Ingress: context deadline exceeded'
 
 - id: metallb-no-address
   severity: critical
-  says:
+  patterns:
     - 'Failed to allocate IP for "{service}": no available IPs'
     - 'Failed to allocate IP for "{service}": no available IPs in pool {pool}'
     - 'IP allocation failed: no available IPs'
-  reason: [AllocationFailed]
+  event_reasons: [AllocationFailed]
   en:
     title: MetalLB has no free address for the Service
     why: All addresses of its IPAddressPools are given out, or no pool may be used by this Service.
@@ -2215,14 +2215,14 @@
   next:
     - kubectl get ipaddresspools -A
     - kubectl get services -A
-  sample:
+  samples:
     - 'Failed to allocate IP for "shop/web": no available IPs'
     - 'IP allocation failed: no available IPs'
 
 - id: metallb-refused
   severity: critical
-  by: [metallb, controller, speaker]
-  says:
+  programs: [metallb, controller, speaker]
+  patterns:
     - 'Failed to allocate IP for "{service}": {reason...}'
     - 'IP allocation failed: {reason...}'
     - 'parsing address pool {pool}: {reason...}'
@@ -2237,13 +2237,13 @@
     fix: 修正 Service 或 IPAddressPool。
   next:
     - kubectl get ipaddresspools -A -o yaml
-  sample:
+  samples:
     - 'Failed to allocate IP for "shop/web": requested loadBalancer IP(s) ["10.1.1.1"] does not match the ipFamily of the service'
     - 'IP allocation failed: unknown pool "prod"'
 
 - id: metallb-starting
   severity: info
-  says:
+  patterns:
     - 'controller not synced yet, cannot allocate IP'
   en:
     title: MetalLB has just started and assigns the address in a moment
@@ -2253,12 +2253,12 @@
     title: MetalLB 刚启动，稍后会分配地址
     why: 它先读取所有 Service，以免重复分配地址。
     fix: 无需处理；如果持续数分钟，请查看控制器的日志。
-  sample:
+  samples:
     - 'controller not synced yet, cannot allocate IP; will retry after sync'
 
 - id: metallb-address-not-in-pool
   severity: critical
-  says:
+  patterns:
     - 'Failed to allocate IP for "{service}": ["{address}"] is not allowed in config'
     - '"{address}" is not allowed in config'
     - 'Failed to allocate IP for "{service}": unknown pool "{address}"'
@@ -2273,12 +2273,12 @@
     fix: 将其加入 IPAddressPool，或改用已有的地址或地址池。
   next:
     - kubectl get ipaddresspools -A
-  sample:
+  samples:
     - 'Failed to allocate IP for "shop/web": ["10.0.9.9"] is not allowed in config'
 
 - id: metallb-address-shared
   severity: critical
-  says: 'can''t change sharing key for "{service}", address also in use by {others...}'
+  patterns: 'can''t change sharing key for "{service}", address also in use by {others...}'
   en:
     title: the address is already used by {others}
     why: Two Services share an address only with the same allow-shared-ip annotation, different ports, and externalTrafficPolicy Cluster or the same pods.
@@ -2289,12 +2289,12 @@
     fix: 为两个 Service 设置相同的共享键，或改用其他地址。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Failed to allocate IP for "shop/web": can''t change sharing key for "shop/web", address also in use by shop/api'
 
 - id: metallb-no-bgp
   severity: critical
-  says:
+  patterns:
     - 'failed to create BGP session'
     - 'BGP session down'
   en:
@@ -2305,12 +2305,12 @@
     title: MetalLB 与路由器之间没有 BGP 会话，外部无法获知 Service 的地址
     why: 路由器的 179 端口没有响应，或拒绝 AS 号或密码。
     fix: 对照 BGPPeer 与路由器的配置，并查看路由器日志。
-  sample:
+  samples:
     - '{"level":"warn","event":"sessionDown","msg":"BGP session down"}'
 
 - id: metallb-pools-overlap
   severity: critical
-  says: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
+  patterns: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
   en:
     title: two address pools of MetalLB overlap in {other}
     why: MetalLB keeps its old configuration until each address is in one pool only.
@@ -2319,12 +2319,12 @@
     title: MetalLB 的两个地址池在 {other} 重叠
     why: 在每个地址只属于一个地址池之前，MetalLB 沿用旧配置。
     fix: 更正地址池 {pool} 的范围。
-  sample:
+  samples:
     - 'CIDR "10.2.0.240-10.2.0.250" in pool "b" overlaps with already defined CIDR "10.2.0.240/28"'
 
 - id: metallb-nodes-excluded
   severity: critical
-  says:
+  patterns:
     - 'speaker''s node has labeled ''node.kubernetes.io/exclude-from-external-load-balancers'''
     - 'skipping should announce … no available nodes'
   en:
@@ -2337,12 +2337,12 @@
     fix: 增加工作节点，或从某个节点上删除该标签。如果集群只有控制平面节点，让 speaker 以 `--ignore-exclude-lb` 启动。
   next:
     - kubectl get nodes -l node.kubernetes.io/exclude-from-external-load-balancers
-  sample:
+  samples:
     - 'event="skipping should announce bgp" service=shop/web reason="speaker''s node has labeled ''node.kubernetes.io/exclude-from-external-load-balancers''"'
 
 - id: aws-lb-no-subnet
   severity: critical
-  says:
+  patterns:
     - 'couldn''t auto-discover subnets: {reason...}'
     - 'unable to resolve at least one subnet'
     - 'failed to ensure load balancer: could not find any suitable subnets for creating the ELB'
@@ -2358,14 +2358,14 @@
     fix: 为至少两个可用区的子网添加标签，或在 subnets 注解中指定子网。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed build model due to couldn''t auto-discover subnets: unable to resolve at least one subnet (0 match VPC and tags: [kubernetes.io/role/elb])'
     - 'Failed build model due to unable to resolve at least one subnet. Evaluated 3 subnets: 0 are tagged for other clusters, and 3 have insufficient available IP addresses'
     - 'Error syncing load balancer: failed to ensure load balancer: could not find any suitable subnets for creating the ELB'
 
 - id: aws-lb-too-few-zones
   severity: critical
-  says: 'subnets count less than minimal required count: {found} < {wanted}'
+  patterns: 'subnets count less than minimal required count: {found} < {wanted}'
   en:
     title: the AWS load balancer needs subnets in {wanted} availability zones and has {found}
     why: Only subnets with the right tag, or those that the subnets annotation names, count.
@@ -2376,12 +2376,12 @@
     fix: 为另一个可用区的子网添加标签，或将其加入注解。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed build model due to subnets count less than minimal required count: 1 < 2'
 
 - id: aws-lb-unknown-part
   severity: critical
-  says:
+  patterns:
     - 'Failed build model due to couldn''t find all security groups: {reason...}'
     - 'Failed build model due to couldn''t find all subnets, {reason...}'
   en:
@@ -2394,13 +2394,13 @@
     fix: 修正该名称。它必须位于集群所在的 VPC 中。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed build model due to couldn''t find all security groups: requested ids [sg-1, sg-2] but found [sg-1]'
 
 - id: aws-lb-group-differs
   severity: critical
-  says: 'Failed build model due to conflicting {what...}: …'
-  not: 'IngressClassParams'
+  patterns: 'Failed build model due to conflicting {what...}: …'
+  unless: 'IngressClassParams'
   en:
     title: 'Ingresses that share one AWS load balancer contradict each other: {what}'
     why: All Ingresses with the same group.name are one load balancer, which has this setting once.
@@ -2411,12 +2411,12 @@
     fix: 为它们设置相同的注解，或使用不同的 group.name。
   next:
     - kubectl get ingress -A -o yaml
-  sample:
+  samples:
     - 'Failed build model due to conflicting scheme: map[internal:{} internet-facing:{}]'
 
 - id: aws-lb-name-taken
   severity: critical
-  says: 'A load balancer with the same name ''{balancer}'' exists, but with different settings'
+  patterns: 'A load balancer with the same name ''{balancer}'' exists, but with different settings'
   en:
     title: the AWS account already has another load balancer named {balancer}
     why: A name is free only once in a region, and a load balancer made by hand, by another cluster or by an earlier installation has it.
@@ -2427,12 +2427,12 @@
     fix: 如果无人使用，将其删除；否则更换 load-balancer-name。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed deploy model due to DuplicateLoadBalancerName: A load balancer with the same name ''shop'' exists, but with different settings'
 
 - id: aws-lb-protected
   severity: warning
-  says:
+  patterns:
     - 'deletion_protection is enabled, cannot delete the ingress: {balanced}'
     - 'deletion_protection is enabled, cannot delete the service: {balanced}'
   en:
@@ -2445,12 +2445,12 @@
     fix: 如果确定要删除，将其改为 false，控制器随后会删除两者。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed cleanup due to deletion_protection is enabled, cannot delete the ingress: tea'
 
 - id: aws-lb-class-missing
   severity: critical
-  says: 'invalid ingress class: {resource} "{class}" not found'
+  patterns: 'invalid ingress class: {resource} "{class}" not found'
   en:
     title: there is no IngressClass {class}, so the Ingress gets no load balancer
     why: ingressClassName must be the name of an IngressClass of the cluster.
@@ -2461,12 +2461,12 @@
     fix: 创建该 IngressClass，或修正 ingressClassName。
   next:
     - kubectl get ingressclasses
-  sample:
+  samples:
     - 'Failed build model due to invalid ingress class: IngressClass.networking.k8s.io "alb" not found'
 
 - id: aws-controller-no-role
   severity: critical
-  says:
+  patterns:
     - 'Failed build model due to NoCredentialProviders: no valid providers in chain'
     - 'Failed build model due to … no EC2 IMDS role found'
     - 'failed to list hosted zones: … no EC2 IMDS role found'
@@ -2481,13 +2481,13 @@
     fix: 为服务账号关联角色（注解 eks.amazonaws.com/role-arn 或 EKS Pod Identity），然后重启 Pod。
   next:
     - kubectl get serviceaccounts -A -o yaml
-  sample:
+  samples:
     - 'Failed build model due to NoCredentialProviders: no valid providers in chain. Deprecated.'
     - 'failed to list hosted zones: operation error Route 53: ListHostedZones, get identity: get credentials: failed to refresh cached credentials, no EC2 IMDS role found, operation error ec2imds: GetMetadata'
 
 - id: aws-lb-no-certificate
   severity: critical
-  says:
+  patterns:
     - 'no certificate found for host: {host}'
     - 'couldn''t find certificate with matching hostnames: {host...}'
     - 'none certificate found for host: {host}'
@@ -2501,12 +2501,12 @@
     fix: 在该区域签发或导入证书，或在 alb.ingress.kubernetes.io/certificate-arn 中指定其 ARN。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed build model due to ingress: shop/web: no certificate found for host: shop.example.com'
 
 - id: aws-lb-security-group
   severity: critical
-  says:
+  patterns:
     - 'expected exactly one securityGroup tagged with {tag} for eni {eni}'
     - 'failed to ensure load balancer: Multiple tagged security groups found for instance {machine}; ensure only the k8s security group is tagged'
     - 'Multiple tagged security groups found for instance {machine}; ensure only the k8s security group is tagged'
@@ -2520,13 +2520,13 @@
     fix: 只在节点的一个安全组上保留该标签。
   next:
     - kubectl get targetgroupbindings -A
-  sample:
+  samples:
     - 'expected exactly one securityGroup tagged with kubernetes.io/cluster/shop for eni eni-0a1b2c3d, got: [sg-1 sg-2] (clusterName: shop)'
     - 'Error syncing load balancer: failed to ensure load balancer: Multiple tagged security groups found for instance i-0a1b2c3d; ensure only the k8s security group is tagged; the tagged groups were sg-1(nodes) sg-2(cluster)'
 
 - id: aws-lb-target-unhealthy
   severity: warning
-  says:
+  patterns:
     - 'Target.FailedHealthChecks'
     - 'Target.Timeout'
     - 'Target.ResponseCodeMismatch'
@@ -2538,12 +2538,12 @@
     title: AWS 负载均衡器判定 Pod 或节点不健康，不向其发送流量
     why: 健康检查的路径或端口有误，或被安全组阻止。
     fix: 先将 healthcheck 注解与程序的实际响应对照，再检查安全组。
-  sample:
+  samples:
     - 'Target.FailedHealthChecks'
 
 - id: aws-lb-pod-address
   severity: critical
-  says: 'cannot resolve pod ENI for pods: {pods...}'
+  patterns: 'cannot resolve pod ENI for pods: {pods...}'
   en:
     title: the AWS load balancer cannot reach the pods, because their addresses are not of the VPC
     why: The target type ip needs pods with addresses of the VPC, as the AWS network plugin gives them.
@@ -2552,16 +2552,16 @@
     title: AWS 负载均衡器无法访问 Pod，因为其地址不属于 VPC
     why: 目标类型 ip 要求 Pod 使用 VPC 地址，即由 AWS 网络插件分配的地址。
     fix: 将目标类型改为 instance，或使用 AWS 网络插件。
-  sample:
+  samples:
     - 'cannot resolve pod ENI for pods: [shop/web-1]'
 
 - id: lb-node-of-other-cloud
   severity: critical
-  says:
+  patterns:
     - 'missing prefix hcloud://'
     - 'providerID {id} is invalid for EC2 instances'
     - 'providerID is not specified for node'
-  not: [fargate, hyperpod]
+  unless: [fargate, hyperpod]
   en:
     title: the load balancer cannot send to the nodes, because they have no provider ID of this cloud
     why: 'The kubelet or k3s started without `--cloud-provider=external`, so the cloud controller never took over the node. An ID such as `k3s://…` comes from the controller that k3s has built in.'
@@ -2574,13 +2574,13 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
       en: the provider ID of each node
       zh: 各节点的 provider ID
-  sample:
+  samples:
     - 'Error syncing load balancer: failed to ensure load balancer: hcops/providerIDToServerID: missing prefix hcloud://: k3s://tea-1'
     - 'providerID k3s://tea-1 is invalid for EC2 instances, node: tea-1'
 
 - id: aws-lb-no-node-port
   severity: critical
-  says:
+  patterns:
     - 'minimum field value of 1, CreateTargetGroupInput.Port'
     - 'TargetGroup port is empty. When using Instance targets, your service'
     - 'service type must be either ''NodePort'' or ''LoadBalancer'''
@@ -2593,12 +2593,12 @@
     title: AWS 负载均衡器需要节点端口，而该 Service 没有
     why: 目标类型为 `instance` 时，它把请求发往节点的端口。
     fix: '在 Ingress 上设置注解 `alb.ingress.kubernetes.io/target-type: ip`，或将 Service 的类型改为 NodePort。'
-  sample:
+  samples:
     - 'Failed deploy model due to InvalidParameter: 1 validation error(s) found. - minimum field value of 1, CreateTargetGroupInput.Port.'
 
 - id: eks-webhook-address
   severity: critical
-  says: 'failed calling webhook "{webhook}": … Address is not allowed'
+  patterns: 'failed calling webhook "{webhook}": … Address is not allowed'
   en:
     title: the control plane of EKS cannot reach the webhook {webhook}
     why: It reaches only addresses of the VPC. A network plugin other than the VPC CNI gives pods other ones.
@@ -2607,12 +2607,12 @@
     title: EKS 的控制平面无法访问 Webhook {webhook}
     why: 它只能访问 VPC 的地址，而 VPC CNI 以外的网络插件会给 Pod 分配其他地址。
     fix: 为该 Webhook 的 Pod 把 `hostNetwork` 设为 true（Chart 通常有此选项），并使用节点上空闲的端口。
-  sample:
+  samples:
     - 'failed calling webhook "mtargetgroupbinding.elbv2.k8s.aws": Post "https://aws-load-balancer-webhook-service.kube-system.svc:443/mutate?timeout=10s": Address is not allowed'
 
 - id: aws-lb-no-right
   severity: critical
-  says: 'is not authorized to perform: elasticloadbalancing:{action}'
+  patterns: 'is not authorized to perform: elasticloadbalancing:{action}'
   en:
     title: 'the AWS role may not manage load balancers: {action} is refused'
     why: The IAM policy of the controller is older than the controller, or not attached to its role.
@@ -2623,12 +2623,12 @@
     fix: 附加与所装控制器版本对应的策略。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed deploy model due to AccessDenied: User: arn:aws:sts::123456789012:assumed-role/alb is not authorized to perform: elasticloadbalancing:AddTags on resource: arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/web'
 
 - id: aws-ec2-denied
   severity: critical
-  says:
+  patterns:
     - 'UnauthorizedOperation: You are not'
   en:
     title: the AWS role of this program lacks a right on EC2
@@ -2638,13 +2638,13 @@
     title: 该程序的 AWS 角色缺少 EC2 权限
     why: 具体权限见 `perform:` 之后，或在编码的消息中：可用 `aws sts decode-authorization-message` 解码。
     fix: 将该程序文档中的策略附加到其角色。没有自己的角色时，它使用节点的角色。
-  sample:
+  samples:
     - 'UnauthorizedOperation: You are not authorized to perform this operation. status code: 403, request id: 1'
 
 - id: aws-lb-failed
   severity: critical
-  rule: aws-lb-no-node-port
-  says:
+  superseded_by: aws-lb-no-node-port
+  patterns:
     - 'Failed build model due to {reason...}'
     - 'Failed deploy model due to {reason...}'
   en:
@@ -2657,12 +2657,12 @@
     fix: 修正原因中提到的注解、Service 或权限。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Failed build model due to ingress: shop/web: unsupported pathType: Regex'
 
 - id: google-lb-failed
   severity: critical
-  says:
+  patterns:
     - 'Translation failed: invalid ingress spec: {reason...}'
     - 'Error syncing to GCP: error running load balancer syncing routine: {reason...}'
     - 'Error syncing to GCP: {reason...}'
@@ -2677,13 +2677,13 @@
     fix: 修正原因中提到的 Service、注解或配额。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Translation failed: invalid ingress spec: failed to validate prefix path /tea/* due to invalid wildcard'
     - 'Error syncing to GCP: error running load balancer syncing routine: loadbalancer web does not exist: invalid ingress frontend configuration'
 
 - id: google-lb-service-type
   severity: critical
-  says: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
+  patterns: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
   en:
     title: Google's load balancer cannot reach the Service {service}, because its type is {type}
     why: Without container-native load balancing (NEG), requests come in through a port of the nodes.
@@ -2694,12 +2694,12 @@
     fix: '为该 Service 添加注解 `cloud.google.com/neg: ''{"ingress": true}''`，或将其类型改为 NodePort。'
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Translation failed: invalid ingress spec: service "shop/web" is type "ClusterIP", expected "NodePort" or "LoadBalancer" when not using NEGs'
 
 - id: google-lb-no-protocol
   severity: critical
-  says: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
+  patterns: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
   en:
     title: the Ingress allows neither HTTP nor HTTPS, so it gets no load balancer
     why: The annotation kubernetes.io/ingress.allow-http is false, and no valid certificate is there yet.
@@ -2710,12 +2710,12 @@
     fix: 先创建证书。如果由 cert-manager 通过 HTTP 验证签发，在此之前请允许 HTTP。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error syncing to GCP: error running load balancer syncing routine: loadbalancer tea does not exist: invalid configuration: both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration); your Ingress will not be able to serve any traffic'
 
 - id: google-lb-no-proxy-subnet
   severity: critical
-  says:
+  patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … An active proxy-only subnetwork is required in the same region and VPC'
     - 'An active proxy-only subnetwork is required in the same region and VPC'
   en:
@@ -2726,12 +2726,12 @@
     title: VPC 在该区域没有仅限代理的子网，而 Google 负载均衡器需要它
     why: 内部和区域级负载均衡器在该子网中运行代理。
     fix: 使用 `gcloud compute networks subnets create` 并指定 `--purpose=REGIONAL_MANAGED_PROXY --role=ACTIVE` 创建。
-  sample:
+  samples:
     - 'Error syncing to GCP: error running load balancer syncing routine: loadbalancer tea does not exist: googleapi: Error 400: Invalid value for field ''resource.target'': ''tea''. An active proxy-only subnetwork is required in the same region and VPC as the forwarding rule., invalid'
 
 - id: lb-address-unknown
   severity: critical
-  says:
+  patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … the given static IP name {address} doesn''t translate to an existing static IP'
     - 'failed to ensure load balancer: requested ip "{address}" is neither static nor assigned to the LB'
     - 'failed to ensure load balancer: {step}: cannot find public IP with IP address {address} in resource group {group}'
@@ -2745,14 +2745,14 @@
     fix: 在负载均衡器查找的位置预留该地址，或修正 Service 或 Ingress 中的名称。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error syncing to GCP: error running load balancer syncing routine: loadbalancer tea does not exist: the given static IP name shop-ip doesn''t translate to an existing static IP.'
     - 'Error syncing load balancer: failed to ensure load balancer: requested ip "192.0.2.9" is neither static nor assigned to the LB'
     - 'Error syncing load balancer: failed to ensure load balancer: findMatchedPIPByLoadBalancerIP: cannot find public IP with IP address 192.0.2.9 in resource group shop'
 
 - id: lb-address-taken
   severity: critical
-  says: 'Error syncing to GCP: error running load balancer syncing routine: … ''{address}''. Specified IP address is in-use and would result in a conflict'
+  patterns: 'Error syncing to GCP: error running load balancer syncing routine: … ''{address}''. Specified IP address is in-use and would result in a conflict'
   en:
     title: another load balancer already has the address {address}
     why: Another Ingress or Service uses it, or one that was deleted left its forwarding rule behind.
@@ -2763,12 +2763,12 @@
     fix: 用 `gcloud compute forwarding-rules list` 找到该规则，如为遗留则删除；否则预留另一个地址。
   next:
     - kubectl get ingress,services -A
-  sample:
+  samples:
     - 'Error syncing to GCP: error running load balancer syncing routine: loadbalancer tea does not exist: googleapi: Error 400: Invalid value for field ''resource.IPAddress'': ''192.0.2.9''. Specified IP address is in-use and would result in a conflict., invalid'
 
 - id: azure-lb-no-right
   severity: critical
-  says:
+  patterns:
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have authorization to perform action ''{action}'''
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have permission to perform action ''{action}'''
   en:
@@ -2781,15 +2781,15 @@
     fix: 在该处为集群的身份分配 Network Contributor（网络参与者）角色，几分钟内生效。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error syncing load balancer: failed to ensure load balancer: Retriable: false, RetryAfter: 0s, HTTPStatusCode: 403, RawError: {"error":{"code":"AuthorizationFailed","message":"The client ''x'' with object id ''x'' does not have authorization to perform action ''Microsoft.Network/virtualNetworks/subnets/read'' over scope ''/subscriptions/0''"}}'
 
 # Istio, Linkerd
 
 - id: istio-no-configuration
   severity: critical
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'config not received from XDS server (is Istiod running?)'
     - 'config not received from Pilot (is Pilot running?)'
     - 'Envoy proxy is NOT ready: cds updates: 0 successful'
@@ -2804,12 +2804,12 @@
   next:
     - kubectl get pods -n istio-system
     - kubectl logs -n istio-system deploy/istiod
-  sample:
+  samples:
     - 'Envoy proxy is NOT ready: config not received from XDS server (is Istiod running?): cds updates: 0 successful, 0 rejected; lds updates: 0 successful, 0 rejected'
 
 - id: envoy-no-control-plane
   severity: critical
-  says:
+  patterns:
     - 'gRPC config stream closed: 14, {reason...}'
   en:
     title: 'Envoy does not reach its control plane: {reason}'
@@ -2821,12 +2821,12 @@
     fix: 检查控制平面的 Pod，再检查它与该 Pod 之间的 DNS 和 NetworkPolicy。
   next:
     - kubectl get pods,services -n istio-system
-  sample:
+  samples:
     - 'StreamAggregatedResources gRPC config stream closed: 14, no healthy upstream'
 
 - id: istio-proxy-refused
   severity: critical
-  says:
+  patterns:
     - 'code = Unauthenticated desc = authentication failure'
     - 'Failed to authenticate client from {address}: {reason...}'
   en:
@@ -2839,12 +2839,12 @@
     fix: istiod 的日志会说明原因：查找“Failed to authenticate client”。重启 Pod 会得到新令牌。
   next:
     - kubectl logs -n istio-system deploy/istiod
-  sample:
+  samples:
     - 'upstream terminated with unexpected error rpc error: code = Unauthenticated desc = authentication failure'
 
 - id: istio-starting
   severity: info
-  says:
+  patterns:
     - 'Envoy proxy is NOT ready: failed to get readiness stats'
     - 'Envoy proxy is NOT ready: failed retrieving Envoy stats'
   en:
@@ -2857,12 +2857,12 @@
     fix: 请稍候。如果持续存在，请查看 istio-proxy 容器的日志。
   next:
     - kubectl logs {pod} -c istio-proxy
-  sample:
+  samples:
     - 'Envoy proxy is NOT ready: failed to get readiness stats: Get "http://127.0.0.1:15000/stats": dial tcp 127.0.0.1:15000: connect: connection refused'
 
 - id: istio-install-waits
   severity: critical
-  says: '✘ {part...} encountered an error: failed to wait for resource: resources not ready after {time}'
+  patterns: '✘ {part...} encountered an error: failed to wait for resource: resources not ready after {time}'
   en:
     title: 'a part of Istio did not become ready: {part}'
     why: Its pod has no node, cannot pull its image, or gets no configuration from istiod.
@@ -2873,11 +2873,11 @@
     fix: 查看 istio-system 中的 Pod，解决其中的问题后重新安装。
   next:
     - kubectl describe pods -n istio-system
-  sample: '✘ Ingress gateways encountered an error: failed to wait for resource: resources not ready after 5m0s: timed out waiting for the condition'
+  samples: '✘ Ingress gateways encountered an error: failed to wait for resource: resources not ready after 5m0s: timed out waiting for the condition'
 
 - id: istio-configuration-rejected
   severity: critical
-  says:
+  patterns:
     - 'config received from XDS server, but was rejected'
     - 'ACK ERROR {proxy}'
     - 'gRPC config for {type} rejected: {reason...}'
@@ -2893,13 +2893,13 @@
   next:
     - kubectl get envoyfilters -A
     - kubectl logs -n istio-system deploy/istiod
-  sample:
+  samples:
     - 'Envoy proxy is NOT ready: config received from XDS server, but was rejected: cds updates: 1 successful, 0 rejected; lds updates: 0 successful, 1 rejected'
     - 'gRPC config for type.googleapis.com/envoy.config.listener.v3.Listener rejected: Error adding/updating listener(s) 0.0.0.0_8443'
 
 - id: istio-no-certificate
   severity: critical
-  says:
+  patterns:
     - 'failed to warm certificate: {reason...}'
     - 'failed to generate workload certificate: {reason...}'
     - 'create certificate: rpc error: {reason...}'
@@ -2914,12 +2914,12 @@
     fix: 检查 istiod 的 Pod，再检查该 Pod 能否访问 15012 端口。
   next:
     - kubectl get pods,services -n istio-system
-  sample:
+  samples:
     - 'failed to warm certificate: failed to generate workload certificate: create certificate: rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp 10.96.8.20:15012: connect: connection refused"'
 
 - id: istio-node-not-ready
   severity: critical
-  says: 'iptables validation failed; workload is not ready for Istio'
+  patterns: 'iptables validation failed; workload is not ready for Istio'
   en:
     title: the pod started before Istio's network plugin was ready on its node
     why: So its traffic is not led through the sidecar, and it refuses to run.
@@ -2928,12 +2928,12 @@
     title: Pod 启动时，所在节点上的 Istio 网络插件尚未就绪
     why: 因此其流量不经过 Sidecar，Pod 拒绝运行。
     fix: 删除该 Pod。如果新的 Pod 仍然失败，检查该节点上的 istio-cni-node。
-  sample:
+  samples:
     - 'Failed to start istio-validation: iptables validation failed; workload is not ready for Istio.'
 
 - id: istio-access-denied
   severity: critical
-  says:
+  patterns:
     - 'RBAC: access denied'
     - 'rbac_access_denied_matched_policy['
   en:
@@ -2946,12 +2946,12 @@
     fix: 在策略的规则中加入调用方的 ServiceAccount 或命名空间。
   next:
     - kubectl get authorizationpolicies -A
-  sample:
+  samples:
     - 'RBAC: access denied'
 
 - id: istio-tunnel-blocked
   severity: critical
-  says: 'maybe a NetworkPolicy is blocking HBONE port 15008'
+  patterns: 'maybe a NetworkPolicy is blocking HBONE port 15008'
   en:
     title: a NetworkPolicy or firewall seems to block port 15008, through which ambient pods talk
     why: ztunnel sends all traffic of the mesh to this port of the other pod, whatever port the program uses.
@@ -2962,12 +2962,12 @@
     fix: 在这些 Pod 的 NetworkPolicy 中以及节点之间放行 TCP 15008。
   next:
     - kubectl get networkpolicies -A
-  sample:
+  samples:
     - 'error="connection timed out, maybe a NetworkPolicy is blocking HBONE port 15008: deadline has elapsed"'
 
 - id: istio-token-refused
   severity: warning
-  says:
+  patterns:
     - 'Jwt is missing'
     - 'Jwt is expired'
     - 'Jwt issuer is not configured'
@@ -2984,12 +2984,12 @@
     fix: 获取新令牌，并将其签发者与 RequestAuthentication 的 issuer 和 jwksUri 核对。
   next:
     - kubectl get requestauthentications -A
-  sample:
+  samples:
     - 'Jwt is expired'
 
 - id: istio-analyze-missing
   severity: warning
-  says: '[IST0101] ({what...}) Referenced {kind} not found: "{reference}"'
+  patterns: '[IST0101] ({what...}) Referenced {kind} not found: "{reference}"'
   en:
     title: the mesh configuration names {reference}, which does not exist
     why: The route or rule has no effect until the {kind} exists.
@@ -3000,12 +3000,12 @@
     fix: 创建该对象或修正名称。其他命名空间中的名称必须写全称。
   next:
     - kubectl get gateways.networking.istio.io,virtualservices,destinationrules -A
-  sample:
+  samples:
     - 'Error [IST0101] (VirtualService shop/web) Referenced gateway not found: "web-gateway"'
 
 - id: istio-analyze-finding
   severity: warning
-  says:
+  patterns:
     - 'Error [IST{code}] ({thing...}) {finding...}'
     - 'Warning [IST{code}] ({thing...}) {finding...}'
   en:
@@ -3016,12 +3016,12 @@
     title: Istio 配置问题：{finding}
     why: '`istioctl analyze` 针对 {thing} 的结论。'
     fix: IST{code} 的说明见 https://istio.io/latest/zh/docs/reference/config/analysis/。
-  sample:
+  samples:
     - 'Warning [IST0132] (VirtualService shop/web) one or more host [shop.example.com] defined in VirtualService shop/web not found in Gateway shop/gw.'
 
 - id: linkerd-no-identity
   severity: critical
-  says:
+  patterns:
     - 'Failed to obtain identity error='
     - 'linkerd_proxy_identity_client::certify: Failed to obtain identity'
     - 'Failed to certify identity'
@@ -3037,13 +3037,13 @@
     fix: 运行 `linkerd check`，它会指出过期的证书。
   next:
     - kubectl get pods -n linkerd
-  sample:
+  samples:
     - 'WARN ThreadId(01) linkerd_app: Waiting for identity to be initialized...'
     - 'Failed to obtain identity error=status: Unavailable'
 
 - id: linkerd-certificate-expired
   severity: critical
-  says:
+  patterns:
     - '{certificate} not valid anymore. Expired on {date}'
     - 'issuer certificate is not valid anymore. Expired on {date}'
   en:
@@ -3054,13 +3054,13 @@
     title: Linkerd 的证书已于 {date} 过期：{certificate|签发者证书}
     why: 新的代理得不到证书，运行中的代理也会在一天内失去证书。
     fix: 按 `linkerd check` 给出的链接更新证书，然后重启控制平面和网格中的 Pod。信任锚（根证书）过期时，必须连同签发者证书一起更换。
-  sample:
+  samples:
     - 'issuer certificate is not valid anymore. Expired on 2026-02-19T09:21:08Z'
     - '* 1996079417 identity.linkerd.cluster.local not valid anymore. Expired on 2026-02-19T13:08:18Z'
 
 - id: linkerd-request-refused
   severity: critical
-  says:
+  patterns:
     - 'unauthorized request on route'
     - 'linkerd_app_inbound::policy::http: Request denied'
     - 'linkerd_app_inbound::policy::tcp: Connection denied'
@@ -3074,12 +3074,12 @@
     fix: 在 AuthorizationPolicy 中允许调用方的 ServiceAccount。
   next:
     - kubectl get servers,authorizationpolicies -A
-  sample:
+  samples:
     - 'unauthorized request on route'
 
 - id: linkerd-fail-fast
   severity: critical
-  says: 'service in fail-fast'
+  patterns: 'service in fail-fast'
   en:
     title: the Linkerd proxy finds no endpoint that answers, so requests fail at once
     why: The pods behind the Service are not ready or overloaded, or their proxies do not answer.
@@ -3088,12 +3088,12 @@
     title: Linkerd 代理找不到有响应的端点，请求立即失败
     why: Service 后端的 Pod 未就绪或过载，或其代理没有响应。
     fix: 检查该行所示 Service 的端点及其 Pod 的代理。
-  sample:
+  samples:
     - 'linkerd_app_outbound: HTTP Logical service in fail-fast'
 
 - id: linkerd-part-not-ready
   severity: critical
-  says:
+  patterns:
     - 'The "{pod}" pod''s "{container}" container is not ready'
     - 'pod/{pod} container {container} is not ready'
     - 'No running pods for "{container}"'
@@ -3107,7 +3107,7 @@
     fix: 查看其日志；其描述中的探针说明了失败之处。
   next:
     - kubectl get pods -n linkerd
-  sample:
+  samples:
     - 'The "linkerd-controller-5d8f" pod''s "linkerd-proxy" container is not ready'
     - 'pod/linkerd-destination-5d8f container linkerd-proxy is not ready'
 
@@ -3115,7 +3115,7 @@
 
 - id: oauth2-proxy-cookie-secret
   severity: critical
-  says: 'must be 16, 24, or 32 bytes to create an AES cipher, but is {length} bytes'
+  patterns: 'must be 16, 24, or 32 bytes to create an AES cipher, but is {length} bytes'
   en:
     title: the cookie secret of oauth2-proxy has {length} bytes, not 16, 24 or 32
     why: Mostly a line break or another round of base64 got into the Secret.
@@ -3126,12 +3126,12 @@
     fix: 用 `openssl rand -base64 32 | tr -- '+/' '-_'` 重新生成，保存时不要带换行符。
   next:
     - kubectl logs {pod} --previous
-  sample:
+  samples:
     - 'cookie_secret must be 16, 24, or 32 bytes to create an AES cipher, but is 45 bytes'
 
 - id: oidc-issuer-differs
   severity: critical
-  says:
+  patterns:
     - 'issuer did not match the issuer returned by provider, expected "{expected}" got "{got}"'
     - 'issuer URL provided to client ("{expected}") did not match the issuer URL returned by provider ("{got}")'
   en:
@@ -3144,12 +3144,12 @@
     fix: 将签发者 URL 设为 {got}。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'oidc: issuer did not match the issuer returned by provider, expected "https://login.example.com" got "https://login.example.com/"'
 
 - id: oidc-client-refused
   severity: critical
-  says:
+  patterns:
     - 'Error redeeming code during OAuth2 callback: {reason...}'
     - '"error":"invalid_client"'
     - '"error":"unauthorized_client"'
@@ -3164,12 +3164,12 @@
     fix: 将这三项与登录服务器上的登记信息核对。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'Error redeeming code during OAuth2 callback: token exchange failed: oauth2: "invalid_client"'
 
 - id: oauth2-proxy-user-refused
   severity: warning
-  says:
+  patterns:
     - 'Invalid authentication via OAuth2: unauthorized'
     - 'email in id_token ({email}) isn''t verified'
   en:
@@ -3182,5 +3182,5 @@
     fix: 将域名加入 --email-domain，或将用户组加入 --allowed-group。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - '[AuthFailure] Invalid authentication via OAuth2: unauthorized'

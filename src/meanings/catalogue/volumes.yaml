@@ -5,8 +5,8 @@
 
 - id: mount-secret-missing
   severity: critical
-  rule: mount-missing-secret-cm
-  says:
+  superseded_by: mount-missing-secret-cm
+  patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … secret "{secret}" not found'
     - 'MountVolume.SetUp failed for volume "{volume}" : … secrets "{secret}" not found'
     - 'MountVolume.SetUp failed for volume "{volume}" : secret "{secret}" not found'
@@ -20,13 +20,13 @@
     fix: 在该命名空间中创建 Secret {secret}，或在工作负载中修正名称。
   next:
     - kubectl get secrets{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "tls" : secret "web-tls" not found'
 
 - id: mount-configmap-missing
   severity: critical
-  rule: mount-missing-secret-cm
-  says:
+  superseded_by: mount-missing-secret-cm
+  patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … configmap "{configmap}" not found'
     - 'MountVolume.SetUp failed for volume "{volume}" : … configmaps "{configmap}" not found'
     - 'MountVolume.SetUp failed for volume "{volume}" : configmap "{configmap}" not found'
@@ -40,12 +40,12 @@
     fix: 在该命名空间中创建 ConfigMap {configmap}，或在工作负载中修正名称。
   next:
     - kubectl get configmaps{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "config" : configmap "web-config" not found'
 
 - id: mount-key-missing
   severity: critical
-  says:
+  patterns:
     - 'references non-existent secret key: {key}'
     - 'references non-existent config key: {key}'
   en:
@@ -59,13 +59,13 @@
   next:
     - kubectl describe {object}
     - kubectl describe configmaps{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "config" : configmap references non-existent config key: app.yaml'
     - 'MountVolume.SetUp failed for volume "tls" : references non-existent secret key: tls.crt'
 
 - id: mount-object-not-registered
   severity: harmless
-  says:
+  patterns:
     - 'object "{namespace}"/"{object_name}" not registered'
   en:
     title: 'harmless: the kubelet no longer watches {object_name} for a pod that has ended'
@@ -75,12 +75,12 @@
     title: 无害：Pod 已结束，kubelet 不再监视 {object_name}
     why: Pod 刚结束或 kubelet 刚重启时属于正常。
     fix: 无需处理，除非几分钟后 Pod 仍在等待。
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "kube-api-access-7k2xq" : object "shop"/"kube-root-ca.crt" not registered'
 
 - id: mount-cache-not-synced
   severity: info
-  says:
+  patterns:
     - 'failed to sync configmap cache: timed out waiting for the condition'
     - 'failed to sync secret cache: timed out waiting for the condition'
   en:
@@ -93,12 +93,12 @@
     fix: 如果 Pod 已经运行，则无需处理。否则请检查节点及其 kubelet 的日志。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "config" : failed to sync configmap cache: timed out waiting for the condition'
 
 - id: mount-service-account-missing
   severity: critical
-  says:
+  patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … failed to fetch token: serviceaccounts "{account}" not found'
     - 'failed to fetch token: serviceaccounts "{account}" not found'
   en:
@@ -111,12 +111,12 @@
     fix: 重新创建 ServiceAccount {account}，或在工作负载中指定其他账号。
   next:
     - kubectl get serviceaccounts{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "kube-api-access-7k2xq" : failed to fetch token: serviceaccounts "shop-web" not found'
 
 - id: mount-local-path-missing
   severity: critical
-  says:
+  patterns:
     - 'MountVolume.NewMounter initialization failed for volume "{volume}" : path "{path}" does not exist'
   en:
     title: the directory {path} of the local volume {volume} does not exist on this node
@@ -128,12 +128,12 @@
     fix: 在节点上创建该目录或挂载磁盘。如果数据在其他节点上，请修正节点亲和性。
   next:
     - kubectl describe pv {volume}
-  sample:
+  samples:
     - 'MountVolume.NewMounter initialization failed for volume "data-1" : path "/mnt/disks/data" does not exist'
 
 - id: mount-host-read-only
   severity: critical
-  says: 'MountVolume.SetUp failed for volume "{volume}" : mkdir {path}: read-only file system'
+  patterns: 'MountVolume.SetUp failed for volume "{volume}" : mkdir {path}: read-only file system'
   en:
     title: the node cannot create {path}, because its own file system is read-only there
     why: Systems such as Talos or Container-Optimized OS let only a few directories be written. On others the disk may have had errors.
@@ -146,12 +146,12 @@
     - run: kubectl get nodes -o wide
       en: which system each node runs
       zh: 各节点的操作系统
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "photos" : mkdir /srv/photos: read-only file system'
 
 - id: mount-host-socket-missing
   severity: critical
-  says:
+  patterns:
     - 'hostPath type check failed: /var/run/docker.sock is not a {kind...}'
     - 'hostPath type check failed: /run/docker.sock is not a {kind...}'
   en:
@@ -166,12 +166,12 @@
     - run: kubectl get nodes -o wide
       en: which runtime each node has
       zh: 各节点的容器运行时
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "docker-sock" : hostPath type check failed: /var/run/docker.sock is not a socket file'
 
 - id: mount-host-path-type
   severity: critical
-  says:
+  patterns:
     - 'hostPath type check failed: {path} is not a {kind...}'
   en:
     title: '{path} on the node does not exist, or is not a {kind}'
@@ -185,14 +185,14 @@
     - node: ls -ld {path}
       en: what is there on the node
       zh: 节点上的实际情况
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "certs" : hostPath type check failed: /etc/shop/certs is not a directory'
 
 # The claim is not ready.
 
 - id: mount-claim-not-bound
   severity: critical
-  says:
+  patterns:
     - 'Unable to attach or mount volumes: … error processing PVC {claim}: PVC is not bound'
     - 'error processing PVC {claim}: PVC is not bound'
   en:
@@ -206,12 +206,12 @@
   next:
     - kubectl get pvc{in}
     - kubectl describe pvc{in}
-  sample:
+  samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: PVC is not bound'
 
 - id: mount-claim-being-deleted
   severity: critical
-  says:
+  patterns:
     - 'Unable to attach or mount volumes: … error processing PVC {claim}: PVC is being deleted'
     - 'error processing PVC {claim}: PVC is being deleted'
   en:
@@ -225,12 +225,12 @@
   next:
     - kubectl get pvc{in}
     - kubectl get pv
-  sample:
+  samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: PVC is being deleted'
 
 - id: mount-volume-mode
   severity: critical
-  says:
+  patterns:
     - 'volume {volume} has volumeMode Block, but is specified in volumeMounts'
     - 'volume {volume} has volumeMode Filesystem, but is specified in volumeDevices'
   en:
@@ -245,13 +245,13 @@
     - run: kubectl get pvc{in} -o custom-columns=NAME:.metadata.name,MODE:.spec.volumeMode
       en: the mode of each claim
       zh: 各 PVC 的模式
-  sample:
+  samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: volume data has volumeMode Block, but is specified in volumeMounts'
 
 - id: claim-no-class
   severity: critical
-  rule: pvc-pending-no-class
-  says:
+  superseded_by: pvc-pending-no-class
+  patterns:
     - 'no persistent volumes available for this claim and no storage class is set'
     - 'no persistent volumes available for this claim'
   en:
@@ -265,12 +265,12 @@
   next:
     - kubectl get storageclass
     - kubectl get pv
-  sample:
+  samples:
     - 'no persistent volumes available for this claim and no storage class is set'
 
 - id: default-class-missing
   severity: critical
-  says: 'Default StorageClass was not found'
+  patterns: 'Default StorageClass was not found'
   en:
     title: the cluster has no default StorageClass, which this installation needs
     why: Its claims name no class, so nothing would create their volumes.
@@ -283,13 +283,13 @@
     - run: kubectl get storageclass
       en: which classes there are; the default is marked
       zh: 已有的 StorageClass（默认的带有标记）
-  sample:
+  samples:
     - '"msg": "Default StorageClass was not found !"'
 
 - id: claim-class-missing
   severity: critical
-  rule: pvc-pending-class-missing
-  says:
+  superseded_by: pvc-pending-class-missing
+  patterns:
     - 'storageclass.storage.k8s.io "{class}" not found'
     - 'storageclasses.storage.k8s.io "{class}" not found'
     - 'storageClass "{class}" not found'
@@ -303,12 +303,12 @@
     fix: 创建该类，或以已有的类重新创建 PVC。PVC 的类无法更改。
   next:
     - kubectl get storageclass
-  sample:
+  samples:
     - 'storageclass.storage.k8s.io "fast" not found'
 
 - id: claim-waits-for-pod
   severity: harmless
-  says:
+  patterns:
     - 'waiting for first consumer to be created before binding'
     - 'waiting for pod {pod} to be scheduled'
     - 'missing volume.kubernetes.io/selected-node annotation'
@@ -320,13 +320,13 @@
     title: 正常：使用该 PVC 的 Pod 被调度后才会创建卷
     why: StorageClass 设置了 WaitForFirstConsumer，以便在 Pod 所在的位置创建卷。
     fix: 无需处理。如果使用它的 Pod 也处于 Pending，请查看该 Pod 的事件。
-  sample:
+  samples:
     - 'waiting for first consumer to be created before binding'
 
 - id: claim-waits-for-provisioner
   severity: warning
-  rule: pvc-provisioner-absent pvc-provisioning-failed
-  says:
+  superseded_by: [pvc-provisioner-absent, pvc-provisioning-failed]
+  patterns:
     - "Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually"
     - 'waiting for a volume to be created, either by external provisioner "{provisioner}" or manually'
   en:
@@ -340,13 +340,13 @@
   next:
     - kubectl get pods -A
     - kubectl get csidrivers
-  sample:
+  samples:
     - "Waiting for a volume to be created either by the external provisioner 'ebs.csi.aws.com' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
     - 'waiting for a volume to be created, either by external provisioner "nfs.csi.k8s.io" or manually created by system administrator'
 
 - id: claim-volume-mismatch
   severity: critical
-  says:
+  patterns:
     - 'Cannot bind to requested volume "{volume}": {reason...}'
   en:
     title: 'the claim does not fit the volume {volume}: {reason}'
@@ -358,12 +358,12 @@
     fix: 按该卷的属性重新创建 PVC。如果卷没有类，请把 storageClassName 写为空字符串。
   next:
     - kubectl describe pv {volume}
-  sample:
+  samples:
     - 'Cannot bind to requested volume "data-1": storageClassName does not match'
 
 - id: claim-volume-taken
   severity: critical
-  says:
+  patterns:
     - 'volume "{volume}" already bound to a different claim'
   en:
     title: the volume {volume} belongs to another claim
@@ -375,13 +375,13 @@
     fix: 查看哪个 PVC 占用了它。确认不再需要其数据后再释放，或指定其他卷。
   next:
     - kubectl get pv {volume}
-  sample:
+  samples:
     - 'volume "data-1" already bound to a different claim.'
 
 - id: claim-lost-volume
   severity: critical
-  rule: pvc-lost
-  says:
+  superseded_by: pvc-lost
+  patterns:
     - 'Bound claim has lost its PersistentVolume'
     - 'Bound claim has lost reference to PersistentVolume'
     - 'Two claims are bound to the same volume, this one is bound incorrectly'
@@ -395,12 +395,12 @@
     fix: 如果磁盘仍在存储系统中，请为它创建 PersistentVolume，并新建指定该卷的 PVC；否则从备份恢复。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'Bound claim has lost its PersistentVolume. Data on the volume is lost!'
 
 - id: claim-no-topology
   severity: critical
-  says:
+  patterns:
     - 'no topology key found on CSINode {node}'
     - 'no topology key found for node {node}'
     - 'error generating accessibility requirements: no available topology found'
@@ -418,12 +418,12 @@
       en: how many drivers each node has
       zh: 各节点的驱动数量
     - kubectl get daemonsets -A
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gp3": error generating accessibility requirements: no topology key found on CSINode node-1'
 
 - id: provisioner-too-old
   severity: critical
-  says: "selfLink was empty, can't make reference"
+  patterns: "selfLink was empty, can't make reference"
   en:
     title: the provisioner is too old for this Kubernetes release, so it creates no volumes
     why: It relies on the field selfLink, which Kubernetes no longer fills since release 1.20.
@@ -436,12 +436,12 @@
     - run: kubectl get deployments -A -o wide
       en: which image the provisioner has
       zh: 制备器使用的镜像
-  sample:
+  samples:
     - 'provision "default/data" class "nfs": unexpected error getting claim reference: selfLink was empty, can''t make reference'
 
 - id: claim-access-mode
   severity: critical
-  says:
+  patterns:
     - 'Volume capabilities {mode...} not supported. Only AccessModes'
     - 'only supports ReadWriteOnce and ReadWriteOncePod'
     - 'Only support ReadWriteOnce access mode'
@@ -463,13 +463,13 @@
   next:
     - kubectl get pvc{in}
     - kubectl get storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gp3": rpc error: code = InvalidArgument desc = Volume capabilities MULTI_NODE_MULTI_WRITER not supported. Only AccessModes [ReadWriteOnce] supported.'
     - 'failed to provision volume with StorageClass "local-path": NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes'
 
 - id: claim-class-binds-too-early
   severity: critical
-  says:
+  patterns:
     - 'provision volume … configuration error, no node was specified'
     - 'configuration error, no node was specified'
   en:
@@ -484,12 +484,12 @@
     - run: kubectl get storageclass
       en: the binding mode of each class
       zh: 各存储类的绑定模式
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "local": configuration error, no node was specified'
 
 - id: claim-node-gone
   severity: critical
-  says: 'failed to get target node: nodes "{machine}" not found'
+  patterns: 'failed to get target node: nodes "{machine}" not found'
   en:
     title: its volume was to be created for the node {machine}, which no longer exists
     why: The scheduler had chosen this node for the pod before the node was removed. The claim still names it.
@@ -500,12 +500,12 @@
     fix: 删除 PVC 上的注解 `volume.kubernetes.io/selected-node`，调度器便会重新选择节点。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'failed to get target node: nodes "spot-7" not found'
 
 - id: claim-parameter-missing
   severity: critical
-  says:
+  patterns:
     - 'provision volume … desc = {parameter} is a required parameter'
     - 'provision volume … desc = missing required parameter {parameter}'
     - 'MountVolume.… "{volume}" : … desc = {parameter} is a required parameter'
@@ -520,13 +520,13 @@
     fix: 添加该参数。StorageClass 的参数无法修改，请删除后重新创建。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "reports": rpc error: code = InvalidArgument desc = server is a required parameter'
     - 'MountVolume.MountDevice failed for volume "scans" : rpc error: code = Internal desc = missing required field monitors'
 
 - id: claim-parameter-refused
   severity: critical
-  says:
+  patterns:
     - 'provision volume … invalid parameter {parameter} in storage class'
     - 'provision volume … InvalidParameterCombination: {reason...}'
     - 'provision volume … InvalidParameterValue: {reason...}'
@@ -541,12 +541,12 @@
     fix: 以正确的容量重新创建 PVC，或删除 StorageClass 并以其他参数重新创建。
   next:
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "fast": rpc error: code = InvalidArgument desc = api error InvalidParameterCombination: iops does not go with this type of disk.'
 
 - id: claim-selector
   severity: critical
-  says:
+  patterns:
     - 'claim.Spec.Selector is not supported'
     - 'claim Selector is not supported'
   en:
@@ -559,12 +559,12 @@
     fix: 去掉 `selector` 后重新创建 PVC。要使用已有的卷，请使 PVC 的 storageClassName 与该卷一致。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "local": claim.Spec.Selector is not supported'
 
 - id: claim-still-creating
   severity: warning
-  says: 'provision volume … Volume {volume} not ready, current state: CREATING'
+  patterns: 'provision volume … Volume {volume} not ready, current state: CREATING'
   en:
     title: the cloud is still creating the volume; the driver asks again
     why: Shared file systems such as Filestore or FSx take some minutes.
@@ -575,12 +575,12 @@
     fix: 请等待。如果超过半小时，请在云平台控制台中查看该文件系统。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "shared": rpc error: code = DeadlineExceeded desc = Volume pvc-3f6b1c9e not ready, current state: CREATING'
 
 - id: claim-refused
   severity: critical
-  says:
+  patterns:
     - 'provision volume … "{class}": {reason...}'
     - 'provision volume … ": … desc = {reason...}'
     - 'provision volume … "{class}"'
@@ -597,12 +597,12 @@
     - run: kubectl get pods -A
       en: the pod of the driver's controller, for its log
       zh: 驱动控制器的 Pod，以便查看日志
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "rook-cephfs": rpc error: code = InvalidArgument desc = volume not found: failed to get pool: filesystem not found'
 
 - id: claim-too-few-zones
   severity: critical
-  says: 'need {wanted} zones from topology, only got {count} unique zones'
+  patterns: 'need {wanted} zones from topology, only got {count} unique zones'
   en:
     title: 'the disk is to be copied to {wanted} zones, but the driver may choose from only {count}'
     why: It counts only the zones that have nodes and that `allowedTopologies` of the StorageClass admits.
@@ -615,12 +615,12 @@
     - run: kubectl get nodes -L topology.kubernetes.io/zone
       en: the zone of each node
       zh: 各节点所在的可用区
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "twin": rpc error: code = InvalidArgument desc = failed to pick zones from topology: need 2 zones from topology, only got 1 unique zones'
 
 - id: storage-class-unchangeable
   severity: warning
-  says: 'StorageClass "{class}" is invalid: … updates to … are forbidden'
+  patterns: 'StorageClass "{class}" is invalid: … updates to … are forbidden'
   en:
     title: the StorageClass {class} was not changed, because its settings are fixed when it is created
     why: This holds for the provisioner, the parameters, the reclaim policy and the binding mode.
@@ -631,12 +631,12 @@
     fix: 删除该类并重新创建。已有的卷不受影响，仍保留原来的设置。
   next:
     - kubectl describe storageclass {class}
-  sample:
+  samples:
     - 'The StorageClass "fast" is invalid: parameters: Forbidden: updates to parameters are forbidden.'
 
 - id: claim-storage-full
   severity: critical
-  says:
+  patterns:
     - 'provision volume … code = ResourceExhausted desc = {reason...}'
     - 'provision volume … LimitExceeded: {reason...}'
     - 'provision volume … quota exceeded'
@@ -645,7 +645,7 @@
     - 'provision volume … insufficient space'
     - 'provision volume … not enough space'
     - 'provision volume … no space left on device'
-  not: [RequestLimit, rate limit]
+  unless: [RequestLimit, rate limit]
   en:
     title: no volume can be created, because the storage is full or a limit is reached
     why: 'The driver reached the storage, which refuses more: {reason|see the message}.'
@@ -658,17 +658,17 @@
     - run: kubectl get pv
       en: which volumes there are, and which are no longer claimed
       zh: 现有的卷，以及哪些已不再被使用
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "local": rpc error: code = ResourceExhausted desc = 3 of 3 volumes in use'
 
 - id: claim-storage-denied
   severity: critical
-  says:
+  patterns:
     - 'provision volume … code = PermissionDenied desc = {reason...}'
     - 'provision volume … code = Unauthenticated desc = {reason...}'
     - 'provision volume … AccessDenied: {reason...}'
     - 'provision volume … Error 403: {reason...}'
-  not: [rate limit]
+  unless: [rate limit]
   en:
     title: the storage does not let its driver create the volume
     why: 'The account of the driver lacks a permission, or its credentials are wrong: {reason|see the message}.'
@@ -681,12 +681,12 @@
     - run: kubectl get pods -A
       en: the pod of the driver's controller, for its log
       zh: 驱动控制器的 Pod，以便查看日志
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "nas": rpc error: code = PermissionDenied desc = role viewer may not create shares'
 
 - id: claim-storage-silent
   severity: critical
-  says:
+  patterns:
     - 'provision volume … "{class}": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   en:
     title: no volume is created, because the storage behind {class} does not answer in time
@@ -700,12 +700,12 @@
     - run: kubectl get pods -A
       en: the pod of the driver's controller, for its log
       zh: 驱动控制器的 Pod，以便查看日志
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "fast": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 - id: volume-storage-unreachable
   severity: critical
-  says:
+  patterns:
     - 'provision volume … dial tcp {address}: i/o timeout'
     - 'provision volume … dial tcp {address}: connect: {reason...}'
     - 'AttachVolume.… dial tcp {address}: i/o timeout'
@@ -724,12 +724,12 @@
     - run: kubectl get svc,pods -A -o wide
       en: whose address it is
       zh: 该地址属于谁
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "jiva": Get http://10.96.0.46:5656/latest/volumes/pvc-3f6b1c9e: dial tcp 10.96.0.46:5656: i/o timeout'
 
 - id: claim-driver-secret-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to provision volume with StorageClass … error getting secret {secret} in namespace {of}: {reason...}'
     - 'resize volume … error getting secret {secret} in namespace {of}: {reason...}'
     - 'fetching NodeStageSecretRef {of}/{secret} failed: … with error: {reason...}'
@@ -745,7 +745,7 @@
   next:
     - kubectl get secrets -n {of}
     - kubectl describe storageclass
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "rook-ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
     - 'MountVolume.MountDevice failed for volume "scans" : fetching NodeStageSecretRef shop/share-login failed: kubernetes.io/csi: failed to find the secret share-login in the namespace shop with error: secrets "share-login" not found'
 
@@ -753,8 +753,8 @@
 
 - id: attach-still-in-use
   severity: critical
-  rule: volume-multi-attach
-  says:
+  superseded_by: volume-multi-attach
+  patterns:
     - 'Multi-Attach error for volume "{volume}" Volume is already used by pod(s) {pods...}'
     - 'Multi-Attach error for volume "{volume}" Volume is already used by {pods...}'
     - 'Volume is already used by pod(s) {pods...}'
@@ -768,13 +768,13 @@
     fix: 使用此类磁盘的 Deployment 应采用 Recreate 更新策略。要立即继续，请让旧 Pod 结束。
   next:
     - kubectl get pods{all} -o wide
-  sample:
+  samples:
     - 'Multi-Attach error for volume "pvc-3f6b1c9e" Volume is already used by pod(s) web-7d4b9c6f5-8kq2m'
 
 - id: attach-held-by-old-node
   severity: critical
-  rule: volume-multi-attach
-  says:
+  superseded_by: volume-multi-attach
+  patterns:
     - 'Multi-Attach error for volume "{volume}" Volume is already exclusively attached to one node'
     - 'Volume is already exclusively attached to one node'
     - 'Multi-Attach error'
@@ -792,12 +792,12 @@
       en: which node holds the disk
       zh: 哪个节点占用了磁盘
     - kubectl get nodes
-  sample:
+  samples:
     - "Multi-Attach error for volume \"pvc-3f6b1c9e\" Volume is already exclusively attached to one node and can't be attached to another"
 
 - id: attach-driver-silent
   severity: critical
-  says:
+  patterns:
     - 'timed out waiting for external-attacher of {driver} CSI driver to attach volume {disk}'
     - 'attachment timeout for volume {disk}'
     - 'WaitForAttach failed … timed out'
@@ -812,12 +812,12 @@
   next:
     - kubectl get pods -A
     - kubectl describe volumeattachments
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-3f6b1c9e" : timed out waiting for external-attacher of ebs.csi.aws.com CSI driver to attach volume vol-0a1b2c3d4e5f67890'
 
 - id: attach-machine-gone
   severity: critical
-  says:
+  patterns:
     - 'AttachVolume.… "{volume}" : … desc = Instance "{machine}" not found'
     - 'AttachVolume.… failed to get azure instance id for node "{machine}" (instance not found)'
     - 'AttachVolume.… "{volume}" : … InvalidInstanceID.NotFound'
@@ -833,13 +833,13 @@
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
       en: which machine each node is
       zh: 各节点对应的机器
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-2" : rpc error: code = NotFound desc = failed to get azure instance id for node "node-2" (instance not found)'
     - 'AttachVolume.Attach failed for volume "pvc-2" : rpc error: code = NotFound desc = Instance "i-0a1b2c" not found'
 
 - id: detach-failed
   severity: warning
-  says:
+  patterns:
     - 'DetachVolume.Detach failed for volume "{volume}" … on node "{machine}" : {reason...}'
     - 'DetachVolume.Detach failed for volume "{volume}" … on node "{machine}" : … desc = {reason...}'
   en:
@@ -852,12 +852,12 @@
     fix: 消除该原因，Kubernetes 会自动重试。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'DetachVolume.Detach failed for volume "pvc-2" (UniqueName: "kubernetes.io/csi/disks.example^d-2") on node "node-2" : rpc error: code = Internal desc = shelf 4 is locked'
 
 - id: attach-being-undone
   severity: warning
-  says:
+  patterns:
     - 'volume attachment is being deleted'
     - 'volume attachment has been deleted'
   en:
@@ -870,12 +870,12 @@
     fix: 等待两分钟；若仍未恢复，请查看驱动中 csi-attacher 容器的日志。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-3f6b1c9e" : volume attachment is being deleted'
 
 - id: attach-volume-being-deleted
   severity: critical
-  says: 'AttachVolume.… PersistentVolume "{volume}" is marked for deletion'
+  patterns: 'AttachVolume.… PersistentVolume "{volume}" is marked for deletion'
   en:
     title: somebody has deleted the PersistentVolume {volume}, so it is no longer attached
     why: It remains only until its claim is gone, and the deletion cannot be taken back.
@@ -886,15 +886,15 @@
     fix: 要保留数据，请先将其回收策略改为 Retain，再删除 PVC，然后为同一磁盘重新创建卷和 PVC。
   next:
     - kubectl describe pv {volume}
-  sample:
+  samples:
     - 'AttachVolume.Attach failed for volume "pvc-2" : PersistentVolume "pvc-2" is marked for deletion'
 
 - id: attach-not-reported-yet
   severity: info
-  says:
+  patterns:
     - 'Volume not attached according to node status for volume "{volume}"'
     - "Volume has not been added to the list of VolumesInUse in the node's volume status for volume \"{volume}\""
-  level: info
+  matches_info: true
   en:
     title: the disk {volume} is not attached yet; the kubelet waits for it
     why: This is normal for some seconds while the controller attaches the disk. It is tried again.
@@ -905,15 +905,15 @@
     fix: 如果 Pod 能启动，则无需处理。否则请查看 Pod 的 FailedAttachVolume 事件。
   next:
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'Volume not attached according to node status for volume "pvc-3f6b1c9e" (UniqueName: "kubernetes.io/csi/ebs.csi.aws.com^vol-0a1b") pod "db-0" (UID: "0f7a")'
 
 # Mounting.
 
 - id: mount-driver-not-registered
   severity: critical
-  rule: csi-node-plugin-missing-on-node
-  says:
+  superseded_by: csi-node-plugin-missing-on-node
+  patterns:
     - 'driver name {driver} not found in the list of registered CSI drivers'
     - 'CSINode {node} does not contain driver {driver}'
     - 'has no NodeID annotation'
@@ -928,13 +928,13 @@
   next:
     - kubectl get csinodes
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: driver name ebs.csi.aws.com not found in the list of registered CSI drivers'
     - 'failed to attach: node "node-1" has no NodeID annotation'
 
 - id: csi-lifecycle-mode
   severity: critical
-  says: 'volume mode "{mode}" not supported by driver {driver}'
+  patterns: 'volume mode "{mode}" not supported by driver {driver}'
   en:
     title: the storage driver {driver} declares no support for volumes of the kind {mode}
     why: A CSIDriver object that an old release has left behind may lack Persistent.
@@ -945,12 +945,12 @@
     fix: 如果是 Persistent，删除该 CSIDriver 对象并应用驱动的最新清单；如果是 Ephemeral，请改用 PVC。
   next:
     - kubectl describe csidriver {driver}
-  sample:
+  samples:
     - 'volume mode "Persistent" not supported by driver ebs.csi.aws.com (only supports [])'
 
 - id: cloud-provider-not-set
   severity: critical
-  says:
+  patterns:
     - 'Cloud Provider. GetCloudProvider returned'
     - 'failed to get GCE GCECloudProvider with error'
   en:
@@ -963,12 +963,12 @@
     fix: 在该云平台上，请安装其 CSI 驱动并使用对应的 StorageClass；否则请改用其他类型的卷。
   next:
     - kubectl get storageclasses
-  sample:
+  samples:
     - 'AttachVolume.NewAttacher failed for volume "data" : failed to get GCE GCECloudProvider with error <nil>'
 
 - id: mount-plugin-unknown
   severity: critical
-  says:
+  patterns:
     - 'Unable to attach or mount volumes: … failed to get Plugin from volumeSpec … no volume plugin matched'
     - 'no volume plugin matched'
     - 'no volume plugin matched name: {driver}'
@@ -983,13 +983,13 @@
   next:
     - kubectl get csidrivers
     - kubectl describe pv
-  sample:
+  samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: failed to get Plugin from volumeSpec for volume "data" err=no volume plugin matched'
 
 - id: claim-made-by-hand
   severity: critical
-  rule: pvc-unbound
-  says:
+  superseded_by: pvc-unbound
+  patterns:
     - 'no volume plugin matched name: kubernetes.io/no-provisioner'
     - 'unbound PersistentVolumeClaims … kubernetes.io/no-provisioner'
     - 'unbound immediate PersistentVolumeClaims … kubernetes.io/no-provisioner'
@@ -1003,13 +1003,13 @@
     fix: 创建匹配的 PersistentVolume，或使用带制备器的 StorageClass。
   next:
     - kubectl get pv,storageclass
-  sample:
+  samples:
     - 'no volume plugin matched name: kubernetes.io/no-provisioner'
 
 - id: mount-operation-pending
   severity: warning
-  rule: claim-storage-silent
-  says:
+  superseded_by: claim-storage-silent
+  patterns:
     - 'An operation with the given Volume ID {disk} already exists'
     - 'an operation with the given volume key {disk} already exists'
     - 'There is already an operation pending for this volume'
@@ -1024,12 +1024,12 @@
   next:
     - kubectl describe {object}
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = Aborted desc = an operation with the given Volume ID 0001-0009-rook-ceph-0001 already exists'
 
 - id: mount-storage-silent
   severity: critical
-  says:
+  patterns:
     - 'MountVolume.MountDevice failed for volume "{volume}" : rpc error: code = DeadlineExceeded'
     - 'MountVolume.SetUp failed for volume "{volume}" : rpc error: code = DeadlineExceeded'
     - 'MountVolume.MountDevice failed for volume "{volume}" : … context deadline exceeded'
@@ -1043,13 +1043,13 @@
     fix: 确认节点能访问存储，并查看该节点上驱动 Pod 的日志。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 - id: mount-timed-out
   severity: critical
-  rule: volume-mount-failed volume-multi-attach mount-missing-secret-cm csi-node-plugin-missing-on-node
-  says:
+  superseded_by: [volume-mount-failed, volume-multi-attach, mount-missing-secret-cm, csi-node-plugin-missing-on-node]
+  patterns:
     - 'Unable to attach or mount volumes: unmounted volumes=[{volumes...}], unattached volumes … timed out waiting for the condition'
     - 'Unable to attach or mount volumes: unmounted volumes=[{volumes...}], unattached volumes … context deadline exceeded'
     - 'Unable to mount volumes for pod … timeout expired waiting for volumes to attach or mount … unmounted volumes=[{volumes...}]. list of'
@@ -1068,13 +1068,13 @@
   next:
     - kubectl describe {object}
     - kubectl get volumeattachments
-  sample:
+  samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[data kube-api-access-7k2xq]: timed out waiting for the condition'
     - 'Unable to mount volumes for pod "db-0_shop(5c1a)": timeout expired waiting for volumes to attach or mount for pod "shop"/"db-0". list of unmounted volumes=[data]. list of unattached volumes=[data token]'
 
 - id: flexvolume-no-json
   severity: critical
-  says:
+  patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : invalid character {letter} looking for beginning of value'
     - 'MountVolume.MountDevice failed for volume "{volume}" : invalid character {letter} looking for beginning of value'
     - 'AttachVolume.Attach failed for volume "{volume}" : invalid character {letter} looking for beginning of value'
@@ -1091,12 +1091,12 @@
     - node: ls -R /usr/libexec/kubernetes/kubelet-plugins/volume/exec
       en: the drivers, each a program that `init` tests
       zh: 各驱动程序，可用 `init` 参数测试
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "photos" : invalid character ''/'' looking for beginning of value'
 
 - id: mount-program-missing
   severity: critical
-  says:
+  patterns:
     - 'MountVolume.{step} failed for volume "{volume}" … executable file not found in $PATH'
     - 'MountVolume.{step} failed for volume "{volume}" … executable file not found'
     - 'attacher.MountDevice failed: … executable file not found in $PATH'
@@ -1114,14 +1114,14 @@
     - run: kubectl describe pv {volume}
       en: its type
       zh: 它的类型
-  sample:
+  samples:
     - 'MountVolume.WaitForAttach failed for volume "tea" : fail to check rbd image status with: (executable file not found in $PATH), rbd output: ()'
     - 'kubernetes.io/csi: attacher.MountDevice failed: rpc error: code = Internal desc = failed to stage volume: executable file not found in $PATH'
 
 - id: mount-command-failed
   severity: critical
-  says: 'mount failed: exit status {code}'
-  not: ['Output:']
+  patterns: 'mount failed: exit status {code}'
+  unless: ['Output:']
   en:
     title: the node's mount command failed; the reason is missing here
     why: The lines after "Output:" tell it, and they are cut off in this text.
@@ -1132,12 +1132,12 @@
     fix: 查看该 Pod 的完整事件。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "reports" : mount failed: exit status 32'
 
 - id: mount-fuse-ended
   severity: critical
-  says:
+  patterns:
     - 'mount: transport endpoint is not connected'
     - 'stat {path}: transport endpoint is not connected'
     - 'cannot access {path}: Transport endpoint is not connected'
@@ -1153,12 +1153,12 @@
     fix: 删除该节点上使用此卷的 Pod，以便重新挂载。如果仍然失败，在节点上用 `umount -l` 卸载 {path|该路径}。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : stat /var/lib/kubelet/plugins/kubernetes.io/csi/pv/pvc-3f6b1c9e/globalmount: transport endpoint is not connected'
 
 - id: mount-in-other-directory
   severity: critical
-  says:
+  patterns:
     - 'stat {root}/volumes/kubernetes.io~csi/{volume}/mount: no such file or directory'
     - 'special device {root}/globalmount does not exist'
     - 'special device {root}/globalmount/{image} does not exist'
@@ -1172,13 +1172,13 @@
     fix: 将驱动的 kubelet 目录设为该路径中 `/pods` 或 `/plugins` 之前的部分，Helm Chart 中通常称为 kubeletDir。如果设置无误，删除该 Pod 以便重新挂载。
   next:
     - kubectl get pods -A -o wide
-  sample:
+  samples:
     - 'Error: stat /var/snap/microk8s/common/var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b1c9e/mount: no such file or directory'
     - 'mount: special device /var/lib/k0s/kubelet/plugins/kubernetes.io/csi/pv/pvc-3f6b1c9e/globalmount does not exist.'
 
 - id: fuse-not-allowed
   severity: critical
-  says:
+  patterns:
     - 'fuse: device not found'
     - 'fuse: mount failed: {reason...}'
     - 'fusermount: mount failed: {reason...}'
@@ -1195,12 +1195,12 @@
     fix: 改用在 Pod 之外挂载的 CSI 驱动。否则容器必须以特权模式运行，且节点需要 fuse 模块。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'fuse: device not found, try ''modprobe fuse'' first'
 
 - id: mount-on-wrong-node
   severity: critical
-  says: 'MountVolume.NodeAffinity check failed for volume "{volume}"'
+  patterns: 'MountVolume.NodeAffinity check failed for volume "{volume}"'
   en:
     title: the volume {volume} cannot be used on the node where the pod is
     why: Its node affinity names another node or zone. The pod came here past the scheduler, for instance through `nodeName`.
@@ -1211,12 +1211,12 @@
     fix: 从工作负载中去掉 `nodeName`，由调度器选择能访问该卷的节点。
   next:
     - kubectl describe pv {volume}
-  sample:
+  samples:
     - 'MountVolume.NodeAffinity check failed for volume "disk-4" : no matching NodeSelectorTerms'
 
 - id: mount-other-file-system
   severity: critical
-  says:
+  patterns:
     - 'failed to mount the volume as "{wanted}", it already contains {found...}. Mount error:'
     - 'failed to mount the volume as "{wanted}", it already contains {found...}. Mount error: … wrong fs type, bad option, bad superblock on {device}, missing codepage'
   en:
@@ -1229,12 +1229,12 @@
     fix: 如果 {found} 是存有数据的文件系统，请将 fsType 改为它。如果其中的内容不再需要，请删除并重新创建 PVC。
   next:
     - kubectl describe pv
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-2" : rpc error: code = Internal desc = failed to mount the volume as "ext4", it already contains xfs. Mount error: mount failed: exit status 32'
 
 - id: mount-needs-check
   severity: critical
-  says:
+  patterns:
     - "'fsck' found errors on device {device} but could not correct them"
     - '{device}: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
     - 'mount … Structure needs cleaning'
@@ -1249,15 +1249,15 @@
     fix: 先停止 Pod 并为磁盘创建快照，再在未挂载的状态下用 fsck（XFS 用 xfs_repair）修复。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - "MountVolume.MountDevice failed for volume \"pvc-3f6b1c9e\" : rpc error: code = Internal desc = 'fsck' found errors on device /dev/sdb but could not correct them: /dev/sdb: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY."
 
 - id: mount-refused-by-kernel
   severity: critical
-  says:
+  patterns:
     - 'wrong fs type, bad option, bad superblock on {device}, missing codepage or helper program'
     - 'wrong fs type, bad option, bad superblock on {device}'
-  not: [nfs, cifs, "mount.<type>"]
+  unless: [nfs, cifs, "mount.<type>"]
   en:
     title: the node cannot mount {device} with this file system type and options
     why: It has another file system than fsType says, an unknown mount option, damage, or is a copy of an XFS volume beside its original.
@@ -1270,12 +1270,12 @@
     - node: dmesg
       en: what the kernel objects to
       zh: 内核拒绝的原因
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = Internal desc = mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/globalmount: wrong fs type, bad option, bad superblock on /dev/sdb, missing codepage or helper program, or other error.'
 
 - id: mount-type-unknown
   severity: critical
-  says:
+  patterns:
     - "mount … unknown filesystem type '{type}'"
   en:
     title: the node does not know the file system type {type}
@@ -1289,12 +1289,12 @@
     - node: cat /proc/filesystems
       en: which types the kernel knows now
       zh: 内核当前支持的类型
-  sample:
+  samples:
     - "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 Output: mount: /var/lib/kubelet/pods/0f7a/volumes/data: unknown filesystem type 'glusterfs'."
 
 - id: mount-device-busy
   severity: critical
-  says:
+  patterns:
     - 'mount: {path} {device} already mounted or mount point busy'
     - '{device} already mounted or mount point busy'
     - '{device} is apparently in use by the system'
@@ -1313,14 +1313,14 @@
     - node: lsblk
       en: what holds the disk
       zh: 磁盘的占用者
-  sample:
+  samples:
     - 'MountVolume.MountDevice failed for volume "pvc-3f6b1c9e" : rpc error: code = Internal desc = mount failed: exit status 32 Output: mount: /var/lib/kubelet/plugins/globalmount: /dev/sdb already mounted or mount point busy.'
     - '/dev/sdb is apparently in use by the system; will not make a filesystem here!'
     - "'fsck' failed: fsck from util-linux 2.39 /dev/sdb is in use. e2fsck: Cannot continue, aborting."
 
 - id: unmount-busy
   severity: warning
-  says:
+  patterns:
     - 'umount: {path}: target is busy'
     - 'UnmountVolume.TearDown failed … device or resource busy'
     - 'UnmountDevice failed … device or resource busy'
@@ -1338,12 +1338,12 @@
     - node: fuser -vm {path}
       en: which processes use it
       zh: 正在使用它的进程
-  sample:
+  samples:
     - 'umount: /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b1c9e/mount: target is busy.'
 
 - id: unmount-volume-unknown
   severity: warning
-  says:
+  patterns:
     - 'UnmountVolume.TearDown failed … volume not mounted'
     - 'UnmountVolume.TearDown failed … code = NotFound'
     - 'GRPC error: … desc = volume not mounted'
@@ -1355,12 +1355,12 @@
     title: 卷无法清理：存储驱动已找不到该卷
     why: 驱动本应视为已完成，却返回了错误，因此 kubelet 不断重试，Pod 停留在 Terminating 状态。
     fix: 升级存储驱动。
-  sample:
+  samples:
     - 'UnmountVolume.TearDown failed for volume "data" : kubernetes.io/csi: Unmounter.TearDownAt failed: rpc error: code = NotFound desc = volume not mounted'
 
 - id: unmount-data-file-missing
   severity: warning
-  says:
+  patterns:
     - 'failed to open volume data file [{path}]'
     - 'vol_data.json: no such file or directory'
   en:
@@ -1375,19 +1375,19 @@
     - node: 'grep /var/lib/kubelet/pods /proc/mounts'
       en: what is still mounted
       zh: 仍然挂载的内容
-  sample:
+  samples:
     - 'UnmountVolume.NewUnmounter error for volume "data": kubernetes.io/csi: unmounter failed to load volume data file [/var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b/mount]: kubernetes.io/csi: failed to open volume data file [/var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b/vol_data.json]: open /var/lib/kubelet/pods/0f7a/volumes/kubernetes.io~csi/pvc-3f6b/vol_data.json: no such file or directory'
 
 - id: volume-refused
   severity: critical
-  says:
+  patterns:
     - 'AttachVolume.… "{volume}" : {reason...}'
     - 'AttachVolume.… "{volume}" : … desc = {reason...}'
     - 'MountVolume.… "{volume}" : {reason...}'
     - 'MountVolume.… "{volume}" : … desc = {reason...}'
     - 'MountVolume.… "{volume}" : … Output: {reason...}'
     - 'MapVolume.… "{volume}" : {reason...}'
-  not: [succeeded, UnmountVolume., UnmapVolume.]
+  unless: [succeeded, UnmountVolume., UnmapVolume.]
   en:
     title: the volume {volume} cannot be attached or mounted
     why: 'The node or the storage gives this reason: {reason}.'
@@ -1399,7 +1399,7 @@
   next:
     - kubectl describe {object}
     - kubectl get pv {volume}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "bpf-maps" : mkdir /sys/fs/bpf: operation not permitted'
     - 'AttachVolume.Attach failed for volume "pvc-2" : rpc error: code = Internal desc = shelf 4 is locked'
 
@@ -1407,10 +1407,10 @@
 
 - id: volume-ownership-slow
   severity: warning
-  says:
+  patterns:
     - 'Setting volume ownership for {path} is taking longer than expected'
     - 'If the volume has a lot of files then setting volume ownership could be slow'
-  level: info
+  matches_info: true
   en:
     title: the pod starts slowly, because the owner of every file in the volume is set first
     why: With millions of files this takes many minutes at each start.
@@ -1423,12 +1423,12 @@
     - run: kubectl get pod {pod} -o jsonpath='{.spec.securityContext}'
       en: the present setting
       zh: 当前设置
-  sample:
+  samples:
     - 'Setting volume ownership for 0f7a/volumes/kubernetes.io~csi/pvc-3f6b/mount is taking longer than expected, consider using OnRootMismatch - https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
 
 - id: volume-ownership-refused
   severity: critical
-  says:
+  patterns:
     - 'applyFSGroup failed for vol {volume}: {reason...}'
   en:
     title: the kubelet cannot change the owner of files in the volume {volume}
@@ -1440,14 +1440,14 @@
     fix: 去掉 Pod 的 fsGroup，在存储一侧设置属主。如果原因是 input/output error，请检查磁盘。
   next:
     - kubectl describe {object}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "pvc-3f6b1c9e" : applyFSGroup failed for vol pvc-3f6b1c9e: lchown /var/lib/kubelet/pods/0f7a/mount/data: operation not permitted'
 
 # Growing.
 
 - id: resize-waits-for-driver
   severity: info
-  says:
+  patterns:
     - 'waiting for an external controller to expand this PVC'
     - "didn't find a plugin capable of expanding the volume; waiting for an external controller"
   en:
@@ -1460,12 +1460,12 @@
     fix: PVC 已显示新大小时无需处理。否则请查看 PVC 的事件和 csi-resizer 容器的日志。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'waiting for an external controller to expand this PVC'
 
 - id: resize-waits-for-mount
   severity: info
-  says:
+  patterns:
     - 'Require file system resize of volume on node'
     - 'Waiting for user to (re-)start a pod to finish file system resize of volume on node'
   en:
@@ -1478,13 +1478,13 @@
     fix: 如果几分钟后 PVC 仍显示原大小，请重启使用它的 Pod。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'Require file system resize of volume on node'
 
 - id: resize-failed
   severity: warning
-  rule: pvc-resize-failed
-  says:
+  superseded_by: pvc-resize-failed
+  patterns:
     - 'resize volume "{volume}" by resizer "{driver}" failed: {reason...}'
     - 'resize volume {volume} failed: {reason...}'
     - 'NodeExpandVolume failed for volume "{volume}" {reason...}'
@@ -1499,12 +1499,12 @@
     fix: 消除其中给出的原因。常见的是配额、磁盘类型的最大容量和权限不足。
   next:
     - kubectl describe pvc{in}
-  sample:
+  samples:
     - 'resize volume "pvc-3f6b1c9e" by resizer "disk.csi.azure.com" failed: rpc error: code = Internal desc = failed to resize disk'
 
 - id: resize-storage-silent
   severity: warning
-  says: 'resize volume "{volume}" by resizer "{driver}" failed: … context deadline exceeded'
+  patterns: 'resize volume "{volume}" by resizer "{driver}" failed: … context deadline exceeded'
   en:
     title: the storage has not enlarged the volume in time; {driver} tries again
     why: Large disks take longer than one attempt. The volume keeps working with its old size.
@@ -1515,12 +1515,12 @@
     fix: 几分钟后查看 PVC 是否已显示新的大小。如果没有，请查看驱动控制器的日志。
   next:
     - kubectl get pvc{in}
-  sample:
+  samples:
     - 'resize volume "pvc-2" by resizer "disks.example" failed: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
 
 - id: resize-not-allowed
   severity: warning
-  says: 'only dynamically provisioned pvc can be resized'
+  patterns: 'only dynamically provisioned pvc can be resized'
   en:
     title: the StorageClass of the claim does not allow volumes to grow
     why: It lacks allowVolumeExpansion, or the volume was created by hand and has no class.
@@ -1531,14 +1531,14 @@
     fix: 如果驱动支持扩容，在 StorageClass 中将 allowVolumeExpansion 设为 true 后重试。
   next:
     - kubectl get storageclass
-  sample:
+  samples:
     - 'persistentvolumeclaims "data" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
 
 # Snapshots and copies.
 
 - id: snapshot-no-default-class
   severity: critical
-  says:
+  patterns:
     - 'cannot find default snapshot class'
     - '{count} default snapshot classes were found'
   en:
@@ -1551,12 +1551,12 @@
     fix: 在快照中设置 volumeSnapshotClassName，或为一个类添加注解 `snapshot.storage.kubernetes.io/is-default-class`。
   next:
     - kubectl get volumesnapshotclass
-  sample:
+  samples:
     - 'Failed to set default snapshot class with error cannot find default snapshot class'
 
 - id: snapshot-class-missing
   severity: critical
-  says: 'volumesnapshotclass.snapshot.storage.k8s.io "{class}" not found'
+  patterns: 'volumesnapshotclass.snapshot.storage.k8s.io "{class}" not found'
   en:
     title: the VolumeSnapshotClass {class} does not exist
     why: The snapshot names it, so no snapshot is taken.
@@ -1567,12 +1567,12 @@
     fix: 创建该类，或改用已有的类。
   next:
     - kubectl get volumesnapshotclass
-  sample:
+  samples:
     - 'failed to retrieve snapshot class csi-snap from the informer: "volumesnapshotclass.snapshot.storage.k8s.io \"csi-snap\" not found"'
 
 - id: snapshot-not-csi
   severity: critical
-  says:
+  patterns:
     - 'cannot find CSI PersistentVolumeSource for volume {volume}'
   en:
     title: no snapshot can be taken of {volume}, because it does not come from a CSI driver
@@ -1584,15 +1584,15 @@
     fix: 改为备份文件，或把数据迁移到支持快照的 CSI 驱动的 PVC。
   next:
     - kubectl describe pv {volume}
-  sample:
+  samples:
     - 'Failed to create snapshot content with error cannot find CSI PersistentVolumeSource for volume data-1'
 
 - id: snapshot-content-missing
   severity: critical
-  says:
+  patterns:
     - 'VolumeSnapshotContent is missing'
     - 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
-  not: [restore size]
+  unless: [restore size]
   en:
     title: the VolumeSnapshotContent that the snapshot names is missing, or belongs to another snapshot
     why: Without it no volume can be created from the snapshot. Just after creation the message may pass by itself.
@@ -1603,13 +1603,13 @@
     fix: 创建 VolumeSnapshotContent，并在 volumeSnapshotRef 中写明该快照的名称和命名空间；或重新创建快照。
   next:
     - kubectl get volumesnapshotcontent
-  sample:
+  samples:
     - 'VolumeSnapshotContent is missing'
     - 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
 
 - id: snapshot-failed
   severity: critical
-  says:
+  patterns:
     - 'failed to take snapshot of the volume {disk}: {reason...}'
     - 'Failed to create snapshot content with error {reason...}'
     - 'Failed to check and update snapshot content: {reason...}'
@@ -1624,12 +1624,12 @@
   next:
     - kubectl get volumesnapshot{all}
     - kubectl get volumesnapshotclass
-  sample:
+  samples:
     - 'Failed to create snapshot content with error snapshot controller failed to update db-daily on API server: cannot get claim from snapshot'
 
 - id: snapshot-not-ready
   severity: warning
-  says:
+  patterns:
     - 'DataSource Type VolumeSnapshot … snapshot {snapshot} is not Ready'
     - 'DataSource Type VolumeSnapshot … snapshot {snapshot} is being deleted'
     - 'error getting snapshot {snapshot} from api server'
@@ -1643,12 +1643,12 @@
     fix: 确认该快照的 READYTOUSE 为 true。如果不存在，请修正 PVC 的 dataSource。
   next:
     - kubectl get volumesnapshot{in}
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gp3": error getting handle for DataSource Type VolumeSnapshot by Name db-daily: snapshot db-daily is not Ready'
 
 - id: clone-too-small
   severity: critical
-  says:
+  patterns:
     - 'requested volume size {size} is less than the size {least} for the source snapshot {source}'
     - 'new PVC request must be greater than or equal in size to the specified PVC data source'
   en:
@@ -1661,12 +1661,12 @@
     fix: 以不小于来源的大小重新创建 PVC。
   next:
     - kubectl get volumesnapshot,pvc{in}
-  sample:
+  samples:
     - 'failed to provision volume with StorageClass "gp3": error getting handle for DataSource Type VolumeSnapshot by Name db-daily: requested volume size 5368709120 is less than the size 10737418240 for the source snapshot db-daily'
 
 - id: volume-delete-by-hand
   severity: warning
-  says:
+  patterns:
     - 'no deletable volume plugin matched'
     - 'host_path deleter only supports /tmp/.+ but received provided {path}'
   en:
@@ -1679,13 +1679,13 @@
     fix: 自行备份或删除数据，再删除该 PersistentVolume。人工创建的卷应使用 Retain 策略。
   next:
     - kubectl get pv
-  sample:
+  samples:
     - 'error getting deleter volume plugin for volume "photos": no deletable volume plugin matched'
     - 'host_path deleter only supports /tmp/.+ but received provided /srv/photos'
 
 - id: volume-delete-still-attached
   severity: warning
-  says:
+  patterns:
     - 'persistentvolume {volume} is still attached to node {node}'
   en:
     title: the volume {volume} is to be deleted, but is still attached to {node}
@@ -1698,14 +1698,14 @@
   next:
     - kubectl get volumeattachments
     - kubectl get node {node}
-  sample:
+  samples:
     - 'persistentvolume pvc-3f6b1c9e is still attached to node node-1'
 
 # Secrets from outside.
 
 - id: secrets-store-class-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to get secretproviderclass {class}'
     - 'secretproviderclasses.secrets-store.csi.x-k8s.io "{class}" not found'
   en:
@@ -1718,12 +1718,12 @@
     fix: 在该命名空间创建 SecretProviderClass，或修正工作负载卷中的名称。
   next:
     - kubectl get secretproviderclass{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "vault" : rpc error: code = Unknown desc = failed to get secretproviderclass shop/web-vault, error: SecretProviderClass.secrets-store.csi.x-k8s.io "web-vault" not found'
 
 - id: secrets-store-provider-missing
   severity: critical
-  says:
+  patterns:
     - 'failed to mount secrets store objects for pod … error connecting to provider "{provider}": provider not found'
     - 'error connecting to provider "{provider}": provider not found'
     - 'provider not found: provider "{provider}"'
@@ -1737,12 +1737,12 @@
     fix: 安装提供程序 {provider}，或查明该节点上缺少其 Pod 的原因。
   next:
     - kubectl get daemonsets -A
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "vault" : rpc error: code = Unknown desc = failed to mount secrets store objects for pod shop/web-0, err: error connecting to provider "azure": provider not found'
 
 - id: secrets-store-refused
   severity: critical
-  says:
+  patterns:
     - 'failed to mount secrets store objects for pod {who}, err: {reason...}'
   en:
     title: the vault does not hand out the secrets that the pod mounts
@@ -1754,5 +1754,5 @@
     fix: 检查 SecretProviderClass 中的身份和名称，以及密钥库的访问规则。
   next:
     - kubectl get secretproviderclass{in}
-  sample:
+  samples:
     - 'MountVolume.SetUp failed for volume "vault" : rpc error: code = Unknown desc = failed to mount secrets store objects for pod shop/web-0, err: rpc error: code = Unknown desc = failed to get keyvault client: 403 Forbidden'

@@ -5,8 +5,8 @@
 
 - id: quota-used-up
   severity: critical
-  rule: quota-exceeded
-  says:
+  superseded_by: quota-exceeded
+  patterns:
     - 'exceeded quota: {quota}, requested: {requested...}, used: {used...}, limited: {limited...}'
     - 'exceeded quota: {quota}'
     - 'exceeded quota'
@@ -20,13 +20,13 @@
     fix: 清理该命名空间中不再需要的对象，降低请求量或副本数，或申请提高配额。
   next:
     - kubectl describe quota{in}
-  sample:
+  samples:
     - 'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: team-quota, requested: pods=1, used: pods=20, limited: pods=20'
 
 - id: quota-wants-requests
   severity: critical
-  rule: quota-requires-limits
-  says:
+  superseded_by: quota-requires-limits
+  patterns:
     - 'failed quota: {quota}: must specify {missing...}'
   en:
     title: 'the quota {quota} demands requests and limits that the pod does not state'
@@ -39,12 +39,12 @@
   next:
     - kubectl describe quota{in}
     - kubectl describe limitrange{in}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: failed quota: team-quota: must specify limits.cpu for: web; requests.cpu for: web'
 
 - id: quota-status-unknown
   severity: warning
-  says: 'status unknown for quota: {quota}, resources: {resources...}'
+  patterns: 'status unknown for quota: {quota}, resources: {resources...}'
   en:
     title: 'the quota {quota} is new, and its use has not been counted yet'
     why: Until the control plane has counted what the namespace uses, nothing that falls under the quota is admitted.
@@ -55,12 +55,12 @@
     fix: 几秒后重试。如果一直如此，请检查负责统计的 kube-controller-manager。
   next:
     - kubectl describe quota{in}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: status unknown for quota: team-quota, resources: limits.memory, requests.cpu'
 
 - id: quota-of-priority-missing
   severity: critical
-  says:
+  patterns:
     - 'insufficient quota to match these scopes: {scopes...}'
     - 'insufficient quota to consume: {resources...}'
   en:
@@ -73,12 +73,12 @@
     fix: 在该命名空间中创建带有相应 scopeSelector 的 ResourceQuota，或改用其他 PriorityClass。
   next:
     - kubectl get quota{in}
-  sample:
+  samples:
     - 'Error creating: insufficient quota to match these scopes: [{PriorityClass In [system-node-critical system-cluster-critical]}]'
 
 - id: limitrange-maximum
   severity: critical
-  says:
+  patterns:
     - 'maximum {resource} usage per {scope} is {allowed}, but limit is {wanted}'
     - 'maximum {resource} usage per {scope} is {allowed}, but request is {wanted}'
     - 'maximum {resource} usage per {scope} is {allowed}. No limit is specified'
@@ -93,12 +93,12 @@
     fix: 在工作负载中降低该值，或在命名空间的 LimitRange 中调高 `max`。
   next:
     - kubectl describe limitrange{in}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: maximum memory usage per Container is 1Gi, but limit is 2Gi'
 
 - id: limitrange-minimum
   severity: critical
-  says:
+  patterns:
     - 'minimum {resource} usage per {scope} is {allowed}, but request is {wanted}'
     - 'minimum {resource} usage per {scope} is {allowed}, but limit is {wanted}'
     - 'minimum {resource} usage per {scope} is {allowed}. No request is specified'
@@ -112,12 +112,12 @@
     fix: 在工作负载中调高该值，或在命名空间的 LimitRange 中调低 `min`。
   next:
     - kubectl describe limitrange{in}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: minimum cpu usage per Container is 100m, but request is 50m'
 
 - id: limitrange-ratio
   severity: critical
-  says:
+  patterns:
     - '{resource} max limit to request ratio per {scope} is {allowed}, but provided ratio is {wanted}'
     - '{resource} max limit to request ratio per {scope} is {allowed}, but no'
   en:
@@ -130,14 +130,14 @@
     fix: 在工作负载中缩小请求与限制的差距。
   next:
     - kubectl describe limitrange{in}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: memory max limit to request ratio per Container is 2, but provided ratio is 8.000000'
 
 # What a pod refers to.
 
 - id: serviceaccount-missing
   severity: critical
-  says: 'error looking up service account {where}/{account}: serviceaccount "{name}" not found'
+  patterns: 'error looking up service account {where}/{account}: serviceaccount "{name}" not found'
   en:
     title: 'the service account {account} does not exist in the namespace {where}'
     why: A pod can only be created once its service account is there.
@@ -148,12 +148,12 @@
     fix: 用 `kubectl create serviceaccount {account} -n {where}` 创建它，或修正 serviceAccountName。
   next:
     - kubectl get serviceaccounts -n {where}
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: error looking up service account shop/builder: serviceaccount "builder" not found'
 
 - id: priorityclass-missing
   severity: critical
-  says: 'no PriorityClass with name {class} was found'
+  patterns: 'no PriorityClass with name {class} was found'
   en:
     title: 'the PriorityClass {class} does not exist'
     why: The workload names it in priorityClassName, and no pod is created without it.
@@ -164,12 +164,12 @@
     fix: 创建 PriorityClass {class}，或从工作负载中去掉该名称。
   next:
     - kubectl get priorityclasses
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: no PriorityClass with name high-priority was found'
 
 - id: runtimeclass-missing
   severity: critical
-  says:
+  patterns:
     - 'pod rejected: RuntimeClass "{class}" not found'
     - 'RuntimeClass "{class}" not found'
   en:
@@ -182,12 +182,12 @@
     fix: 安装该运行时及其 RuntimeClass，或从工作负载中去掉 runtimeClassName。
   next:
     - kubectl get runtimeclasses
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: pod rejected: RuntimeClass "gvisor" not found'
 
 - id: priority-value-copied
   severity: critical
-  says: 'the integer value of priority ({value}) must not be provided in pod spec'
+  patterns: 'the integer value of priority ({value}) must not be provided in pod spec'
   en:
     title: 'the manifest sets `priority` by hand, which only the cluster may do'
     why: It was copied from a running pod.
@@ -198,12 +198,12 @@
     fix: 从 Pod 模板中去掉 `priority`，保留 priorityClassName。
   next:
     - kubectl get priorityclasses
-  sample:
+  samples:
     - 'pods "web" is forbidden: the integer value of priority (0) must not be provided in pod spec; priority admission controller computed 1000 from the given PriorityClass name'
 
 - id: old-pod-still-deleted
   severity: info
-  says:
+  patterns:
     - 'object is being deleted: pods "{pod}" already exists'
     - 'object is being deleted: {kind} "{pod}" already exists'
   en:
@@ -216,17 +216,17 @@
     fix: 请等待。如果超过几分钟，请查看 {pod} 为何没有消失。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'create Pod db-0 in StatefulSet db failed error: object is being deleted: pods "db-0" already exists'
 
 # Policies that refuse pods.
 
 - id: podsecurity-restricted
   severity: critical
-  says:
+  patterns:
     - 'Error creating: … violates PodSecurity "restricted:{version}": {breaches...}'
     - 'failed error: … violates PodSecurity "restricted:{version}": {breaches...}'
-  not: [would violate]
+  unless: [would violate]
   en:
     title: 'Pod Security refuses the pod: the namespace demands the level restricted'
     why: 'The pod does not give up all special rights: {breaches}.'
@@ -239,15 +239,15 @@
     - run: kubectl get namespaces -L pod-security.kubernetes.io/enforce
       en: which level each namespace demands
       zh: 各命名空间要求的级别
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-x2x4z" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (container "web" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (container "web" must set securityContext.capabilities.drop=["ALL"])'
 
 - id: podsecurity-baseline
   severity: critical
-  says:
+  patterns:
     - 'Error creating: … violates PodSecurity "baseline:{version}": {reason...}'
     - 'failed error: … violates PodSecurity "baseline:{version}": {reason...}'
-  not: [would violate]
+  unless: [would violate]
   en:
     title: 'Pod Security refuses the pod: it wants rights on the node that the namespace forbids'
     why: 'Refused: {reason}.'
@@ -260,12 +260,12 @@
     - run: kubectl get namespaces -L pod-security.kubernetes.io/enforce
       en: which level each namespace demands
       zh: 各命名空间要求的级别
-  sample:
+  samples:
     - 'Error creating: pods "agent-x2x4z" is forbidden: violates PodSecurity "baseline:latest": host namespaces (hostNetwork=true), hostPath volumes (volume "docker-sock")'
 
 - id: kyverno-refuses
   severity: critical
-  says:
+  patterns:
     - 'admission webhook "validate.kyverno.svc-fail" denied the request: … was blocked due to the following policies {policy}: {reason...}'
     - 'was blocked due to the following policies {policy}: {reason...}'
   en:
@@ -280,15 +280,15 @@
     - run: kubectl get clusterpolicies
       en: which policies there are
       zh: 现有的策略
-  sample:
+  samples:
     - "admission webhook \"validate.kyverno.svc-fail\" denied the request: resource Pod/shop/web-7d4b9c6f5-x2x4z was blocked due to the following policies disallow-latest-tag: validate-image-tag: 'validation error: Using a mutable image tag e.g. ''latest'' is not allowed.'"
 
 - id: kyverno-rule-broken
   severity: warning
-  says:
+  patterns:
     - 'validation error: {reason...} rule {rule_name} failed at path'
     - 'validation failure: validation error: {reason...}'
-  not: [' fail: ', 'failed. ']
+  unless: [' fail: ', 'failed. ']
   en:
     title: 'the object breaks a Kyverno policy: {reason}'
     why: A policy that enforces refuses it; one that audits only reports it.
@@ -299,14 +299,14 @@
     fix: 按规则的要求修改清单。
   next:
     - kubectl get clusterpolicies
-  sample: "check-for-labels: 'validation error: The label app is required. rule check-for-labels failed at path /metadata/labels/app/'"
+  samples: "check-for-labels: 'validation error: The label app is required. rule check-for-labels failed at path /metadata/labels/app/'"
 
 - id: kyverno-reports
   severity: info
-  says:
+  patterns:
     - 'policy {policy}/{rule} fail: {reason...}'
     - "policy '{policy}' (Validation) rule '{rule}' failed. {reason...}"
-  reason: [PolicyViolation]
+  event_reasons: [PolicyViolation]
   en:
     title: 'the object breaks the Kyverno policy {policy}, which only reports'
     why: 'It says: {reason}.'
@@ -319,12 +319,12 @@
     - run: kubectl get policyreports{all}
       en: what else breaks a policy
       zh: 还有哪些对象违反策略
-  sample:
+  samples:
     - "policy require-labels/check-for-labels fail: validation error: The label app.kubernetes.io/name is required. rule check-for-labels failed at path /metadata/labels/"
 
 - id: gatekeeper-refuses
   severity: critical
-  says:
+  patterns:
     - 'admission webhook "validation.gatekeeper.sh" denied the request: [denied by {constraint}] {reason...}'
     - 'admission webhook "validation.gatekeeper.sh" denied the request: [{constraint}] {reason...}'
   en:
@@ -339,12 +339,12 @@
     - run: kubectl get constraint
       en: which constraints there are
       zh: 现有的约束
-  sample:
+  samples:
     - 'Error creating: admission webhook "validation.gatekeeper.sh" denied the request: [psp-privileged-container] Privileged container is not allowed: web, securityContext: {"privileged": true}'
 
 - id: gatekeeper-audit
   severity: warning
-  says: 'Resource Namespace: {place}, Constraint: {constraint}, Message: {reason...}'
+  patterns: 'Resource Namespace: {place}, Constraint: {constraint}, Message: {reason...}'
   en:
     title: 'it breaks the Gatekeeper constraint {constraint}, but goes on running'
     why: 'An audit found it: {reason}. It was created before the constraint, or the constraint only reports.'
@@ -357,12 +357,12 @@
     - run: kubectl get constraint
       en: which constraints there are, and how many violations
       zh: 现有的约束和违规数量
-  sample:
+  samples:
     - 'Timestamp: 2026-12-07T05:21:51Z, Resource Namespace: shop, Constraint: no-latest-tag, Message: container web uses the tag latest'
 
 - id: gatekeeper-kind-missing
   severity: warning
-  says: 'no matches for kind "{kind}" in version "constraints.gatekeeper.sh/'
+  patterns: 'no matches for kind "{kind}" in version "constraints.gatekeeper.sh/'
   en:
     title: Gatekeeper has not made the constraint kind {kind}
     why: The ConstraintTemplate of that name is missing or has an error, or Gatekeeper's pods do not run.
@@ -374,12 +374,12 @@
   next:
     - kubectl describe constrainttemplates
     - kubectl get pods -n gatekeeper-system
-  sample:
+  samples:
     - 'error: unable to recognize "all.yaml": no matches for kind "K8sRequiredLabels" in version "constraints.gatekeeper.sh/v1beta1"'
 
 - id: rego-code-wrong
   severity: critical
-  says:
+  patterns:
     - 'rego_parse_error: {reason...}'
     - 'rego_type_error: {reason...}'
     - 'rego_unsafe_var_error: {reason...}'
@@ -392,12 +392,12 @@
     title: 策略的 Rego 代码有错误：{reason}
     why: 修正之前，该策略不起作用。
     fix: 修正所指的行，然后用 `opa check` 或 `gator test` 测试。
-  sample:
+  samples:
     - 'rego_parse_error: unexpected eof token'
 
 - id: podsecuritypolicy-refuses
   severity: critical
-  says:
+  patterns:
     - 'PodSecurityPolicy: unable to admit pod: {reason...}'
     - 'unable to validate against any pod security policy: {reason...}'
   en:
@@ -410,12 +410,12 @@
     fix: 通过 Role 允许服务账号使用合适的策略。1.25 起已没有这类策略，请计划改用 Pod 安全准入。
   next:
     - kubectl get psp
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: PodSecurityPolicy: unable to admit pod: [spec.containers[0].securityContext.privileged: Invalid value: true: Privileged containers are not allowed]'
 
 - id: gke-autopilot-refuses
   severity: critical
-  says:
+  patterns:
     - 'GKE Warden rejected the request because it violates one or more constraints'
     - 'GKE Policy Controller rejected the request because it violates one or more policies'
   en:
@@ -428,12 +428,12 @@
     fix: 从工作负载中去掉这些设置，或在 Standard 集群中运行。
   next:
     - kubectl get events{all} --field-selector reason=FailedCreate
-  sample:
+  samples:
     - 'admission webhook "warden-validating.common-webhooks.networking.gke.io" denied the request: GKE Warden rejected the request because it violates one or more constraints.'
 
 - id: namespace-selector-conflict
   severity: critical
-  says:
+  patterns:
     - 'pod node label selector conflicts with its namespace node label selector'
     - 'pod node label selector labels conflict with its namespace whitelist'
   en:
@@ -446,12 +446,12 @@
     fix: 从 nodeSelector 中去掉该标签，或修改命名空间的注解 scheduler.alpha.kubernetes.io/node-selector。
   next:
     - kubectl get events{all} --field-selector reason=FailedCreate
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: pod node label selector conflicts with its namespace node label selector'
 
 - id: external-ips-denied
   severity: critical
-  says: 'Use of external IPs is denied by admission control'
+  patterns: 'Use of external IPs is denied by admission control'
   en:
     title: 'the cluster does not allow externalIPs in Services'
     why: With them a Service could take traffic that is meant for others, so the API server is set to refuse them.
@@ -462,17 +462,17 @@
     fix: 改用 LoadBalancer 类型的 Service 或 Ingress。
   next:
     - kubectl get services{all}
-  sample:
+  samples:
     - 'services "web" is forbidden: Use of external IPs is denied by admission control'
 
 - id: workload-pods-refused
   severity: critical
-  rule: rs-failedcreate quota-exceeded quota-requires-limits limitrange-violation webhook-backend-down webhook-ca-mismatch webhook-timeout-slow webhook-blocks-own-recovery
-  says:
+  superseded_by: [rs-failedcreate, quota-exceeded, quota-requires-limits, limitrange-violation, webhook-backend-down, webhook-ca-mismatch, webhook-timeout-slow, webhook-blocks-own-recovery]
+  patterns:
     - 'Error creating: {reason...}'
     - 'create Pod {pod} in StatefulSet {set} failed error: {reason...}'
-  reason: [FailedCreate, ReplicaFailure]
-  not: [calling webhook]
+  event_reasons: [FailedCreate, ReplicaFailure]
+  unless: [calling webhook]
   en:
     title: 'the workload gets no pods: the API server refuses them'
     why: 'Its controller tries to create a pod, and the answer is: {reason}.'
@@ -483,12 +483,12 @@
     fix: 在 Pod 模板中修正消息提到的问题。控制器会自动重试，最迟几分钟之后。
   next:
     - kubectl get events{all} --field-selector reason=FailedCreate
-  sample:
+  samples:
     - 'Error creating: pods "web-7d4b9c6f5-" is forbidden: a mirror pod may not reference secrets'
 
 - id: api-server-asks-to-retry
   severity: warning
-  says: 'The {verb} operation against {what} could not be completed at this time, please try again'
+  patterns: 'The {verb} operation against {what} could not be completed at this time, please try again'
   en:
     title: the API server could not finish a request in time
     why: It was overloaded, or etcd or an admission step answered too slowly. Controllers and kubectl may simply ask again.
@@ -501,13 +501,13 @@
     - run: 'kubectl get --raw=''/readyz?verbose'''
       en: what the API server checks, and whether etcd answers
       zh: API 服务器的各项检查，以及 etcd 是否应答
-  sample:
+  samples:
     - 'create Pod db-1 in StatefulSet db failed error: The POST operation against Pod could not be completed at this time, please try again.'
 
 - id: workload-pods-time-out
   severity: critical
-  rule: webhook-backend-down webhook-timeout-slow webhook-blocks-own-recovery
-  says:
+  superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-blocks-own-recovery]
+  patterns:
     - 'Error creating: Timeout: request did not complete within requested timeout'
     - 'Error creating: Timeout: request did not complete within allowed duration'
     - 'Error creating: the server was unable to return a response in the time allotted'
@@ -521,15 +521,15 @@
     fix: 恢复该 Webhook 的服务，或删除其配置。如果其他修改也很慢，则检查 etcd。
   next:
     - kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations
-  sample:
+  samples:
     - 'Error creating: Timeout: request did not complete within requested timeout - context deadline exceeded'
 
 # Deployments.
 
 - id: rollout-timed-out
   severity: critical
-  rule: deploy-rollout-stuck
-  says:
+  superseded_by: deploy-rollout-stuck
+  patterns:
     - 'ReplicaSet "{replicaset}" has timed out progressing'
     - 'Deployment "{replicaset}" has timed out progressing'
     - 'Waiting for rollout to finish: … replicas wanted; … replicas Ready'
@@ -545,13 +545,13 @@
   next:
     - kubectl get pods{all}
     - kubectl describe deployments{all}
-  sample:
+  samples:
     - 'ReplicaSet "web-7d4b9c6f5" has timed out progressing.'
 
 - id: deployment-below-minimum
   severity: warning
-  rule: workload-unavailable deploy-rollout-stuck
-  says: 'Deployment does not have minimum availability'
+  superseded_by: [workload-unavailable, deploy-rollout-stuck]
+  patterns: 'Deployment does not have minimum availability'
   en:
     title: 'too few pods of the Deployment are ready'
     why: The condition tells that they are missing, not why.
@@ -563,12 +563,12 @@
   next:
     - kubectl get pods{all}
     - kubectl describe deployments{all}
-  sample:
+  samples:
     - 'Deployment does not have minimum availability.'
 
 - id: selector-takes-all
   severity: critical
-  says:
+  patterns:
     - 'This deployment is selecting all pods. A non-empty selector is required'
     - 'This daemon set is selecting all pods. A non-empty selector is required'
   en:
@@ -581,12 +581,12 @@
     fix: 重新创建该工作负载，并让选择算符匹配自身 Pod 模板的标签。
   next:
     - kubectl get deployments,daemonsets{all}
-  sample:
+  samples:
     - 'This deployment is selecting all pods. A non-empty selector is required.'
 
 - id: replicaset-not-created
   severity: critical
-  says: 'Failed to create new replica set "{replicaset}": {reason...}'
+  patterns: 'Failed to create new replica set "{replicaset}": {reason...}'
   en:
     title: 'the new version cannot begin: its ReplicaSet is refused'
     why: 'The API server answers: {reason}.'
@@ -597,12 +597,12 @@
     fix: 修正消息中提到的问题。多半是 ReplicaSet 数量的配额已用尽，或某个 Webhook 没有响应。
   next:
     - kubectl describe deployments{all}
-  sample:
+  samples:
     - 'Failed to create new replica set "web-7d4b9c6f5": replicasets.apps "web-7d4b9c6f5" is forbidden: must not create more'
 
 - id: rollback-without-effect
   severity: info
-  says:
+  patterns:
     - 'The rollback revision contains the same template as current deployment "{deployment}"'
     - 'Unable to find last revision'
     - 'Unable to find the revision to rollback to'
@@ -618,14 +618,14 @@
     - run: kubectl get replicasets{all}
       en: which versions are kept
       zh: 保留了哪些版本
-  sample:
+  samples:
     - 'The rollback revision contains the same template as current deployment "web"'
 
 # StatefulSets and DaemonSets.
 
 - id: statefulset-claim-refused
   severity: critical
-  says:
+  patterns:
     - 'create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {reason...}'
     - 'create Claim {claim} Pod {pod} in StatefulSet {set} failed error: {reason...}'
   en:
@@ -639,12 +639,12 @@
   next:
     - kubectl describe quota{in}
     - kubectl describe statefulsets{all}
-  sample:
+  samples:
     - 'create Claim data-db-0 for Pod db-0 in StatefulSet db failed error: persistentvolumeclaims "data-db-0" is forbidden: must not be created here'
 
 - id: statefulset-recreates-pod
   severity: warning
-  says:
+  patterns:
     - 'StatefulSet {set} is recreating failed Pod {pod}'
     - 'StatefulSet {set} is recreating terminated Pod {pod}'
   en:
@@ -657,12 +657,12 @@
     fix: 如果反复出现，请在被替换之前查看该 Pod 的日志和事件。
   next:
     - kubectl get pods{all}
-  sample:
+  samples:
     - 'StatefulSet shop/db is recreating failed Pod db-0'
 
 - id: daemon-pod-replaced
   severity: warning
-  says: 'Found failed daemon pod {pod} on node {node}, will try to kill it'
+  patterns: 'Found failed daemon pod {pod} on node {node}, will try to kill it'
   en:
     title: 'the pod {pod} failed on {node} and is replaced'
     why: It ended for good on that node, mostly because it was evicted or refused there.
@@ -673,15 +673,15 @@
     fix: 如果反复出现，说明该节点磁盘或内存不足，或拒绝该 Pod。请查看节点的事件。
   next:
     - kubectl describe node {node}
-  sample:
+  samples:
     - 'Found failed daemon pod kube-system/node-agent-8x2kd on node node-1, will try to kill it'
 
 # Jobs.
 
 - id: job-gave-up
   severity: critical
-  rule: job-failed
-  says:
+  superseded_by: job-failed
+  patterns:
     - 'Job has reached the specified backoff limit'
     - 'BackoffLimitExceeded'
   en:
@@ -697,13 +697,13 @@
       en: which pods failed
       zh: 哪些 Pod 失败了
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Job has reached the specified backoff limit'
 
 - id: job-deadline
   severity: critical
-  rule: job-failed
-  says: 'Job was active longer than specified deadline'
+  superseded_by: job-failed
+  patterns: 'Job was active longer than specified deadline'
   en:
     title: 'the Job was stopped: it took longer than activeDeadlineSeconds allows'
     why: When the time is over, the Job ends its pods, however far they are, and counts as failed.
@@ -714,12 +714,12 @@
     fix: 调高 activeDeadlineSeconds，或查明耗时的原因。Pod 等待节点或镜像的时间也计算在内。
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Job was active longer than specified deadline'
 
 - id: job-ended-by-exit-code
   severity: critical
-  says: 'Container {container} for pod {pod} failed with exit code {code} matching {action} rule at index {index}'
+  patterns: 'Container {container} for pod {pod} failed with exit code {code} matching {action} rule at index {index}'
   en:
     title: 'container {container} ended with exit code {code}, and the Job does not retry that'
     why: podFailurePolicy of the Job has a rule ({action}) for this exit code, so it did not use up its other attempts.
@@ -730,12 +730,12 @@
     fix: 查看 Pod 的日志，了解 {code} 在该程序中的含义，修正后重新创建 Job。
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Container migrate for pod shop/migrate-7xk2p failed with exit code 42 matching FailJob rule at index 0'
 
 - id: job-ended-by-condition
   severity: critical
-  says: 'Pod {pod} has condition {condition} matching {action} rule at index {index}'
+  patterns: 'Pod {pod} has condition {condition} matching {action} rule at index {index}'
   en:
     title: 'a pod of the Job was disrupted ({condition}), and the Job does not retry that'
     why: podFailurePolicy of the Job has a rule ({action}) for pods that were evicted, preempted or lost with their node.
@@ -746,12 +746,12 @@
     fix: 重新创建 Job。若要在此类中断后继续，请对 DisruptionTarget 使用 Ignore 动作。
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Pod shop/migrate-7xk2p has condition DisruptionTarget matching FailJob rule at index 0'
 
 - id: job-indexes-failed
   severity: critical
-  says:
+  patterns:
     - 'Job has failed indexes'
     - 'Job has exceeded the specified maximal number of failed indexes'
   en:
@@ -764,12 +764,12 @@
     fix: Job 的状态在 failedIndexes 中列出了编号。查看相应 Pod 的日志。
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Job has failed indexes'
 
 - id: job-too-many-succeeded
   severity: info
-  says: 'Too many succeeded pods running after completion count reached'
+  patterns: 'Too many succeeded pods running after completion count reached'
   en:
     title: 'more pods of the Job succeeded than were needed'
     why: Some pods finished at the same moment, or parallelism was raised while the Job ran.
@@ -780,13 +780,13 @@
     fix: 无需处理，除非该任务不能重复执行。
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Too many succeeded pods running after completion count reached'
 
 - id: cron-too-many-missed
   severity: warning
-  rule: cron-missed
-  says:
+  superseded_by: cron-missed
+  patterns:
     - 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
     - 'too many missed start time (> 100). Set or decrease .spec.startingDeadlineSeconds or check clock skew'
     - 'too many missed start time'
@@ -800,14 +800,14 @@
     fix: 设置 startingDeadlineSeconds（例如 200），这样只有最近错过的才会计入。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
     - 'Cannot determine if job needs to be started: too many missed start time (> 100). Set or decrease .spec.startingDeadlineSeconds or check clock skew'
 
 - id: cron-missed-run
   severity: warning
-  rule: cron-missed
-  says: 'Missed scheduled time to start a job: {time...}'
+  superseded_by: cron-missed
+  patterns: 'Missed scheduled time to start a job: {time...}'
   en:
     title: 'the CronJob left out its run of {time}'
     why: The run could not begin within startingDeadlineSeconds, because the control plane was busy or down, or the former run was still going.
@@ -818,12 +818,12 @@
     fix: 调高 startingDeadlineSeconds。如需立即补跑，请使用 `kubectl create job --from=cronjob/…`。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'Missed scheduled time to start a job: Thu, 18 Dec 2025 03:00:00 +0000'
 
 - id: cron-still-running
   severity: info
-  says:
+  patterns:
     - 'Not starting job because prior execution is running and concurrency policy is Forbid'
     - 'Not starting job because prior execution is still running and concurrency policy is Forbid'
   en:
@@ -836,12 +836,12 @@
     fix: 偶尔出现无需处理。如果总是如此，说明任务耗时超过了间隔，或旧的运行已卡住。
   next:
     - kubectl get jobs{all}
-  sample:
+  samples:
     - 'Not starting job because prior execution is running and concurrency policy is Forbid'
 
 - id: cron-job-refused
   severity: critical
-  says: 'Error creating job: {reason...}'
+  patterns: 'Error creating job: {reason...}'
   en:
     title: 'the CronJob could not create its Job'
     why: 'The API server answers: {reason}.'
@@ -852,12 +852,12 @@
     fix: 在 jobTemplate 中修正消息提到的问题。CronJob 的名称最多 52 个字符。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'Error creating job: jobs.batch "backup-28712345" is forbidden: no jobs allowed here'
 
 - id: cron-foreign-job
   severity: info
-  says:
+  patterns:
     - 'Saw a job that the controller did not create or forgot: {job}'
     - 'Active job went missing: {job}'
   en:
@@ -870,13 +870,13 @@
     fix: 如果是有意为之，则无需处理。
   next:
     - kubectl get jobs{all}
-  sample:
+  samples:
     - 'Saw a job that the controller did not create or forgot: backup-manual'
 
 - id: job-suspended
   severity: info
-  says: 'Job suspended'
-  reason: [Suspended, JobSuspended]
+  patterns: 'Job suspended'
+  event_reasons: [Suspended, JobSuspended]
   en:
     title: 'the Job is paused and runs no pods'
     why: Kueue and similar controllers set spec.suspend until there is room for the Job.
@@ -887,12 +887,12 @@
     fix: '如需手动启动，请设置 `suspend: false`，除非该 Job 由队列管理。'
   next:
     - kubectl describe jobs{all}
-  sample:
+  samples:
     - 'Job suspended'
 
 - id: cron-schedule-invalid
   severity: critical
-  says:
+  patterns:
     - 'unparseable schedule: "{schedule...}" : {reason...}'
     - 'unparseable schedule for cronjob: {schedule...}'
     - 'invalid schedule: {schedule...} : {reason...}'
@@ -906,12 +906,12 @@
     fix: 修正调度表达式，例如每天凌晨三点为 `0 3 * * *`。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'unparseable schedule: "0 25 * * *" : end of range (25) above maximum (23): 25'
 
 - id: cron-timezone-unknown
   severity: critical
-  says: 'invalid timeZone: "{zone}": {reason...}'
+  patterns: 'invalid timeZone: "{zone}": {reason...}'
   en:
     title: 'the CronJob never runs: there is no time zone {zone}'
     why: spec.timeZone takes names of the time zone database, such as Europe/Berlin, and no abbreviations such as CEST.
@@ -922,12 +922,12 @@
     fix: 修正 spec.timeZone；或去掉它，使用控制平面的时间，通常为 UTC。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'invalid timeZone: "Europe/Berln": unknown time zone Europe/Berln'
 
 - id: cron-timezone-in-schedule
   severity: info
-  says: 'CRON_TZ or TZ used in schedule "{schedule...}" is not officially supported'
+  patterns: 'CRON_TZ or TZ used in schedule "{schedule...}" is not officially supported'
   en:
     title: 'the schedule contains a time zone in an unsupported form'
     why: TZ= or CRON_TZ= inside the schedule works in some releases only, and new ones refuse it.
@@ -938,15 +938,15 @@
     fix: 把时区移到 spec.timeZone。
   next:
     - kubectl describe cronjobs{all}
-  sample:
+  samples:
     - 'CRON_TZ or TZ used in schedule "CRON_TZ=Europe/Berlin 0 3 * * *" is not officially supported, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details'
 
 # Autoscaling.
 
 - id: hpa-metrics-api-missing
   severity: critical
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'unable to get metrics for resource {resource}: unable to fetch metrics from resource metrics API: the server could not find the requested resource'
     - 'unable to fetch metrics from resource metrics API: the server could not find the requested resource'
   en:
@@ -961,13 +961,13 @@
     - run: kubectl get apiservices v1beta1.metrics.k8s.io
       en: whether the metrics API is served
       zh: 是否有组件提供指标接口
-  sample:
+  samples:
     - 'failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)'
 
 - id: hpa-metrics-api-down
   severity: critical
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'unable to fetch metrics from resource metrics API: the server is currently unable to handle the request'
     - 'unable to fetch metrics from resource metrics API: {reason...}'
   en:
@@ -983,13 +983,13 @@
       en: why the metrics API is not available
       zh: 指标接口为何不可用
     - kubectl get pods -n kube-system
-  sample:
+  samples:
     - 'failed to get memory utilization: unable to get metrics for resource memory: unable to fetch metrics from resource metrics API: the server is currently unable to handle the request (get pods.metrics.k8s.io)'
 
 - id: hpa-no-figures-yet
   severity: warning
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'no metrics returned from resource metrics API'
     - 'did not receive metrics for any ready pods'
     - 'did not receive metrics for targeted pods (pods might be unready)'
@@ -1005,14 +1005,14 @@
   next:
     - kubectl get pods{all}
     - kubectl logs -n kube-system deploy/metrics-server
-  sample:
+  samples:
     - 'failed to get cpu utilization: unable to get metrics for resource cpu: no metrics returned from resource metrics API'
     - 'failed to get cpu utilization: did not receive metrics for targeted pods (pods might be unready)'
 
 - id: hpa-request-missing
   severity: critical
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'missing request for {resource} in container {container} of Pod {pod}'
     - 'missing pod-level request for {resource} in Pod {pod}'
     - 'utilization: missing request for {resource}'
@@ -1028,14 +1028,14 @@
     fix: 在 Pod 模板中为每个容器（包括边车）设置 `resources.requests`。
   next:
     - kubectl describe hpa{all}
-  sample:
+  samples:
     - 'failed to get cpu utilization: missing request for cpu in container web of Pod web-7d4b9c6f5-x2x4z'
     - 'failed to get cpu utilization: missing request for cpu'
 
 - id: hpa-custom-metric-missing
   severity: critical
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'unable to fetch metrics from custom metrics API: {reason...}'
     - 'no custom metrics API (custom.metrics.k8s.io) registered'
     - 'the server could not find the metric {metric} for'
@@ -1054,13 +1054,13 @@
     - run: kubectl get --raw /apis/custom.metrics.k8s.io/v1beta1
       en: which custom metrics there are
       zh: 现有的自定义指标
-  sample:
+  samples:
     - 'unable to get metric http_requests: unable to fetch metrics from custom metrics API: the server could not find the metric http_requests for pods'
 
 - id: hpa-external-metric-missing
   severity: critical
-  rule: hpa-unknown-metric
-  says:
+  superseded_by: hpa-unknown-metric
+  patterns:
     - 'unable to get external metric {metric}/&LabelSelector… {reason...}'
     - 'unable to fetch metrics from external metrics API: {reason...}'
     - 'no external metrics API (external.metrics.k8s.io) registered'
@@ -1077,12 +1077,12 @@
     - run: kubectl get apiservices v1beta1.external.metrics.k8s.io
       en: who serves external metrics
       zh: 由谁提供外部指标
-  sample:
+  samples:
     - 'unable to get external metric shop/s0-rabbitmq/&LabelSelector{MatchLabels:map[string]string{scaledobject.keda.sh/name: web,},}: unable to fetch metrics from external metrics API: rpc error: code = Unknown desc = error when getting metric values'
 
 - id: hpa-target-missing
   severity: critical
-  says:
+  patterns:
     - "the HPA controller was unable to get the target's current scale: {kind} \"{target}\" not found"
     - "the HPA controller was unable to get the target's current scale: {reason...}"
     - '{kind}/scale.apps "{target}" not found'
@@ -1097,12 +1097,12 @@
   next:
     - kubectl get deployments{all}
     - kubectl describe hpa{all}
-  sample:
+  samples:
     - "the HPA controller was unable to get the target's current scale: deployments.apps \"web\" not found"
 
 - id: hpa-several
   severity: critical
-  says: 'pods by selector {selector} are controlled by multiple HPAs: [{autoscalers...}]'
+  patterns: 'pods by selector {selector} are controlled by multiple HPAs: [{autoscalers...}]'
   en:
     title: 'two autoscalers want to scale the same pods, so neither acts'
     why: 'These select the same pods by {selector}: {autoscalers}.'
@@ -1113,12 +1113,12 @@
     fix: 删除其中一个，或把所有指标合并到一个 HorizontalPodAutoscaler。如果它们属于不同的工作负载，请使用不同的选择算符。
   next:
     - kubectl get hpa{all}
-  sample:
+  samples:
     - 'pods by selector app=web are controlled by multiple HPAs: [shop/web shop/web-cpu]'
 
 - id: hpa-selector-missing
   severity: critical
-  says:
+  patterns:
     - "the HPA target's scale is missing a selector"
     - 'couldn''t convert selector into a corresponding internal selector object'
   en:
@@ -1131,12 +1131,12 @@
     fix: 让 HPA 伸缩其背后的 Deployment 或 StatefulSet，或升级该资源的 Operator。
   next:
     - kubectl describe hpa{all}
-  sample:
+  samples:
     - "the HPA target's scale is missing a selector"
 
 - id: hpa-target-at-zero
   severity: info
-  says: 'scaling is disabled since the replica count of the target is zero'
+  patterns: 'scaling is disabled since the replica count of the target is zero'
   en:
     title: 'the autoscaler rests, because its workload is scaled to zero'
     why: Somebody set the replicas to 0.
@@ -1147,13 +1147,13 @@
     fix: 如果是有意为之，则无需处理。否则请把工作负载扩容到 1，之后由 HPA 接管。
   next:
     - kubectl describe hpa{all}
-  sample:
+  samples:
     - 'scaling is disabled since the replica count of the target is zero'
 
 - id: hpa-wants-more
   severity: warning
-  rule: hpa-at-max
-  says: 'the desired replica count is more than the maximum replica count'
+  superseded_by: hpa-at-max
+  patterns: 'the desired replica count is more than the maximum replica count'
   en:
     title: 'the autoscaler wants more pods than its maximum allows'
     why: The pods stay busier than they should.
@@ -1164,12 +1164,12 @@
     fix: 在节点和预算允许时调高 maxReplicas，或降低程序的资源消耗。
   next:
     - kubectl get hpa{all}
-  sample:
+  samples:
     - 'the desired replica count is more than the maximum replica count'
 
 - id: hpa-works
   severity: harmless
-  says:
+  patterns:
     - 'the desired replica count is less than the minimum replica count'
     - 'the desired count is within the acceptable range'
     - 'recent recommendations were higher than current one, applying the highest recent recommendation'
@@ -1183,12 +1183,12 @@
     title: '无害：HPA 工作正常'
     why: 它会等待几分钟后才缩容。
     fix: 无需处理。
-  sample:
+  samples:
     - 'the desired replica count is less than the minimum replica count'
 
 - id: vpa-no-pods
   severity: warning
-  says: 'No pods match this VPA object'
+  patterns: 'No pods match this VPA object'
   en:
     title: 'the vertical autoscaler finds no pods, so it recommends nothing'
     why: Its target does not exist, is scaled to zero, or has just been created.
@@ -1199,12 +1199,12 @@
     fix: 核对 targetRef 与工作负载的名称。两者必须在同一命名空间中。
   next:
     - kubectl describe vpa{all}
-  sample:
+  samples:
     - 'No pods match this VPA object'
 
 - id: vpa-target-unusable
   severity: critical
-  says:
+  patterns:
     - 'Cannot read targetRef. Reason: {reason...}'
     - 'The targetRef controller has a parent but it should point to a topmost well-known or scalable controller'
   en:
@@ -1217,12 +1217,12 @@
     fix: 让 targetRef 指向拥有这些 Pod 的最上层对象，并核对 kind、name 和命名空间。
   next:
     - kubectl describe vpa{all}
-  sample:
+  samples:
     - 'Cannot read targetRef. Reason: Deployment shop/web does not exist'
 
 - id: vpa-no-admission
   severity: warning
-  says:
+  patterns:
     - 'Admission Controller status … Skipping'
   en:
     title: 'the vertical autoscaler changes no pod: its admission controller does not run'
@@ -1234,13 +1234,13 @@
     fix: 查看 vpa-admission-controller 的 Pod 和日志，它常因缺少 Secret vpa-tls-certs 而无法启动。
   next:
     - kubectl get pods,leases -A
-  sample:
+  samples:
     - 'Error getting Admission Controller status: leases.coordination.k8s.io "vpa-admission-controller" not found. Skipping eviction loop'
 
 - id: vpa-not-for-pod
   severity: info
-  level: info
-  says: 'No matching VPA found for pod'
+  matches_info: true
+  patterns: 'No matching VPA found for pod'
   en:
     title: no VerticalPodAutoscaler applies to the pod, so its requests stay as they are
     why: Normal for pods without one. Otherwise its targetRef does not name the owner exactly, or its updateMode is Off.
@@ -1251,13 +1251,13 @@
     fix: 核对工作负载的 apiVersion、kind（首字母大写，如 Deployment）、名称和命名空间。
   next:
     - kubectl get vpa -A
-  sample:
+  samples:
     - 'No matching VPA found for pod demo/web-5d7c6b9f84-%'
 
 - id: vpa-too-few-replicas
   severity: info
-  level: info
-  says:
+  matches_info: true
+  patterns:
     - 'Too few replicas … livePods= … requiredPods='
     - 'too few replicas for {kind} {workload}. Found {count} live pods'
   en:
@@ -1268,12 +1268,12 @@
     title: 工作负载的副本过少，VPA 不会替换该 Pod
     why: 默认情况下，只有至少两个 Pod 在运行时才会驱逐。
     fix: 运行两个副本，或在 VPA 的 updatePolicy 中把 minReplicas 设为 1。
-  sample:
+  samples:
     - '"Too few replicas" kind="ReplicaSet" object="shop/web-5d7c6b9f84" livePods=1 requiredPods=2 globalMinReplicas=2'
 
 - id: vpa-evicts
   severity: info
-  says: 'Pod was evicted by VPA Updater to apply resource recommendation'
+  patterns: 'Pod was evicted by VPA Updater to apply resource recommendation'
   en:
     title: 'the vertical autoscaler replaced the pod to give it other resources'
     why: The new pod gets the recommended values.
@@ -1284,15 +1284,15 @@
     fix: 无需处理。如果重启造成影响，请把 updateMode 设为 Initial 或 Off。
   next:
     - kubectl get vpa{all}
-  sample:
+  samples:
     - 'Pod was evicted by VPA Updater to apply resource recommendation.'
 
 # Disruption budgets.
 
 - id: pdb-without-pods
   severity: info
-  says: 'No matching pods found'
-  reason: [NoPods]
+  patterns: 'No matching pods found'
+  event_reasons: [NoPods]
   en:
     title: 'the disruption budget protects nothing: its selector matches no pod'
     why: Its labels differ from those of the pods, or the workload is scaled to zero.
@@ -1305,12 +1305,12 @@
     - run: kubectl get pods{all} --show-labels
       en: which labels the pods have
       zh: Pod 的标签
-  sample:
+  samples:
     - 'No matching pods found'
 
 - id: pdb-unmanaged-pods
   severity: warning
-  says:
+  patterns:
     - 'Pods selected by this PodDisruptionBudget (selector: {selector...}) were found to be unmanaged'
     - 'Failed to calculate the number of expected pods: {reason...}'
     - 'found no controllers for pod "{pod}"'
@@ -1325,13 +1325,13 @@
     fix: 改为把 minAvailable 设为整数。
   next:
     - kubectl describe pdb{all}
-  sample:
+  samples:
     - 'Failed to calculate the number of expected pods: found no controllers for pod "web-0"'
 
 - id: pdb-needs-its-pods
   severity: warning
-  rule: pdb-blocks-drain
-  says:
+  superseded_by: pdb-blocks-drain
+  patterns:
     - 'The disruption budget {budget} needs {needed} healthy pods and has {healthy} currently'
     - 'The disruption budget {budget} does not allow evicting pods currently'
   en:
@@ -1344,12 +1344,12 @@
     fix: 让副本数比 minAvailable 多一个，或修复不健康的 Pod。
   next:
     - kubectl get pdb{all}
-  sample:
+  samples:
     - 'The disruption budget web needs 2 healthy pods and has 2 currently'
 
 - id: pdb-several
   severity: warning
-  says:
+  patterns:
     - 'matches multiple PodDisruptionBudgets. Chose "{budget}" arbitrarily'
   en:
     title: 'two disruption budgets select the same pod, so it cannot be evicted'
@@ -1361,15 +1361,15 @@
     fix: 删除其中一个 PDB，或缩小其选择算符的范围。
   next:
     - kubectl get pdb{all}
-  sample:
+  samples:
     - 'Pod "shop"/"web-0" matches multiple PodDisruptionBudgets.  Chose "web" arbitrarily.'
 
 # Namespaces, owners, finalizers.
 
 - id: namespace-has-finalizers
   severity: warning
-  rule: namespace-terminating-stuck
-  says: 'Some content in the namespace has finalizers remaining: {finalizers...}'
+  superseded_by: namespace-terminating-stuck
+  patterns: 'Some content in the namespace has finalizers remaining: {finalizers...}'
   en:
     title: 'the namespace stays Terminating: objects in it wait for their controller'
     why: 'Finalizers hold them until a controller has cleaned up: {finalizers}.'
@@ -1380,13 +1380,13 @@
     fix: 重新启动该控制器，由它完成清理。手动删除 finalizer 可能会留下无人管理的磁盘或负载均衡器。
   next:
     - kubectl describe namespaces
-  sample:
+  samples:
     - 'Some content in the namespace has finalizers remaining: kafka.example.com/cleanup in 2 resource instances'
 
 - id: namespace-has-content
   severity: info
-  rule: namespace-terminating-stuck
-  says: 'Some resources are remaining: {resources...}'
+  superseded_by: namespace-terminating-stuck
+  patterns: 'Some resources are remaining: {resources...}'
   en:
     title: 'the namespace is still being emptied'
     why: 'These objects are left: {resources}.'
@@ -1397,13 +1397,13 @@
     fix: 稍等片刻。如果数量不再变化，请查看这些对象，它们被 finalizer 保留着。
   next:
     - kubectl describe namespaces
-  sample:
+  samples:
     - 'Some resources are remaining: pods. has 3 resource instances'
 
 - id: namespace-discovery-failed
   severity: critical
-  rule: namespace-terminating-stuck apiservice-unavailable
-  says:
+  superseded_by: [namespace-terminating-stuck, apiservice-unavailable]
+  patterns:
     - 'Discovery failed for some groups, {count} failing: unable to retrieve the complete list of server APIs: {group}: {reason...}'
     - 'Discovery failed for some groups'
   en:
@@ -1416,12 +1416,12 @@
     fix: 修复该 APIService 背后的 Pod；如果附加组件已永久移除，请删除其 APIService。
   next:
     - kubectl get apiservices
-  sample:
+  samples:
     - 'Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1'
 
 - id: owner-in-other-namespace
   severity: warning
-  says: 'ownerRef [{owner...}] does not exist in namespace "{where}"'
+  patterns: 'ownerRef [{owner...}] does not exist in namespace "{where}"'
   en:
     title: 'the object names an owner that is not in its namespace, so it will be deleted'
     why: An owner has to be in the same namespace or cluster-wide.
@@ -1434,12 +1434,12 @@
     - run: kubectl get {object} -o jsonpath='{.metadata.ownerReferences}'
       en: which owners the object names
       zh: 对象的属主
-  sample:
+  samples:
     - 'ownerRef [apps/v1/Deployment, namespace: shop, name: web, uid: 0f7a3f0e-6f4c-4b52-8d2e-5d0f6a1b7c11] does not exist in namespace "shop"'
 
 - id: owner-finalizer-right
   severity: critical
-  says:
+  patterns:
     - "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on"
   en:
     title: 'a controller may not make itself the owner of what it creates'
@@ -1451,13 +1451,13 @@
     fix: 在控制器的 Role 中，为属主类型的子资源 `finalizers` 添加动词 update。
   next:
     - kubectl get roles,clusterroles{in}
-  sample:
+  samples:
     - "deployments.apps \"web\" is forbidden: cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on: , <nil>"
 
 - id: owner-kind-unknown
   severity: warning
-  by: [kube-controller-manager, garbage]
-  says: 'If {kind} is an invalid resource, then you should manually remove ownerReferences that refer'
+  programs: [kube-controller-manager, garbage]
+  patterns: 'If {kind} is an invalid resource, then you should manually remove ownerReferences that refer'
   en:
     title: 'the garbage collector does not know the kind {kind} of an owner'
     why: Its CustomResourceDefinition was deleted, or its API does not answer.
@@ -1468,14 +1468,14 @@
     fix: 重新安装该定义，或从剩余的对象中删除 ownerReferences。
   next:
     - kubectl get crds
-  sample:
+  samples:
     - 'unable to get REST mapping for example.com/v1/Kafka. If example.com/v1/Kafka is an invalid resource, then you should manually remove ownerReferences that refer example.com/v1/Kafka objects.'
 
 # Pods that controllers end.
 
 - id: node-lost-pod-deleted
   severity: info
-  says:
+  patterns:
     - 'Marking for deletion Pod {pod}'
     - 'Taint manager: deleting due to NoExecute taint'
   en:
@@ -1488,12 +1488,12 @@
     fix: 检查该节点。工作负载会在其他节点上创建新的 Pod。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'Marking for deletion Pod shop/web-7d4b9c6f5-x2x4z'
 
 - id: node-back-pod-kept
   severity: harmless
-  says: 'Cancelling deletion of Pod {pod}'
+  patterns: 'Cancelling deletion of Pod {pod}'
   en:
     title: 'harmless: the node came back in time, and the pod stays'
     why: It had been out of reach for a moment.
@@ -1502,12 +1502,12 @@
     title: '无害：节点及时恢复，Pod 得以保留'
     why: 节点曾短暂失联。
     fix: 无需处理。如果经常出现，请检查节点的网络和负载。
-  sample:
+  samples:
     - 'Cancelling deletion of Pod shop/web-7d4b9c6f5-x2x4z'
 
 - id: pod-of-lost-node
   severity: info
-  says: 'PodGC: node no longer exists'
+  patterns: 'PodGC: node no longer exists'
   en:
     title: 'the pod was removed, because its node no longer exists'
     why: The node was deleted from the cluster, for instance by an autoscaler.
@@ -1518,14 +1518,14 @@
     fix: 无需处理，工作负载会创建新的 Pod。
   next:
     - kubectl get nodes
-  sample:
+  samples:
     - 'PodGC: node no longer exists'
 
 # Services.
 
 - id: endpoints-conflict
   severity: harmless
-  says:
+  patterns:
     - 'EndpointSlice informer cache is out of date'
   en:
     title: 'harmless: two updates of the addresses behind a Service met'
@@ -1535,15 +1535,15 @@
     title: '无害：Service 后端地址的两次更新相遇'
     why: Pod 变动时属于正常。
     fix: 无需处理。
-  sample:
+  samples:
     - 'Error updating Endpoint Slices for Service shop/web: EndpointSlice informer cache is out of date'
 
 - id: endpoints-not-updated
   severity: warning
-  says:
+  patterns:
     - 'Error updating Endpoint Slices for Service {service}: {reason...}'
     - 'Failed to create endpoint for service {service}: {reason...}'
-  not: [Operation cannot be fulfilled, out of date]
+  unless: [Operation cannot be fulfilled, out of date]
   en:
     title: 'the addresses behind the Service {service} are not up to date'
     why: 'The control plane could not write them: {reason}. Until then traffic may go to pods that are gone.'
@@ -1554,12 +1554,12 @@
     fix: 修正消息中提到的问题。如果命名空间正在删除，则无需处理。
   next:
     - kubectl get endpointslices{all}
-  sample:
+  samples:
     - 'Error updating Endpoint Slices for Service shop/web: node "node-9" not found'
 
 - id: topology-hints-off
   severity: harmless
-  says:
+  patterns:
     - 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
     - 'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold'
     - 'Topology Aware Hints has been disabled'
@@ -1574,12 +1574,12 @@
     title: '无害：Service 会把流量发往所有区域，而不是优先本区域'
     why: 优先本区域需要所有节点带有区域标签，并且每个区域有多个 Pod。
     fix: 无需处理。如需减少跨区域流量，请在每个区域运行约三个 Pod，或使用 Service 的 `trafficDistribution`。
-  sample:
+  samples:
     - 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes, addressType: IPv4'
 
 - id: service-range-full
   severity: critical
-  says:
+  patterns:
     - 'Service CIDR {range} is full; you must widen the CIDR in order to create new services'
     - 'the service CIDR {range} is full'
   en:
@@ -1592,12 +1592,12 @@
     fix: 删除不再使用的 Service。自 Kubernetes 1.33 起，可以通过 ServiceCIDR 添加新的网段。
   next:
     - kubectl get services -A
-  sample:
+  samples:
     - 'Service CIDR 10.96.0.0/24 is full; you must widen the CIDR in order to create new services for Cluster IP [IPv4]:10.96.0.12'
 
 - id: service-ip-twice
   severity: critical
-  says:
+  patterns:
     - 'was assigned to multiple services; please recreate service'
     - 'is not within the service CIDR {range}; please recreate service'
     - 'is not within any configured Service CIDR; please recreate service'
@@ -1613,12 +1613,12 @@
     fix: 删除该 Service，并在不指定 clusterIP 的情况下重新创建，以获得新地址。通过名称访问的客户端不受影响。
   next:
     - kubectl get services{all}
-  sample:
+  samples:
     - 'Cluster IP [IPv4]: 10.100.0.12 is not within any configured Service CIDR; please recreate service'
 
 - id: endpoints-over-capacity
   severity: info
-  says:
+  patterns:
     - 'can be mirrored to EndpointSlices per Endpoints subset'
     - 'Endpoints over capacity'
   en:
@@ -1631,5 +1631,5 @@
     fix: 无需处理。如果有程序仍在读取 Endpoints，请改为读取 EndpointSlice。
   next:
     - kubectl get endpointslices{all}
-  sample:
+  samples:
     - 'A max of 1000 addresses can be mirrored to EndpointSlices per Endpoints subset. 12 addresses were skipped'

@@ -1,0 +1,3 @@
+//! Released items that the product no longer uses. Each is re-exported at its released path, and nothing else calls it.
+
+pub(crate) mod catalogue;
