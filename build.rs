@@ -27,7 +27,7 @@ fn main() -> ExitCode {
 #[expect(clippy::disallowed_methods, reason = "cargo passes the output folder in a variable")]
 fn write_catalogue() -> Result<(), Box<dyn std::error::Error>> {
     let mut entries = Vec::new();
-    for definition in source::read_folder(Path::new(CATALOGUE))?.into_iter().flat_map(|(_, definitions)| definitions) {
+    for definition in read_catalogue()? {
         let mut entry = serde_json::to_value(definition)?;
         if let Value::Object(fields) = &mut entry {
             fields.retain(|key, value| key != "samples" && !is_default(value));
@@ -35,6 +35,17 @@ fn write_catalogue() -> Result<(), Box<dyn std::error::Error>> {
         entries.push(entry);
     }
     Ok(fs::write(Path::new(&env::var("OUT_DIR")?).join("catalogue.json"), serde_json::to_vec(&entries)?)?)
+}
+
+/// The entries of all files, in the order of the files' names.
+fn read_catalogue() -> Result<Vec<schema::Definition>, Box<dyn std::error::Error>> {
+    let mut paths = fs::read_dir(CATALOGUE)?.map(|file| Ok(file?.path())).collect::<std::io::Result<Vec<_>>>()?;
+    paths.sort();
+    let mut definitions = Vec::new();
+    for path in paths {
+        definitions.extend(source::parse(&fs::read_to_string(&path)?).map_err(|error| format!("{}: {error}", path.display()))?);
+    }
+    Ok(definitions)
 }
 
 fn is_default(value: &Value) -> bool {

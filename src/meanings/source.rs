@@ -1,22 +1,6 @@
-//! Reads and validates the catalogue's YAML files. Only `build.rs` and the tests compile this file.
-
-use std::fs;
-use std::path::{Path, PathBuf};
+//! Parses and validates a YAML file of the catalogue. Only `build.rs` and the tests compile this file.
 
 use super::schema::Definition;
-
-/// The entries of every file in a folder, with the file's name without its extension, sorted by that name.
-pub(crate) fn read_folder(folder: &Path) -> Result<Vec<(String, Vec<Definition>)>, String> {
-    let listed = fs::read_dir(folder).and_then(|files| files.map(|file| Ok(file?.path())).collect());
-    let mut paths: Vec<PathBuf> = listed.map_err(|error| format!("{}: {error}", folder.display()))?;
-    paths.sort();
-    let read = |path: &PathBuf| {
-        let definitions = fs::read_to_string(path).map_err(|error| error.to_string()).and_then(|text| parse(&text));
-        let area = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        Ok((area, definitions.map_err(|error| format!("{}: {error}", path.display()))?))
-    };
-    paths.iter().map(read).collect()
-}
 
 /// The entries of one file.
 pub(crate) fn parse(text: &str) -> Result<Vec<Definition>, String> {

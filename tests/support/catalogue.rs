@@ -12,7 +12,10 @@ pub const FOLDER: &str = "src/meanings/catalogue";
 
 /// The entries of each file, with the file's name without its extension.
 pub(crate) fn areas() -> Vec<(String, Vec<Definition>)> {
-    source::read_folder(FOLDER.as_ref()).unwrap()
+    let mut paths: Vec<_> = std::fs::read_dir(FOLDER).unwrap().map(|file| file.unwrap().path()).collect();
+    paths.sort();
+    let read = |path: &std::path::PathBuf| parse(&std::fs::read_to_string(path).unwrap()).unwrap();
+    paths.iter().map(|path| (path.file_stem().unwrap().to_string_lossy().into_owned(), read(path))).collect()
 }
 
 /// All entries.
