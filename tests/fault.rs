@@ -1,7 +1,7 @@
 //! What the view of a fault shows of texts that the tests of the rules have: each step, link and pod with its state.
-#![expect(clippy::expect_used, clippy::indexing_slicing, reason = "a test that cannot go on shall fail")]
 
 use porthole::fault::{Form, Group, Item, State, picture};
+use porthole::session::Session;
 
 use crate::support::read;
 

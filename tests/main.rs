@@ -39,10 +39,11 @@ mod desk;
 mod drawings;
 mod drill;
 mod examples;
-
 mod explain_overview;
 mod explain_panel;
+mod fault;
 mod find;
+mod first_answers;
 mod formats;
 mod forms;
 mod gallery;
@@ -74,6 +75,7 @@ mod share;
 mod sharing;
 mod sharing_large;
 mod storable;
+mod summary;
 #[path = "tree/main.rs"]
 mod tree;
 #[path = "unpack/main.rs"]

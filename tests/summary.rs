@@ -1,7 +1,5 @@
 //! What is told first: six lines for the incident channel, whom an incident hits, and what is called a cause.
 
-#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "in a test, to stop is to fail")]
-
 use porthole::diagnose::glance::{impact, is_cause, next_steps};
 use porthole::i18n::Lang;
 use porthole::redact::aliases::HideOptions;
@@ -46,7 +44,7 @@ fn an_incident_is_told_in_six_lines() {
 fn the_last_restart_is_not_when_it_began() {
     let said = desk(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
     assert!(said.contains("Since: not told by this output"), "{said}");
-    assert!(said.contains("still works: All 2 other pods shown are ready."), "{said}");
+    assert!(said.contains("Still working: The other 2 listed pods are ready."), "{said}");
 }
 
 #[test]
@@ -60,7 +58,7 @@ fn what_is_hidden_elsewhere_is_hidden_here() {
 fn without_an_incident_the_verdict_is_told() {
     let said = desk("$ kubectl get nodes\nNAME   STATUS   ROLES           AGE   VERSION\ncp-1   Ready    control-plane   90d   v1.33.1\n");
     let said = said.summary(0, Lang::En, HideOptions::default(), "link").unwrap();
-    assert!(said.starts_with("No rule found a fault"), "{said}");
+    assert!(said.starts_with("No fault found in this text"), "{said}");
 }
 
 #[test]
