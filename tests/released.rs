@@ -8,6 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::rules::RULES;
+use porthole::drill::Drill;
+use porthole::i18n::{Lang, Phrase};
 use porthole::link_codec::Payload;
 use porthole::meanings::catalogue::entries;
 use porthole::parse::correction::Correction;
@@ -19,6 +21,8 @@ use serde_json::{Map, Value, json};
 
 #[cfg(feature = "cli")]
 mod calls;
+#[path = "released/d0b3e55/library.rs"]
+mod library_d0b3e55;
 #[path = "released/f09e732/library.rs"]
 mod library_f09e732;
 
@@ -115,6 +119,22 @@ fn links_and_files_open_whole() {
             seen(vec![(NAME.to_owned(), bytes)], notes.corrections, notes.dismissals)
         };
         compare(&file, show, unseen);
+    }
+}
+
+#[test]
+fn drill_links_open_whole() {
+    for file in kept("drills.json") {
+        let show = |case: &Value| {
+            let drill = Drill::of_link(case["link"].as_str().expect("a link")).expect("a drill");
+            let both = |phrase: Option<Phrase>| phrase.map(|it| [Lang::En, Lang::Zh].map(|lang| it.get(lang).to_owned()));
+            let texts: Map<String, Value> = drill.texts.into_iter().map(|it| (it.name, it.text.into())).collect();
+            json!({ "texts": texts, "title": both(drill.title), "situation": both(drill.situation), "cluster": drill.cluster })
+        };
+        compare(&file, show, |before, now| {
+            let changed = ["texts", "title", "situation", "cluster"].into_iter().filter(|it| before[it] != now[it]);
+            changed.map(|it| format!("the drill's {it}")).collect()
+        });
     }
 }
 

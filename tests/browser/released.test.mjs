@@ -100,4 +100,16 @@ for (const release of await readdir(releases)) {
       await assertWhole(there, texts);
     });
   }
+
+  for (const { case: name, link, shows } of await left(release, 'drills.json')) {
+    test(`the drill "${name}" of ${release} opens and answers a command`, async (t) => {
+      const { page } = await openPage(t, { url: `${await address('http')}#d=${link}` });
+      if (shows.situation) await page.getByText(shows.situation[0]).waitFor();
+      await page.locator('#prompt').fill('kubectl get nodes');
+      await page.keyboard.press('Enter');
+      const output = await page.locator('.terminal-entry pre').first().innerText();
+      const [, node] = output.match(/^(\S+) +Ready/m);
+      assert.ok(Object.values(shows.texts).join('\n').includes(node), output);
+    });
+  }
 }
