@@ -92,6 +92,26 @@ test('the first screen has the verdict of every cluster, in any window and langu
   assert.deepEqual(faults, []);
 });
 
+for (const viewport of [windows[2], { width: 1920, height: 1080 }]) {
+  test(`in a window of ${viewport.width}×${viewport.height} the document does not scroll, and the wheel zooms the picture`, async (t) => {
+    const { page } = await openPage(t, { view: 'fault', viewport });
+    const height = () => page.evaluate(() => document.documentElement.scrollHeight);
+    await page.locator('[data-example=lesson]').click();
+    await page.locator('.fault').waitFor();
+    await linesCome(page);
+    assert.equal(await height(), viewport.height, 'in "The fault"');
+
+    await page.locator('#tab-architecture').click();
+    const canvas = page.locator('.dg-canvas');
+    await canvas.hover();
+    assert.equal(await height(), viewport.height, 'in "Architecture"');
+    const before = await canvas.getAttribute('viewBox');
+    await page.mouse.wheel(0, 300);
+    await page.waitForFunction((it) => document.querySelector('.dg-canvas').getAttribute('viewBox') !== it, before);
+    assert.equal(await page.evaluate(() => scrollY), 0);
+  });
+}
+
 test('on a phone one finger scrolls the page over the picture, which follows the diagnosis', async (t) => {
   const { page } = await openPage(t, { view: 'fault', viewport: windows[0] });
   await paste(page, await corpus('06-coredns-loop'));
