@@ -1,7 +1,4 @@
 //! Sorting, maps and sets that are compiled once for all types. A leaf: knows nothing.
-//!
-//! The standard library's sort and `BTreeMap` are compiled for every type, at 4 KB of WebAssembly and more each. With some thirty types
-//! that was a tenth of the page.
 
 use std::cmp::Ordering;
 
@@ -56,7 +53,7 @@ pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
     items.into_iter().collect()
 }
 
-/// Positions `0..len` in sorted order, by merging runs of doubling length: 20 lines where the standard library's sort is 5 KB.
+/// Positions `0..len` in sorted order, by merging runs of doubling length.
 fn order(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut sorted: Vec<usize> = (0..len).collect();
     let mut width = 1;

@@ -13,7 +13,7 @@ const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Au
 
 impl Stamp {
     /// Reads RFC 3339 (`2025-03-06T10:41:13.37+08:00`) or RFC 1123 with zone (`Thu, 20 Nov 2025 11:21:30 +0800`, as describe prints):
-    /// the two forms that Kubernetes writes. A date library would be 6 KB of the page for this.
+    /// the two forms that Kubernetes writes.
     pub fn parse(text: &str) -> Option<Self> {
         // `2025-03-06T10:41:13Z`: an object has a dozen of them.
         let &[y1, y2, y3, y4, b'-', m1, m2, b'-', d1, d2, b'T', h1, h2, b':', n1, n2, b':', s1, s2, b'Z'] = text.as_bytes() else {

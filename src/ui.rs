@@ -7,7 +7,7 @@
 //! The page is one file and a classic script, because browsers refuse modules, `fetch` and module workers on `file://`. The worker runs the same
 //! WebAssembly; the report with its cluster stays there, and the page gets a summary and a scene at once, explanations and lines when they are to
 //! be shown. Cancelling ends the worker. The painters' own elements are also what is written into an SVG file.
-//! A Yew component costs about 4 KB of WebAssembly: plain functions draw what has no state of its own.
+//! Parts without state of their own are plain functions, not Yew components.
 
 pub mod diagram;
 pub mod input;

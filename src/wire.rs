@@ -1,7 +1,7 @@
 //! Serialises values for messages between the page and its worker. A leaf: knows nothing.
 //!
 //! Both sides run the same build, so the format needs no names or versions, and decoding needs no early exits: invalid bytes give default
-//! values and mark the reader as failed. serde with postcard would add 7 KB to the page.
+//! values and mark the reader as failed.
 
 use std::borrow::Cow;
 

@@ -1,6 +1,6 @@
 //! What everything that draws is handed: the state, a way to change it, and the services that carry effects out.
 //!
-//! Nearly all of the page is plain functions of it: a Yew component costs some 4 KB of WebAssembly, a function its markup.
+//! Most of the page consists of plain functions that take this context.
 
 use std::rc::Rc;
 

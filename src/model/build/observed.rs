@@ -1,6 +1,6 @@
 //! Merges observations of the same object: the newer one wins, and differences are kept as changes.
 //!
-//! All kinds of observations share this code. Generic code compiled for each kind would add 20 KB to the page.
+//! All kinds of observations share this code.
 
 use std::cmp::Ordering;
 

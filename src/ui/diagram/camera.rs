@@ -143,8 +143,7 @@ impl Camera {
     }
 }
 
-/// `value` limited to `low..=high`. The standard library's `clamp` panics if `low > high`, and the code that prints the floats in its
-/// message adds 7 KB to the page.
+/// `value` limited to `low..=high`. Unlike `f32::clamp`, it does not panic if `low > high` or a limit is NaN.
 pub fn clamp(value: f32, low: f32, high: f32) -> f32 {
     value.min(high).max(low)
 }

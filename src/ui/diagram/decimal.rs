@@ -1,4 +1,4 @@
-//! Coordinates as text, by way of integers: the standard library's printer of floats is 20 KB of WebAssembly.
+//! Formats coordinates as short decimal numbers.
 
 /// Rounded to tenths, without a zero at the end.
 pub fn tenths(value: f32) -> String {
