@@ -21,6 +21,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      # In a container the checkout belongs to another user, and git refuses to read it without this.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup default stable
       - run: .ci/run
       - run: |
