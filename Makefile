@@ -3,38 +3,47 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 
-export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
+export PATH := $(CURDIR)/.tools:$(CURDIR)/node_modules/.bin:$(PATH)
+export TRUNK_SKIP_VERSION_CHECK := true
+PORT ?= 8080
 REPORTER ?= spec
 STEP := scripts/step.sh
-# The files themselves: `cargo fmt` does not follow modules that a macro declares.
-RUSTFMT := xargs --arg-file=<(git ls-files --cached --others --exclude-standard "*.rs") rustfmt
 HOST := --locked --workspace --no-default-features --features porthole/cli
 # nextest is faster where it is installed; building it would take longer than it saves.
 RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 
-.PHONY: help serve dev dist reproducible test bench docs core fmt lint browser build-tools test-tools
+.PHONY: help serve dev dist reproducible check test bench docs core fmt lint browser build-tools lint-tools test-tools
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
 
-serve: dist ## installs what is missing, builds the page and serves it on this machine
-	@node scripts/serve.mjs
+serve: build-tools ## installs what is missing, builds the release page and serves it on this machine (PORT=8080)
+	@scripts/neutral-paths.sh trunk serve --release --no-autoreload --port $(PORT)
 
-dev: build-tools ## serves a page that follows your edits: built fast, not small, and loaded anew after each
-	@node scripts/dev.mjs
+dev: build-tools ## serves a debug build that reloads after each edit; leaves dist/ alone
+	@trunk serve --dist target/dev --port $(PORT)
 
 dist: build-tools ## builds dist/porthole.html, the whole product in one file, and dist/site/, which can be installed
-	@$(STEP) "build the page" node scripts/dist.mjs
+	@$(STEP) "build the page" scripts/neutral-paths.sh trunk build --release
 
 reproducible: dist ## builds the last commit in two places and compares every byte
 	@scripts/reproducible.sh
 
-test: test-tools ## installs what is missing and runs every check
-	@# The page compiles mostly on one core: the other one checks the code meanwhile.
-	@$(MAKE) --no-print-directory --jobs=2 checks dist
+check: lint-tools ## before each commit: format, lints, native tests
+	@$(STEP) "format" scripts/rustfmt.sh --check
+	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
+	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
+	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
+	@$(STEP) "core has no web crate" scripts/core-is-pure.sh
+	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast
+
+test: build-tools lint-tools test-tools ## installs what is missing and runs every check
+	@# Much of the page's build uses one core, so the native checks run beside it.
+	@$(MAKE) --no-print-directory --jobs=2 native-checks dist
 	@echo "== tests: the page in a browser, its size"
 	@$(MAKE) --no-print-directory browser-only REPORTER=$(REPORTER)
+	@$(STEP) "benchmarks: smoke run" scripts/bench.sh --smoke
 
 core: ## the fast inner loop: tests of the core alone
 	@$(RUST_TESTS) --locked --no-default-features
@@ -45,26 +54,20 @@ browser: test-tools dist ## builds the page and runs the browser tests alone
 bench: test-tools dist ## measures the reader beside JSON.parse, layouts, and the frames of a large picture
 	@scripts/bench.sh
 
-docs: ## writes docs/rules.md anew
+docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet --no-default-features --features cli -- rules --format markdown --lang en > target/rules.md
 	@mv target/rules.md docs/rules.md
 
-fmt: build-tools ## formats the code
-	@$(RUSTFMT)
+fmt: lint-tools ## formats the code
+	@scripts/rustfmt.sh
 	@npm run --silent format
 
 lint: ## clippy for the host and for the page
 	@cargo clippy $(HOST) --all-targets -- -D warnings
 	@cargo clippy $(PAGE) --lib --bin page -- -D warnings
 
-.PHONY: checks
-checks:
-	@$(STEP) "format" $(RUSTFMT) --check
-	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
-	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
-	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
-	@$(STEP) "core has no web crate" scripts/core-is-pure.sh
-	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast
+.PHONY: native-checks
+native-checks: check
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
@@ -74,6 +77,9 @@ browser-only:
 
 build-tools:
 	@scripts/tools.sh build
+
+lint-tools:
+	@scripts/tools.sh lint
 
 test-tools:
 	@scripts/tools.sh test

@@ -1,14 +1,11 @@
 // Times the reader beside JSON.parse on the same bytes in the same Chromium. Run by `make bench`; needs target/bench/ with
-// the texts that the native benchmarks write there.
+// the module that scripts/bench.sh builds and the texts that the native benchmarks write there.
 import { readFile } from 'node:fs/promises';
 import { chromium } from 'playwright-core';
-import { compile, optimise } from '../scripts/build.mjs';
 
 const RUNS = 7;
 const FILES = { 'get pods -A -o json': 'target/bench/pods.json', 'the same, minified': 'target/bench/pods-minified.json' };
 
-compile('bench', 'page', ['--package=bench', '--lib'], 'target/bench');
-optimise('target/bench/bench_bg.wasm', 'target/bench/bench_bg.wasm', '-Oz');
 const glue = await readFile('target/bench/bench.js', 'utf8');
 const wasm = await readFile('target/bench/bench_bg.wasm', 'base64');
 

@@ -1,9 +1,10 @@
-// Frame times of the page while a cluster of 5 000 nodes and 150 000 pods is panned and zoomed by a script. Run by `make bench`; needs
-// dist/porthole.html and target/bench/nodes-5000.txt.
+// Frame times of the page while a script pans and zooms a large cluster. Run by `make bench`; needs dist/porthole.html.
+// usage: node bench/frames.mjs FILE FRAMES
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
 
-const FRAMES = 120;
+const FILE = process.argv[2];
+const FRAMES = Number(process.argv[3]);
 
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
@@ -11,9 +12,10 @@ const browser = await chromium.launch({
 });
 try {
   const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
-  await page.goto(pathToFileURL('dist/porthole.html').href);
+  // Without a view in the address, a cluster with a fault opens on "The fault", which has no canvas.
+  await page.goto(`${pathToFileURL('dist/porthole.html').href}#v=architecture`);
   const start = performance.now();
-  await page.locator('input[type=file]').setInputFiles(process.argv[2] ?? 'target/bench/nodes-5000.txt');
+  await page.locator('input[type=file]').setInputFiles(FILE);
   await page.locator('.dg-canvas').waitFor({ timeout: 300_000 });
   console.log(
     `Chromium ${browser.version()}, 1920 x 1080; text to picture ${((performance.now() - start) / 1000).toFixed(1)} s; ${FRAMES} frames a view, half panned, half zoomed`,

@@ -37,6 +37,9 @@
   if (typeof DecompressionStream !== 'function') missing.push('DecompressionStream');
   if (typeof Worker !== 'function' || typeof Blob !== 'function' || !window.URL || !URL.createObjectURL) missing.push('Blob Worker');
   if (typeof TextDecoder !== 'function') missing.push('TextDecoder');
+  // The layout depends on both. Every browser that has them also understands 'wasm-unsafe-eval' in the policy.
+  if (!window.CSS || !CSS.supports('selector(:has(a))')) missing.push('CSS :has()');
+  if (!window.CSS || !CSS.supports('height: 1dvh')) missing.push('CSS dvh');
   // The glue uses newer syntax; where that was not understood, its name does not exist.
   if (typeof wasm_bindgen === 'undefined') missing.push('JavaScript (ES2020)');
   if (missing.length) return show('browser', missing.join(', '));
@@ -89,9 +92,9 @@
       worker.postMessage(module);
       return worker;
     },
-    // Clusters to practise on, as they were packed.
+    // The practice clusters, joined into one text in UTF-8.
     gallery: function () {
-      return fromBase85(element('gallery').textContent);
+      return unpack(element('gallery'));
     },
     // What this file was handed on with, if anything.
     embedded: function () {
@@ -117,7 +120,7 @@
   Promise.resolve()
     .then(function () {
       // Not by fetch(): the page's policy forbids every connection, data: too.
-      return WebAssembly.compile(unpack(element('wasm').textContent));
+      return WebAssembly.compile(unpack(element('wasm')));
     })
     .then(function (compiled) {
       module = compiled;

@@ -1,18 +1,12 @@
-// Undoes what pack/src/wasm.rs did to the WebAssembly.
+// Reads the data that pack/src/embed.rs put into the page: the WebAssembly module and the gallery.
 
-// Text in base85 → bytes.
-function fromBase85(text) {
+function fromBase64(text) {
   'use strict';
-  const digits = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%&()*+-;<=>?@^_`{|}~',
-    values = new Uint8Array(128),
-    bytes = new DataView(new ArrayBuffer((text.length / 5) * 4));
-  for (let i = 0; i < 85; i++) values[digits.charCodeAt(i)] = i;
-  for (let from = 0, to = 0; from < text.length; to += 4) {
-    let number = 0;
-    for (let i = 0; i < 5; i++) number = number * 85 + values[text.charCodeAt(from++)];
-    bytes.setUint32(to, number);
-  }
-  return new Uint8Array(bytes.buffer);
+  if (Uint8Array.fromBase64) return Uint8Array.fromBase64(text);
+  const binary = atob(text),
+    bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < bytes.length; i++) bytes[i] = binary.charCodeAt(i);
+  return bytes;
 }
 
 // The bytes of a .lzma file (LZMA, as in 7-Zip and xz) → what was packed. Browsers have gzip only, which is
@@ -171,7 +165,8 @@ function unlzma(packed) {
   return out;
 }
 
-// The module that the page carries.
-function unpack(text) {
-  return unlzma(fromBase85(text));
+// The bytes that an element holds.
+function unpack(element) {
+  const bytes = fromBase64(element.textContent);
+  return element.hasAttribute('data-uncompressed') ? bytes : unlzma(bytes);
 }

@@ -1,4 +1,4 @@
-// Serves the finished page on this machine only. Run by `make serve`; the browser tests and the development server also use serve().
+// A web server for the browser tests, on loopback only. By default it serves the finished page.
 import { createServer } from 'node:http';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
@@ -54,24 +54,4 @@ export function serve(port, answer = finished) {
       });
     });
   });
-}
-
-/**
- * Listens at $PORT, by default 8080, or at the next free port.
- * @param {Parameters<typeof serve>[1]} [answer]
- */
-export async function serveUser(answer) {
-  for (let port = Number(process.env.PORT ?? 8080); ; port++) {
-    try {
-      return await serve(port, answer);
-    } catch (error) {
-      if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'EADDRINUSE' || port >= 8099) throw error;
-      console.log(`port ${port} is taken`);
-    }
-  }
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const { url } = await serveUser();
-  console.log(`Porthole is at ${url} (this machine only). Ctrl-C ends it.`);
 }

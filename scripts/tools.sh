@@ -1,11 +1,15 @@
 #!/usr/bin/env bash
-# Installs what the build and the tests need, says what and why, and reuses what is already installed.
-# usage: scripts/tools.sh build|test
+# Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
+# usage: scripts/tools.sh build|lint|test
 set -euo pipefail
 cd "$(dirname "$0")/.."
+PATH=$PWD/.tools:$PATH
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/porthole
 
 say() { printf '[tools] %s\n' "$*" >&2; }
 need() { command -v "$1" >/dev/null 2>&1; }
+version_of() { "$1" --version 2>/dev/null | cut -d' ' -f2 || true; }
+link() { mkdir -p .tools && ln -sf "$1" .tools/; }
 
 debian() { # why package...
   local why=$1 missing=() p; shift
@@ -19,15 +23,53 @@ debian() { # why package...
   DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >&2
 }
 
-build_tools() {
+compile() { # root crate@version option...
+  cargo install --locked --quiet --debug --config profile.dev.debug=false --root "$@" >&2
+}
+
+rust_target() {
   need cargo || { say "cargo is missing: install Rust with rustup first (https://rustup.rs)"; exit 1; }
-  need npm || { say "npm is missing: install Node.js 20 or newer"; exit 1; }
   if ! rustup target list --installed 2>/dev/null | grep -qx wasm32-unknown-unknown; then
     say "wasm32-unknown-unknown: the page's code is WebAssembly; through rustup, a few seconds"
     rustup target add wasm32-unknown-unknown >&2
   fi
+}
+
+install_trunk() {
+  local version root
+  version=$(sed -n 's/^trunk-version = ">=\(.*\)"$/\1/p' Trunk.toml)
+  printf '%s\n' "$version" "$(version_of trunk)" | sort --version-sort --check=quiet && return
+  root=$cache/trunk-$version
+  if [ ! -x "$root/bin/trunk" ] && need micromamba; then
+    say "Trunk $version: builds the page; prebuilt from conda-forge, a few seconds"
+    micromamba create --yes --quiet --prefix "$root" --override-channels --channel conda-forge "trunk=$version" >&2 || say "micromamba could not install Trunk"
+  fi
+  if [ ! -x "$root/bin/trunk" ]; then
+    say "Trunk $version: builds the page; compiling it takes several minutes, which a prebuilt trunk on PATH avoids"
+    compile "$root" "trunk@$version"
+  fi
+  link "$root/bin/trunk"
+}
+
+# The program must have exactly the version of the crate.
+install_wasm_bindgen() {
+  local version root crate options=()
+  version=$(sed -n '/^name = "wasm-bindgen"$/{n;s/^version = "\(.*\)"$/\1/p;}' Cargo.lock)
+  [ "$(version_of wasm-bindgen)" = "$version" ] && return
+  root=$cache/wasm-bindgen-$version
+  if [ ! -x "$root/bin/wasm-bindgen" ]; then
+    say "wasm-bindgen $version: connects the WebAssembly to the browser; compiling it takes about 3 minutes on two cores"
+    # These crates rewrite the whole module after every edit, so they alone are optimised a little.
+    for crate in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do options+=(--config "profile.dev.package.$crate.opt-level=1"); done
+    compile "$root" "wasm-bindgen-cli@$version" --bin wasm-bindgen --no-default-features "${options[@]}"
+  fi
+  link "$root/bin/wasm-bindgen"
+}
+
+npm_packages() {
+  need npm || { say "npm is missing: install Node.js 20 or newer"; exit 1; }
   if ! cmp -s package-lock.json node_modules/installed.json; then
-    say "npm packages of package.json: make the page smaller, check scripts and styles, drive the browser in tests; under a minute"
+    say "npm packages of package.json: check scripts and styles, drive the browser in tests; under a minute"
     npm ci --silent --no-audit --no-fund >&2
     cp package-lock.json node_modules/installed.json
   fi
@@ -42,7 +84,8 @@ test_tools() {
 }
 
 case ${1:-} in
-  build) build_tools ;;
-  test) build_tools; test_tools ;;
-  *) echo "usage: scripts/tools.sh build|test" >&2; exit 2 ;;
+  build) rust_target; install_trunk; install_wasm_bindgen ;;
+  lint) rust_target; npm_packages ;;
+  test) npm_packages; test_tools ;;
+  *) echo "usage: scripts/tools.sh build|lint|test" >&2; exit 2 ;;
 esac

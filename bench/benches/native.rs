@@ -4,6 +4,8 @@
 use std::fmt::Write as _;
 use std::time::Instant;
 
+use bench::full_or_smoke;
+
 const RUNS: usize = 7;
 
 /// The median seconds of a call, and what it returns.
@@ -100,9 +102,9 @@ fn pods_json(count: usize) -> String {
 }
 
 fn main() {
-    bench("get pods -A -o wide", &pods_wide(300_000));
-    bench("get events -A", &events(200_000));
-    let pretty = pods_json(12_000);
+    bench("get pods -A -o wide", &pods_wide(full_or_smoke(300_000, 300)));
+    bench("get events -A", &events(full_or_smoke(200_000, 200)));
+    let pretty = pods_json(full_or_smoke(12_000, 12));
     bench("get pods -A -o json", &pretty);
     let minified = serde_json::from_str::<serde_json::Value>(&pretty).map(|it| it.to_string()).unwrap_or_default();
     bench("get pods -A -o json, minified", &minified);

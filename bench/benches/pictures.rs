@@ -4,6 +4,7 @@
 use std::time::Instant;
 
 use bench::cluster::text;
+use bench::full_or_smoke;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::session::Session;
@@ -14,7 +15,7 @@ fn main() {
     let pictures = [Picture::Architecture, Picture::Nodes, Picture::Traffic, Picture::Workloads, Picture::Timeline];
     let heading: Vec<String> = pictures.iter().map(|it| format!("{:>22}", format!("{it:?}"))).collect();
     println!("{:<22}{}", "layout, ms (shapes)", heading.concat());
-    for nodes in [1, 3, 6, 100, 500, 5_000] {
+    for nodes in full_or_smoke(vec![1, 3, 6, 100, 500, 5_000], vec![3, 100]) {
         let text = text(nodes, 30);
         // The page draws the same.
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../target/bench/");

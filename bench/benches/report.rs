@@ -4,6 +4,7 @@
 
 use std::time::{Duration, Instant};
 
+use bench::full_or_smoke;
 use porthole::diagnose::diagnose;
 use porthole::session::Session;
 
@@ -101,7 +102,7 @@ fn run(text: &str) -> [f64; 4] {
 
 fn main() {
     println!("{:<14}{:>9}{:>21}{:>10}{:>9}{:>9}", "", "reading", "records to report", "gather", "cluster", "judge");
-    for pods in [9_375, 37_500, 150_000] {
+    for pods in full_or_smoke(vec![9_375, 37_500, 150_000], vec![300]) {
         let text = cluster(pods);
         let runs: Vec<[f64; 4]> = (0..RUNS).map(|_| run(&text)).collect();
         let median = |of: fn(&[f64; 4]) -> f64| {

@@ -14,6 +14,11 @@ use porthole::parse::record::Record;
 use porthole::span::{SourceId, Span};
 use wasm_bindgen::prelude::wasm_bindgen;
 
+/// `full` under `cargo bench`. `smoke` under `cargo test`, which only checks that a benchmark works.
+pub fn full_or_smoke<T>(full: T, smoke: T) -> T {
+    if std::env::args().any(|it| it == "--bench") { full } else { smoke }
+}
+
 /// Counts what it is given.
 #[derive(Default)]
 struct Counter(u32);

@@ -1,45 +1,27 @@
-//! Makes the one HTML file that is Porthole, and the folder of the installable page, from what the compilers wrote.
-//! The same input gives the same bytes.
-//! Knows files and HTML; knows nothing of what the page does.
+//! Trunk's post-build hook. Inlines the module, scripts and styles into `index.html`, and for a release build also writes
+//! `porthole.html` and the installable `site/`. The same input gives the same bytes.
 
-#![expect(clippy::print_stdout, clippy::print_stderr, reason = "a program of the build: this is how it speaks")]
+#![expect(clippy::print_stdout, clippy::print_stderr, reason = "a build tool reports on the terminal")]
 
+mod embed;
 mod gallery;
-mod glue;
-mod names;
 mod page;
 mod parts;
 mod policy;
 mod script;
 mod site;
-mod wasm;
+mod style;
 
-use std::path::Path;
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::{env, fs, io};
 
-use page::Page;
-use parts::Parts;
+use page::assemble;
+use parts::{GLUE, MODULE, Parts};
 use policy::Variant;
 
-const USAGE: &str = "usage: pack glue <module that cargo built> <output folder>
-       pack gallery <folder of stories> <output file>
-       pack page <project folder> <folder of module, glue, style and gallery> <output folder>";
-
 fn main() -> ExitCode {
-    let args: Vec<String> = env::args().skip(1).collect();
-    let done = match args.iter().map(String::as_str).collect::<Vec<_>>().as_slice() {
-        ["glue", module, output] => glue::write(Path::new(module), Path::new(output)),
-        ["gallery", stories, output] => gallery::pack(Path::new(stories)).and_then(|it| fs::write(output, it)),
-        ["page", project, built, output] => {
-            pack(Path::new(project), Path::new(built), Path::new(output)).map(|summary| println!("{summary}"))
-        }
-        _ => {
-            eprintln!("{USAGE}");
-            return ExitCode::from(2);
-        }
-    };
-    match done {
+    match pack() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("pack: {error}");
@@ -48,23 +30,26 @@ fn main() -> ExitCode {
     }
 }
 
-/// Writes page and folder, and returns the table of sizes.
-fn pack(project: &Path, built: &Path, output: &Path) -> io::Result<String> {
-    let mut parts = Parts::read(project, built)?;
-    (parts.wasm, parts.glue) = names::shorten(&parts.wasm, &parts.glue)?;
-    let wasm = wasm::pack(&parts.wasm)?;
-    let page = Page::assemble(&parts, &wasm, Variant::File)?;
-    fs::create_dir_all(output)?;
-    fs::write(output.join("porthole.html"), &page.html)?;
-    site::write(&project.join("site"), &Page::assemble(&parts, &wasm, Variant::Site)?.html, &output.join("site"))?;
-    let row = |(name, bytes): (&str, usize)| format!("{name:<24}{bytes:>9} bytes");
-    let rows = [
-        ("wasm", parts.wasm.len()),
-        ("wasm, packed", wasm.bytes),
-        ("wasm, as text", wasm.text.len()),
-        ("gallery, packed", parts.gallery.len()),
-        ("scripts", page.script_bytes),
-        ("styles", page.style_bytes),
-    ];
-    Ok(rows.map(row).join("\n"))
+/// Replaces Trunk's output in the staging folder, which Trunk then moves to `dist/`.
+fn pack() -> io::Result<()> {
+    let project = PathBuf::from(trunk_variable("TRUNK_SOURCE_DIR")?);
+    let staging = PathBuf::from(trunk_variable("TRUNK_STAGING_DIR")?);
+    let release = trunk_variable("TRUNK_PROFILE")? == "release";
+
+    let parts = Parts::read(&project, &staging, release)?;
+    let index = if parts.reloader.is_some() { Variant::Development } else { Variant::File };
+    fs::write(staging.join("index.html"), assemble(&parts, index)?)?;
+    if release {
+        let file = assemble(&parts, Variant::File)?;
+        fs::write(staging.join("porthole.html"), &file)?;
+        site::write(&project.join("site"), &assemble(&parts, Variant::Site)?, &staging.join("site"))?;
+        println!("porthole.html: {} bytes, of which {} are WebAssembly", file.len(), parts.wasm.base64.len());
+    }
+    fs::remove_file(staging.join(GLUE))?;
+    fs::remove_file(staging.join(MODULE))
+}
+
+#[expect(clippy::disallowed_methods, reason = "Trunk passes a hook its arguments in the environment")]
+fn trunk_variable(name: &str) -> io::Result<String> {
+    env::var(name).map_err(|error| io::Error::other(format!("{name}: {error}. Run `trunk build`, which calls this program.")))
 }

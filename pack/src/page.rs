@@ -5,57 +5,37 @@ use std::io;
 use crate::parts::Parts;
 use crate::policy::{Variant, policy};
 use crate::script;
-use crate::wasm::{PackedWasm, base85};
 
-/// The finished page and how big its parts are in it.
-#[derive(Debug)]
-pub struct Page {
-    /// The file's text.
-    pub html: String,
-    /// All script text.
-    pub script_bytes: usize,
-    /// All style text.
-    pub style_bytes: usize,
-}
-
-impl Page {
-    /// Fills the template's places.
-    pub fn assemble(parts: &Parts, wasm: &PackedWasm, variant: Variant) -> io::Result<Self> {
-        if parts.style.to_ascii_lowercase().contains("</style") {
-            return Err(io::Error::other("a style sheet contains </style"));
-        }
-        let glue = script::escape(&parts.glue);
-        let boot = script::escape(&parts.boot);
-        let worker = script::escape(&parts.worker);
-        let install = script::escape(&parts.install);
-        // The worker's text is not among them: as text/plain it does not run here, and a worker's blob needs no hash.
-        let mut run: Vec<&str> = vec![&glue, &boot];
-        let mut scripts = format!(
-            "<script type=\"text/plain\" id=\"wasm\">{}</script>\n<script type=\"text/plain\" id=\"worker\">{worker}</script>\n\
-             <script type=\"text/plain\" id=\"gallery\">{}</script>\n\
-             <script id=\"glue\">{glue}</script>\n<script>{boot}</script>",
-            wasm.text,
-            base85(&parts.gallery)
-        );
-        let mut style = format!("<style>{}</style>", parts.style);
-        if variant == Variant::Site {
+/// Fills the template's markers and returns the page.
+pub(crate) fn assemble(parts: &Parts, variant: Variant) -> io::Result<String> {
+    if parts.style.to_ascii_lowercase().contains("</style") {
+        return Err(io::Error::other("a style sheet contains </style"));
+    }
+    let glue = script::escape(&parts.glue);
+    let boot = script::escape(&parts.boot);
+    let worker = script::escape(&parts.worker);
+    let install = script::escape(&parts.install);
+    // The worker's script needs no hash: as text/plain it does not run here, and the policy allows workers from blobs.
+    let mut run: Vec<&str> = vec![&glue, &boot];
+    let mut scripts = format!(
+        "{}\n<script type=\"text/plain\" id=\"worker\">{worker}</script>\n{}\n<script id=\"glue\">{glue}</script>\n<script>{boot}</script>",
+        parts.wasm.element("wasm"),
+        parts.gallery.element("gallery"),
+    );
+    let mut style = format!("<style>{}</style>", parts.style);
+    match variant {
+        Variant::File => {}
+        Variant::Site => {
             run.push(&install);
             scripts += &format!("\n{}<script>{install}</script>", parts.notice);
             style += "\n<link rel=\"manifest\" href=\"manifest.webmanifest\">";
         }
-        let mut html = parts.template.clone();
-        for (place, content) in [
-            (
-                "<!-- pack:csp -->",
-                format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">", policy(&run, &parts.style, variant)),
-            ),
-            ("<!-- pack:style -->", style),
-            ("<!-- pack:scripts -->", scripts),
-        ] {
-            html = fill(&html, place, &content)?;
-        }
-        Ok(Self { html, script_bytes: glue.len() + boot.len() + worker.len(), style_bytes: parts.style.len() })
+        Variant::Development => scripts += &format!("\n<script>{}</script>", parts.reloader.as_deref().unwrap_or_default()),
     }
+    let csp = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{}\">", policy(&run, &parts.style, variant));
+    let html = fill(&parts.template, "<!-- pack:csp -->", &csp)?;
+    let html = fill(&html, "<!-- pack:style -->", &style)?;
+    fill(&html, "<!-- pack:scripts -->", &scripts)
 }
 
 /// Fills a place that must be there exactly once.
@@ -68,26 +48,23 @@ pub fn fill(text: &str, place: &str, content: &str) -> io::Result<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Page, Parts};
+    use super::{Parts, assemble};
+    use crate::embed::Embedded;
     use crate::policy::{Variant, hash};
-    use crate::wasm::pack;
 
     fn parts() -> Parts {
         Parts {
             template: "<head>\n<!-- pack:csp -->\n<!-- pack:style -->\n</head>\n<!-- pack:scripts -->\n".to_owned(),
+            reloader: Some("reload()".to_owned()),
             style: "a { color: red }\n".to_owned(),
             glue: "let wasm_bindgen = '</script>';".to_owned(),
             boot: "start()".to_owned(),
             worker: "work()".to_owned(),
             install: "install()".to_owned(),
             notice: "<p>a new version</p>".to_owned(),
-            wasm: b"\0asm".to_vec(),
-            gallery: b"clusters".to_vec(),
+            wasm: Embedded::new(b"\0asm", true).unwrap(),
+            gallery: Embedded::new(b"clusters", true).unwrap(),
         }
-    }
-
-    fn assemble(parts: &Parts, variant: Variant) -> std::io::Result<String> {
-        Page::assemble(parts, &pack(&parts.wasm)?, variant).map(|page| page.html)
     }
 
     /// The texts between a tag and its end.
@@ -123,6 +100,13 @@ mod tests {
         let (file, site) = (assemble(&parts(), Variant::File).unwrap(), assemble(&parts(), Variant::Site).unwrap());
         for part in ["install()", "a new version", "manifest"] {
             assert!(site.contains(part) && !file.contains(part), "{part}");
+        }
+    }
+
+    #[test]
+    fn only_the_development_page_has_the_reload_script() {
+        for variant in [Variant::File, Variant::Site, Variant::Development] {
+            assert_eq!(assemble(&parts(), variant).unwrap().contains("reload()"), variant == Variant::Development);
         }
     }
 

@@ -1,69 +1,83 @@
-//! The files that the page is made of. Knows where they lie, not how they fit together.
+//! Reads the files that the page is made of.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::{fs, io};
 
-/// Everything the page consists of, as read from disk.
+use crate::embed::Embedded;
+use crate::{gallery, style};
+
+/// The script that wasm-bindgen writes, in Trunk's staging folder.
+pub(crate) const GLUE: &str = "page.js";
+/// The WebAssembly module, in the same folder.
+pub(crate) const MODULE: &str = "page_bg.wasm";
+
+/// Everything that goes into the page.
 #[derive(Debug)]
 pub struct Parts {
-    /// `index.html` with the places that are filled in.
+    /// `index.html` as Trunk staged it, with the `<!-- pack:… -->` markers and without the reload script.
     pub template: String,
-    /// All styles: those of the start, then the page's with its imports in place.
+    /// The reload script, if `trunk serve` added one.
+    pub reloader: Option<String>,
+    /// The styles of the loading screen, then those of the page.
     pub style: String,
-    /// The glue that wasm-bindgen wrote (classic script).
+    /// The glue that wasm-bindgen wrote (a classic script).
     pub glue: String,
-    /// The script that starts the page, with what Rust calls of it.
+    /// The script that starts the page, and the functions that Rust calls.
     pub boot: String,
     /// The script that follows the glue in a worker.
     pub worker: String,
-    /// The script that the installable page has besides.
+    /// The additional script of the installable page.
     pub install: String,
-    /// What that script shows.
+    /// The notice that this script shows when there is a new version.
     pub notice: String,
     /// The page's code.
-    pub wasm: Vec<u8>,
-    /// Clusters to practise on, packed.
-    pub gallery: Vec<u8>,
+    pub wasm: Embedded,
+    /// The practice clusters.
+    pub gallery: Embedded,
 }
 
 impl Parts {
-    /// Reads the parts from the project and from the folder of what was built.
-    pub fn read(project: &Path, built: &Path) -> io::Result<Self> {
+    /// Reads the parts from the project and from Trunk's staging folder.
+    pub fn read(project: &Path, staging: &Path, compress: bool) -> io::Result<Self> {
+        let (template, reloader) = split_reloader(&text(&staging.join("index.html"))?);
+        let boot = ["unpack", "boot", "export", "keep"].iter().map(|name| text(&project.join(format!("boot/{name}.js"))));
         Ok(Self {
-            template: text(&project.join("index.html"))?,
-            style: text(&project.join("boot/boot.css"))? + &text(&only(built, "css")?)?,
-            glue: text(&only(built, "js")?)?,
-            boot: scripts(project)?,
+            template,
+            reloader,
+            style: text(&project.join("boot/boot.css"))? + &style::bundle(&project.join("styles/main.css"))?,
+            glue: text(&staging.join(GLUE))?,
+            boot: boot.collect::<io::Result<_>>()?,
             worker: text(&project.join("boot/worker.js"))?,
             install: text(&project.join("site/install.js"))?,
             notice: text(&project.join("site/notice.html"))?,
-            wasm: fs::read(only(built, "wasm")?)?,
-            gallery: fs::read(only(built, "ppmd")?)?,
+            wasm: Embedded::new(&fs::read(staging.join(MODULE))?, compress)?,
+            gallery: Embedded::new(gallery::join(&project.join("gallery"))?.as_bytes(), compress)?,
         })
     }
 }
 
-/// What runs in the page beside the glue; the first part unpacks the WebAssembly for the second.
-fn scripts(project: &Path) -> io::Result<String> {
-    ["unpack", "boot", "export", "keep"].iter().map(|name| text(&project.join(format!("boot/{name}.js")))).collect()
+/// Separates Trunk's reload script from the staged page. `index.html` has no script element of its own.
+fn split_reloader(html: &str) -> (String, Option<String>) {
+    let found = html.split_once("<script>").and_then(|(before, rest)| Some((before, rest.split_once("</script>")?)));
+    match found {
+        Some((before, (script, after))) => (format!("{before}{after}"), Some(script.to_owned())),
+        None => (html.to_owned(), None),
+    }
 }
 
-/// A text file; the error names the file.
+/// Reads a text file. The error names the file.
 pub fn text(path: &Path) -> io::Result<String> {
     fs::read_to_string(path).map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", path.display())))
 }
 
-/// The one file with this ending: with two, an old build's leftover could be shipped.
-fn only(folder: &Path, ending: &str) -> io::Result<PathBuf> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder).map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", folder.display())))? {
-        let path = entry?.path();
-        if path.extension().is_some_and(|it| it == ending) {
-            found.push(path);
-        }
-    }
-    match <[PathBuf; 1]>::try_from(found) {
-        Ok([path]) => Ok(path),
-        Err(found) => Err(io::Error::other(format!("{}: {} files end in .{ending}, expected one", folder.display(), found.len()))),
+#[cfg(test)]
+mod tests {
+    use super::split_reloader;
+
+    #[test]
+    fn the_template_is_the_same_with_and_without_a_reload_script() {
+        let template = "<body><noscript></noscript></body>".to_owned();
+        assert_eq!(split_reloader(&template), (template.clone(), None));
+        assert_eq!(split_reloader("<body><noscript></noscript><script>reload()</script></body>"), (template, Some("reload()".to_owned())));
     }
 }

@@ -11,30 +11,37 @@ pub enum Variant {
     File,
     /// The page of a folder on a server, which a browser can install.
     Site,
+    /// The page of `trunk serve`, which reloads after an edit. It is never released.
+    Development,
 }
 
 /// The policy: these scripts, this style, WebAssembly, workers from blobs; no connection to anywhere.
 /// Style attributes are allowed since the diagram places things with them; they cannot load anything (see img-src).
 /// A site adds its manifest and its service worker; Trusted Types let no other address become a worker.
 pub fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
-    let scripts: Vec<String> = scripts.iter().map(|it| format!("'{}'", hash(it.as_bytes()))).collect();
+    let hashes: Vec<String> = scripts.iter().map(|it| format!("'{}'", hash(it.as_bytes()))).collect();
+    // Trunk's reload script has no fixed hash, because the server writes its address into it. It opens a WebSocket to that server,
+    // and draws build errors with innerHTML.
+    let (scripts, connections, trusted) = match variant {
+        Variant::File | Variant::Site => (hashes.join(" "), "'none'", "require-trusted-types-for 'script'; "),
+        Variant::Development => ("'unsafe-inline'".to_owned(), "'self'", ""),
+    };
     let (workers, types, more) = match variant {
-        Variant::File => ("", "", ""),
+        Variant::File | Variant::Development => ("", "", ""),
         Variant::Site => (" 'self'", " porthole-install", "; manifest-src 'self'"),
     };
     [
         "default-src 'none'",
-        &format!("script-src {} 'wasm-unsafe-eval'", scripts.join(" ")),
+        &format!("script-src {scripts} 'wasm-unsafe-eval'"),
         &format!("style-src '{}'", hash(style.as_bytes())),
         "style-src-attr 'unsafe-inline'",
         "img-src data: blob:",
         "font-src data:",
         &format!("worker-src blob:{workers}"),
-        "connect-src 'none'",
+        &format!("connect-src {connections}"),
         "base-uri 'none'",
         "form-action 'none'",
-        "require-trusted-types-for 'script'",
-        &format!("trusted-types porthole{types}{more}"),
+        &format!("{trusted}trusted-types porthole{types}{more}"),
     ]
     .join("; ")
 }
@@ -54,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn both_variants_forbid_every_connection() {
+    fn released_variants_forbid_every_connection() {
         for variant in [Variant::File, Variant::Site] {
             let policy = policy(&["start()"], "a {}", variant);
             for part in [

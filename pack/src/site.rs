@@ -13,7 +13,7 @@ use crate::policy::hash;
 /// The icons, with their types.
 const ICONS: [(&str, &str); 3] = [("icon.svg", "image/svg+xml"), ("icon-512.png", "image/png"), ("icon-maskable.png", "image/png")];
 
-/// Writes the folder anew: `page` and what stands in `source`.
+/// Writes `page`, and the manifest and service worker from `source`, into `folder`.
 pub fn write(source: &Path, page: &str, folder: &Path) -> io::Result<()> {
     let mut manifest = text(&source.join("manifest.webmanifest"))?;
     for (name, kind) in ICONS {
@@ -24,9 +24,6 @@ pub fn write(source: &Path, page: &str, folder: &Path) -> io::Result<()> {
     let files = format!("'./': '{}', 'manifest.webmanifest': '{}'", hash(page.as_bytes()), hash(manifest.as_bytes()));
     // Any change of a file changes the list, which makes it a new service worker for the browser.
     let worker = fill(&text(&source.join("service-worker.js"))?, "/* pack:files */", &files)?;
-    if folder.exists() {
-        fs::remove_dir_all(folder)?;
-    }
     fs::create_dir_all(folder)?;
     fs::write(folder.join("index.html"), page)?;
     fs::write(folder.join("manifest.webmanifest"), manifest)?;

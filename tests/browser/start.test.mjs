@@ -70,6 +70,12 @@ for (const [name, remove] of Object.entries({
   'Blob Worker': () => {
     delete globalThis.Worker;
   },
+  'CSS :has': () => {
+    CSS.supports = (condition) => !condition.includes(':has(');
+  },
+  'CSS dvh': () => {
+    CSS.supports = (condition) => !condition.includes('dvh');
+  },
 })) {
   test(`a browser without ${name} is told so`, async (t) => {
     const { page, problems } = await openPage(t, { prepare: (context) => context.addInitScript(remove) });
@@ -78,6 +84,11 @@ for (const [name, remove] of Object.entries({
     assert.deepEqual(problems, []);
   });
 }
+
+test('the page starts in a browser without Uint8Array.fromBase64', async (t) => {
+  const { page } = await openPage(t, { prepare: (context) => context.addInitScript(() => delete Uint8Array.fromBase64) });
+  await page.locator('textarea').waitFor();
+});
 
 test('without JavaScript the page says that it needs it', async (t) => {
   const { page } = await openPage(t, { javaScript: false });

@@ -1,10 +1,8 @@
 //! The gallery: clusters to practise on. They are unpacked when the list is opened for the first time.
 
 use std::cell::OnceCell;
-use std::io::Read;
 use std::rc::Rc;
 
-use ppmd_rust::Ppmd7Decoder;
 use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
@@ -20,21 +18,16 @@ use crate::ui::strings::gallery;
 #[wasm_bindgen]
 extern "C" {
     #[wasm_bindgen(js_namespace = porthole, js_name = gallery)]
-    fn packed() -> Vec<u8>;
+    fn joined_stories() -> Vec<u8>;
 }
 
 thread_local! {
     static STORIES: OnceCell<Rc<[Story]>> = const { OnceCell::new() };
 }
 
-/// The lesson, and what `pack/src/gallery.rs` packed.
+/// The lesson, and the stories that `pack/src/gallery.rs` joined.
 fn unpacked() -> Rc<[Story]> {
-    let packed = packed();
-    let mut joined = String::new();
-    if let Ok(mut decoder) = Ppmd7Decoder::new(packed.as_slice(), 24, 32 << 20) {
-        let _ = decoder.read_to_string(&mut joined);
-    }
-    lesson().into_iter().chain(stories(&joined)).collect()
+    lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
 }
 
 /// The way in, on the start screen.
