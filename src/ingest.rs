@@ -17,4 +17,5 @@ pub mod prompt;
 pub mod sources;
 pub mod unpack;
 pub mod viewer_prefix;
+mod white_space;
 pub mod window;

@@ -34,6 +34,21 @@ fn half_a_table_keeps_what_is_whole_and_says_where_it_was_cut() {
     assert!(report.cluster.scope.listings.iter().all(|it| !it.complete), "a cut list proves no absence");
 }
 
+/// Cleaning removes the character before the brace, so JSON seems to begin there. The reader of raw JSON sees the character.
+#[test]
+fn an_invisible_character_in_a_json_list_is_reported() {
+    for invisible in ['\u{200b}', '\u{feff}', '\u{1}'] {
+        let report = read(format!("{{\n\"items\": [{}{invisible}{{\"kind\":\"Pod\"}}]}}\n", "\n".repeat(20)));
+        assert!(report.sources[0].blocks[0].issues[0].message.en.contains("not valid JSON"), "{invisible:?}");
+    }
+}
+
+#[test]
+fn a_unicode_space_in_a_json_list_loses_no_item() {
+    let report = read("{\n\"items\": [\n\u{2002}{\"kind\":\"Pod\",\"metadata\":{\"name\":\"web-1\"}}]}\n");
+    assert_eq!(report.cluster.pods.len(), 1);
+}
+
 #[test]
 fn a_table_without_a_header_asks_for_it() {
     let report = read(b"web-1   1/1   Running   0   3d\nweb-2   1/1   Running   0   3d\n");

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 
-use crate::support::{seed, session};
+use crate::support::{line, read, seed, session};
 use porthole::session::Session;
 
 /// Analyses and checks that every span of the report lies in its text, on character boundaries.
@@ -32,6 +32,51 @@ fn paste(text: &str) -> Vec<(String, Vec<u8>)> {
     vec![("paste".to_owned(), text.as_bytes().to_vec())]
 }
 
+/// One failing pod in each form.
+const FAILING_POD: [&str; 5] = [
+    "$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   7          3d\n",
+    "Name:         web-1\nNamespace:    shop\nNode:         node-1\nStatus:       Running\nContainers:\n  web:\n    State:   Waiting\n      Reason:  CrashLoopBackOff\n    Ready:   False\n    Restart Count:  7\n",
+    "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web-1\nstatus:\n  containerStatuses:\n  - name: web\n    restartCount: 7\n    state:\n      waiting:\n        reason: CrashLoopBackOff\n",
+    "{\n \"items\": [\n  { \"kind\": \"Pod\", \"metadata\": { \"name\": \"web-1\" },\n   \"status\": { \"containerStatuses\": [ { \"name\": \"web\", \"restartCount\": 7, \"state\": { \"waiting\": { \"reason\": \"CrashLoopBackOff\" } } } ] } }\n ]\n}\n",
+    "$ kubectl logs web-1 -n shop\n2026-03-02 10:00:01 ERROR dial tcp 10.0.0.9:5432: connect: connection refused\n",
+];
+
+/// The blocks and findings of a text.
+fn outcome(text: &str) -> (Vec<String>, Vec<String>) {
+    let report = read(text);
+    let blocks = report.sources[0].blocks.iter().map(|it| format!("{:?} {} {:?}", it.lines, it.taken_for.en, it.issues));
+    (blocks.collect(), report.diagnosis.findings.iter().map(line).collect())
+}
+
+#[test]
+fn every_unicode_space_is_a_space() {
+    for text in FAILING_POD {
+        let expected = outcome(text);
+        assert!(!expected.1.is_empty(), "{text}");
+        for space in ('\u{80}'..='\u{3000}').filter(|c| c.is_whitespace()) {
+            assert_eq!(outcome(&text.replace(' ', &space.to_string())), expected, "{space:?} in {text}");
+        }
+    }
+}
+
+#[test]
+fn every_line_separator_ends_a_line_in_a_text_without_line_feeds() {
+    for text in FAILING_POD {
+        for end in ["\r", "\u{b}", "\u{85}", "\u{2028}", "\u{2029}"] {
+            assert_eq!(outcome(&text.replace('\n', end)), outcome(text), "{end:?} in {text}");
+        }
+    }
+}
+
+/// Characters that one reader may skip and another may not.
+const BLANK: &str = r"[\s\x00\x08\x1b\u{200b}\u{2060}\u{feff}]";
+
+/// Pieces of JSON, YAML and commands with such characters between them.
+fn pieces_and_blanks() -> impl Strategy<Value = String> {
+    let piece = r#"[\[\]{},:>|#"-]|"items": ?\[|\{"kind":"Pod"\}|kind: Pod|metadata:|---|\$ kubectl logs web-1"#;
+    proptest::string::string_regex(&format!("(\n?{BLANK}{{0,2}}({piece})){{1,30}}")).unwrap()
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 200, ..ProptestConfig::default() })]
 
@@ -43,6 +88,17 @@ proptest! {
     #[test]
     fn any_text_gives_a_report(text in "(\\PC{0,40}\n|NAME   READY   STATUS\n|Name:   \\PC{0,9}\n|  \\PC{0,9}:  \\PC{0,9}\n|\\$ kubectl get pods\n){0,20}") {
         checked(&paste(&text));
+    }
+
+    #[test]
+    fn blanks_between_any_pieces_give_a_report(start in r#"|\{\n"items": \[\n|apiVersion: v1\nkind: Pod\nspec:\n"#, rest in pieces_and_blanks()) {
+        checked(&paste(&(start + &rest)));
+    }
+
+    #[test]
+    fn a_blank_anywhere_gives_a_report(text in proptest::sample::select(&FAILING_POD[..]), at in any::<prop::sample::Index>(), blank in BLANK) {
+        let (before, after) = text.split_at(at.index(text.len()));
+        checked(&paste(&[before, &blank, after].concat()));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! One line as a terminal would show it: without escape codes, unusual spaces, quote marks, frames and other programs' changes.
 
 use crate::ingest::viewer_prefix::{ViewerPrefix, expanded};
+use crate::ingest::white_space::is_unicode_space;
 
 /// The cleaned line; `None` if nothing has to change, which is the common case.
 pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
@@ -40,7 +41,7 @@ fn shown(line: &str) -> String {
     while let Some(c) = chars.next() {
         match c {
             '\x1b' => skip_escape(&mut chars),
-            '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => out.push(' '),
+            c if is_unicode_space(c) => out.push(' '),
             '\t' => out.push('\t'),
             // A carriage return makes a terminal overwrite the line, so only the text after it was visible.
             '\r' if chars.peek().is_some() => out.clear(),

@@ -10,6 +10,7 @@ use crate::ingest::clean::clean;
 use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
 use crate::ingest::sources::{LineIndex, Source, offset};
 use crate::ingest::viewer_prefix::ViewerPrefix;
+use crate::ingest::white_space::WhiteSpace;
 use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
@@ -49,8 +50,7 @@ pub struct Window<'a> {
     lines: Vec<Queued>,
     head: usize,
     ended: bool,
-    /// Whether lines end in a carriage return only; unknown until the first text arrives.
-    returns: Option<bool>,
+    white_space: WhiteSpace,
 }
 
 #[derive(Debug)]
@@ -159,7 +159,7 @@ impl<'a> Window<'a> {
             lines: Vec::new(),
             head: 0,
             ended: filled < HEAD,
-            returns: None,
+            white_space: WhiteSpace::default(),
         };
         window.bytes = filled as u64;
         window.take(head.get(mark..).unwrap_or_default());
@@ -213,6 +213,16 @@ impl<'a> Window<'a> {
             self.raw.get(self.split..).unwrap_or_default(),
             Span { source: self.source, line: self.next_line, last: self.next_line, start: here, end: here },
         )
+    }
+
+    /// The offset of the first byte that was not consumed yet.
+    pub(crate) fn position(&self) -> usize {
+        self.lines.get(self.head).map_or(self.base + self.split, |first| first.start)
+    }
+
+    /// How many bytes of the input were read so far.
+    pub(crate) fn bytes_read(&self) -> u64 {
+        self.bytes
     }
 
     /// Whether the raw text ahead begins at the start of a line.
@@ -292,12 +302,7 @@ impl<'a> Window<'a> {
     fn take(&mut self, bytes: &[u8]) {
         let from = self.raw.len();
         self.decoder.push(bytes, self.ended, &mut self.raw);
-        let fresh = self.raw.get(from..).unwrap_or_default().trim_end();
-        // A carriage return among other line ends overwrites its line. Without others, it is a line end.
-        if *self.returns.get_or_insert_with(|| fresh.contains('\r') && !fresh.contains('\n')) {
-            let ends = self.raw.split_off(from).replace('\r', "\n");
-            self.raw.push_str(&ends);
-        }
+        self.white_space.normalise(&mut self.raw, from);
         let fresh = self.raw.get(from..).unwrap_or_default();
         self.index.push(fresh);
         if let Some(secrets) = &mut self.secrets {

@@ -9,7 +9,7 @@ use crate::ingest::window::{Lookahead, Window};
 use crate::meanings::complaint::speaks_of_trouble;
 use crate::parse::correction::Correction;
 use crate::parse::fence::is_fence;
-use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
+use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading};
 use crate::parse::formats::{FORMATS, log, sentence};
 use crate::parse::issue::Issue;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
@@ -77,29 +77,43 @@ struct OpenPart {
     lines: (u32, u32),
 }
 
+/// How reading continues at a line.
+enum Step {
+    /// This many lines were read.
+    Lines(usize),
+    /// A format begins that does not read line by line.
+    Text(Box<dyn TextReading>),
+}
+
 impl Reader<'_> {
+    /// Every step consumes text, whatever a format does, so that reading always ends.
     fn run(&mut self, window: &mut Window<'_>) {
         loop {
             let look = window.look();
             if look.is_empty() {
                 break;
             }
-            if let Some(lines) = self.lines(look) {
-                window.advance(lines);
-            } else {
-                self.text(window);
+            let before = look.span(0).start as usize;
+            match self.lines(look) {
+                Step::Lines(lines) => window.advance(lines),
+                Step::Text(reading) => self.text(reading, window),
+            }
+            if window.position() <= before {
+                self.close();
+                self.unrecognised(window.look());
+                window.advance(1);
             }
         }
         self.close();
         self.end_left_over();
     }
 
-    /// Handles the next lines and returns how many; `None` if a format begins that does not read line by line.
-    fn lines(&mut self, look: Lookahead<'_>) -> Option<usize> {
+    /// Handles the next lines.
+    fn lines(&mut self, look: Lookahead<'_>) -> Step {
         let text = look.text(0);
         if let Some(prompt) = prompted(text).filter(|_| !self.open.as_ref().is_some_and(|open| open.reading.is_inside_object(look))) {
             self.home.read_prompt(text);
-            return Some(self.prompt(prompt.typed, look));
+            return Step::Lines(self.prompt(prompt.typed, look));
         }
         if is_fence(text) {
             self.close();
@@ -108,14 +122,14 @@ impl Reader<'_> {
             if !self.just_typed {
                 self.command_is(None);
             }
-            return Some(1);
+            return Step::Lines(1);
         }
         if let Some(typed) = command_of_k9s_screen(text) {
             self.close();
             self.end_left_over();
             self.command_is(Some(Command::parse(&typed, look.span(0))));
             (self.command, self.whole) = (None, Some(typed.into()));
-            return Some(1);
+            return Step::Lines(1);
         }
         if let Some(open) = &mut self.open {
             let taken = open.reading.read_lines(look, self.sink);
@@ -124,13 +138,13 @@ impl Reader<'_> {
                 if let Some(last) = (0..taken).rev().find(|at| !look.text(*at).trim().is_empty()) {
                     open.lines.1 = look.span(last).last;
                 }
-                return Some(taken);
+                return Step::Lines(taken);
             }
             self.close();
         }
         if text.trim().is_empty() {
             self.apart = true;
-            return Some(1);
+            return Step::Lines(1);
         }
         // After the output of another program, the author may continue with text.
         if std::mem::take(&mut self.apart) && self.context.asked.foreign.is_some() && is_talk(text) {
@@ -143,39 +157,36 @@ impl Reader<'_> {
         };
         let alone = || Some(&(&sentence::FORMAT as &dyn Format)).filter(|format| format.matches(look, &self.context));
         let Some(format) = FORMATS.iter().find(|format| format.matches(look, &self.context)).or_else(leads).or_else(alone) else {
-            self.left_over.get_or_insert_with(|| Unrecognised::new(&self.context)).line(look);
+            self.unrecognised(look);
             if speaks_of_trouble(text) {
                 self.sink.begin(look.span(0), &self.context);
                 sentence::trouble(look, self.sink);
             }
             // `Output:`
             self.just_typed &= text.trim_end().ends_with([':', '：']);
-            return Some(1);
+            return Step::Lines(1);
         };
         self.just_typed = false;
         self.end_left_over();
         self.sink.begin(look.span(0), &self.context);
         match format.open(look, &self.context) {
-            Opened::Text(_) => None,
+            Opened::Text(reading) => Step::Text(reading),
             Opened::Lines(mut reading) => {
                 let taken = reading.read_lines(look, self.sink).max(1);
                 let lines = (look.span(0).line, look.span(taken - 1).last);
                 self.open = Some(OpenPart { reading, lines });
-                Some(taken)
+                Step::Lines(taken)
             }
         }
     }
 
     /// Reads a part that is not split into lines.
-    fn text(&mut self, window: &mut Window<'_>) {
-        let look = window.look();
-        let first = look.span(0).line;
-        let Some(Opened::Text(reading)) =
-            FORMATS.iter().find(|format| format.matches(look, &self.context)).map(|format| format.open(look, &self.context))
-        else {
-            return window.advance(1);
-        };
+    fn text(&mut self, reading: Box<dyn TextReading>, window: &mut Window<'_>) {
+        let (first, start) = (window.number(0), window.position());
         let mut part = reading.read(window, self.sink);
+        if window.position() == start {
+            return;
+        }
         let here = window.raw().1.line;
         let within = !window.at_line_start();
         if within {
@@ -225,6 +236,11 @@ impl Reader<'_> {
     fn told(&self, at: Span) -> Option<Rc<crate::parse::correction::CorrectedFields>> {
         let found = self.corrections.iter().find(|it| it.line == at.line && *it.source == *self.context.path);
         found.map(|it| Rc::new(it.told.clone()))
+    }
+
+    /// Reports the first line ahead as not recognised.
+    fn unrecognised(&mut self, look: Lookahead<'_>) {
+        self.left_over.get_or_insert_with(|| Unrecognised::new(&self.context)).line(look);
     }
 
     fn close(&mut self) {

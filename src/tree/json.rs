@@ -33,7 +33,7 @@ fn blanks(bytes: &[u8], mut at: usize, line: &mut usize) -> usize {
                 *line += 1;
                 at = spaces(bytes, at + 1);
             }
-            Some(b'\t' | b'\r') => at += 1,
+            Some(b'\t' | b'\r' | b'\x0b' | b'\x0c') => at += 1,
             _ => return at,
         }
     }

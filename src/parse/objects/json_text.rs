@@ -170,7 +170,14 @@ impl JsonText {
 
 impl TextReading for JsonText {
     fn read(mut self: Box<Self>, window: &mut Window<'_>, sink: &mut dyn Sink) -> Part {
-        while !self.step(window, sink) {}
+        // A step that neither consumes text nor reads more input ends the part.
+        let progress = |window: &Window<'_>| (window.position(), window.bytes_read());
+        loop {
+            let before = progress(window);
+            if self.step(window, sink) || progress(window) == before {
+                break;
+            }
+        }
         self.objects.close(self.list_kind.as_deref(), self.span, &self.context, sink)
     }
 }

@@ -24,7 +24,9 @@ impl Reading<'_> {
     pub(super) fn own(&mut self, name: Name, least: usize, deepest: usize) {
         while let Kind::Other = self.kind {
             let (nodes, scratch, from) = (self.tree.nodes.len(), self.tree.scratch.len(), self.start);
+            let before = self.at;
             self.block(name, least, deepest);
+            self.ensure_progress(before);
             let container = self.tree.nodes.get(nodes).is_some_and(|node| matches!(node.sort, Sort::Map | Sort::List));
             if matches!(self.kind, Kind::End) || self.indent < least || container && least == 0 {
                 return;
@@ -41,22 +43,24 @@ impl Reading<'_> {
         let mut column = Column::new(self);
         loop {
             self.settle(usize::MAX);
+            let before = self.at;
             match self.kind {
                 Kind::Key { from, to, value } if column.holds(self.indent) => {
                     let (begin, line) = (self.start, self.line);
-                    let Some(key) = self.key(from, to) else {
+                    if let Some(key) = self.key(from, to) {
+                        // A key with a question mark may have ended on a later line.
+                        self.at = value.max(self.at);
+                        self.last = self.at;
+                        self.value(Name::new(key, line), column.at + 1, deepest, true);
+                    } else {
                         self.note(begin);
                         self.arrive();
-                        continue;
-                    };
-                    // A key with a question mark may have ended on a later line.
-                    self.at = value.max(self.at);
-                    self.last = self.at;
-                    self.value(Name::new(key, line), column.at + 1, deepest, true);
+                    }
                 }
                 Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.miss(),
                 _ => return,
             }
+            self.ensure_progress(before);
         }
     }
 
@@ -66,6 +70,7 @@ impl Reading<'_> {
         let mut column = Column::new(self);
         loop {
             self.settle(usize::MAX);
+            let before = self.at;
             match self.kind {
                 Kind::Dash if column.holds(self.indent) => {
                     self.last = self.at + 1;
@@ -74,6 +79,7 @@ impl Reading<'_> {
                 Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.miss(),
                 _ => break,
             }
+            self.ensure_progress(before);
         }
         self.close(node);
     }

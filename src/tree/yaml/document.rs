@@ -17,7 +17,9 @@ impl Reading<'_> {
             if matches!(self.kind, Kind::End) {
                 break;
             }
+            let before = self.at;
             self.go_on();
+            self.ensure_progress(before);
         }
         self.miss_all(self.rest, self.bytes.len());
     }

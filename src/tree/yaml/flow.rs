@@ -61,8 +61,9 @@ impl Reading<'_> {
 
     fn pairs(&mut self, least: usize, deepest: usize) -> Result<(), Broken> {
         self.pass_byte();
+        let mut last = 0;
         loop {
-            match self.token(least)? {
+            match self.next_token(least, &mut last)? {
                 b'}' => break,
                 b',' => self.at += 1,
                 b'?' if self.parts(self.at + 1) => self.at += 1,
@@ -81,8 +82,9 @@ impl Reading<'_> {
 
     fn items(&mut self, least: usize, deepest: usize) -> Result<(), Broken> {
         self.pass_byte();
+        let mut last = 0;
         loop {
-            match self.token(least)? {
+            match self.next_token(least, &mut last)? {
                 b']' => break,
                 b',' => self.at += 1,
                 b'}' => return Err(Broken::Here),
@@ -211,6 +213,12 @@ impl Reading<'_> {
                 return Err(Broken::Before);
             }
         }
+    }
+
+    /// The token of a loop's next step; `last` is the offset of the previous one. A step that consumed nothing is an error.
+    fn next_token(&mut self, least: usize, last: &mut usize) -> Result<u8, Broken> {
+        let token = self.token(least)?;
+        if std::mem::replace(last, self.at) < self.at { Ok(token) } else { Err(Broken::Here) }
     }
 
     fn pass_byte(&mut self) {

@@ -112,6 +112,13 @@ impl Reading<'_> {
         self.next();
     }
 
+    /// Skips the line if a step that began at the byte `before` consumed nothing, so that no loop over lines can stall.
+    pub(super) fn ensure_progress(&mut self, before: usize) {
+        if self.at <= before && !matches!(self.kind, Kind::End) {
+            self.miss();
+        }
+    }
+
     /// Notes every line from one place to another.
     pub(super) fn miss_all(&mut self, from: usize, to: usize) {
         let mut at = from;
