@@ -3,6 +3,14 @@
 use crate::ingest::viewer_prefix::{ViewerPrefix, expanded};
 use crate::ingest::white_space::is_unicode_space;
 
+/// In Markdown, a line with this much indentation is code, and the marks on it are text.
+pub(crate) const CODE_INDENT: usize = 4;
+
+/// The number of spaces at the start of a line.
+pub(crate) fn indent(line: &str) -> usize {
+    line.len() - line.trim_start_matches(' ').len()
+}
+
 /// The cleaned line; `None` if nothing has to change, which is the common case.
 pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     // The terminal's echo of Ctrl-C.
@@ -30,8 +38,12 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     if let Some(said) = failed(&shown) {
         return Some(said);
     }
-    let unboxed = unbox(unmarked(unquote(&shown, frame.quoted)));
-    (unboxed != line).then(|| unboxed.to_owned())
+    let text = unquote(&shown, frame);
+    let unboxed = unbox(unmarked(text));
+    // An indented line may be part of a value, which would end if the line lost its indentation.
+    let lost =
+        if indent(text) >= frame.indent + CODE_INDENT && !unboxed.is_empty() { indent(text).saturating_sub(indent(unboxed)) } else { 0 };
+    (unboxed != line).then(|| " ".repeat(lost) + unboxed)
 }
 
 /// Removes escape sequences, control characters and zero-width characters.
@@ -155,13 +167,14 @@ fn unbold(line: String) -> String {
     if parts.len() > 1 && parts.len() % 2 == 1 && parts.windows(3).step_by(2).all(bold) { parts.concat() } else { line }
 }
 
-/// Removes quotation marks of mail and Markdown: `> `, `> > `.
-fn unquote(line: &str, quoted: bool) -> &str {
-    if !quoted && line.trim() == ">" {
+/// Removes quotation marks of mail and Markdown: `> `, `> > `. They are at the left margin; further right, `> 1` continues a value.
+fn unquote<'l>(line: &'l str, frame: &ViewerPrefix) -> &'l str {
+    if !frame.quoted && line.trim() == ">" {
         return line;
     }
-    let mut rest = line;
-    while let Some(inner) = rest.trim_start().strip_prefix('>') {
+    let (mut rest, mut margin) = (line, frame.indent);
+    while let Some(inner) = rest.trim_start().strip_prefix('>').filter(|_| indent(rest) < margin + CODE_INDENT) {
+        margin = 0;
         rest = inner.strip_prefix(' ').unwrap_or(inner);
         if !inner.is_empty() && !inner.starts_with([' ', '>']) {
             break;
@@ -240,6 +253,9 @@ mod tests {
             ("&lt;none&gt;   &amp;x", "<none>   &x"),
             ("> NAME   READY", "NAME   READY"),
             ("> > a", "a"),
+            (">       > 1", "      > 1"),
+            ("      `up == 0`", "      up == 0"),
+            ("web\u{2002}\u{2009}1/1", "web  1/1"),
             ("│ NAME   READY │", " NAME   READY "),
             ("┌──────────────┐", ""),
             ("```│ {\"level\": 1} │", " {\"level\": 1} "),
@@ -277,6 +293,7 @@ mod tests {
             "[root@node ~]# kubectl get po",
             "[INFO] plugin/reload",
             "a -> b",
+            "        > 1",
             "10.0.0.1 [10m]",
             "a\tb",
             "**/src/**/*.rs",

@@ -1,5 +1,6 @@
 //! What a viewer added before each line: numbers from `cat -n`, `less -N` or an editor, quotation marks, a margin.
 
+use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 
 /// The additions common to all lines of a source.
@@ -10,6 +11,8 @@ pub struct ViewerPrefix {
     /// Whether lines are quoted, so that a mark alone is an empty line.
     pub quoted: bool,
     margin: Option<LinePrefix>,
+    /// The indentation that all lines have.
+    pub(crate) indent: usize,
     /// Whether runs of spaces were replaced by tabs to multiples of eight.
     pub stops: bool,
     /// Whether the text is an HTML page with table rows.
@@ -47,7 +50,9 @@ impl ViewerPrefix {
         let stops = lines.iter().any(stops);
         let rows = text.trim_start().starts_with('<') && text.contains("<tr") && text.contains("<td");
         let separated = lines.iter().find_map(|line| separated(line));
-        Self { numbered, quoted, stops, rows, separated, margin: if numbered { None } else { LinePrefix::detect(text, &lines) } }
+        let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
+        let prefix = Self { numbered, quoted, margin, indent: 0, stops, rows, separated };
+        Self { indent: lines.iter().take(SAMPLE).map(|line| indent(prefix.strip(line))).min().unwrap_or(0), ..prefix }
     }
 
     /// A row of cells separated by commas or tags, converted to Markdown; `None` if the line is not one.

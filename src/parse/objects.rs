@@ -7,4 +7,5 @@ pub mod json_text;
 pub mod lines;
 pub mod of_path;
 pub mod shape;
+pub(crate) mod yaml_comments;
 pub mod yaml_lines;

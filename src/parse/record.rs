@@ -151,8 +151,14 @@ impl Object<'_> {
 
     /// The line that names it.
     pub fn name_span(self) -> Span {
-        self.span(self.metadata.get("name").unwrap_or(self.value))
+        self.span(name_field(self.metadata).unwrap_or(self.value))
     }
+}
+
+/// The field of the metadata that names an object. A manifest may have only `generateName`, the prefix of its future name. An object
+/// that the API server has created always has `name`, unless the text was cut off before it.
+pub(crate) fn name_field(metadata: Value<'_>) -> Option<Value<'_>> {
+    metadata.get("name").or_else(|| metadata.get("generateName").filter(|_| metadata.get("creationTimestamp").is_none()))
 }
 
 /// An event as describe prints it.

@@ -8,7 +8,7 @@ use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::plural;
 use crate::parse::objects::shape::kind_by_shape;
 use crate::parse::objects::{answer, of_path};
-use crate::parse::record::{Listed, Object, Places, Record, Version};
+use crate::parse::record::{Listed, Object, Places, Record, Version, name_field};
 use crate::parse::table::counted::count_phrase;
 use crate::phrase;
 use crate::span::Span;
@@ -16,6 +16,8 @@ use crate::tree::{Sort, Value};
 
 /// Maximum depth of nested lists.
 const DEEPEST: usize = 4;
+/// How many objects without a kind or name are reported.
+const MAX_ISSUES: usize = 5;
 
 /// What has been read of a run of objects.
 #[derive(Debug, Default)]
@@ -25,6 +27,8 @@ pub struct Objects {
     resources: Common,
     namespaces: Common,
     other: u32,
+    /// Objects that were left out because they have no kind or no name.
+    left_out: Vec<Span>,
     /// Lines that were not recognised.
     pub issues: Vec<Issue>,
     /// Whether objects are missing, because the list was cut or continues elsewhere.
@@ -83,7 +87,7 @@ impl Objects {
         let left_of =
             asked.names.first().filter(|_| !asked.values && asked.verb == "get" && asked.names.len() == 1 && value.get("status").is_some());
         let left_of = left_of.and_then(|name| Some((asked.resource()?, name.as_str())));
-        match (kind.or(left_of.map(|it| it.0)), text("name").or(left_of.map(|it| it.1))) {
+        match (kind.or(left_of.map(|it| it.0)), name_field(metadata).and_then(Value::str).or(left_of.map(|it| it.1))) {
             (Some(kind), Some(name)) => {
                 let namespace = text("namespace").or_else(|| left_of.and_then(|_| context.namespace()));
                 let own = Kind::from_api(kind, value.get("apiVersion").and_then(Value::str));
@@ -125,7 +129,13 @@ impl Objects {
         }
         if self.versions == 0 && value.sort() != Sort::Null {
             self.other += 1;
-            self.told = self.told.saturating_add(answer::emit_answer(value, places, context, sink));
+            let records = answer::emit_answer(value, places, context, sink);
+            self.told = self.told.saturating_add(records);
+            // Configuration files, such as a Kustomization, have a kind too, but neither of these keys.
+            let is_manifest = value.get("apiVersion").is_some() && ["metadata", "spec"].iter().any(|key| value.get(key).is_some());
+            if records == 0 && is_manifest && self.left_out.len() < MAX_ISSUES {
+                self.left_out.push(places.span(value.place()));
+            }
         }
     }
 
@@ -177,6 +187,14 @@ impl Objects {
                 issues: self.issues,
                 ..Part::new("unknown", 0, phrase!("data that is not from Kubernetes", "不是 Kubernetes 的数据"))
             };
+        }
+        // A text that was cut off has its own notice.
+        for span in self.left_out.iter().filter(|_| !self.incomplete) {
+            let message = phrase!(
+                "This object has no `kind` or no `metadata.name` and was left out.",
+                "这个对象缺少 `kind` 或 `metadata.name`，已略过。",
+            );
+            self.issues.push(Issue { span: *span, message });
         }
         let taken_for = count_phrase(self.count, resource.as_deref().unwrap_or_default());
         let namespace =

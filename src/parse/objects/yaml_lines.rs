@@ -1,10 +1,13 @@
 //! YAML line by line: documents, and of a list each item by itself.
 
+use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
+use crate::parse::fence::is_fence;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::issue::Issue;
 use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
+use crate::parse::objects::yaml_comments::count_filler;
 use crate::phrase;
 use crate::span::Span;
 use crate::tree::{Place, Tree, yaml};
@@ -26,7 +29,7 @@ pub struct YamlLines {
     list_kind: Option<String>,
     /// Items whose kind is not known yet.
     waiting: Vec<Lines>,
-    /// In a text that goes on over blank and less indented lines: how far its key is indented.
+    /// In a block scalar: how far its key is indented.
     block: Option<usize>,
     span: Span,
     fragment: bool,
@@ -56,11 +59,28 @@ impl YamlLines {
     fn belongs(&self, text: &str) -> bool {
         let depth = indent(text);
         let inner = text.trim_start();
-        if self.block.is_some_and(|key| depth > key) || depth > self.base {
+        if self.is_in_block(text) || depth > self.base {
             return true;
         }
         let dash = inner.starts_with("- ") || inner == "-";
         (depth == self.base && (split_yaml_key(inner).is_some_and(is_of_object) || dash || inner.starts_with('#'))) || is_mark(text)
+    }
+
+    /// Whether a line is part of the open block scalar.
+    fn is_in_block(&self, text: &str) -> bool {
+        self.block.is_some_and(|key| indent(text) > key)
+    }
+
+    /// Whether the lines ahead are comments with more YAML below them.
+    fn is_comment(&self, look: Lookahead<'_>) -> bool {
+        let Some(count) = count_filler(look).filter(|count| *count > 0) else { return false };
+        let below = look.text(count);
+        let inner = below.trim_start();
+        // At the left edge, `panic: boom` is more likely the output of the command than a field.
+        let is_field = |(key, value): (&str, &str)| {
+            is_of_object((key, value)) && (indent(below) > self.base || value.trim().is_empty() || matches!(key, "apiVersion" | "kind"))
+        };
+        split_yaml_key(inner.strip_prefix("- ").unwrap_or(inner)).is_some_and(is_field)
     }
 
     fn flush(&mut self, ended: bool, sink: &mut dyn Sink) {
@@ -148,22 +168,23 @@ impl Reading for YamlLines {
         if !self.belongs(text) && !(self.lines.is_empty() && self.objects.count == 0) {
             return 0;
         }
+        if !self.is_in_block(text) {
+            self.block = None;
+        }
         // Of several lists each has a kind of its own, which stands behind its items.
-        if is_mark(text) && self.block.is_none() && self.objects.list {
+        if is_mark(text) && self.objects.list {
             return 0;
         }
         self.span = self.span.to(look.span(0));
-        if is_mark(text) && self.block.is_none() {
+        if is_mark(text) {
             self.end(sink);
             (self.items, self.list_kind) = (None, None);
             return 1;
         }
-        if self.block.is_some_and(|key| indent(text) <= key) {
-            self.block = None;
-        }
-        if self.block.is_none() {
+        // The indentation of a comment says nothing about the list.
+        if self.block.is_none() && !text.trim_start().starts_with('#') {
             self.list(text, sink);
-            if text.trim_end().ends_with(['|', '>', '-', '+']) && [": |", ": >", "- |"].iter().any(|sign| text.contains(sign)) {
+            if memchr::memchr2(b'|', b'>', text.as_bytes()).is_some() && begins_block(text) {
                 self.block = Some(indent(text));
             }
         }
@@ -179,7 +200,11 @@ impl Reading for YamlLines {
 
     fn is_inside_object(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
+        if is_fence(text) {
+            return self.is_in_block(text);
+        }
         !self.lines.is_empty() && (indent(text) > self.base || text.trim_start().starts_with("- ") && !text.contains('`'))
+            || self.is_comment(look)
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
@@ -206,7 +231,7 @@ impl Reading for YamlLines {
 pub fn split_yaml_key(inner: &str) -> Option<(&str, &str)> {
     let (key, value) = inner.split_once(':')?;
     let plain = !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "-_./\"'".contains(c));
-    (plain && (value.is_empty() || value.starts_with([' ', '\r']))).then_some((key, value))
+    (plain && (value.is_empty() || value.starts_with([' ', '\t', '\r']))).then_some((key, value))
 }
 
 /// Whether a key at the left edge is one of an object: those have small letters and, but for a few, no sentence beside them. `Error: …` and
@@ -223,8 +248,13 @@ fn is_mark(text: &str) -> bool {
     matches!(text.trim_end(), "---" | "...") || text.starts_with("--- ")
 }
 
-fn indent(text: &str) -> usize {
-    text.len() - text.trim_start_matches(' ').len()
+/// Whether a line ends in the header of a block scalar: `key: |`, `- >-`, `key: |2 # comment`.
+fn begins_block(text: &str) -> bool {
+    let mut words = text.split_whitespace().take_while(|word| !word.starts_with('#'));
+    let mut last = words.next().unwrap_or_default();
+    let before = words.fold("", |_, word| std::mem::replace(&mut last, word));
+    let header = last.strip_prefix(['|', '>']).is_some_and(|rest| rest.bytes().all(|it| matches!(it, b'+' | b'-' | b'1'..=b'9')));
+    header && (before == "-" || before.ends_with(':'))
 }
 
 /// The message for a line that is not valid YAML.
