@@ -4,6 +4,7 @@
 //! longer its own and sends records, borrowed from the text, to a sink. A command holds for what stands below it. What the user says of a block
 //! ([`correction`]) counts before what the text seems to say; lines that no format knows are shown ([`unrecognised`]).
 
+mod boundary;
 pub mod cell;
 pub mod common;
 pub mod correction;

@@ -35,7 +35,7 @@ impl Sink for Noted {
             Record::Event(it) => (it.span, format!("event {}", it.reason)),
             Record::Address(it) => (it.span, format!("address {}", it.url)),
             Record::Described(it) => (it.span, format!("described {} {}", it.resource, it.name)),
-            Record::Object(it) => (Span::default(), format!("object {} {}", it.kind, it.name)),
+            Record::Object(it) => (it.name_span(), format!("object {} {}", it.kind, it.name)),
             _ => return,
         };
         self.0.push((span.line, said));
@@ -130,6 +130,43 @@ fn as_people_paste_them() {
 }
 
 #[test]
+fn manifests() {
+    check("manifests.txt");
+}
+
+#[test]
+fn a_comment_of_any_length_above_an_object_is_skipped() {
+    for lines in 1..80 {
+        let comment = "# Install it with\n#   kubectl apply -f web.yaml\n\n".lines().cycle().take(lines).collect::<Vec<_>>().join("\n");
+        let (read, noted) =
+            blocks(&format!("{comment}\napiVersion: v1\nkind: Service\nmetadata:\n  name: web\n{}", "  # more\n".repeat(40)));
+        let found: Vec<_> = read.iter().map(|block| (block.part.format, block.command.as_deref(), block.part.issues.len())).collect();
+        assert_eq!((found, noted.0.len()), (vec![("objects", None, 0)], 1), "{lines} lines");
+    }
+}
+
+/// Outputs whose last line may continue below, so that their format looks at the next line.
+const OPEN_ENDED: [&str; 6] = [
+    "Client Version: version.Info{Major:\"1\", Minor:\"20\", GitVersion:\"v1.20.4\",",
+    "Warning  Failed  2m  kubelet  Failed to pull image \"shop/web",
+    "time=2026-03-02T10:00:01Z level=error msg=\"cannot open the",
+    "E0302 10:00:01.000000       1 mount.go:10] Mount failed: exit status 32",
+    "2026-03-02 10:00:01 INFO the first line is exactly as long as the third line\nshort\n2026-03-02 10:00:02 INFO the third line is exactly as long as the first line",
+    "Error from server: the request",
+];
+
+#[test]
+fn a_command_ends_the_output_above_it() {
+    for output in OPEN_ENDED {
+        for above in ["", "$ kubectl logs web-1\n"] {
+            let (read, _) = blocks(&format!("{above}{output}\n$ kubectl logs db-0\nconnection refused\n"));
+            let last = read.last().unwrap();
+            assert_eq!((last.command.as_deref(), last.part.rows), (Some("kubectl logs db-0"), 1), "{above}{output}");
+        }
+    }
+}
+
+#[test]
 fn what_is_none_of_these() {
     check("none.txt");
 }
@@ -173,7 +210,7 @@ fn words_are_bilingual() {
 
 /// Lines as they stand in the cases, in any order and cut anywhere.
 fn any_lines() -> impl Strategy<Value = String> {
-    let files = ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "names.txt", "foreign.txt", "none.txt"];
+    let files = ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "names.txt", "foreign.txt", "none.txt", "manifests.txt"];
     let text: Vec<String> = files
         .iter()
         .map(|name| std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/formats").join(name)).unwrap())

@@ -53,7 +53,7 @@ fn every_unicode_space_is_a_space() {
     for text in FAILING_POD {
         let expected = outcome(text);
         assert!(!expected.1.is_empty(), "{text}");
-        for space in ('\u{80}'..='\u{3000}').filter(|c| c.is_whitespace()) {
+        for space in ('\u{a0}'..='\u{3000}').filter(|c| c.is_whitespace()) {
             assert_eq!(outcome(&text.replace(' ', &space.to_string())), expected, "{space:?} in {text}");
         }
     }

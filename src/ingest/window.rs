@@ -17,7 +17,7 @@ use crate::redact::scan::Scan;
 use crate::span::{SourceId, Span};
 
 /// Minimum number of lines ahead, unless the text ends before: enough to recognise a wrapped table.
-const AHEAD: usize = 32;
+pub(crate) const AHEAD: usize = 32;
 /// How many bytes are read at a time.
 const CHUNK: usize = 256 * 1024;
 /// Longer lines are shown in pieces, because they are data.
@@ -109,6 +109,16 @@ impl<'a> Lookahead<'a> {
     /// The lines from `at` on.
     pub fn from(self, at: usize) -> Self {
         Self { lines: self.lines.get(at..).unwrap_or_default(), ..self }
+    }
+
+    /// The lines before `at`.
+    pub(crate) fn until(self, at: usize) -> Self {
+        Self { lines: self.lines.get(..at).unwrap_or(self.lines), ..self }
+    }
+
+    /// The index of the line that begins at an offset.
+    pub(crate) fn line_at(self, start: u32) -> Option<usize> {
+        self.lines.binary_search_by_key(&(start as usize), |line| line.start).ok()
     }
 
     /// Whether cleaning changed any of the first lines.

@@ -1,14 +1,21 @@
 //! Lines that only mark quoted output: Markdown fences, markup of trackers and forums.
 
+use crate::ingest::clean::{CODE_INDENT, indent};
+
 /// Whether the line is such a mark.
 pub fn is_fence(line: &str) -> bool {
+    let depth = indent(line);
     let line = line.trim();
     // Fast path for nearly every line.
     if !line.starts_with(['`', '~', '{', '[', '<']) {
         return false;
     }
-    if line.starts_with("```") || line.starts_with("~~~") {
+    if line.starts_with("```") {
         return true;
+    }
+    if line.starts_with("~~~") {
+        // Tracebacks and compilers underline code with tildes: `    ~~~~~~^^^^`.
+        return depth < CODE_INDENT && !line.contains('^');
     }
     let lower = line.to_ascii_lowercase();
     [
@@ -39,7 +46,7 @@ mod tests {
         for line in ["```bash", "   ~~~", "{code:bash}", "{noformat}", "[code]", "</pre>", "<details><summary>kubectl get po</summary>"] {
             assert!(is_fence(line), "{line}");
         }
-        for line in ["NAME   READY", "{", "[root@node ~]# ls", "{\"kind\":\"Pod\"}", "<none>"] {
+        for line in ["NAME   READY", "{", "[root@node ~]# ls", "{\"kind\":\"Pod\"}", "<none>", "    ~~~~~~~~", "~~~~^^"] {
             assert!(!is_fence(line), "{line}");
         }
     }

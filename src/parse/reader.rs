@@ -3,18 +3,20 @@
 use std::rc::Rc;
 
 use crate::i18n::Phrase;
+use crate::ingest::clean::indent;
 use crate::ingest::command::Command;
 use crate::ingest::prompt::prompted;
-use crate::ingest::window::{Lookahead, Window};
+use crate::ingest::window::{AHEAD, Lookahead, Window};
 use crate::meanings::complaint::speaks_of_trouble;
+use crate::parse::boundary::Boundaries;
 use crate::parse::correction::Correction;
-use crate::parse::fence::is_fence;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading};
-use crate::parse::formats::{FORMATS, log, sentence};
+use crate::parse::formats::{FORMATS, log, sentence, yaml};
 use crate::parse::issue::Issue;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::{is_log_preamble, is_prose};
+use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::identify;
 use crate::parse::unrecognised::Unrecognised;
@@ -23,6 +25,10 @@ use crate::span::Span;
 
 /// Longest command that someone would type.
 const MOST_TYPED: usize = 250;
+/// A line that is indented this much further than the first line of a part is a value in it.
+const VALUE_INDENT: usize = 4;
+/// How many lines of a YAML object must be in the lookahead to recognise it.
+const YAML_START: usize = 8;
 
 /// A part of a text and its format.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +43,7 @@ pub struct Read {
     pub part: Part,
 }
 
-/// Reads a whole text. Every line ends up in a part, except prompts, fences and blank lines between parts.
+/// Reads a whole text. Every line ends up in a part, except prompts, fences, blank lines between parts and comments above YAML.
 pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sink: &mut dyn Sink) -> Vec<Read> {
     let mut reader = Reader {
         context: Context { path: path.into(), ..Context::default() },
@@ -47,6 +53,7 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
         home: KubeContext::default(),
         whole: None,
         corrections,
+        boundaries: Boundaries::default(),
         open: None,
         left_over: None,
         read: Vec::new(),
@@ -66,6 +73,7 @@ struct Reader<'a> {
     home: KubeContext,
     whole: Option<Rc<str>>,
     corrections: &'a [Correction],
+    boundaries: Boundaries,
     open: Option<OpenPart>,
     left_over: Option<Unrecognised>,
     read: Vec<Read>,
@@ -110,38 +118,70 @@ impl Reader<'_> {
 
     /// Handles the next lines.
     fn lines(&mut self, look: Lookahead<'_>) -> Step {
-        let text = look.text(0);
-        if let Some(prompt) = prompted(text).filter(|_| !self.open.as_ref().is_some_and(|open| open.reading.is_inside_object(look))) {
-            self.home.read_prompt(text);
-            return Step::Lines(self.prompt(prompt.typed, look));
+        self.boundaries.update(look);
+        if let Some(taken) = self.continue_part(look) {
+            return Step::Lines(taken);
         }
-        if is_fence(text) {
-            self.close();
-            self.end_left_over();
-            // A command can be inside a fence, right above it, or in its own fence.
-            if !self.just_typed {
-                self.command_is(None);
-            }
-            return Step::Lines(1);
+        self.close();
+        if let Some(taken) = self.yaml_comments(look) {
+            return Step::Lines(taken);
+        }
+        // No part is open, so only indentation shows that a command further down is a value, such as an argument of a container.
+        let depth = indent(look.text(0));
+        let output = self.boundaries.limit(look, |line| indent(line.text(0)) >= depth + VALUE_INDENT);
+        if output.is_empty() { Step::Lines(self.boundary(look)) } else { self.begin_part(output) }
+    }
+
+    /// Passes the lines before the next boundary to the open part, and returns how many it takes; `None` if it has ended.
+    fn continue_part(&mut self, look: Lookahead<'_>) -> Option<usize> {
+        let open = self.open.as_mut()?;
+        let look = Some(self.boundaries.limit(look, |line| open.reading.is_inside_object(line))).filter(|it| !it.is_empty())?;
+        let taken = open.reading.read_lines(look, self.sink).min(look.len());
+        // Blank lines at the end do not belong to it.
+        if let Some(last) = (0..taken).rev().find(|at| !look.text(*at).trim().is_empty()) {
+            open.lines.1 = look.span(last).last;
+        }
+        (taken > 0).then_some(taken)
+    }
+
+    /// Skips the comments above a YAML object, and returns how many lines they have.
+    fn yaml_comments(&mut self, look: Lookahead<'_>) -> Option<usize> {
+        if look.text(0).trim().is_empty() || yaml::FORMAT.matches(look, &self.context) {
+            return None;
+        }
+        let count = count_filler(look).filter(|count| *count > 0 && !log::FORMAT.matches(look, &self.context))?;
+        if yaml::FORMAT.matches(look.from(count), &self.context) {
+            self.left_over.take_if(|it| it.is_only_comments());
+            return Some(count);
+        }
+        // A licence header can be longer than the lookahead. Its lines count as not recognised until the object comes into view.
+        (count + YAML_START > AHEAD && look.len() >= AHEAD).then(|| {
+            self.unrecognised(look);
+            1
+        })
+    }
+
+    /// Handles a command, a fence or the title of a k9s screen, and returns how many lines it has.
+    fn boundary(&mut self, look: Lookahead<'_>) -> usize {
+        let text = look.text(0);
+        self.end_left_over();
+        if let Some(prompt) = prompted(text) {
+            self.home.read_prompt(text);
+            return self.prompt(prompt.typed, look);
         }
         if let Some(typed) = command_of_k9s_screen(text) {
-            self.close();
-            self.end_left_over();
             self.command_is(Some(Command::parse(&typed, look.span(0))));
             (self.command, self.whole) = (None, Some(typed.into()));
-            return Step::Lines(1);
+        } else if !self.just_typed {
+            // A command can be inside a fence, right above it, or in its own fence.
+            self.command_is(None);
         }
-        if let Some(open) = &mut self.open {
-            let taken = open.reading.read_lines(look, self.sink);
-            if taken > 0 {
-                // Blank lines at the end do not belong to it.
-                if let Some(last) = (0..taken).rev().find(|at| !look.text(*at).trim().is_empty()) {
-                    open.lines.1 = look.span(last).last;
-                }
-                return Step::Lines(taken);
-            }
-            self.close();
-        }
+        1
+    }
+
+    /// Finds the format of the lines ahead and begins to read them.
+    fn begin_part(&mut self, look: Lookahead<'_>) -> Step {
+        let text = look.text(0);
         if text.trim().is_empty() {
             self.apart = true;
             return Step::Lines(1);
@@ -172,7 +212,7 @@ impl Reader<'_> {
         match format.open(look, &self.context) {
             Opened::Text(reading) => Step::Text(reading),
             Opened::Lines(mut reading) => {
-                let taken = reading.read_lines(look, self.sink).max(1);
+                let taken = reading.read_lines(look, self.sink).min(look.len()).max(1);
                 let lines = (look.span(0).line, look.span(taken - 1).last);
                 self.open = Some(OpenPart { reading, lines });
                 Step::Lines(taken)
@@ -203,8 +243,6 @@ impl Reader<'_> {
 
     /// A prompt with what was typed after it, perhaps over several lines.
     fn prompt(&mut self, typed: &str, look: Lookahead<'_>) -> usize {
-        self.close();
-        self.end_left_over();
         let mut typed = typed.to_owned();
         let mut used = 1;
         while typed.ends_with(['\\', '`']) && used < look.len() {

@@ -4,6 +4,7 @@ use crate::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part};
 use crate::parse::issue::Issue;
+use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::reader::empty_part;
 use crate::phrase;
 use crate::span::Span;
@@ -18,12 +19,13 @@ pub struct Unrecognised {
     count: u32,
     first: Vec<Span>,
     foreign: Option<String>,
+    only_comments: bool,
 }
 
 impl Unrecognised {
     /// None yet.
     pub fn new(context: &Context) -> Self {
-        Self { lines: (0, 0), count: 0, first: Vec::new(), foreign: context.asked.foreign.clone() }
+        Self { lines: (0, 0), count: 0, first: Vec::new(), foreign: context.asked.foreign.clone(), only_comments: true }
     }
 
     /// One more line: the first in sight.
@@ -34,9 +36,15 @@ impl Unrecognised {
         }
         self.lines.1 = span.line;
         self.count += 1;
+        self.only_comments &= is_filler(look.text(0));
         if self.first.len() < MOST_ISSUES {
             self.first.push(span);
         }
+    }
+
+    /// Whether all its lines could be comments above a YAML object.
+    pub(crate) fn is_only_comments(&self) -> bool {
+        self.only_comments
     }
 
     /// The part with its lines; `command` is the one above it.

@@ -1,11 +1,9 @@
 //! Reads logs line by line: finds where they end and which lines have a meaning.
 
-use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::meanings::complaint::tells_of_failure;
 use crate::meanings::entry::Harm;
 use crate::meanings::{Circumstances, look_up};
-use crate::parse::fence::is_fence;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
 use crate::parse::formats::health::ENDS;
@@ -155,7 +153,7 @@ impl LogReading {
         if self.how == LogEvidence::Block {
             return next;
         }
-        if is_fence(text) || prompted(text).is_some() || is_prose(text) {
+        if is_prose(text) {
             return 0;
         }
         if self.how == LogEvidence::Status {

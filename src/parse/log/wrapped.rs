@@ -25,7 +25,9 @@ impl Edge {
         let width = self.0.unwrap_or(look.text(0).len());
         // A blank at the edge is not copied.
         let full = |at: usize| (width.saturating_sub(1)..=width).contains(&look.text(at).len());
-        if width < NARROWEST || look.is_data(0) || !full(0) {
+        // A complete JSON record was not cut, whatever its length.
+        let complete = look.text(0).starts_with('{') && look.text(0).ends_with('}');
+        if width < NARROWEST || look.is_data(0) || complete || !full(0) {
             return None;
         }
         let cut = |at: usize| full(at) && goes_on(look, at + 1);

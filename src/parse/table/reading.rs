@@ -3,10 +3,8 @@
 use std::borrow::Cow;
 
 use crate::i18n::{Phrase, Text};
-use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
-use crate::parse::fence::is_fence;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::plural;
@@ -140,7 +138,7 @@ impl TableReading {
         let mut lines = 1;
         while lines < look.len().min(MOST_LINES) {
             let next = look.text(lines);
-            let ended = next.trim().is_empty() || is_fence(next) || prompted(next).is_some() || header(next).is_some();
+            let ended = next.trim().is_empty() || header(next).is_some();
             let full = lines < self.wrap.pieces || self.wrap.continues(look.from(lines - 1)) || self.wrap.width.is_none() && lines == 1;
             if ended || !full || self.begins_row(next) {
                 break;

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::outline::of_mount;
 use crate::parse::table::header::{Apart, Column, Header, continued, header};
@@ -80,7 +79,7 @@ impl Wrap {
     pub fn continues(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
         let full = text.len() >= NARROWEST && length(text) >= self.width.unwrap_or(self.longest);
-        full && look.len() > 1 && !look.text(1).trim().is_empty() && prompted(look.text(1)).is_none()
+        full && look.len() > 1 && !look.text(1).trim().is_empty()
     }
 }
 
@@ -96,7 +95,7 @@ pub fn with_output<'l>(
         let text = look.text(next);
         // Some pages double the line breaks.
         let named = ["Mounting ", "Output:"].iter().any(|begin| text.starts_with(begin));
-        let near = next == lines && header(text).is_none() && prompted(text).is_none() && !is_row(text);
+        let near = next == lines && header(text).is_none() && !is_row(text);
         if !(named || near) || !of_mount(&whole, text) {
             break;
         }
