@@ -1,16 +1,38 @@
 #!/usr/bin/env bash
-# Fuzzes one family of formats: fuzz/run.sh text|table|describe|json|yaml|log|archive [seconds]
-# Needs a nightly toolchain; nothing of `make` does. Starts from the tests' own texts; what it finds lies in fuzz/artifacts
-# and becomes a case of the tests of that format.
+# Fuzzes the readers, one target at a time on one core: fuzz/run.sh [TARGET...]
+# Without a target it runs all of fuzz_targets/. FUZZ_SECONDS is the time for each (default 180); 0 only builds.
+# Needs stable Rust and a C++ compiler. Starts from the texts of the tests. An input that crashes, hangs or exhausts memory is saved in
+# fuzz/artifacts/TARGET/; add it to the tests of its format.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-target=$1 seconds=${2:-600}
-mkdir -p "fuzz/corpus/$target" "fuzz/artifacts/$target"
-# libFuzzer looks for inputs that reach new code: the compiler has to count what is reached, and what is compared with what.
-flags="--cfg fuzzing -C passes=sancov-module -C debug-assertions -C codegen-units=1"
-for what in level=4 inline-8bit-counters pc-table trace-compares; do flags+=" -C llvm-args=-sanitizer-coverage-$what"; done
-host=$(rustc +nightly --print host-tuple)
-export RUSTFLAGS=$flags
-exec cargo +nightly run --release --manifest-path fuzz/Cargo.toml --target "$host" --example "$target" -- \
-  "fuzz/corpus/$target" tests/corpus tests/rules -artifact_prefix="fuzz/artifacts/$target/" \
-  -max_total_time="$seconds" -max_len=20000 -timeout=20 -rss_limit_mb=4096 -print_final_stats=1
+seconds=${FUZZ_SECONDS:-180}
+targets=("$@")
+if ((${#targets[@]} == 0)); then
+  for file in fuzz/fuzz_targets/*.rs; do targets+=("$(basename "$file" .rs)"); done
+fi
+
+# libFuzzer needs the compiler to record which code an input reaches and which values it compares.
+flags="--cfg fuzzing -C passes=sancov-module"
+for option in level=3 inline-8bit-counters pc-table trace-compares; do flags+=" -C llvm-args=-sanitizer-coverage-$option"; done
+# With --target, build scripts and macros are compiled without these flags.
+host=$(rustc --print host-tuple)
+RUSTFLAGS=$flags nice cargo build --manifest-path fuzz/Cargo.toml --target-dir fuzz/target --target "$host" --examples
+((seconds > 0)) || exit 0
+
+failed=()
+for target in "${targets[@]}"; do
+  mkdir -p "fuzz/corpus/$target" "fuzz/artifacts/$target"
+  seeds=(tests/corpus/seed tests/formats tests/logs tests/rules)
+  if [[ $target == archive ]]; then
+    seeds=()
+    for format in tar tar.gz zip; do git archive -o "fuzz/corpus/archive/seed.$format" HEAD:tests/rules/crashloop fires-one.txt fires-init.txt; done
+  fi
+  echo "== $target"
+  nice "fuzz/target/$host/debug/examples/$target" "fuzz/corpus/$target" "${seeds[@]}" \
+    -artifact_prefix="fuzz/artifacts/$target/" -max_total_time="$seconds" -max_len=4096 \
+    -timeout=20 -rss_limit_mb=1024 -malloc_limit_mb=512 -print_final_stats=1 || failed+=("$target")
+done
+if ((${#failed[@]} > 0)); then
+  echo "Failed: ${failed[*]}. The inputs are in fuzz/artifacts." >&2
+  exit 1
+fi

@@ -2,6 +2,7 @@
 
 use std::io::Read;
 
+use porthole::ingest::sources::Source;
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::reader::{Read as Block, read};
@@ -9,17 +10,19 @@ use porthole::parse::record::Record;
 use porthole::session::Session;
 use porthole::span::{SourceId, Span};
 
-/// Counts records, and checks where the ones with spans stand.
+/// Counts records, and notes how far their spans reach.
+#[derive(Default)]
 struct Counter {
     records: u64,
-    length: usize,
-    lines: u32,
+    max_offset: u32,
+    max_line: u32,
 }
 
 impl Counter {
-    fn check(&self, span: Span) {
-        assert!(span.start <= span.end && span.end as usize <= self.length, "{span:?} of {}", self.length);
-        assert!(span.line >= 1 && span.line <= span.last.max(span.line) && span.line <= self.lines, "{span:?} of {} lines", self.lines);
+    fn check(&mut self, span: Span) {
+        assert!(span.start <= span.end && span.line >= 1, "{span:?}");
+        self.max_offset = self.max_offset.max(span.end);
+        self.max_line = self.max_line.max(span.line);
     }
 }
 
@@ -62,11 +65,16 @@ impl Read for Drip<'_> {
     }
 }
 
-fn blocks(from: &mut dyn Read, text: &str) -> Option<(Vec<Block>, u64)> {
-    let lines = text.lines().count().max(1) as u32;
-    let mut sink = Counter { records: 0, length: text.len(), lines };
-    let mut window = Window::new(SourceId(0), from, None, 0).ok()?;
+fn blocks(from: &mut dyn Read) -> Option<(Vec<Block>, u64)> {
+    let mut sink = Counter::default();
+    let mut window = Window::new(SourceId(0), from, None, usize::MAX).ok()?;
     let blocks = read(&mut window, "paste", &[], &mut sink);
+    // Spans refer to the decoded text, whose length and lines can differ from those of the input.
+    let mut source = Source::default();
+    window.finish(&mut source);
+    let (length, lines) = (source.text.map_or(0, |text| text.len()), source.lines);
+    assert!(sink.max_offset as usize <= length, "a span ends at {} of {length} bytes", sink.max_offset);
+    assert!(sink.max_line <= lines, "a span is on line {} of {lines}", sink.max_line);
     let mut last = 0;
     for block in &blocks {
         assert!(
@@ -80,8 +88,8 @@ fn blocks(from: &mut dyn Read, text: &str) -> Option<(Vec<Block>, u64)> {
 
 /// Reads a text in every way there is.
 pub fn text(text: &str) {
-    let whole = blocks(&mut text.as_bytes(), text);
-    let drip = blocks(&mut Drip(text.as_bytes(), 7), text);
+    let whole = blocks(&mut text.as_bytes());
+    let drip = blocks(&mut Drip(text.as_bytes(), 7));
     assert_eq!(whole, drip, "the same reading however the text comes");
     session(text.as_bytes());
 }
