@@ -108,7 +108,9 @@ pub fn is_log_preamble(look: Lookahead<'_>, context: &Context) -> bool {
         return false;
     }
     let ahead = || (1..LEAD.min(look.len())).take_while(|at| !look.text(*at).trim().is_empty());
-    ahead().find(|at| formats::any_matches(look.from(*at), context)).is_some_and(|at| is_by_shape(look.from(at)))
+    // Trying every format on every line ahead is slow, so it is done only where a log follows at all.
+    ahead().any(|at| is_by_shape(look.from(at)))
+        && ahead().find(|at| formats::any_matches(look.from(*at), context)).is_some_and(|at| is_by_shape(look.from(at)))
 }
 
 /// Whether kubectl itself wrote a klog line.

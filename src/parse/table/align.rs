@@ -24,15 +24,21 @@ const MOST: u32 = 16;
 
 /// Assigns the words of a line to the columns; returns whether they fit. `squeezed`: all gaps are a single space.
 pub fn align(line: &str, sorts: &[CellKind], squeezed: bool, cells: &mut Vec<Cell>) -> bool {
+    assign(line, sorts, squeezed, cells).is_some()
+}
+
+/// Fills the cells and returns the cost; `None` if the words do not fit.
+fn assign(line: &str, sorts: &[CellKind], squeezed: bool, cells: &mut Vec<Cell>) -> Option<u32> {
     let words: Vec<Cell> = words_apart(line, 1).into_iter().map(|(_, word)| range(line, word)).collect();
     let (n, m) = (words.len(), sorts.len());
     if !(2..=MOST_WORDS).contains(&n) || m < 2 {
-        return false;
+        return None;
     }
-    let Some((best, cost)) = lay(line, &words, sorts, squeezed) else { return false };
-    if cost > MOST * u32::try_from(m).unwrap_or(u32::MAX) {
-        return false;
+    let budget = MOST * u32::try_from(m).ok()?;
+    if !squeezed && minimum_cost(&words, sorts) > budget as usize {
+        return None;
     }
+    let (best, cost) = lay(line, &words, sorts, squeezed, budget)?;
     cells.clear();
     let mut used = n;
     for column in (1..=m).rev() {
@@ -42,24 +48,27 @@ pub fn align(line: &str, sorts: &[CellKind], squeezed: bool, cells: &mut Vec<Cel
         used -= take;
     }
     cells.reverse();
-    true
+    Some(cost)
+}
+
+/// A lower bound that rules out prose quickly: a column for which no wide gap is left is either empty or follows a single space.
+fn minimum_cost(words: &[Cell], sorts: &[CellKind]) -> usize {
+    let wide_gaps = words.array_windows().filter(|[(_, end), (next, _)]| next - end > 1).count();
+    let required = sorts.iter().filter(|sort| !matches!(sort, CellKind::Later(_))).count();
+    required.saturating_sub(1 + wide_gaps) * EMPTY.min(ODD_GAP) as usize
 }
 
 /// The cost of assigning a line to columns, and how many columns are confirmed by their value; `None` if it does not fit.
 pub fn cost(line: &str, sorts: &[CellKind]) -> Option<(u32, usize)> {
     let mut cells = Vec::new();
-    if !align(line, sorts, false, &mut cells) {
-        return None;
-    }
-    let words: Vec<Cell> = words_apart(line, 1).into_iter().map(|(_, word)| range(line, word)).collect();
-    let (_, cost) = lay(line, &words, sorts, false)?;
+    let cost = assign(line, sorts, false, &mut cells)?;
     let proofs = sorts.iter().zip(&cells).filter(|(sort, (from, to))| sort.proves(line.get(*from..*to).unwrap_or_default())).count();
     Some((cost, proofs))
 }
 
-/// The cheapest path to each state, and the total cost.
+/// The cheapest path to each state, and the total cost; `None` if that exceeds the budget.
 #[expect(clippy::type_complexity, reason = "a table of costs and steps")]
-fn lay(line: &str, words: &[Cell], sorts: &[CellKind], squeezed: bool) -> Option<(Vec<Vec<(u32, usize)>>, u32)> {
+fn lay(line: &str, words: &[Cell], sorts: &[CellKind], squeezed: bool, budget: u32) -> Option<(Vec<Vec<(u32, usize)>>, u32)> {
     let (n, m) = (words.len(), sorts.len());
     // best[column][words] = cost so far, and how many words that column took.
     let mut best = vec![vec![(u32::MAX, 0_usize); n + 1]; m + 1];
@@ -67,7 +76,7 @@ fn lay(line: &str, words: &[Cell], sorts: &[CellKind], squeezed: bool) -> Option
     for (column, sort) in sorts.iter().enumerate() {
         for used in 0..=n {
             let (cost, _) = get(&best, column, used);
-            if cost == u32::MAX {
+            if cost > budget {
                 continue;
             }
             let most = if *sort == CellKind::Text { n - used } else { FEW.min(n - used) };
@@ -80,7 +89,7 @@ fn lay(line: &str, words: &[Cell], sorts: &[CellKind], squeezed: bool) -> Option
         }
     }
     let (cost, _) = get(&best, m, n);
-    (cost != u32::MAX).then_some((best, cost))
+    (cost <= budget).then_some((best, cost))
 }
 
 /// The cost of giving a column this many words from `used` on; `None` if they are not valid there.
@@ -132,5 +141,36 @@ fn get(best: &[Vec<(u32, usize)>], column: usize, used: usize) -> (u32, usize) {
 fn set(best: &mut [Vec<(u32, usize)>], column: usize, used: usize, value: (u32, usize)) {
     if let Some(slot) = best.get_mut(column).and_then(|row| row.get_mut(used)) {
         *slot = value;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    fn pod_columns() -> [CellKind; 7] {
+        ["NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE"].map(|name| CellKind::of_headless_column(name, "pods"))
+    }
+
+    fn words(line: &str) -> Vec<Cell> {
+        words_apart(line, 1).into_iter().map(|(_, word)| range(line, word)).collect()
+    }
+
+    #[test]
+    fn prose_is_ruled_out_without_a_search() {
+        let prose = words("  3 versions differ: kubectl is v1.32.4 and the server is v1.36.2");
+        assert!(minimum_cost(&prose, &pod_columns()[..5]) > 5 * MOST as usize);
+    }
+
+    proptest! {
+        #[test]
+        fn the_lower_bound_rules_out_no_row(line in "web-1( {1,3}(1/1|Running|0|3d|10.0.0.7|node-1|<none>)){1,8}") {
+            let (words, sorts) = (words(&line), pod_columns());
+            if let Some((_, cost)) = lay(&line, &words, &sorts, false, u32::MAX - 1) {
+                prop_assert!(minimum_cost(&words, &sorts) <= cost as usize);
+            }
+        }
     }
 }
