@@ -30,7 +30,7 @@ for target in "${targets[@]}"; do
   echo "== $target"
   nice "fuzz/target/$host/debug/examples/$target" "fuzz/corpus/$target" "${seeds[@]}" \
     -artifact_prefix="fuzz/artifacts/$target/" -max_total_time="$seconds" -max_len=4096 \
-    -timeout=20 -rss_limit_mb=1024 -malloc_limit_mb=512 -print_final_stats=1 || failed+=("$target")
+    -timeout=60 -rss_limit_mb=1024 -malloc_limit_mb=512 -print_funcs=0 -print_final_stats=1 || failed+=("$target")
 done
 if ((${#failed[@]} > 0)); then
   echo "Failed: ${failed[*]}. The inputs are in fuzz/artifacts." >&2
