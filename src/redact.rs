@@ -1,4 +1,4 @@
-//! What must not be shown or handed on: text → the same text with every secret in it replaced. Knows the shapes of secrets and of kubectl's formats as text, no cluster and no parser.
+//! What must not be shown or handed on: text → the same text with the recognised secrets replaced. Knows the shapes of secrets and of kubectl's formats as text, no cluster and no parser.
 //!
 //! ```text
 //! password: aHVudGVyMg==      →  password: <redacted>
@@ -9,18 +9,24 @@
 mod addresses;
 pub mod aliases;
 pub mod arguments;
+mod assignments;
 mod columns;
 mod commands;
+mod directives;
 mod escapes;
 pub mod hit;
+mod inline;
 mod json;
 mod keys;
+mod labels;
 mod line;
 mod loose;
 pub mod masker;
 mod program;
+mod random;
 pub mod scan;
 mod shapes;
+mod siblings;
 mod triggers;
 mod url;
 
@@ -59,7 +65,7 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
     if value.len() < 2 {
         return None;
     }
-    if keys::may_be_secret(key) && keys::of_path(key, value).is_some() {
+    if keys::may_be_secret(key) && keys::of_path(key, value).is_some() || labels::is_secret(key, value) {
         return Some(MASK.to_owned());
     }
     if !triggers::has_trigger(value) {
@@ -71,6 +77,12 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
         Cow::Owned(masked) => Some(masked),
         Cow::Borrowed(_) => None,
     }
+}
+
+/// The key by which to mask the `value` beside a `name`. `item` is the path of their object, such as `env.0`.
+pub(crate) fn key_of_named_value(item: &str, name: &str) -> String {
+    let is_variable = item.rsplit('.').nth(1).and_then(keys::collection) == Some(keys::Collection::Env);
+    if is_variable { format!("env.{name}") } else { name.to_owned() }
 }
 
 /// Whether an argument is a flag whose value, the next one, is a secret.

@@ -52,10 +52,11 @@ fn what_is_no_secret_stays() {
         text.lines().filter(|line| redact::mask_text(line).text != *line).map(|line| redact::mask_text(line).text).collect();
     assert!(changed.is_empty(), "\n{}\n", changed.join("\n"));
     assert!(!text.contains(MASK));
-    let text = include_str!("secrets/silent-columns.txt");
-    let masked = redact::mask_text(text).text;
-    let changed: Vec<&str> = masked.lines().zip(text.lines()).filter(|(now, before)| now != before).map(|(now, _)| now).collect();
-    assert!(changed.is_empty(), "\n{}\n", changed.join("\n"));
+    for text in [include_str!("secrets/silent-columns.txt"), include_str!("secrets/silent-objects.txt")] {
+        let masked = redact::mask_text(text).text;
+        let changed: Vec<&str> = masked.lines().zip(text.lines()).filter(|(now, before)| now != before).map(|(now, _)| now).collect();
+        assert!(changed.is_empty(), "\n{}\n", changed.join("\n"));
+    }
 }
 
 /// Words that matter to the masker, between others.
@@ -103,6 +104,18 @@ fn pieces() -> impl Strategy<Value = String> {
         "\t",
         "Environment:\n",
         "> ",
+        "Env:[]EnvVar{",
+        "data:map[",
+        "name: db_pw",
+        "value:",
+        " --set ",
+        "--license-key",
+        "q7ZkP2mWx9LrT4vB8nYc3HdF",
+        "https://a/",
+        "?",
+        "@@ -1 +1 @@\n",
+        "+  ",
+        "requirepass ",
     ];
     proptest::collection::vec(proptest::sample::select(words.to_vec()), 0..40).prop_map(|it| it.concat())
 }

@@ -39,9 +39,18 @@ const LAST: [(&str, usize); 7] = [
 
 /// Notes them all. Whether the text ends in a command that prints the secret in base64, or decoded.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
+    // The programs whose flags have been read in the current command, and where that command ends.
+    let (mut read, mut end) = (Vec::new(), 0);
     let mut from = 0;
     while let Some((program, arguments)) = Program::next(text, from) {
-        short_flags(text, arguments, program, finds);
+        if arguments > end {
+            read.clear();
+        }
+        if !read.contains(&program) {
+            read.push(program);
+            end = command_end(text, arguments);
+            short_flags(text, arguments, end, program, finds);
+        }
         from = arguments;
     }
     for (command, least) in LAST {
@@ -55,8 +64,7 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
 }
 
 /// `curl -u user:password`, `mysql -ppassword`, `["redis-cli", "-a", "password"]`.
-fn short_flags(text: &str, from: usize, program: Program, finds: &mut Finds<'_>) {
-    let end = command_end(text, from);
+fn short_flags(text: &str, from: usize, end: usize, program: Program, finds: &mut Finds<'_>) {
     let mut at = from;
     while let Some(dash) = text.get(at..end).and_then(|it| it.find('-')).map(|it| it + at) {
         at = dash + 1;
@@ -87,7 +95,9 @@ fn short_flags(text: &str, from: usize, program: Program, finds: &mut Finds<'_>)
 
 /// The last argument of a command.
 fn last(text: &str, from: usize, least: usize, finds: &mut Finds<'_>) {
-    let end = command_end(text, from);
+    // The command may be the last string of a list: `["sh", "-c", "vault login x"]`.
+    let list_end = text.get(from..).and_then(|it| it.find("\"]")).map_or(text.len(), |at| from + at);
+    let end = command_end(text, from).min(list_end);
     let words = words(text, from, end);
     if words.len() >= least
         && let Some((from, to)) = words.last().copied()
@@ -107,7 +117,7 @@ fn set(text: &str, finds: &mut Finds<'_>) {
         let Some((key, value)) = rest.split_once(' ') else { continue };
         // `set token again` is prose.
         let meant = key.contains(|c: char| !c.is_ascii_lowercase())
-            || text.get(..at).is_some_and(|it| it.to_ascii_lowercase().ends_with("config "));
+            || text.get(..at).is_some_and(|it| it.as_bytes().last_chunk::<7>().is_some_and(|it| it.eq_ignore_ascii_case(b"config ")));
         let named = key.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-./:".contains(&it));
         if let Some(kind) = secret_of_key(key).filter(|_| meant && named) {
             let (from, to) = word_of(text, text.len() - value.len());
@@ -120,13 +130,17 @@ fn set(text: &str, finds: &mut Finds<'_>) {
 
 /// `echo -n x | base64`. Whether there was one.
 fn piped(text: &str, finds: &mut Finds<'_>) -> bool {
+    if !text.contains('|') {
+        return false;
+    }
+    let Some(last_taker) = TAKERS.iter().filter_map(|taker| text.rfind(taker)).max() else { return false };
     let mut any = false;
     for command in ["echo ", "printf "] {
         let mut from = 0;
         while let Some(at) = text.get(from..).and_then(|it| it.find(command)).map(|at| at + from + command.len()) {
             let end = command_end(text, at);
             from = at;
-            if !text.get(end..).and_then(|it| it.strip_prefix('|')).is_some_and(|it| TAKERS.iter().any(|taker| it.contains(taker))) {
+            if last_taker <= end || text.as_bytes().get(end) != Some(&b'|') {
                 continue;
             }
             for (from, to) in words(text, at, end) {
@@ -186,7 +200,7 @@ pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
 }
 
 /// Where a simple command ends.
-fn command_end(text: &str, from: usize) -> usize {
+pub(super) fn command_end(text: &str, from: usize) -> usize {
     shell(text, from, |c| matches!(c, '|' | ';' | '&'))
 }
 

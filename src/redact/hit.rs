@@ -1,7 +1,8 @@
 //! The kinds of secrets, with their words, and where one was found.
 
 use crate::i18n::Phrase;
-use crate::{phrase, wire};
+use crate::redact::MASK;
+use crate::{order, phrase, wire};
 
 /// What kind of secret it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -149,5 +150,19 @@ impl Finds<'_> {
     /// The same, for a part of the line that begins at `at`.
     pub fn within(&mut self, at: usize) -> Finds<'_> {
         Finds { all: self.all, base: self.base + at, line: self.line }
+    }
+}
+
+/// Puts what was found in a line in order; what overlaps becomes one. What is masked already is no secret.
+pub(super) fn tidy(line: &str, base: usize, before: usize, all: &mut Vec<Found>) {
+    let mut fresh = all.split_off(before);
+    order::sort_by_key(&mut fresh, |it| it.from);
+    for it in fresh {
+        let text = line.get((it.from as usize).saturating_sub(base)..(it.to as usize).saturating_sub(base));
+        match all.get_mut(before..).and_then(<[Found]>::last_mut) {
+            _ if text == Some(MASK) => {}
+            Some(last) if it.from <= last.to => last.to = last.to.max(it.to),
+            _ => all.push(it),
+        }
     }
 }

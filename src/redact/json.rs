@@ -6,9 +6,12 @@ use memchr::memchr_iter;
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::is_flag;
-use crate::redact::keys::{is_harmless_value, is_plain_value, is_system_file, secret, variable};
+use crate::redact::keys::{
+    Collection, collection, entry, is_harmless_value, is_plain_value, is_secret_name, named_value, secret, variable,
+};
 use crate::redact::loose::{self, Open};
 use crate::redact::program::{Argument, Program};
+use crate::redact::random::is_random;
 use crate::redact::triggers::{self, Triggers};
 
 /// A line longer than this is not read string by string.
@@ -19,26 +22,27 @@ const LONG: usize = 1_000;
 pub(super) struct Json {
     depth: i32,
     /// The map or list whose values are masked: its depth, and what it is.
-    hide: Option<(i32, Hide)>,
+    hide: Option<(i32, Collection)>,
     key: String,
-    /// The name of the environment variable whose value is read.
+    /// The `name` of the current object, if its `value` may be a secret.
     name: String,
     /// The string before was a flag whose value is a secret.
     flag: bool,
+    /// The string before was a flag whose value is a secret if it looks generated.
+    label: bool,
     /// The program whose arguments are read, if it takes a password in a short flag.
     program: Option<Program>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Hide {
-    Data,
-    Env,
-}
-
 impl Json {
+    /// A reader for the value of a key that introduces a collection.
+    pub fn of_collection(collection: Collection) -> Self {
+        Self { hide: Some((1, collection)), ..Self::default() }
+    }
+
     /// Whether something that began before the next line goes on in it.
     pub fn open(&self) -> bool {
-        self.hide.is_some() || self.flag || self.program.is_some()
+        self.hide.is_some() || self.flag || self.label || self.program.is_some() || !self.name.is_empty()
     }
 
     /// Notes the secrets of a piece; `quote` is how many backslashes stand before the quotes of its strings. How much was read: all, unless
@@ -85,25 +89,26 @@ impl Json {
                 b'{' | b'[' => {
                     self.depth += 1;
                     let hide = match self.key.as_str() {
-                        "data" | "stringData" | "binaryData" if *byte == b'{' => Some(Hide::Data),
-                        "env" if *byte == b'[' => Some(Hide::Env),
                         // The data of a ControllerRevision is the template of a pod.
-                        "spec" if self.hide == Some((self.depth - 1, Hide::Data)) => {
+                        "spec" if self.hide == Some((self.depth - 1, Collection::Data)) => {
                             self.hide = None;
                             None
                         }
-                        _ => None,
+                        // The keys of `managedFields` (`f:env`) are not fields.
+                        key if key.starts_with("f:") => None,
+                        key => collection(key).filter(|it| *byte == b'{' || *it == Collection::Env),
                     };
                     self.hide = self.hide.or(hide.map(|hide| (self.depth, hide)));
                     self.key.clear();
-                    (self.flag, self.program) = (false, None);
+                    (self.flag, self.label, self.program) = (false, false, None);
                 }
                 b'}' | b']' => {
                     if self.hide.is_some_and(|(depth, _)| self.depth <= depth) {
                         self.hide = None;
                     }
                     self.depth -= 1;
-                    (self.flag, self.program) = (false, None);
+                    self.name.clear();
+                    (self.flag, self.label, self.program) = (false, false, None);
                 }
                 b',' => self.key.clear(),
                 b'0'..=b'9' => {
@@ -126,15 +131,30 @@ impl Json {
     fn value(&mut self, value: &str, quote: usize, finds: &mut Finds<'_>) {
         let flag = std::mem::take(&mut self.flag);
         let key = self.key.as_str();
+        let label = std::mem::take(&mut self.label);
+        let is = |word: &str| key.eq_ignore_ascii_case(word);
         let kind = match self.hide {
-            Some((_, Hide::Data)) if !(is_system_file(key) && value.contains("\\n")) => {
-                Some(Secret::Data).filter(|_| !is_harmless_value(value))
-            }
-            Some((_, Hide::Env)) if key == "value" => variable(&self.name, value),
-            Some((_, Hide::Env)) if key == "name" => {
+            Some((_, Collection::Env)) if is("value") => variable(&self.name, value),
+            Some((_, Collection::Env)) if is("name") || is("key") => {
                 value.clone_into(&mut self.name);
                 None
             }
+            // Container runtimes print a list of `NAME=value`.
+            Some((_, Collection::Env)) if key.is_empty() => {
+                if let Some((name, text)) = value.split_once('=')
+                    && let Some(kind) = variable(name, text)
+                {
+                    return finds.push(name.len() + 1, value.len(), kind);
+                }
+                None
+            }
+            Some((depth, collection)) if collection != Collection::Env || depth == self.depth => entry(collection, key, value),
+            _ if is("value") && !self.name.is_empty() => named_value(&self.name, value),
+            _ if (is("name") || is("key") || is("path")) && is_secret_name(value) => {
+                value.clone_into(&mut self.name);
+                secret(key, value)
+            }
+            _ if label && is_random(value) => Some(Secret::Token),
             _ if flag && !value.starts_with('-') => Some(Secret::Password).filter(|_| !is_harmless_value(value)),
             _ if key == "auth" && value.len() > 7 && !is_plain_value(value) => Some(Secret::Password),
             _ => secret(key, value),
@@ -164,7 +184,8 @@ impl Json {
         if value.trim_start().starts_with(['{', '[']) && value.contains("\\\"") {
             Self::default().find(value, quote * 2 + 1, true, finds);
         } else {
-            let Open { flag, .. } = loose::find(value, finds);
+            let Open { flag, label, .. } = loose::find(value, finds);
+            self.label = label && value.starts_with("--");
             self.flag = flag || is_flag(value);
         }
     }

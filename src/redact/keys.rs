@@ -1,6 +1,7 @@
 //! What the name of a key tells of its value, and values that are no secret whatever their key is called.
 
 use crate::redact::hit::Secret;
+use crate::redact::labels;
 
 /// Ends of keys whose value is a secret, in small letters without `_`, `-` and `.`; `true` where a whole word must end there.
 const STEMS: &[(&str, Secret, bool)] = &[
@@ -12,7 +13,10 @@ const STEMS: &[(&str, Secret, bool)] = &[
     ("keypass", Secret::Password, false),
     ("requirepass", Secret::Password, false),
     ("cliauth", Secret::Password, false),
+    ("masterauth", Secret::Password, false),
+    ("passcode", Secret::Password, false),
     ("pwd", Secret::Password, true),
+    ("pw", Secret::Password, true),
     ("secret", Secret::Password, false),
     ("secretkeybase", Secret::Password, false),
     ("token", Secret::Token, false),
@@ -38,8 +42,9 @@ const STEMS: &[(&str, Secret, bool)] = &[
 ];
 
 /// The last two letters of the stems.
-const ENDS: [[u8; 2]; 17] = [
+const ENDS: [[u8; 2]; 19] = [
     *b"th", *b"rd", *b"wd", *b"se", *b"ss", *b"et", *b"en", *b"er", *b"ie", *b"al", *b"ls", *b"ey", *b"ng", *b"ta", *b"on", *b"fg", *b"ig",
+    *b"pw", *b"de",
 ];
 
 /// Variables of Kubernetes' own parts begin so; what they set up is no secret and may be what is wrong.
@@ -105,7 +110,7 @@ pub(super) fn may_be_secret(path: &str) -> bool {
     match bytes.first() {
         None => false,
         Some(b'e' | b'd' | b's' | b'b') if of_map() => true,
-        _ => ends_like_one(path) || bytes.ends_with(b".value"),
+        _ => ends_like_one(path) || bytes.ends_with(b".value") || parent_collection(path).is_some(),
     }
 }
 
@@ -123,6 +128,11 @@ fn ends(key: &str, stem: &str) -> Option<usize> {
     begins
 }
 
+/// Whether the last words of a key are `word`, in any case: `routing_key` and `routingKey` end with `key`, `monkey` does not.
+pub(super) fn ends_with_word(key: &str, word: &str) -> bool {
+    ends(key, word).is_some_and(|from| begins_word(key, from))
+}
+
 fn begins_word(key: &str, at: usize) -> bool {
     let bytes = key.as_bytes();
     let before = at.checked_sub(1).and_then(|at| bytes.get(at));
@@ -131,8 +141,66 @@ fn begins_word(key: &str, at: usize) -> bool {
 
 /// Whether the value of a key is a secret, by both.
 pub(super) fn secret(key: &str, value: &str) -> Option<Secret> {
-    let kind = secret_of_key(key)?;
+    let Some(kind) = secret_of_key(key) else { return labels::is_secret(key, value).then_some(Secret::Token) };
     (!is_harmless_value(value) && !names(key, value)).then_some(kind)
+}
+
+/// A list or map whose values are masked whatever their keys are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Collection {
+    /// Environment variables.
+    Env,
+    /// The data of a Secret or ConfigMap.
+    Data,
+    /// A map called `secrets`, as in Helm values. It may also hold references to Secrets.
+    Secrets,
+}
+
+/// The collection that a key introduces. Go prints the same keys with a capital letter.
+pub(super) fn collection(key: &str) -> Option<Collection> {
+    if ["data", "stringData", "binaryData"].iter().any(|it| key.eq_ignore_ascii_case(it)) {
+        Some(Collection::Data)
+    } else if key == "secrets" {
+        Some(Collection::Secrets)
+    } else {
+        ["env", "envs", "envvars"].iter().any(|it| ends_with_word(key, it)).then_some(Collection::Env)
+    }
+}
+
+/// What kind of secret the value of a key in a collection is.
+pub(super) fn entry(collection: Collection, key: &str, value: &str) -> Option<Secret> {
+    const REFERENCES: [&str; 8] = ["name", "namespace", "ref", "path", "type", "kind", "provider", "backend"];
+    match collection {
+        Collection::Env => variable(key, value),
+        Collection::Data if is_system_file(key) && value.contains("\\n") => None,
+        Collection::Data => (!is_harmless_value(value)).then_some(Secret::Data),
+        Collection::Secrets => {
+            let is_reference = REFERENCES.iter().any(|it| ends_with_word(key, it)) || names(key, value);
+            (!is_reference && !is_plain_value(value)).then_some(Secret::Password)
+        }
+    }
+}
+
+/// Whether the `value` beside this `name` may be a secret. The name may be the path of a JSON patch.
+pub(super) fn is_secret_name(name: &str) -> bool {
+    secret_of_key(name).is_some() || labels::is_label(name) || patched_collection(name).is_some()
+}
+
+/// What kind of secret the `value` beside a `name` is.
+pub(super) fn named_value(name: &str, value: &str) -> Option<Secret> {
+    match patched_collection(name) {
+        Some((collection, key)) => entry(collection, key, value),
+        None => secret(name, value),
+    }
+}
+
+/// The collection and the key that a JSON patch changes: `/data/tls.key`, `/spec/containers/0/env/1/value`.
+fn patched_collection(path: &str) -> Option<(Collection, &str)> {
+    let (parent, key) = path.strip_prefix('/')?.rsplit_once('/')?;
+    if key == "value" && parent.contains("/env/") {
+        return Some((Collection::Env, key));
+    }
+    collection(parent).filter(|it| *it == Collection::Data).map(|it| (it, key))
 }
 
 /// Whether a value names a Secret, where its key could mean one or the other.
@@ -234,7 +302,14 @@ pub(super) fn of_path(path: &str, value: &str) -> Option<Secret> {
             _ => None,
         };
     }
-    secret(path, value)
+    parent_collection(path).map_or_else(|| secret(path, value), |(collection, key)| entry(collection, key, value))
+}
+
+/// The map of variables or secrets that a path leads into, and the key in it: `values.extraEnv.DSN`, `values.secrets.db`.
+fn parent_collection(path: &str) -> Option<(Collection, &str)> {
+    let mut segments = path.rsplit('.');
+    let key = segments.next().filter(|it| !it.starts_with(|c: char| c.is_ascii_digit()))?;
+    collection(segments.next()?).filter(|it| *it != Collection::Data).map(|it| (it, key))
 }
 
 #[cfg(test)]

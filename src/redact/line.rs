@@ -1,6 +1,7 @@
 //! What a line of text is made of, as far as masking needs it.
 
-use crate::redact::keys::secret_of_key;
+use crate::redact::keys::{Collection, collection, secret_of_key};
+use crate::redact::loose::extent;
 
 /// `key: value`, as YAML and describe print it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,15 +31,22 @@ pub(super) fn leading_pair(content: &str) -> Option<Pair<'_>> {
     named.then_some(Pair { key, at, value: at + colon + 1 + blank })
 }
 
-/// Where the text of a line begins, behind blanks, marks of a quotation and a line number.
+/// Where the text of a line begins, behind blanks, marks of a quotation or a diff, and a line number.
 pub(super) fn column(line: &str) -> usize {
     let blank = |c: char| matches!(c, ' ' | '\t' | '>' | '|' | '│' | '┃');
-    let rest = line.trim_start_matches(blank);
+    let rest = without_diff_marker(line).trim_start_matches(blank);
     let number = rest.trim_start_matches(|c: char| c.is_ascii_digit());
     if number.len() < rest.len() && (number.starts_with('\t') || number.starts_with(" | ") || number.starts_with(" │ ")) {
         return line.len() - number.trim_start_matches(blank).len();
     }
     line.len() - rest.len()
+}
+
+/// A line without the `+`, `-` or `<` of a diff. A dash with one space after it begins an item of a list.
+fn without_diff_marker(line: &str) -> &str {
+    let Some(rest) = line.strip_prefix(['+', '-', '<']) else { return line };
+    let is_indented = rest.starts_with("  ") || rest.starts_with(' ') && !line.starts_with('-');
+    if is_indented || rest.strip_suffix(':').and_then(collection).is_some() && !rest.starts_with('-') { rest } else { line }
 }
 
 /// Whether a line is one of JSON, not a time or a level in brackets.
@@ -81,6 +89,12 @@ pub(super) fn prints_secret(content: &str) -> Option<&str> {
     (value && (command.contains("secret") || named)).then_some(prompt)
 }
 
+/// The collection that a command prints as JSON without its key: `-o jsonpath='{.data}'`, `| jq .data`.
+pub(super) fn prints_collection(content: &str) -> Option<Collection> {
+    let (_, field) = content.trim_end_matches(['}', '\'', '"']).rsplit_once('.')?;
+    collection(field).filter(|_| content.contains("jsonpath") || content.contains("jq "))
+}
+
 /// Whether a command prints environment variables: `kubectl exec web-1 -- env`.
 pub(super) fn prints_variables(content: &str) -> bool {
     let command = content.split(" | ").next().unwrap_or_default().trim_end();
@@ -91,4 +105,10 @@ pub(super) fn prints_variables(content: &str) -> bool {
 pub(super) fn typed(content: &str) -> Option<&str> {
     let end = ["$ ", "# ", "% ", "> ", "❯ "].iter().filter_map(|sign| Some(content.find(sign)? + sign.len())).min()?;
     content.get(..end)
+}
+
+/// The value of a pair that takes the rest of the line: what stands between its quotes, or all.
+pub(super) fn whole(content: &str, value: usize) -> (usize, usize) {
+    let rest = content.get(value..).unwrap_or_default();
+    if rest.starts_with(['"', '\'']) { extent(content, value) } else { (value, content.len()) }
 }

@@ -5,16 +5,19 @@ use memchr::{memchr, memchr2_iter};
 use crate::redact::commands::{self, word_of};
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Secret};
-use crate::redact::keys::{is_harmless_value, secret, secret_of_key};
-use crate::redact::shapes;
+use crate::redact::keys::{ends_with_word, is_harmless_value, secret, secret_of_key};
+use crate::redact::{assignments, directives, inline, labels, shapes};
 
 /// What of a secret is still to come.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is about a different kind of secret")]
 pub(super) struct Open {
     /// A private key has begun.
     pub key: bool,
     /// The text ends with a flag whose value is a secret.
     pub flag: bool,
+    /// The text ends with a name whose value is a secret if it looks generated.
+    pub label: bool,
     /// The text is a command that prints a secret in base64, or decodes one.
     pub coded: bool,
 }
@@ -41,9 +44,16 @@ fn resolved(text: &Resolved, finds: &mut Finds<'_>) -> Open {
 
 /// The same for a text without escapes.
 fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
+    let mut masked_to = 0;
     for at in memchr2_iter(b'=', b':', text.as_bytes()) {
-        pair(text, at, finds);
+        if at >= masked_to {
+            masked_to = pair(text, at, finds).unwrap_or_default();
+        }
     }
+    inline::find(text, finds);
+    assignments::find(text, finds);
+    directives::find(text, finds);
+    let label = labels::find(text, finds);
     elements(text, finds);
     let flag = flags(text, finds);
     for word in ["bearer ", "basic ", "authorization: token "] {
@@ -53,11 +63,11 @@ fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
         told(text, word, finds);
     }
     let coded = commands::find(text, finds);
-    Open { key: shapes::find(text, finds), flag, coded }
+    Open { key: shapes::find(text, finds), flag, label, coded }
 }
 
-/// `password=x`, `"token": "x"`, `\"secret\":\"x\"`, `--from-literal=key=x`.
-fn pair(text: &str, at: usize, finds: &mut Finds<'_>) {
+/// `password=x`, `"token": "x"`, `\"secret\":\"x\"`, `--from-literal=key=x`. Returns where the secret ends, if there is one.
+fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     let left = text.get(..at).unwrap_or_default();
     // `key = value`, but `word : word` is prose.
     let left = if text.as_bytes().get(at) == Some(&b'=') { left.trim_end_matches(' ') } else { left };
@@ -66,28 +76,43 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) {
     let key = closed.get(closed.len() - length..).unwrap_or_default();
     let literal = closed.get(..closed.len() - length).is_some_and(|it| it.ends_with("--from-literal=") || it.ends_with("--from-literal "));
     if key.is_empty() || !literal && secret_of_key(key).is_none() {
-        return;
+        return None;
     }
     let right = text.get(at + 1..).unwrap_or_default();
     let begins = text.len() - right.trim_start_matches([' ', '=', '>', '\t']).len();
     if is_harmless_value(text.get(begins..).unwrap_or_default()) {
-        return;
+        return None;
     }
     let (from, to) = if text.as_bytes().get(at) == Some(&b'=') { word_of(text, begins) } else { extent(text, begins) };
     // `password=x` and `"password": "x"` are meant; `token: x y z` may be a sentence.
     let meant = from > begins || begins == at + 1;
     let value = text.get(from..to).unwrap_or_default();
     let kind = if literal { Some(Secret::SecretData).filter(|_| !is_harmless_value(value)) } else { secret(key, value) };
-    if let Some(kind) = kind.filter(|_| meant || !prose(value, text.get(to..).unwrap_or_default())) {
-        finds.push(from, to, kind);
+    let kind = kind.filter(|_| meant || !prose(value, text.get(to..).unwrap_or_default()))?;
+    let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };
+    finds.push(from, to, kind);
+    Some(to)
+}
+
+/// Where the `; name=value` pairs end that follow the first cookie of a header.
+fn cookies_end(text: &str, mut end: usize) -> usize {
+    while let Some(rest) = text.get(end..).and_then(|it| it.strip_prefix("; ")) {
+        let cookie = rest.split([' ', ';', '"', '\'', '\\']).next().unwrap_or_default();
+        if !cookie.contains('=') {
+            break;
+        }
+        end += "; ".len() + cookie.len();
     }
+    end
 }
 
 /// `<password>x</password>`.
 fn elements(text: &str, finds: &mut Finds<'_>) {
+    let mut start = 0;
     for (to, _) in text.match_indices("</") {
-        let name = text.get(to + 2..).and_then(|it| it.split('>').next()).unwrap_or_default();
-        let from = text.get(..to).and_then(|it| it.rfind('>')).map_or(0, |it| it + 1);
+        let name = text.get(to + 2..).and_then(|it| it.split(['>', '<']).next()).unwrap_or_default();
+        let from = text.get(start..to).and_then(|it| it.rfind('>')).map_or(start, |it| start + it + 1);
+        start = to;
         if let Some(kind) = secret(name, text.get(from..to).unwrap_or_default()) {
             finds.push(from, to, kind);
         }
@@ -143,8 +168,14 @@ const ABOUT: [&str; 18] = [
     "requires",
 ];
 
-/// `--password x`, `-storepass x`. Whether the value of the last one is still to come.
+/// Whether the word after a flag or a directive is prose and not its value.
+pub(super) fn is_prose_about_flag(word: &str) -> bool {
+    ABOUT.contains(&word.trim_end_matches([',', '.']))
+}
+
+/// `--password x`, `-storepass x`, `["--password", "x"]`. Whether the value of the last one is still to come.
 fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
+    let list_start = text.find(": [");
     let mut at = 0;
     while let Some(dash) = text.as_bytes().get(at..).and_then(|it| memchr(b'-', it)).map(|it| it + at) {
         at = dash + 1;
@@ -160,14 +191,16 @@ fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
         if name.len() < least || secret_of_key(name).is_none() {
             continue;
         }
-        let value = after.trim_start_matches(' ');
-        if value.trim_matches(['"', '\'', ',']).is_empty() {
+        if after.trim_start_matches([' ', '"', '\'', ',']).is_empty() {
             return least == 1;
         }
-        if value.len() < after.len() && !value.starts_with('-') {
+        let unquoted = after.trim_start_matches(['\\', '"', '\'']);
+        let in_list = unquoted.len() < after.len() || list_start.is_some_and(|it| it < dash);
+        let value = unquoted.strip_prefix(',').filter(|_| in_list).unwrap_or(after).trim_start_matches(' ');
+        if value.len() < after.len() && !value.trim_start_matches(['\\', '"', '\'']).starts_with('-') {
             let (from, to) = word_of(text, text.len() - value.len());
             let word = text.get(from..to).unwrap_or_default();
-            if !ABOUT.contains(&word.trim_end_matches([',', '.']))
+            if !is_prose_about_flag(word)
                 && let Some(kind) = secret(name, word)
             {
                 finds.push(from, to, kind);
@@ -206,6 +239,9 @@ fn told(text: &str, word: &str, finds: &mut Finds<'_>) {
 }
 
 /// Where a word in small letters begins, whatever the case of the text.
-fn position(text: &str, word: &str) -> Option<usize> {
-    text.as_bytes().windows(word.len()).position(|it| it.eq_ignore_ascii_case(word.as_bytes()))
+pub(super) fn position(text: &str, word: &str) -> Option<usize> {
+    let (text, word) = (text.as_bytes(), word.as_bytes());
+    let first = *word.first()?;
+    memchr2_iter(first, first.to_ascii_uppercase(), text)
+        .find(|at| text.get(*at..at + word.len()).is_some_and(|it| it.eq_ignore_ascii_case(word)))
 }

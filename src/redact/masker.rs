@@ -1,16 +1,20 @@
 //! Secrets by where they stand: below `data:`, `env:`, `Environment:`, after a command that prints one. One text, line by line.
 
+mod area;
+
 use std::borrow::Cow;
 
-use crate::order;
 use crate::redact::columns::{Columns, has_named_columns};
-use crate::redact::hit::{Finds, Found, Secret};
+use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};
-use crate::redact::keys::{is_harmless_value, is_system_file, secret, secret_of_key, variable};
-use crate::redact::line::{Pair, base64, column, is_json, leading_pair, prints_secret, prints_variables, typed};
-use crate::redact::loose::{self, Open, extent, prose};
+use crate::redact::keys::{Collection, collection, secret, secret_of_key};
+use crate::redact::line::{Pair, base64, column, is_json, leading_pair, prints_collection, prints_secret, prints_variables, typed, whole};
+use crate::redact::loose::{self, Open, prose};
+use crate::redact::masked;
+use crate::redact::masker::area::Area;
 use crate::redact::program::{Argument, Program};
-use crate::redact::{MASK, masked};
+use crate::redact::random::is_random;
+use crate::redact::siblings::Siblings;
 
 /// Goes through a text. What it remembers is what began on earlier lines.
 #[derive(Clone, Debug, Default)]
@@ -29,6 +33,12 @@ pub struct Masker {
     key: bool,
     /// The line before ended with a flag whose value is a secret.
     flag: bool,
+    /// The line before ended with a name whose value is a secret if it looks generated.
+    label: bool,
+    /// The `name` that belongs to the next `value`.
+    siblings: Siblings,
+    /// The collection that the command on the line before prints.
+    expected: Option<Collection>,
     /// The column of a list of arguments, and the program that they are for, if it takes a password in a short flag.
     program: Option<(usize, Program)>,
     /// The line before was `Data`, which describe underlines.
@@ -43,22 +53,8 @@ pub struct Masker {
     watch: u8,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Area {
-    /// `data:`, `stringData:`, `binaryData:`.
-    Data,
-    /// `env:`, a list or a map.
-    Env,
-    /// `Environment:` of describe.
-    Environment,
-    /// Below `Data` and `====` of describe; whether the file is one that is shown.
-    Described(bool),
-    /// What `env` prints.
-    Printed,
-}
-
 impl Masker {
-    /// The line with every secret in it replaced. To be called with each line of a text in turn.
+    /// The line with the recognised secrets replaced. To be called with each line of a text in turn.
     pub fn line<'a>(&mut self, line: &'a str) -> Cow<'a, str> {
         let mut found = Vec::new();
         self.find(line, 0, 1, &mut found);
@@ -67,10 +63,28 @@ impl Masker {
 
     /// Whether nothing of an earlier line matters for the next.
     pub(super) fn idle(&self) -> bool {
-        let Self { json, inside, area, block, name: _, key, flag, program, heading, output, coded, columns, watch } = self;
-        !(*inside || *key || *flag || *heading || *coded || columns.open())
+        let Self {
+            json,
+            inside,
+            area,
+            block,
+            name: _,
+            key,
+            flag,
+            label,
+            siblings,
+            expected,
+            program,
+            heading,
+            output,
+            coded,
+            columns,
+            watch,
+        } = self;
+        !(*inside || *key || *flag || *label || siblings.is_open() || *heading || *coded || columns.open())
             && *watch == 0
             && !json.open()
+            && expected.is_none()
             && area.is_none()
             && block.is_none()
             && output.is_none()
@@ -112,6 +126,7 @@ impl Masker {
         let column = column(line);
         let content = line.get(column..).unwrap_or_default().trim_end();
         self.watch = self.watch.saturating_sub(1);
+        self.siblings.track_hunk(line);
         if content.is_empty() {
             self.output = None;
             self.columns = Columns::None;
@@ -134,6 +149,8 @@ impl Masker {
                 None => return self.free(content, finds),
             }
         }
+        let expected = self.expected.take();
+        self.named_value(column, content, finds);
         if std::mem::take(&mut self.heading) && content.starts_with("====") {
             self.area = Some((column, Area::Described(false)));
             return;
@@ -144,7 +161,7 @@ impl Masker {
             Some((at, area)) if column > at || column == at && item && area == Area::Env => {
                 // A list is no data of a Secret; in a description, a volume or container can be called `data`.
                 let described = ["Type:  ", "Container ID:  ", "Image:  "].iter().any(|it| content.starts_with(it));
-                if area == Area::Data && item || described {
+                if matches!(area, Area::Data | Area::Secrets) && item || described {
                     self.area = None;
                 } else if !is_json(content) {
                     return self.within(area, column, content, finds);
@@ -157,7 +174,7 @@ impl Masker {
         }
         if is_json(content) {
             if !self.json.open() {
-                self.json = Json::default();
+                self.json = expected.map_or_else(Json::default, Json::of_collection);
             }
             self.json.find(content, 0, true, finds);
             return;
@@ -175,6 +192,25 @@ impl Masker {
         }
         self.begin(column, content, finds);
         self.free(content, finds);
+    }
+
+    /// Finds a value that is a secret because of a name on an earlier line.
+    fn named_value(&mut self, column: usize, content: &str, finds: &mut Finds<'_>) {
+        let pair = leading_pair(content);
+        let (from, to) = whole(content, pair.map_or(content.len() - content.trim_start_matches("- ").len(), |it| it.value));
+        let value = content.get(from..to).unwrap_or_default();
+        if std::mem::take(&mut self.label) && pair.is_none() && is_random(value) {
+            finds.push(from, to, Secret::Token);
+        }
+        // `within` reads the variables below `env:`.
+        let in_env = self.area.is_some_and(|(at, area)| area == Area::Env && column > at);
+        match self.siblings.read(column, pair, value).filter(|_| !in_env) {
+            Some(kind) if value.starts_with(['|', '>']) && value.len() < 4 => {
+                self.block = Some((column + pair.map_or(0, |it| it.at), Some(kind)));
+            }
+            Some(kind) => finds.push(from, to, kind),
+            None => {}
+        }
     }
 
     /// An argument of a command that is printed as a list, a line each. Whether it holds a password, or the next one does.
@@ -205,6 +241,7 @@ impl Masker {
         } else if content.contains("kubeadm") && content.contains("token") {
             self.watch = 2;
         }
+        self.expected = prints_collection(content);
         if has_named_columns(content) {
             self.columns = Columns::Named;
         }
@@ -212,7 +249,9 @@ impl Masker {
         let text = content.get(value..).unwrap_or_default();
         let area = match key {
             "data" | "stringData" | "binaryData" => Area::Data,
-            "env" => Area::Env,
+            "secrets" => Area::Secrets,
+            // Bug reports have an unindented heading "Env:".
+            _ if collection(key) == Some(Collection::Env) && (column > 0 || key.starts_with(char::is_lowercase)) => Area::Env,
             "Environment" => Area::Environment,
             "kind" => return resolve(text, finds.all),
             _ if text.starts_with(['|', '>']) && secret_of_key(key).is_some() => {
@@ -242,75 +281,11 @@ impl Masker {
                 break;
             }
         }
-        let Open { key, flag, coded } = loose::find(content, finds);
-        (self.key, self.flag) = (key, flag);
+        let Open { key, flag, label, coded } = loose::find(content, finds);
+        (self.key, self.flag, self.label) = (key, flag, label);
         if coded {
             self.output = typed(content).map(str::to_owned);
             self.coded = self.output.is_none();
-        }
-    }
-
-    /// A line of a map whose values are masked.
-    fn within(&mut self, area: Area, column: usize, content: &str, finds: &mut Finds<'_>) {
-        let found = if area == Area::Printed {
-            content.split_once('=').map(|(key, _)| Pair { key, at: 0, value: key.len() + 1 })
-        } else {
-            leading_pair(content)
-        };
-        let Some(Pair { key, at, value }) = found else {
-            // A value that goes on.
-            let kind = if area == Area::Data { Secret::Data } else { Secret::Env };
-            if !is_harmless_value(content) {
-                finds.push(0, content.len(), kind);
-            }
-            return;
-        };
-        let (from, to) = whole(content, value);
-        let text = content.get(from..to).unwrap_or_default();
-        let kind = match (area, key) {
-            (Area::Data, "spec") if text.is_empty() => {
-                // The data of a ControllerRevision is the template of a pod.
-                self.area = None;
-                return;
-            }
-            (Area::Data, _) if is_system_file(key) && (text.starts_with(['|', '>']) || text.contains("\\n")) => None,
-            (Area::Data, _) => Some(Secret::Data).filter(|_| !is_harmless_value(text)),
-            (Area::Env, "name") => {
-                text.clone_into(&mut self.name);
-                return;
-            }
-            (Area::Env, "value") => variable(&self.name, text),
-            (Area::Env, "key" | "apiVersion" | "fieldPath" | "optional" | "resource" | "divisor" | "containerName") => return,
-            _ => variable(key, text),
-        };
-        if text.starts_with(['|', '>']) && text.len() < 4 {
-            self.block = Some((column + at, kind.or_else(|| (!is_system_file(key)).then_some(Secret::Data))));
-        } else if let Some(kind) = kind {
-            finds.push(from, to, kind);
-        } else if !text.is_empty() {
-            self.free(content, finds);
-        }
-    }
-
-    /// A line below `Data` of describe: a name, its underline, then the value.
-    fn described(&mut self, content: &str, shown: bool, finds: &mut Finds<'_>) {
-        let name = content.strip_suffix(':').filter(|it| !it.contains([' ', '"', '\'']));
-        let ends =
-            content == "Events:" || content.starts_with("Events:  ") || content.contains("$ kubectl ") || content.contains("]# kubectl ");
-        if ends || matches!(content, "Data" | "BinaryData") {
-            self.area = None;
-            self.heading = !ends;
-        } else if let Some(name) = name {
-            self.area = Some((0, Area::Described(is_system_file(name))));
-        } else if shown {
-            self.free(content, finds);
-        } else if !content.bytes().all(|it| matches!(it, b'-' | b'=')) {
-            let from = leading_pair(content)
-                .filter(|it| content.get(it.key.len() + 1..it.value).is_some_and(|gap| gap.len() > 1))
-                .map_or(0, |it| it.value);
-            if content.get(from..).is_some_and(|it| !is_harmless_value(it)) {
-                finds.push(from, content.len(), Secret::Data);
-            }
         }
     }
 
@@ -344,25 +319,5 @@ impl Masker {
         }
         finds.push(0, content.len(), Secret::Output);
         true
-    }
-}
-
-/// The value of a pair that takes the rest of the line: what stands between its quotes, or all.
-fn whole(content: &str, value: usize) -> (usize, usize) {
-    let rest = content.get(value..).unwrap_or_default();
-    if rest.starts_with(['"', '\'']) { extent(content, value) } else { (value, content.len()) }
-}
-
-/// Puts what was found in a line in order; what overlaps becomes one. What is masked already is no secret.
-fn tidy(line: &str, base: usize, before: usize, all: &mut Vec<Found>) {
-    let mut fresh = all.split_off(before);
-    order::sort_by_key(&mut fresh, |it| it.from);
-    for it in fresh {
-        let text = line.get((it.from as usize).saturating_sub(base)..(it.to as usize).saturating_sub(base));
-        match all.get_mut(before..).and_then(<[Found]>::last_mut) {
-            _ if text == Some(MASK) => {}
-            Some(last) if it.from <= last.to => last.to = last.to.max(it.to),
-            _ => all.push(it),
-        }
     }
 }

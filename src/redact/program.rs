@@ -23,11 +23,12 @@ pub(super) enum Argument {
 }
 
 /// All that are known. `login` is that of docker, podman, helm, oc, az.
-const ALL: [Program; 14] = [
+const ALL: [Program; 15] = [
     Program { name: "curl", flags: &["-u", "--user", "-U", "--proxy-user"] },
     Program { name: "mysql", flags: &["-p"] },
     Program { name: "mariadb", flags: &["-p"] },
     Program { name: "redis-cli", flags: &["-a"] },
+    Program { name: "valkey-cli", flags: &["-a"] },
     Program { name: "sshpass", flags: &["-p"] },
     Program { name: "mongo", flags: &["-p"] },
     Program { name: "login", flags: &["-p"] },
@@ -45,6 +46,7 @@ const NAMES: Needles = Needles::new(&[
     "mysql",
     "mariadb",
     "redis-cli",
+    "valkey-cli",
     "sshpass",
     "mongo",
     "login",

@@ -1,6 +1,7 @@
 //! Secrets that are known by their shape, wherever they stand.
 
 use crate::redact::hit::{Finds, Secret};
+use crate::redact::random::is_random;
 use crate::redact::url;
 
 /// How tokens of clouds and forges begin, and how many characters follow at least.
@@ -90,6 +91,11 @@ fn token(rest: &str) -> Option<(usize, Secret)> {
     if let Some((prefix, least)) = PREFIXES.iter().find(|(prefix, _)| rest.starts_with(prefix)) {
         let length = run(b".~");
         return (length >= prefix.len() + least).then_some((length, Secret::Token));
+    }
+    if rest.starts_with("sk-") {
+        // Names of objects can begin like this too.
+        let start = rest.bytes().take(64).take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-')).count();
+        return is_random(rest.get(..start)?).then(|| (run(b""), Secret::Token));
     }
     bootstrap(rest).then_some((23, Secret::Token))
 }

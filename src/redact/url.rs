@@ -1,8 +1,18 @@
-//! Passwords in URLs, and e-mail addresses: what stands before an `@`.
+//! Credentials in URLs (user information, path and query), and e-mail addresses.
 
 use memchr::memchr_iter;
 
 use crate::redact::hit::{Finds, Secret};
+use crate::redact::keys::ends_with_word;
+use crate::redact::random::{is_mixed_case, is_random};
+
+/// The shortest token in the path of a URL.
+const MIN_PATH_TOKEN: usize = 20;
+/// The longest user information before an `@`.
+const MAX_LOGIN: usize = 4096;
+/// Last words of query parameters whose values look generated but are not credentials.
+const PUBLIC_PARAMETERS: [&str; 14] =
+    ["id", "uid", "uuid", "name", "ref", "sha", "hash", "digest", "commit", "version", "continue", "selector", "container", "command"];
 
 /// Last labels that are no domain: units of systemd, names inside a cluster.
 const NO_DOMAIN: [&str; 12] =
@@ -10,9 +20,21 @@ const NO_DOMAIN: [&str; 12] =
 
 /// Notes them all.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
+    let mut url_end = 0;
+    for (at, _) in text.match_indices("://") {
+        if at >= url_end && text.get(..at).is_some_and(|it| ["http", "https", "ws", "wss"].iter().any(|scheme| it.ends_with(scheme))) {
+            let url = text.get(at..).and_then(|it| it.split([' ', '\t', '"', '\'', '`', '<', '>', '\\']).next()).unwrap_or_default();
+            path_and_query(url, &mut finds.within(at));
+            url_end = at + url.len();
+        }
+    }
+    // The start of the word before the `@`, and how far the text has been searched for it.
+    let (mut begins, mut searched) = (0, 0);
     for at in memchr_iter(b'@', text.as_bytes()) {
         let (before, after) = (text.get(..at).unwrap_or_default(), text.get(at + 1..).unwrap_or_default());
-        let begins = before.rfind([' ', '\t', '"', '\'', '`', '(', '<', ',', '|']).map_or(0, |it| it + 1);
+        let delimiter = before.get(searched..).and_then(|it| it.rfind([' ', '\t', '"', '\'', '`', '(', '<', ',', '|']));
+        begins = delimiter.map_or(begins, |it| searched + it + 1).max(text.ceil_char_boundary(at.saturating_sub(MAX_LOGIN)));
+        searched = at;
         if let Some((from, kind)) = login(before.get(begins..).unwrap_or_default(), after) {
             finds.push(begins + from, at, kind);
         } else if let Some((from, to)) = mail(before, after) {
@@ -21,12 +43,40 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     }
 }
 
+/// Finds the tokens in the path and the query of a URL, which is given from its `://` on.
+fn path_and_query(url: &str, finds: &mut Finds<'_>) {
+    let (address, query) = url.split_once('?').unwrap_or((url, ""));
+    // Elsewhere, a lowercase segment is a digest or an id. The token of an ACME challenge is public.
+    let is_webhook = address.contains("hook");
+    let mut at = address.match_indices('/').nth(2).filter(|_| !address.contains("/.well-known/")).map_or(address.len(), |(at, _)| at);
+    for segment in address.get(at..).unwrap_or_default().split(|c: char| !c.is_ascii() || !c.is_alphanumeric() && !matches!(c, '_' | '-')) {
+        let is_opaque = is_mixed_case(segment) && segment.bytes().all(|it| it.is_ascii_alphanumeric());
+        let is_token = if is_webhook { is_random(segment) || is_opaque } else { is_random(segment) && is_mixed_case(segment) };
+        if segment.len() >= MIN_PATH_TOKEN && is_token {
+            finds.push(at, at + segment.len(), Secret::Token);
+        }
+        at += segment.len();
+        at += address.get(at..).and_then(|it| it.chars().next()).map_or(0, char::len_utf8);
+    }
+    let mut at = address.len() + 1;
+    for parameter in query.split(['&', '#']) {
+        if let Some((name, value)) = parameter.split_once('=') {
+            let value = value.trim_end_matches([':', ',', '.', ';', ')', ']', '}']);
+            if is_random(value) && !PUBLIC_PARAMETERS.iter().any(|it| ends_with_word(name, it)) {
+                finds.push(at + name.len() + 1, at + name.len() + 1 + value.len(), Secret::Token);
+            }
+        }
+        at += parameter.len() + 1;
+    }
+}
+
 /// Where the secret begins in `scheme://user:password` or `user:password` before `@tcp(`.
 fn login(word: &str, after: &str) -> Option<(usize, Secret)> {
     let who = match word.rfind("://") {
         Some(scheme) => scheme + 3,
         None if ["tcp(", "unix(", "("].iter().any(|it| after.starts_with(it)) => word.rfind('=').map_or(0, |it| it + 1),
-        None => return None,
+        // Errors about a malformed URL quote it: `postgresql//app:x@db`.
+        None => word.find("//")? + 2,
     };
     let login = word.get(who..)?;
     match login.split_once(':') {

@@ -67,7 +67,7 @@ fn named(all: &mut Map<String, String>) {
     }
 }
 
-/// Masks fields by their path. The name of an environment variable precedes its value (`env.0.name`, `env.0.value`). A path that ends in a
+/// Masks fields by their path. A name precedes its value (`env.0.name`, `env.0.value`). A path that ends in a
 /// number is an item of a list (`command.0`), where a flag may precede its value.
 pub(in crate::model) fn fields(all: &mut Map<String, Seen<String>>) {
     let mut variable: Option<String> = None;
@@ -84,7 +84,7 @@ pub(in crate::model) fn fields(all: &mut Map<String, Seen<String>>) {
             _ if path == "SECRET" => {}
             _ => text(path, value),
         }
-        variable = (path.as_bytes().ends_with(b".name") && path.contains("env.")).then(|| format!("env.{value}"));
+        variable = path.strip_suffix(".name").map(|item| redact::key_of_named_value(item, value));
     }
     // Paths are sorted as text, so the tenth comes before the second.
     order::sort_by(&mut listed, |a, b| (a.0, a.1).cmp(&(b.0, b.1)));

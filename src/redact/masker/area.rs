@@ -1,0 +1,90 @@
+//! Blocks of lines whose values are masked whatever their keys are.
+
+use crate::redact::hit::{Finds, Secret};
+use crate::redact::keys::{Collection, entry, is_harmless_value, is_system_file, variable};
+use crate::redact::line::{Pair, leading_pair, whole};
+use crate::redact::masker::Masker;
+
+/// The kind of block.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Area {
+    /// `data:`, `stringData:`, `binaryData:`.
+    Data,
+    /// `env:`, a list or a map.
+    Env,
+    /// A map called `secrets`.
+    Secrets,
+    /// `Environment:` of describe.
+    Environment,
+    /// Below `Data` and `====` of describe; whether the file is one that is shown.
+    Described(bool),
+    /// What `env` prints.
+    Printed,
+}
+
+impl Masker {
+    /// A line of a map whose values are masked.
+    pub(super) fn within(&mut self, area: Area, column: usize, content: &str, finds: &mut Finds<'_>) {
+        let found = if area == Area::Printed {
+            content.split_once('=').map(|(key, _)| Pair { key, at: 0, value: key.len() + 1 })
+        } else {
+            leading_pair(content)
+        };
+        let Some(Pair { key, at, value }) = found else {
+            // A value that goes on.
+            let kind = if area == Area::Data { Secret::Data } else { Secret::Env };
+            if !is_harmless_value(content) {
+                finds.push(0, content.len(), kind);
+            }
+            return;
+        };
+        let (from, to) = whole(content, value);
+        let text = content.get(from..to).unwrap_or_default();
+        let kind = match (area, key) {
+            (Area::Data, "spec") if text.is_empty() => {
+                // The data of a ControllerRevision is the template of a pod.
+                self.area = None;
+                return;
+            }
+            (Area::Data, _) if is_system_file(key) && (text.starts_with(['|', '>']) || text.contains("\\n")) => None,
+            (Area::Data, _) => Some(Secret::Data).filter(|_| !is_harmless_value(text)),
+            (Area::Secrets, _) => entry(Collection::Secrets, key, text),
+            (Area::Env, "name" | "Name") => {
+                text.clone_into(&mut self.name);
+                return;
+            }
+            (Area::Env, "value" | "Value") => variable(&self.name, text),
+            (Area::Env, "key" | "Key" | "apiVersion" | "fieldPath" | "optional" | "resource" | "divisor" | "containerName") => return,
+            _ => variable(key, text),
+        };
+        if text.starts_with(['|', '>']) && text.len() < 4 {
+            self.block = Some((column + at, kind.or_else(|| (!is_system_file(key)).then_some(Secret::Data))));
+        } else if let Some(kind) = kind {
+            finds.push(from, to, kind);
+        } else if !text.is_empty() {
+            self.free(content, finds);
+        }
+    }
+
+    /// A line below `Data` of describe: a name, its underline, then the value.
+    pub(super) fn described(&mut self, content: &str, shown: bool, finds: &mut Finds<'_>) {
+        let name = content.strip_suffix(':').filter(|it| !it.contains([' ', '"', '\'']));
+        let ends =
+            content == "Events:" || content.starts_with("Events:  ") || content.contains("$ kubectl ") || content.contains("]# kubectl ");
+        if ends || matches!(content, "Data" | "BinaryData") {
+            self.area = None;
+            self.heading = !ends;
+        } else if let Some(name) = name {
+            self.area = Some((0, Area::Described(is_system_file(name))));
+        } else if shown {
+            self.free(content, finds);
+        } else if !content.bytes().all(|it| matches!(it, b'-' | b'=')) {
+            let from = leading_pair(content)
+                .filter(|it| content.get(it.key.len() + 1..it.value).is_some_and(|gap| gap.len() > 1))
+                .map_or(0, |it| it.value);
+            if content.get(from..).is_some_and(|it| !is_harmless_value(it)) {
+                finds.push(from, content.len(), Secret::Data);
+            }
+        }
+    }
+}
