@@ -22,6 +22,7 @@ mod labels;
 mod line;
 mod loose;
 pub mod masker;
+pub mod masks;
 mod program;
 mod random;
 pub mod scan;

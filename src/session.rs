@@ -1,5 +1,6 @@
 //! One sitting: inputs come and go, and every analysis looks at all of them.
 
+mod masked;
 mod walk;
 
 use std::borrow::Cow;

@@ -5,6 +5,7 @@
 //! they touch, and there are files.
 
 mod incidents;
+pub mod review;
 mod touched;
 
 use crate::diagnose::diagnosis::Diagnosis;
@@ -100,9 +101,7 @@ pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
 impl ShareInput {
     /// The same with pseudonyms, and a list of what was hidden.
     fn hidden(mut self, session: &Session, report: &Report, hide: HideOptions) -> Self {
-        // Secrets are masked in any case, before a line gets here.
-        let secret = |(kind, count)| Replacement { kind: AliasKind::Secret(kind), was: String::new(), is: MASK.to_owned(), count };
-        self.replaced = totals(session.tallies().iter().flatten()).into_iter().map(secret).collect();
+        self.replaced = masked_secrets(session);
         if hide == HideOptions::default() {
             return self;
         }
@@ -115,6 +114,12 @@ impl ShareInput {
         self.replaced.extend(aliases.replaced());
         self
     }
+}
+
+/// The recognised secrets of a session by kind. They are masked before a line gets into a link.
+pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
+    let secret = |(kind, count)| Replacement { kind: AliasKind::Secret(kind), was: String::new(), is: MASK.to_owned(), count };
+    totals(session.tallies().iter().flatten()).into_iter().map(secret).collect()
 }
 
 fn of(session: &Session, report: &Report, notes: &Notes, detail: Detail) -> ShareInput {

@@ -99,6 +99,36 @@ fn a_link_says_the_same_as_the_files() {
 }
 
 #[test]
+fn a_link_can_be_reviewed_and_masked() {
+    let path = root().join("tests/secrets/silent-unrecognised.txt").display().to_string();
+    let stderr = |output: &std::process::Output| String::from_utf8_lossy(&output.stderr).into_owned();
+    assert!(out(&run(&["link", "--review", &path])).contains("LEAK_*open<sesame>"));
+    let link = run(&["link", &path]);
+    assert!(stderr(&link).lines().count() == 1 && stderr(&link).contains("--review"), "{}", stderr(&link));
+    let masks = ["--mask", "leakcorp", "--mask", "LEAK_*open<sesame>"];
+    let (link, masked_link) = (out(&link), out(&run(&[&["link", &path], &masks[..]].concat())));
+    let opened = out(&run(&["open", masked_link.trim(), "--verbose"]));
+    assert!(opened.contains("masked1-api") && !opened.to_lowercase().contains("leak"), "{opened}");
+    for command in [
+        &["link", "--review", &path][..],
+        &["open", link.trim(), "--verbose"],
+        &["diagnose", &path],
+        &["diagnose", "--format", "markdown", &path],
+        &["diagnose", "--format", "json", &path],
+        &["diff", &path, &path],
+        &["draw", "--view", "workloads", &path],
+        &["lesson", "--key", &path],
+        &["drill", &path],
+    ] {
+        let output = fed(&[command, &masks].concat(), if command[0] == "drill" { b"kubectl get pods -n shop\nsolution\n" } else { b"" });
+        assert_eq!((output.status.code(), stderr(&output).as_str()), (Some(0), ""), "{command:?}");
+        assert!(!out(&output).to_lowercase().contains("leak"), "{command:?}: {}", out(&output));
+    }
+    let unused = stderr(&run(&["diagnose", "--mask", "leakcorp", "--mask", "absent", &path]));
+    assert!(unused.contains("--mask number 2 was not found") && !unused.contains("absent"), "{unused}");
+}
+
+#[test]
 fn two_outputs_are_compared() {
     let diff = |more: &[&str], before: &str, after: &str| run(&[&["diff"], more, &[before, after]].concat());
     let (before, after) = ("src/examples/lesson", "src/examples/lesson-mended");

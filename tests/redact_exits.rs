@@ -2,12 +2,16 @@
 
 use std::path::Path;
 
+use porthole::diagnose::dismissal::Dismissal;
+use porthole::drill::Drill;
 use porthole::i18n::Lang;
 use porthole::kind::Kind;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
+use porthole::link_codec::Payload;
 use porthole::redact;
 use porthole::redact::aliases::{Aliases, HideOptions, Names};
+use porthole::redact::masks::Masks;
 use porthole::session::Session;
 use porthole::share::compose::compose;
 use porthole::share::drawio::drawio;
@@ -36,6 +40,39 @@ fn leak(way: &str, out: &[u8]) -> Option<String> {
     let at = out.to_ascii_lowercase().find("leak")?;
     let around = |at: usize| out.floor_char_boundary(at.min(out.len()));
     Some(format!("{way}: …{}…", out.get(around(at.saturating_sub(80))..around(at + 20)).unwrap_or_default()))
+}
+
+/// Everything that the page shares, unpacked.
+fn shared(desk: &WorkerState) -> Vec<(&'static str, String)> {
+    let hide = HideOptions::default();
+    let unpacked = |whole| format!("{:?}", Payload::of_link(&desk.share(whole, hide).unwrap().payload).unwrap());
+    let drill = format!("{:?}", Drill::of_link(&desk.make_drill("").unwrap().payload).unwrap());
+    let mut all = vec![("link", unpacked(false)), ("file", unpacked(true)), ("review", desk.file_text(hide).unwrap()), ("drill", drill)];
+    for lang in Lang::ALL {
+        all.push(("JSON", desk.report(true, lang).unwrap()));
+        all.push(("Markdown", desk.report(false, lang).unwrap()));
+        all.push(("summary", desk.summary(0, lang, hide, "").unwrap()));
+    }
+    all
+}
+
+#[test]
+fn text_that_the_user_masks_leaves_by_no_way() {
+    let mut desk = WorkerState::default();
+    desk.add("leakcorp.txt", Box::new(include_bytes!("secrets/silent-unrecognised.txt").to_vec()));
+    let subject = desk.analyze(AnalysisOptions::default()).0.diagnosis.findings[0].subject.clone();
+    let dismissal = Dismissal { rule: "none".to_owned(), subject: Some(subject), reason: "leakcorp knows".to_owned() };
+    desk.analyze(AnalysisOptions { dismissals: vec![dismissal], ..AnalysisOptions::default() });
+    let mut masks = Masks::default();
+    masks.add("leakcorp\nLEAK_*open<sesame>\nabsent");
+    desk.set_masks(masks);
+    assert_eq!(desk.mask_counts(), [3, 1, 0]);
+    for (way, text) in shared(&desk) {
+        assert_eq!(leak(way, text.as_bytes()), None);
+        assert!(way == "drill" || text.contains("masked1-api"), "{way} names the pod: {text}");
+    }
+    desk.set_masks(Masks::default());
+    assert!(desk.file_text(HideOptions::default()).unwrap().contains("LEAK_*open<sesame>"));
 }
 
 #[test]
@@ -67,10 +104,8 @@ fn no_planted_secret_leaves_by_any_way() {
         desk.add("paste", Box::new(planted.into_bytes()));
         let (brief, scene) = desk.analyze(AnalysisOptions::default());
         out.push(("brief and scene".to_owned(), encode(&(brief, scene.clone()))));
-        for lang in Lang::ALL {
-            out.push(("JSON".to_owned(), desk.report(true, lang).expect("it was read").into_bytes()));
-            out.push(("Markdown".to_owned(), desk.report(false, lang).expect("it was read").into_bytes()));
-        }
+        out.extend(shared(&desk).into_iter().map(|(way, text)| (way.to_owned(), text.into_bytes())));
+        out.push(("lesson".to_owned(), format!("{:?} {:?}", desk.steps(), desk.lesson(0)).into_bytes()));
         for part in &scene.parts {
             out.push((format!("explanation of {:?}", part.id), encode(&desk.explain(&part_word(&part.id)))));
         }

@@ -47,6 +47,7 @@ pub mod search;
 pub mod secrets;
 pub mod severity;
 pub mod share_overlay;
+mod share_review;
 pub mod shared_notice;
 pub mod source_card;
 pub mod start;

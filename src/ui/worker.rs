@@ -13,5 +13,6 @@ pub mod client;
 pub mod exports;
 #[cfg(feature = "web")]
 pub mod gb18030;
+mod masked;
 #[cfg(feature = "web")]
 pub mod panic_hook;

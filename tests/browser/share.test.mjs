@@ -132,3 +132,30 @@ test('a Porthole file and a pasted link open like any text', async (t) => {
   await third.locator('.diagram').waitFor();
   assert.equal(await told(third), here);
 });
+
+test('the shared text can be reviewed, and masked text is in neither link nor file', async (t) => {
+  const { page } = await openPage(t);
+  await paste(page, await readFile(new URL('../secrets/silent-unrecognised.txt', import.meta.url), 'utf8'));
+  await opener(page).click();
+  const shows = (/** @type {string} */ text) =>
+    page.waitForFunction((it) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(it), text);
+  await shows('LEAK_*open<sesame>');
+  const field = layer(page).getByRole('textbox', { name: 'Text to mask' });
+  for (const text of ['leakcorp', 'LEAK_*open<sesame>', 'absent']) {
+    await field.fill(text);
+    await field.press('Enter');
+  }
+  await layer(page).getByText('not found, or already masked').waitFor();
+  await shows('cannot open the vault with masked2');
+  await page.keyboard.press('Escape');
+  for (const url of [await link(page), pathToFileURL(await take(page, /^Page with this diagnosis/)).href]) {
+    assert.doesNotMatch(url, /leakcorp/);
+    const { page: there } = await openPage(t, { url });
+    await findings(there).getByText('masked1-api').first().waitFor();
+    await linesCome(there);
+    assert.doesNotMatch(await there.locator('body').innerText(), /leak/i);
+  }
+  await opener(page).click();
+  await layer(page).getByRole('button', { name: 'Stop masking leakcorp' }).click();
+  await shows('leakcorp-api-0');
+});

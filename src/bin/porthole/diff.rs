@@ -17,7 +17,7 @@ use porthole::share::text::text;
 use porthole::span::Span;
 
 use crate::options::{Diagnose, Format};
-use crate::{FOUND, NOT_KUBECTL, WIDTH, fail, gb18030, inputs, paint, print, unknown_rule};
+use crate::{FOUND, NOT_KUBECTL, WIDTH, apply_masks, fail, gb18030, inputs, paint, print, unknown_rule, warn_of_unused_masks};
 
 /// Compares the two paths.
 pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
@@ -29,10 +29,11 @@ pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
         let beyond = u32::try_from(one.1.sources.len()).unwrap_or(u32::MAX);
         Ok((one, read(after, beyond, options)?))
     });
-    let ((one, first), (other, second)) = match sides {
+    let ((one, first, masked_in_first), (other, second, masked_in_second)) = match sides {
         Ok(sides) => sides,
         Err(problem) => return fail(&problem, lang),
     };
+    warn_of_unused_masks(&masked_in_first.iter().zip(masked_in_second).map(|(a, b)| a + b).collect::<Vec<_>>(), lang);
     let comparison = compare(&first, &second, false);
     let quote = |span: Span| {
         let of = if (span.source.0 as usize) < first.sources.len() { &one } else { &other };
@@ -40,6 +41,7 @@ pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
         Line { source, number, text }
     };
     let (before, after) = (before.to_string_lossy(), after.to_string_lossy());
+    let (before, after) = (options.masks.apply(&before), options.masks.apply(&after));
     let names = if comparison.swapped { (&*after, &*before) } else { (&*before, &*after) };
     let blocks = || compose_comparison(&comparison, names, lang, &quote);
     let (page, color) = match options.format {
@@ -55,15 +57,17 @@ pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
 }
 
 /// One side: everything behind a path. Its sources are numbered from `from`, so that spans of the two sides never collide.
-fn read(path: &Path, from: u32, options: &Diagnose) -> Result<(Session, Report), Phrase> {
+/// The numbers are the occurrences of each mask.
+fn read(path: &Path, from: u32, options: &Diagnose) -> Result<(Session, Report, Vec<usize>), Phrase> {
     let mut session = Session::with_gb18030(gb18030::decoder);
     session.number_from(from);
     session.dismiss(options.dismissals.clone());
     for input in inputs::read(&[PathBuf::from(path)])? {
         session.add_origin(&input.name, input.origin);
     }
+    let counts = apply_masks(&mut session, &options.masks);
     let report = session.analyze();
-    Ok((session, report))
+    Ok((session, report, counts))
 }
 
 /// The exit code of a comparison.

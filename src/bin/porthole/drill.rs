@@ -10,13 +10,14 @@ use porthole::drill::make::make;
 use porthole::drill::parcel::is_drill;
 use porthole::i18n::{Lang, Phrase};
 use porthole::link_codec::wrapped::drill_of_file;
+use porthole::redact::masks::Masks;
 use porthole::{phrase, text};
 
-use crate::{NOT_KUBECTL, fail, payload, print, session};
+use crate::{NOT_KUBECTL, analyze, fail, payload, print, session};
 
 /// Reads commands until there are no more.
-pub fn drill(paths: &[PathBuf], lang: Lang) -> u8 {
-    let drill = match given(paths) {
+pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
+    let drill = match given(paths, masks, lang) {
         Ok(drill) => drill,
         Err(problem) => return fail(&problem, lang),
     };
@@ -75,17 +76,21 @@ pub fn drill(paths: &[PathBuf], lang: Lang) -> u8 {
 }
 
 /// The drill of a link, or of what the paths hold.
-fn given(paths: &[PathBuf]) -> Result<Drill, Phrase> {
+fn given(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<Drill, Phrase> {
     if let [one] = paths {
         let word = one.to_string_lossy();
         let file = Some(one).filter(|it| it.extension().is_some_and(|it| it == "porthole"));
         let in_file = || drill_of_file(&std::fs::read(file?).ok()?);
         if let Some(payload) = Some(payload(&word).to_owned()).filter(|it| is_drill(it)).or_else(in_file) {
-            return Drill::of_link(&payload).map_err(|flaw| flaw.phrase());
+            let mut drill = Drill::of_link(&payload).map_err(|flaw| flaw.phrase())?;
+            for it in &mut drill.texts {
+                it.text = masks.apply(&it.text).into_owned();
+            }
+            return Ok(drill);
         }
     }
     let mut session = session(paths)?;
-    let report = session.analyze();
+    let report = analyze(&mut session, masks, lang);
     Ok(make(&session, &report, false))
 }
 

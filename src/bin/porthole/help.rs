@@ -1,7 +1,11 @@
 //! The help texts.
 
+mod link;
+
 use porthole::i18n::Text;
 use porthole::text;
+
+pub use link::LINK;
 
 /// `porthole --help`.
 pub const HELP: Text = text!(
@@ -16,17 +20,16 @@ Usage:
   porthole lesson [OPTIONS] PATH...      print a lesson about this cluster, and a work sheet
   porthole whatif [OPTIONS] PATH...      say what happens if a node or another part fails
   porthole drill PATH...|LINK            find the fault yourself: kubectl, answered from the outputs
-  porthole link [--hide WHAT] PATH...    print the part of a link after its address, to open in the page;
-                                         secrets are always masked, WHAT hides more:
-                                         addresses,hosts,namespaces,registries
+  porthole link [OPTIONS] PATH...        print the part of a link after its address, to open in the page
   porthole open LINK                     show the diagnosis in a link; options as for diagnose
   porthole rules                         list what it looks for
   porthole explain NAME                  explain a component, a kind, a state, a rule or a flag
   porthole licenses                      print the licences of Porthole and the software in it
-  porthole help [diagnose|diff|draw|lesson|whatif|drill]
+  porthole help [diagnose|diff|draw|lesson|whatif|drill|link]
   porthole --version
 
 Options:
+  --mask TEXT     mask TEXT in addition to the secrets that Porthole recognises; repeatable
   --lang en|zh    language of help and reports (default: from LC_ALL, LC_MESSAGES or LANG)
   -h, --help      print this help
   -V, --version   print the version
@@ -42,16 +45,16 @@ Porthole 只凭 kubectl 的输出，就能指出 Kubernetes 集群哪里出了�
   porthole lesson [选项] 路径...      输出关于该集群的课程和练习题
   porthole whatif [选项] 路径...      说明节点或其他部分故障后会发生什么
   porthole drill 路径...|链接         自己找出故障：kubectl 的命令由这些输出来回答
-  porthole link [--hide 内容] 路径...  输出链接中地址之后的部分，在页面中打开即可看到同样的诊断；敏感信息
-                                  始终遮盖，内容可以是 addresses,hosts,namespaces,registries
+  porthole link [选项] 路径...        输出链接中地址之后的部分，在页面中打开即可看到同样的诊断
   porthole open 链接              显示链接中的诊断；选项与 diagnose 相同
   porthole rules                  列出检查的所有问题
   porthole explain 名称           说明一个组件、资源类型、状态、规则或参数
   porthole licenses               显示 Porthole 及其所含软件的许可证
-  porthole help [diagnose|diff|draw|lesson|whatif|drill]
+  porthole help [diagnose|diff|draw|lesson|whatif|drill|link]
   porthole --version
 
 选项：
+  --mask 文本     除能识别的敏感信息外，再遮盖这段文本；可重复使用
   --lang en|zh    帮助和报告的语言（默认取自 LC_ALL、LC_MESSAGES 或 LANG）
   -h, --help      显示本帮助
   -V, --version   显示版本
@@ -75,6 +78,7 @@ Options:
   --format text|markdown|json    for people (default), for an issue or a chat, for programs
   --fail-on warning|critical     exit with 3 if there is a finding of that severity or above
   --dismiss RULE[=REASON]        ignore the findings of a rule; --verbose lists them with the reason
+  --mask TEXT                    mask TEXT in addition to the recognised secrets; repeatable
   --lang en|zh                   language of the report (default: from LC_ALL, LC_MESSAGES or LANG)
   --color auto|always|never      colours in a text report (default: auto)
   -h, --help                     print this help
@@ -105,6 +109,7 @@ Examples:
   --format text|markdown|json    供人阅读（默认）、贴到 issue 或聊天中、供程序读取
   --fail-on warning|critical     有达到该严重程度的发现时，以退出码 3 退出
   --dismiss 规则[=原因]          忽略该规则的发现；--verbose 会连同原因列出
+  --mask 文本                    除能识别的敏感信息外，再遮盖这段文本；可重复使用
   --lang en|zh                   报告的语言（默认取自 LC_ALL、LC_MESSAGES 或 LANG）
   --color auto|always|never      文本报告是否使用颜色（默认：auto）
   -h, --help                     显示本帮助

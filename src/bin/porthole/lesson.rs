@@ -11,7 +11,7 @@ use crate::{analyzed, look_up};
 
 /// Prints the lesson about what the paths hold, and a set of questions.
 pub fn lesson(options: &Diagnose, set: u32, key: bool, lang: Lang) -> u8 {
-    let (session, report) = match analyzed(&options.paths, lang) {
+    let (session, report) = match analyzed(&options.paths, &options.masks, lang) {
         Ok(it) => it,
         Err(code) => return code,
     };

@@ -7,6 +7,7 @@ mod gb18030;
 mod help;
 mod inputs;
 mod lesson;
+mod link;
 mod options;
 mod paint;
 mod whatif;
@@ -25,7 +26,7 @@ use porthole::licences::PROGRAM;
 use porthole::link_codec::Payload;
 use porthole::meanings::catalogue::entry;
 use porthole::phrase;
-use porthole::redact::aliases::HideOptions;
+use porthole::redact::masks::Masks;
 use porthole::report::Report;
 use porthole::session::Session;
 use porthole::share::compose::compose;
@@ -41,7 +42,6 @@ use porthole::share::mermaid::mermaid;
 use porthole::share::notes::Notes;
 use porthole::share::text::{Piece, Tone, text};
 use porthole::share::wrap::wrap;
-use porthole::sharing::for_link;
 use porthole::span::Span;
 use porthole::ui::diagram::captions::caption_text;
 use porthole::ui::strings::about;
@@ -67,7 +67,8 @@ fn main() -> ExitCode {
         Ok(Request::Version) => print(concat!("porthole ", env!("CARGO_PKG_VERSION"), "\n"), ColorChoice::Never, 0),
         Ok(Request::Licences) => print(&licences(lang), ColorChoice::Never, 0),
         Ok(Request::HelpDraw) => print(help::DRAW.get(lang), ColorChoice::Never, 0),
-        Ok(Request::Link(paths, hide)) => link(&paths, hide, lang),
+        Ok(Request::HelpLink) => print(help::LINK.get(lang), ColorChoice::Never, 0),
+        Ok(Request::Link(options)) => link::link(&options, lang),
         Ok(Request::Open(options, given)) => open(&options, &given, lang),
         Ok(Request::Draw(options)) => draw(&options, lang),
         Ok(Request::Diagnose(options)) => diagnose(&options, lang),
@@ -78,7 +79,7 @@ fn main() -> ExitCode {
         Ok(Request::HelpWhatif) => print(help::WHATIF.get(lang), ColorChoice::Never, 0),
         Ok(Request::Whatif(options, failures)) => whatif::whatif(&options, &failures, lang),
         Ok(Request::HelpDrill) => print(help::DRILL.get(lang), ColorChoice::Never, 0),
-        Ok(Request::Drill(paths)) => drill::drill(&paths, lang),
+        Ok(Request::Drill(paths, masks)) => drill::drill(&paths, &masks, lang),
         Ok(Request::Rules(format)) => look_up(&handbook::rules(lang), format, lang),
         Ok(Request::Explain(name, format)) => match handbook::explain(&name, lang) {
             blocks if blocks.is_empty() => fail(
@@ -105,26 +106,45 @@ fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
     Ok(session)
 }
 
+/// Analyses a session, with the text of `--mask` masked in its inputs. Warns of each mask that matches nothing.
+fn analyze(session: &mut Session, masks: &Masks, lang: Lang) -> Report {
+    warn_of_unused_masks(&apply_masks(session, masks), lang);
+    session.analyze()
+}
+
+/// Replaces a session by its masked copy and returns the number of occurrences of each mask.
+fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
+    if masks.is_empty() {
+        return Vec::new();
+    }
+    session.read();
+    let (copy, counts) = session.masked_copy(masks);
+    *session = copy;
+    counts
+}
+
+/// Masks are named by their position, because standard error often ends up in a log.
+fn warn_of_unused_masks(counts: &[usize], lang: Lang) {
+    for (index, _) in counts.iter().enumerate().filter(|(_, count)| **count == 0) {
+        let warning = phrase!(
+            "the text of --mask number {number} was not found, or is already masked",
+            "第 {number} 个 --mask 的文本未找到，或已被遮盖",
+            number = index + 1,
+        );
+        notice(&warning, lang);
+    }
+}
+
 /// What some paths hold, and what there is to say about it; else the exit code.
-fn analyzed(paths: &[PathBuf], lang: Lang) -> Result<(Session, Report), u8> {
+fn analyzed(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<(Session, Report), u8> {
     let mut session = session(paths).map_err(|problem| fail(&problem, lang))?;
-    let report = session.analyze();
+    let report = analyze(&mut session, masks, lang);
     if report.understood() { Ok((session, report)) } else { Err(NOT_KUBECTL) }
 }
 
 /// The payload of a link, given whole or from its `#` on.
 fn payload(given: &str) -> &str {
     given.split_once("d=").map_or(given, |(_, rest)| rest).split('&').next().unwrap_or_default()
-}
-
-/// Prints the fragment of a link.
-fn link(paths: &[PathBuf], hide: HideOptions, lang: Lang) -> u8 {
-    let (session, report) = match analyzed(paths, lang) {
-        Ok(it) => it,
-        Err(code) => return code,
-    };
-    let payload = for_link(&session, &report, &Notes::default(), hide).parcel.link();
-    print(&format!("#d={payload}&l={}\n", lang.tag()), ColorChoice::Never, 0)
 }
 
 /// Prints the report of a link.
@@ -154,7 +174,7 @@ fn say(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
         return fail(&what, lang);
     }
     session.dismiss(options.dismissals.clone());
-    let report = session.analyze();
+    let report = analyze(&mut session, &options.masks, lang);
     let quote = |span: Span| {
         let (source, number, text) = session.line_text(span);
         Line { source, number, text }
@@ -194,7 +214,7 @@ fn draw(options: &Draw, lang: Lang) -> u8 {
         Ok(session) => session,
         Err(problem) => return fail(&problem, lang),
     };
-    let report = session.analyze();
+    let report = analyze(&mut session, &options.masks, lang);
     let scene = layout(&report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
     let say = |caption: &_| caption_text(caption, lang);
     let page = match options.format {
@@ -239,9 +259,14 @@ fn print(page: &str, color: ColorChoice, code: u8) -> u8 {
     }
 }
 
-fn fail(problem: &Phrase, lang: Lang) -> u8 {
+/// Writes one line to standard error.
+fn notice(message: &Phrase, lang: Lang) {
     // If standard error is closed, there is nowhere left to report to.
-    let _ = writeln!(io::stderr(), "porthole: {}", problem.get(lang));
+    let _ = writeln!(io::stderr(), "porthole: {}", message.get(lang));
+}
+
+fn fail(problem: &Phrase, lang: Lang) -> u8 {
+    notice(problem, lang);
     FAILED
 }
 

@@ -9,6 +9,7 @@ use porthole::diagnose::finding::Severity;
 use porthole::i18n::{Lang, Phrase};
 use porthole::layout::request::Picture;
 use porthole::redact::aliases::HideOptions;
+use porthole::redact::masks::Masks;
 
 mod command;
 mod given;
@@ -28,8 +29,10 @@ pub enum Request {
     Licences,
     /// `diagnose`.
     Diagnose(Diagnose),
-    /// `link`: the paths, and what is hidden.
-    Link(Vec<PathBuf>, HideOptions),
+    /// `link`.
+    Link(Link),
+    /// `help link`, `link --help`.
+    HelpLink,
     /// `open`, and a link.
     Open(Diagnose, String),
     /// `draw`.
@@ -46,8 +49,8 @@ pub enum Request {
     Whatif(Diagnose, String),
     /// `help whatif`, `whatif --help`.
     HelpWhatif,
-    /// `drill`.
-    Drill(Vec<PathBuf>),
+    /// `drill`: the paths, and the text to mask.
+    Drill(Vec<PathBuf>, Masks),
     /// `help drill`, `drill --help`.
     HelpDrill,
     /// `rules`.
@@ -71,6 +74,21 @@ pub struct Diagnose {
     pub color: ColorChoice,
     /// Whether the text report is complete, or fits one screen.
     pub verbose: bool,
+    /// The text to mask.
+    pub masks: Masks,
+}
+
+/// The options of `link`.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Link {
+    /// Files, folders, or `-`.
+    pub paths: Vec<PathBuf>,
+    /// What is replaced by pseudonyms.
+    pub hide: HideOptions,
+    /// The text to mask.
+    pub masks: Masks,
+    /// Whether to print the link's text instead of the link.
+    pub review: bool,
 }
 
 /// The options of `draw`.
@@ -82,6 +100,8 @@ pub struct Draw {
     pub view: Picture,
     /// For which program.
     pub format: Drawing,
+    /// The text to mask.
+    pub masks: Masks,
 }
 
 /// A program that opens a drawing.
@@ -132,6 +152,7 @@ mod tests {
             dismissals: Vec::new(),
             color: ColorChoice::Never,
             verbose: true,
+            masks: Masks::default(),
         };
         assert_eq!(request, Ok(Request::Diagnose(expected)));
     }
@@ -148,21 +169,26 @@ mod tests {
             ("help diff", Request::HelpDiff),
             ("lesson --help", Request::HelpLesson),
             ("help drill", Request::HelpDrill),
-            ("drill a", Request::Drill(vec!["a".into()])),
+            ("drill a", Request::Drill(vec!["a".into()], Masks::default())),
             ("diff a --help", Request::HelpDiff),
             ("help whatif", Request::HelpWhatif),
             (
                 "draw a --view nodes --format drawio",
-                Request::Draw(Draw { paths: vec!["a".into()], view: Picture::Nodes, format: Drawing::Drawio }),
+                Request::Draw(Draw { paths: vec!["a".into()], view: Picture::Nodes, format: Drawing::Drawio, masks: Masks::default() }),
             ),
             ("-V", Request::Version),
             ("licenses", Request::Licences),
             ("licences", Request::Licences),
             ("rules --format markdown", Request::Rules(Format::Markdown)),
-            ("link a b", Request::Link(vec!["a".into(), "b".into()], HideOptions::default())),
+            ("link a b", Request::Link(Link { paths: vec!["a".into(), "b".into()], ..Link::default() })),
+            ("link --help", Request::HelpLink),
             (
                 "link a --hide hosts,addresses",
-                Request::Link(vec!["a".into()], HideOptions { addresses: true, hosts: true, ..HideOptions::default() }),
+                Request::Link(Link {
+                    paths: vec!["a".into()],
+                    hide: HideOptions { addresses: true, hosts: true, ..HideOptions::default() },
+                    ..Link::default()
+                }),
             ),
             ("explain kube-apiserver --etcd-servers --lang zh", Request::Explain("kube-apiserver --etcd-servers".into(), Format::Text)),
         ] {
@@ -183,6 +209,7 @@ mod tests {
             ("lesson a --set many", "not \"many\""),
             ("whatif --if dns", "needs a file"),
             ("link", "needs a file"),
+            ("link a --mask=", "--mask needs text"),
             ("open", "needs a link"),
             ("link a --hide everything", "not \"everything\""),
             ("diff a", "needs two paths"),

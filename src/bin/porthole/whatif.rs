@@ -12,7 +12,7 @@ use crate::{analyzed, fail, look_up, print};
 
 /// Prints what follows if that fails; with nothing given, what would be lost the most by.
 pub fn whatif(options: &Diagnose, failures: &str, lang: Lang) -> u8 {
-    let (_, report) = match analyzed(&options.paths, lang) {
+    let (_, report) = match analyzed(&options.paths, &options.masks, lang) {
         Ok(it) => it,
         Err(code) => return code,
     };

@@ -10,13 +10,14 @@ use crate::share::excerpt::Detail;
 use crate::sharing::{COMFORTABLE, Handover};
 use crate::ui::components::link_field::{link_field, whole};
 use crate::ui::components::modal::modal;
+use crate::ui::components::share_review::ShareReview;
 use crate::ui::context::App;
 use crate::ui::effects::export::hands_over;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
-use crate::ui::state::Overlay;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
+use crate::ui::state::{Overlay, Run};
 use crate::ui::strings::{drill, headline, lesson, share};
 
 /// So many replacements are listed, the most frequent first.
@@ -24,16 +25,20 @@ const MOST_REPLACED: usize = 200;
 
 /// The layer.
 pub fn share_overlay(app: &App) -> Html {
+    // While an analysis runs, the link in the state may lack a mask that was just added.
+    let shared = app.state.told.shared.as_ref().filter(|_| app.state.run == Run::Idle).map(|(_, it)| it.clone());
     let content = html! {
         <>
             <p>{ app.t(if app.state.view == View::Lesson { lesson::FOR_ALL_WHY } else { share::LINK_WHY }) }</p>
-            { match &app.state.told.shared {
-                Some((_, shared)) => link(app, shared),
+            { match &shared {
+                Some(shared) => link(app, shared),
                 None => html! { <p class="soft" role="status">{ app.t(share::PACKING) }</p> },
             } }
             <h3>{ app.t(share::HIDDEN) }</h3>
             { hiding(app) }
             { replaced(app) }
+            <h3>{ app.t(share::REVIEW) }</h3>
+            <ShareReview app={app.clone()} {shared} />
             <h3>{ app.t(share::FILES) }</h3>
             <div class="share-files">
                 { file(app, true, share::PAGE, share::PAGE_WHY) }
@@ -51,7 +56,7 @@ pub fn share_overlay(app: &App) -> Html {
 /// The whole address, or what stands behind its `#` where the page has none that others could open.
 fn address(app: &App, shared: &Handover) -> (Rc<str>, bool) {
     let mut route = app.state.route();
-    if app.state.hide != HideOptions::default() {
+    if app.state.hide != HideOptions::default() || !app.services.client.masks().is_empty() {
         // What is selected or looked for goes by its name.
         route = Route { view: route.view, grouping: route.grouping, set: route.set, lang: route.lang, ..Route::default() };
     }

@@ -101,8 +101,7 @@ pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
             let Ok(shared) = app.services.client.share(true, app.state.hide).await else {
                 return app.send(Msg::Exported(strings::NO_REPORT.phrase()));
             };
-            let called = app.state.analysis.as_ref().map_or("", |it| it.brief.called.as_str());
-            save(&app, called, "", &shared.payload, as_page);
+            save(&app, &cluster_name(&app), "", &shared.payload, as_page);
         });
     })
 }
@@ -111,6 +110,11 @@ pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
 pub fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
     let (app, made) = (app.clone(), made.clone());
     Callback::from(move |_| save(&app, "", "drill", &made.payload, as_page))
+}
+
+/// The name of the cluster for the name of a file, masked like the file's content.
+fn cluster_name(app: &App) -> String {
+    app.services.client.masks().apply(app.state.analysis.as_ref().map_or("", |it| it.brief.called.as_str())).into_owned()
 }
 
 fn save(app: &App, called: &str, what: &str, payload: &str, as_page: bool) {
@@ -163,10 +167,9 @@ async fn hand_on(app: &App, format: Format, take: ExportTarget) -> Result<Phrase
         let promise = clipboard.ok_or(strings::NOT_COPIED)?.write_text(&text);
         return JsFuture::from(promise).await.map(|_| strings::copied(format.name())).or(Err(strings::NOT_COPIED));
     }
-    let called = app.state.analysis.as_ref().map_or("", |it| it.brief.called.as_str());
     let what = if matches!(format, Format::Markdown | Format::Json) { "" } else { app.state.view.as_str() };
     let (ending, mime) = format.ending();
-    let name = file_name(called, what, ending);
+    let name = file_name(&cluster_name(app), what, ending);
     if format == Format::Png {
         JsFuture::from(save_png(&name, &text)).await.or(Err(strings::FAILED))?;
     } else {
@@ -182,9 +185,10 @@ async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String
     }
     let scene = app.state.scene()?;
     let say = |caption: &_| caption_text(caption, lang);
-    Some(match format {
+    let picture = match format {
         Format::Mermaid => mermaid(&scene, &say, lang),
         Format::Drawio => drawio(&scene, &say, lang),
         _ => svg(&scene, &if take == ExportTarget::Seen { seen() } else { String::new() }, &picture_style(), lang),
-    })
+    };
+    Some(app.services.client.masks().apply(&picture).into_owned())
 }

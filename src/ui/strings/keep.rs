@@ -23,9 +23,9 @@ pub const WIPE: Text = text!("Wipe everything stored", "清除所有存储内容
 pub const WHERE: Text = text!("Where it is stored", "保存在哪里");
 /// The explanation.
 pub const WHERE_WHY: Text = text!(
-    "In this browser's storage on this computer, with passwords, tokens and keys masked. Unsaved text survives a \
+    "In this browser's storage on this computer, with recognised passwords, tokens and keys masked. Unsaved text survives a \
     reload, but not closing this tab.",
-    "保存在这台电脑上此浏览器的存储中，密码、令牌和密钥均已遮盖。未保存的内容在重新加载后仍在，关闭此标签页后即消失。"
+    "保存在这台电脑上此浏览器的存储中，能识别的密码、令牌和密钥已遮盖。未保存的内容在重新加载后仍在，关闭此标签页后即消失。"
 );
 /// The same, for a page that was opened from a file.
 pub const WHERE_FILE: Text = text!(

@@ -58,8 +58,8 @@ pub const NO_LINK: Text =
     text!("This is too much for a link. Send one of the files instead.", "内容太多，无法放进链接。请改为发送下面的文件。");
 /// What is hidden.
 pub const HIDDEN: Text = text!("Hidden from others", "对他人隐藏的内容");
-/// Always.
-pub const SECRETS: Text = text!("Secrets (always)", "敏感信息（始终隐藏）");
+/// A switch that cannot be turned off.
+pub const SECRETS: Text = text!("Recognised secrets", "能识别的敏感信息");
 /// A switch.
 pub const ADDRESSES: Text = text!("IP addresses", "IP 地址");
 /// A switch.
@@ -70,6 +70,31 @@ pub const NAMESPACES: Text = text!("Namespaces", "命名空间");
 pub const REGISTRIES: Text = text!("Image registries", "镜像仓库");
 /// The list of replacements.
 pub const REPLACED: Text = text!("Replacements", "替换对照");
+/// The heading of the section that shows the shared text.
+pub const REVIEW: Text = text!("Review before sharing", "分享前检查");
+/// Why the text needs a review.
+pub const REVIEW_WHY: Text = text!(
+    "Porthole does not recognise every secret. Check the text that others will receive, and mask anything confidential.",
+    "Porthole 无法识别所有敏感信息。请检查对方将收到的文本，并遮盖其中需要保密的内容。"
+);
+/// The field with that text.
+pub const SHARED_TEXT: Text = text!("Shared text", "将要分享的文本");
+/// Switches from the text of the link to that of the files.
+pub const FILES_TEXT: Text =
+    text!("Show the text of the files, which contain more than the link", "显示文件中的文本（比链接包含的内容多）");
+/// The text is too long for the field.
+pub const CUT: Text = text!(
+    "Only the first 500 KB are shown here. Check the rest in your original output.",
+    "这里只显示前 500 KB。其余部分请在原始输出中检查。"
+);
+/// The field for text to mask.
+pub const MASK_TEXT: Text = text!("Text to mask", "要遮盖的文本");
+/// Its placeholder.
+pub const MASK_EXAMPLE: Text = text!("A password or a customer's name", "例如密码或客户名称");
+/// Adds the text to the masks.
+pub const MASK: Text = text!("Mask", "遮盖");
+/// A mask that matches nothing.
+pub const NOT_FOUND: Text = text!("not found, or already masked", "未找到，或已被遮盖");
 /// The files.
 pub const FILES: Text = text!("Files", "文件");
 /// A page with the diagnosis in it.
@@ -93,6 +118,11 @@ pub const BROKEN: Text = text!("This link shows nothing", "这个链接无法显
 /// Why, and what to do.
 pub const BROKEN_WHY: Text =
     text!("The reason is below. You can also paste your own output here.", "原因见下方。你也可以在这里粘贴自己的输出。");
+
+/// Removes a mask.
+pub fn unmask(text: &str) -> Phrase {
+    phrase!("Stop masking {text}", "取消遮盖 {text}", text = text)
+}
 
 /// How long the link is.
 pub fn length(characters: usize) -> Phrase {

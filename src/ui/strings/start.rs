@@ -53,8 +53,8 @@ pub const PRIVATE: Text = text!("Nothing leaves this page", "数据不会离开�
 /// The promise.
 pub const PRIVATE_WHY: Text = text!(
     "Your text is read by code in this tab. A Content-Security-Policy in the page blocks every network connection. \
-    Reloading keeps your text, with secrets masked; closing the tab deletes it, unless you save it.",
-    "文本只由此标签页中的代码读取。页面内的 Content-Security-Policy 禁止任何网络连接。重新加载后文本仍在（敏感信息已遮\
+    Reloading keeps your text, with recognised secrets masked; closing the tab deletes it, unless you save it.",
+    "文本只由此标签页中的代码读取。页面内的 Content-Security-Policy 禁止任何网络连接。重新加载后文本仍在（能识别的敏感信息已遮\
     盖）；关闭标签页后即消失，除非你主动保存。"
 );
 /// How to check it.

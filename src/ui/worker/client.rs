@@ -1,5 +1,7 @@
 //! The page's side of the worker: posts `[id, function, ...arguments]`, gets `[id, result]` or `[id, null, {message, panic}]`.
 
+mod sharing;
+
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -12,19 +14,17 @@ use web_sys::{ErrorEvent, File, MessageEvent, Worker};
 use gloo_events::EventListener;
 
 use crate::drill::exercise::Reply;
-use crate::drill::sheet::{Made, Opened};
+use crate::drill::sheet::Opened;
 use crate::explain::explanation::Explanation;
 use crate::fault::Group;
-use crate::i18n::Lang;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::lesson::{Question, Step};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
+use crate::redact::masks::Masks;
 use crate::report_summary::ReportSummary;
-use crate::sharing::Handover;
 use crate::table::{Rows, RowsRequest};
 use crate::ui::route::part_word;
 use crate::ui::worker::fault::{Fault, FaultKind};
@@ -66,6 +66,8 @@ struct Inner {
     holds: Option<Vec<u32>>,
     /// Those that it compares them with.
     beside: Vec<u32>,
+    /// The text to mask in everything that is shared. It is kept outside the page's state, so it is never stored.
+    masks: Masks,
 }
 
 impl Inner {
@@ -187,28 +189,6 @@ impl Client {
         read::<Option<_>>(&self.ask("worker_lesson", &[set.into()]).await?)?.ok_or_else(lost)
     }
 
-    /// Has the report written as a file holds it.
-    pub async fn report(&self, as_json: bool, lang: Lang) -> Result<String, Fault> {
-        read::<Option<_>>(&self.ask("worker_report", &[as_json.into(), lang.tag().into()]).await?)?.ok_or_else(lost)
-    }
-
-    /// Has an incident told in six lines, the last of which is `link`.
-    pub async fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Result<String, Fault> {
-        let about = Uint8Array::from(wire::encode(&(incident, hide)).as_slice());
-        read::<Option<_>>(&self.ask("worker_summary", &[about.into(), lang.tag().into(), link.into()]).await?)?.ok_or_else(lost)
-    }
-
-    /// Has packed what is to be shared: everything for a file, or as much as a link needs.
-    pub async fn share(&self, whole: bool, hide: HideOptions) -> Result<Handover, Fault> {
-        let hide = Uint8Array::from(wire::encode(&hide).as_slice());
-        read::<Option<_>>(&self.ask("worker_share", &[whole.into(), hide.into()]).await?)?.ok_or_else(lost)
-    }
-
-    /// Has a drill made of what was read.
-    pub async fn make_drill(&self, question: &str) -> Result<Made, Fault> {
-        read::<Option<_>>(&self.ask("worker_make_drill", &[question.into()]).await?)?.ok_or_else(lost)
-    }
-
     /// Opens a drill.
     pub async fn drill(&self, payload: &str) -> Result<Opened, Fault> {
         read(&self.ask("worker_drill", &[payload.into()]).await?)
@@ -227,12 +207,6 @@ impl Client {
     /// Has the secrets of each text counted.
     pub async fn secrets(&self) -> Result<Vec<Vec<Tally>>, Fault> {
         read(&self.ask("worker_secrets", &[]).await?)
-    }
-
-    /// Has names and addresses hidden in a text that was made of the report.
-    pub async fn disguise(&self, text: &str, hide: HideOptions) -> Result<String, Fault> {
-        let hide = Uint8Array::from(wire::encode(&hide).as_slice());
-        read::<Option<_>>(&self.ask("worker_disguise", &[text.into(), hide.into()]).await?)?.ok_or_else(lost)
     }
 
     /// Fetches lines `from..to` of a source.

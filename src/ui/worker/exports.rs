@@ -8,6 +8,7 @@ use web_sys::File;
 
 use crate::drill::player::Player;
 use crate::i18n::Lang;
+use crate::redact::masks::Masks;
 use crate::session::Session;
 use crate::ui::worker::browser_file::BrowserFile;
 use crate::ui::worker::gb18030::decoder;
@@ -125,6 +126,28 @@ pub fn worker_summary(about: Vec<u8>, lang: String, link: String) -> Vec<u8> {
 #[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned bytes")]
 pub fn worker_share(whole: bool, hide: Vec<u8>) -> Vec<u8> {
     DESK.with_borrow(|desk| encode(&desk.share(whole, decode(&hide).unwrap_or_default())))
+}
+
+/// Sets the text to mask in everything that is shared, one string per line.
+#[wasm_bindgen]
+#[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned strings")]
+pub fn worker_set_masks(lines: String) {
+    let mut masks = Masks::default();
+    masks.add(&lines);
+    DESK.with_borrow_mut(|desk| desk.set_masks(masks));
+}
+
+/// The number of occurrences of each mask.
+#[wasm_bindgen]
+pub fn worker_mask_counts() -> Vec<u8> {
+    DESK.with_borrow(|desk| encode(&desk.mask_counts()))
+}
+
+/// The text that a shared file carries, if anything was read.
+#[wasm_bindgen]
+#[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned bytes")]
+pub fn worker_file_text(hide: Vec<u8>) -> Vec<u8> {
+    DESK.with_borrow(|desk| encode(&desk.file_text(decode(&hide).unwrap_or_default())))
 }
 
 /// A drill about what was read, if anything was; the question may be empty.

@@ -1,6 +1,7 @@
 //! What the worker answers, without the browser around it: it keeps the inputs and what they yielded.
 
 use std::borrow::Cow;
+use std::cell::OnceCell;
 
 use crate::conversation::Conversation;
 use crate::diagnose::dismissal::Dismissal;
@@ -20,6 +21,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::parse::correction::Correction;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
+use crate::redact::masks::Masks;
 use crate::report::Report;
 use crate::report_summary::ReportSummary;
 use crate::session::Session;
@@ -30,11 +32,13 @@ use crate::share::markdown::markdown;
 use crate::share::notes::Notes;
 use crate::share::summary::summary;
 use crate::share::visible::reveal_for_page;
-use crate::sharing::{Handover, aliases, for_file, for_link};
+use crate::sharing::review::review_text;
+use crate::sharing::{Handover, ShareInput, aliases, for_file, for_link, masked_secrets};
 use crate::span::Span;
 use crate::table::{Rows, RowsRequest, TableData};
 use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
+use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
@@ -75,6 +79,10 @@ pub struct WorkerState {
     beside: Option<OtherSide>,
     /// Whether the next input is of that text.
     aside: bool,
+    /// The text that the user has chosen to mask in everything that is shared.
+    masks: Masks,
+    /// The inputs with these masks applied, made when they are first shared.
+    masked: OnceCell<MaskedCopy>,
 }
 
 impl WorkerState {
@@ -87,6 +95,7 @@ impl WorkerState {
     pub fn clear(&mut self) {
         self.session.clear();
         self.report = None;
+        self.masked.take();
         self.beside = None;
         self.aside = false;
     }
@@ -120,6 +129,7 @@ impl WorkerState {
     /// What the page shows at once. Reads all inputs, unless only another look at the same is wanted.
     pub fn analyze(&mut self, wish: AnalysisOptions) -> (ReportSummary<'_>, Scene) {
         self.turn_back();
+        self.masked.take();
         self.session.dismiss(wish.dismissals.clone());
         let same = self.seen.corrections == wish.corrections;
         let report = match self.report.take().filter(|_| same) {
@@ -194,11 +204,37 @@ impl WorkerState {
         self.report.as_ref().map(|it| questions(it, set))
     }
 
+    /// Sets the text to mask in links, files, summaries, reports and drills.
+    pub fn set_masks(&mut self, masks: Masks) {
+        if masks != self.masks {
+            self.masks = masks;
+            self.masked.take();
+        }
+    }
+
+    /// The number of occurrences of each mask in the inputs.
+    pub fn mask_counts(&self) -> Vec<usize> {
+        self.masked().map(|it| it.counts.clone()).unwrap_or_default()
+    }
+
+    /// The masked copy of the inputs that are shown; `None` if there are no masks or nothing was read.
+    fn masked(&self) -> Option<&MaskedCopy> {
+        let report = self.report.as_ref().filter(|_| !self.masks.is_empty())?;
+        let session = self.beside.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session);
+        Some(self.masked.get_or_init(|| MaskedCopy::new(session, report, &self.masks)))
+    }
+
+    /// The session and the report that everything shared is made from; `None` where nothing was read.
+    fn shared(&self) -> Option<(&Session, &Report)> {
+        self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (&self.session, it)))
+    }
+
     /// The whole report as JSON or as Markdown; `None` where nothing was read.
     pub fn report(&self, as_json: bool, lang: Lang) -> Option<String> {
-        let report = self.report.as_ref()?;
+        let (_, report) = self.shared()?;
         let quote = |span: Span| {
-            let (source, number, text) = self.session_of(span.source.0).line_text(span);
+            let session = self.masked().map_or_else(|| self.session_of(span.source.0), |it| &it.session);
+            let (source, number, text) = session.line_text(span);
             Line { source, number, text }
         };
         if as_json {
@@ -209,7 +245,8 @@ impl WorkerState {
 
     /// An incident in six lines, the last of which is `link`; `None` where nothing was read.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
-        let report = self.report.as_ref()?;
+        let (original, (_, report)) = (self.report.as_ref()?, self.shared()?);
+        let incident = self.masked().map_or(incident, |it| it.incident(original, incident, &self.masks));
         let text = summary(report, incident, lang);
         let text = if hide == HideOptions::default() { text } else { aliases(report, hide).text(&text) };
         Some([&text, link].join("\n"))
@@ -217,17 +254,30 @@ impl WorkerState {
 
     /// What leaves the page: for a file everything, for a link as much as is needed. `None` where nothing was read.
     pub fn share(&self, whole: bool, hide: HideOptions) -> Option<Handover> {
-        let report = self.report.as_ref()?;
-        let AnalysisOptions { corrections, dismissals, cluster, .. } = self.seen.clone();
-        let notes = Notes { corrections, dismissals, cluster, ..Notes::default() };
-        let shared = if whole { for_file(&self.session, report, &notes, hide) } else { for_link(&self.session, report, &notes, hide) };
+        let mut shared = self.share_input(whole, hide)?;
+        if self.masked().is_some() {
+            // The copy has no secrets left to count.
+            shared.replaced = [masked_secrets(&self.session), shared.replaced].concat();
+        }
         Some(shared.handover())
+    }
+
+    /// The text that a shared file carries; `None` where nothing was read.
+    pub fn file_text(&self, hide: HideOptions) -> Option<String> {
+        Some(review_text(&self.share_input(true, hide)?.parcel))
+    }
+
+    fn share_input(&self, whole: bool, hide: HideOptions) -> Option<ShareInput> {
+        let (session, report) = self.shared()?;
+        let (corrections, dismissals) = session.notes();
+        let notes = Notes { corrections, dismissals, cluster: self.seen.cluster, ..Notes::default() };
+        Some(if whole { for_file(session, report, &notes, hide) } else { for_link(session, report, &notes, hide) })
     }
 
     /// A drill about what was read, with that question if it is not empty; `None` where nothing was read.
     pub fn make_drill(&self, question: &str) -> Option<Made> {
-        let drill = make(&self.session, self.report.as_ref()?, true);
-        Some(Made::new(drill, question))
+        let (session, report) = self.shared()?;
+        Some(Made::new(make(session, report, true), &self.masks.apply(question)))
     }
 
     /// The secrets that each text holds, counted.
@@ -237,7 +287,7 @@ impl WorkerState {
 
     /// A text that was made of the report, with the pseudonyms that a link would have.
     pub fn disguise(&self, text: &str, hide: HideOptions) -> Option<String> {
-        self.report.as_ref().map(|report| aliases(report, hide).text(text))
+        self.shared().map(|(_, report)| aliases(report, hide).text(text))
     }
 
     /// An input, or one of those `beside` them, as it may be stored; `None` where it is too large.

@@ -7,7 +7,7 @@ use porthole::i18n::Phrase;
 use porthole::phrase;
 
 use super::given::Given;
-use super::{Diagnose, Draw, Request};
+use super::{Diagnose, Draw, Link, Request};
 
 /// The request, or what is missing for it.
 pub fn request(given: Given) -> Result<Request, Phrase> {
@@ -32,8 +32,12 @@ pub fn request(given: Given) -> Result<Request, Phrase> {
     let report = given.report;
     match command.to_str() {
         Some("diagnose") => Ok(Request::Diagnose(Diagnose { paths: paths("diagnose", words)?, ..report })),
-        Some("draw") => Ok(Request::Draw(Draw { paths: paths("draw", words)?, view: given.view, format: given.drawing })),
-        Some("link") => Ok(Request::Link(paths("link", words)?, given.hide)),
+        Some("draw") => {
+            Ok(Request::Draw(Draw { paths: paths("draw", words)?, view: given.view, format: given.drawing, masks: report.masks }))
+        }
+        Some("link") => {
+            Ok(Request::Link(Link { paths: paths("link", words)?, hide: given.hide, masks: report.masks, review: given.review }))
+        }
         Some("open") => match words.first() {
             Some(link) => Ok(Request::Open(report, link.to_string_lossy().into_owned())),
             None => Err(phrase!(
@@ -49,7 +53,7 @@ pub fn request(given: Given) -> Result<Request, Phrase> {
         Some("licenses" | "licences") => Ok(Request::Licences),
         Some("lesson") => Ok(Request::Lesson(Diagnose { paths: paths("lesson", words)?, ..report }, given.set, given.key)),
         Some("whatif") => Ok(Request::Whatif(Diagnose { paths: paths("whatif", words)?, ..report }, given.failures.join(","))),
-        Some("drill") => Ok(Request::Drill(paths("drill", words)?)),
+        Some("drill") => Ok(Request::Drill(paths("drill", words)?, report.masks)),
         Some("rules") => Ok(Request::Rules(report.format)),
         Some("explain") if words.is_empty() => Err(phrase!(
             "explain needs the name of a component, kind, state, rule or flag, for example: porthole explain etcd",
@@ -73,6 +77,7 @@ fn help(command: Option<&OsString>) -> Request {
         Some("diagnose") => Request::HelpDiagnose,
         Some("draw") => Request::HelpDraw,
         Some("diff") => Request::HelpDiff,
+        Some("link") => Request::HelpLink,
         Some("lesson") => Request::HelpLesson,
         Some("whatif") => Request::HelpWhatif,
         Some("drill") => Request::HelpDrill,

@@ -10,10 +10,12 @@ use porthole::i18n::{Lang, Phrase};
 use porthole::layout::request::Picture;
 use porthole::phrase;
 use porthole::redact::aliases::HideOptions;
+use porthole::redact::masks::Masks;
 
 use super::{Diagnose, Drawing, Format};
 
 /// The command line, read but not yet understood.
+#[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct Given {
     /// The command and what it is about.
     pub words: Vec<OsString>,
@@ -25,6 +27,8 @@ pub struct Given {
     pub report: Diagnose,
     /// `--hide`.
     pub hide: HideOptions,
+    /// `--review`.
+    pub review: bool,
     /// `--set`.
     pub set: u32,
     /// `--key`.
@@ -51,8 +55,10 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
             dismissals: Vec::new(),
             color: ColorChoice::Auto,
             verbose: false,
+            masks: Masks::default(),
         },
         hide: HideOptions::default(),
+        review: false,
         set: 0,
         key: false,
         failures: Vec::new(),
@@ -76,6 +82,8 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
             Long("set") => given.set = number(&mut parser)?,
             Long("if") => given.failures.push(parser.value().map_err(said)?.to_string_lossy().into_owned()),
             Long("hide") => given.hide = hidden(&parser.value().map_err(said)?)?,
+            Long("mask") => given.report.masks.add(&mask(&mut parser)?),
+            Long("review") => given.review = true,
             Long("view") => given.view = choice(&mut parser, "--view", &VIEWS)?,
             Long("fail-on") => {
                 given.report.fail_on =
@@ -105,6 +113,15 @@ fn number(parser: &mut lexopt::Parser) -> Result<u32, Phrase> {
     given.to_str().and_then(|it| it.parse().ok()).ok_or_else(|| {
         phrase!("--set takes a number, not \"{given}\"", "--set 的取值是一个数字，而不是 \"{given}\"", given = given.to_string_lossy())
     })
+}
+
+/// The value of `--mask`. An empty one is refused, because it usually comes from an unset shell variable.
+fn mask(parser: &mut lexopt::Parser) -> Result<String, Phrase> {
+    let text = parser.value().map_err(said)?.to_string_lossy().into_owned();
+    if text.trim().is_empty() {
+        return Err(phrase!("--mask needs text, but its value is empty", "--mask 需要一段文本，但给出的值为空"));
+    }
+    Ok(text)
 }
 
 /// The comma-separated values of `--hide`.

@@ -1,0 +1,51 @@
+//! A copy of a session without the text that the user has chosen to mask.
+//!
+//! The masks are applied to the input and not to the finished output, which wraps, shortens and escapes the text that it quotes.
+
+use crate::diagnose::dismissal::Dismissal;
+use crate::parse::correction::Correction;
+use crate::redact::masks::Masks;
+use crate::session::Session;
+
+impl Session {
+    /// A session with the texts that this one has read, masked, and the number of occurrences of each mask. It has not been analysed yet.
+    pub fn masked_copy(&self, masks: &Masks) -> (Self, Vec<usize>) {
+        let mut texts = vec![String::new(); self.sources.len()];
+        let mut previous = None;
+        self.walk(&mut |source, number, line| {
+            let Some(text) = texts.get_mut(source as usize) else { return };
+            // A very long line comes in pieces with the same number.
+            if previous.replace((source, number)) == Some((source, number)) {
+                text.pop();
+            }
+            text.push_str(line);
+            text.push('\n');
+        });
+        let mut copy = Self { successive: self.successive, first: self.first, ..self.another() };
+        let mut counts = vec![0; masks.texts().len()];
+        for (source, text) in self.sources.iter().zip(texts).filter(|(source, _)| source.problem.is_none()) {
+            for (count, mask) in counts.iter_mut().zip(masks.texts()) {
+                *count += text.matches(mask.as_str()).count() + source.name.matches(mask.as_str()).count();
+            }
+            copy.add(&masks.apply(&source.name), masks.apply(&text).into_owned().into_bytes());
+        }
+        let mask = |text: &mut String| *text = masks.apply(text).into_owned();
+        copy.corrections = self.corrections.clone();
+        for it in &mut copy.corrections {
+            [&mut it.source].into_iter().chain(&mut it.told.namespace).chain(&mut it.told.cluster).for_each(mask);
+        }
+        copy.dismissals = self.dismissals.clone();
+        for it in &mut copy.dismissals {
+            mask(&mut it.reason);
+            if let Some(subject) = &mut it.subject {
+                [&mut subject.name].into_iter().chain(&mut subject.namespace).for_each(mask);
+            }
+        }
+        (copy, counts)
+    }
+
+    /// The corrections and dismissals that apply to this session.
+    pub(crate) fn notes(&self) -> (Vec<Correction>, Vec<Dismissal>) {
+        (self.corrections.clone(), self.dismissals.clone())
+    }
+}

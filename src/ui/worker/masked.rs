@@ -1,0 +1,31 @@
+//! The inputs as they are shared: with the text masked that the user has chosen.
+
+use crate::redact::masks::Masks;
+use crate::report::Report;
+use crate::session::Session;
+
+/// A masked copy of a session, analysed.
+pub(super) struct MaskedCopy {
+    /// The masked texts.
+    pub session: Session,
+    /// The report on them.
+    pub report: Report,
+    /// The number of occurrences of each mask.
+    pub counts: Vec<usize>,
+}
+
+impl MaskedCopy {
+    /// Masks a session that has been analysed, and selects the same cluster as its `report`.
+    pub fn new(session: &Session, report: &Report, masks: &Masks) -> Self {
+        let (mut session, counts) = session.masked_copy(masks);
+        let mut masked = session.analyze();
+        masked.select_cluster(report.shown);
+        Self { session, report: masked, counts }
+    }
+
+    /// The index of an incident of the original report in this one. Incidents of equal rank are sorted by name, so they can move.
+    pub fn incident(&self, original: &Report, index: usize, masks: &Masks) -> usize {
+        let headline = original.diagnosis.incidents.get(index).map(|it| masks.apply(&it.headline.en));
+        self.report.diagnosis.incidents.iter().position(|it| headline.as_deref() == Some(it.headline.en.as_str())).unwrap_or(index)
+    }
+}
