@@ -3,10 +3,10 @@
 use crate::diagnose::catalogue_links::{Workloads, is_bare};
 use crate::diagnose::catalogue_titles::title;
 use crate::diagnose::commands::quote_in;
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::{Confidence, Finding, Place, Proof, Severity, Step};
 use crate::diagnose::queries::{self, list_names};
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::join_sentences;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::unexplained::is_over;
 use crate::diagnose::workload;
 use crate::i18n::Phrase;

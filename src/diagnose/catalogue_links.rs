@@ -1,11 +1,11 @@
 //! How findings of the catalogue and of the rules combine: the message of a program explains its state.
 
 use crate::diagnose::catalogue_findings::{MatchedStatement, is_meaning, quotes};
-use crate::diagnose::causal_links::kubeadm_waits;
+use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::queries::pod_status;
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::unexplained::Unexplained;
 use crate::diagnose::workload;
 use crate::i18n::Phrase;

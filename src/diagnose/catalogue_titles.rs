@@ -1,7 +1,7 @@
 //! The titles of findings from the catalogue: what an entry calls it, with the reason that the sentence gives.
 
 use crate::diagnose::catalogue_links::append_reason;
-use crate::diagnose::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::i18n::{Lang, Phrase};
 use crate::meanings::complaint::is_of_people;
 use crate::meanings::{Meaning, PEOPLE};

@@ -4,9 +4,9 @@
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::effect::{is_command, is_mutating};
 use crate::diagnose::finding::{Finding, Place, Step};
-use crate::diagnose::node_service;
-use crate::diagnose::shell::shell_words;
-use crate::diagnose::shell_quote::{quote_name, quote_path, quote_word};
+use crate::diagnose::render::node_service;
+use crate::diagnose::render::shell::shell_words;
+use crate::diagnose::render::shell_quote::{quote_name, quote_path, quote_word};
 use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, is_plain};
 use crate::{order, phrase, text};

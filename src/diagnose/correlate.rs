@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 
 use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::incident::{Effect, Incident};
+use crate::diagnose::render::impact;
 use crate::diagnose::replicas::Replicas;
 use crate::diagnose::rule::Rule;
-use crate::diagnose::{catalogue_links, cluster_wide, impact};
+use crate::diagnose::{catalogue_links, cluster_wide};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;

@@ -1,6 +1,6 @@
 //! Whether a command only reads. Unknown commands count as making changes.
 
-use crate::diagnose::shell::{Role, Word, shell_words};
+use crate::diagnose::render::shell::{Role, Word, shell_words};
 
 /// When a program only reads.
 #[derive(Clone, Copy)]

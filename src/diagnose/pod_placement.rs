@@ -1,6 +1,6 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
-use crate::diagnose::scheduler::is_unscheduled;
+use crate::diagnose::families::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;

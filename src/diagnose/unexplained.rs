@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 
 use crate::diagnose::catalogue_findings::{MatchedStatement, quotes};
+use crate::diagnose::families::log_findings;
+use crate::diagnose::families::termination::RECENT_SECS;
 use crate::diagnose::finding::{Evidence, Finding, Place, Severity, Step};
-use crate::diagnose::innermost_error::innermost;
-use crate::diagnose::log_findings;
 use crate::diagnose::queries::{self};
-use crate::diagnose::termination::RECENT_SECS;
+use crate::diagnose::read::innermost_error::innermost;
 use crate::diagnose::workload::{strip_generated_suffix, workload_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;

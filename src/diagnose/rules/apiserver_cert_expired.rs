@@ -1,10 +1,11 @@
 //! kubectl refuses the certificate of the API server: it has expired or is not valid yet. `kubeadm certs check-expiration` lists those of
 //! the whole control plane, with `<invalid>` as the residual time of expired ones.
 
-use crate::diagnose::node_trouble::{lost_together, ready_changed};
+use crate::diagnose::families::log_findings;
+use crate::diagnose::families::node_trouble::{lost_together, ready_changed};
+use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
-use crate::diagnose::{kubectl_errors, log_findings};
 use crate::model::cluster::MessageClass;
 use crate::model::log_fact::LogFact;
 use crate::time::Stamp;

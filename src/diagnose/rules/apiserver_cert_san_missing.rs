@@ -1,8 +1,8 @@
 //! The API server's certificate does not include the address that kubectl uses.
 
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,8 +1,8 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
 use crate::diagnose::kubectl_errors;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[
         Link { effect: "apiserver-unavailable", because: SAME },
-        Link { effect: "node-all-notready-same-time", because: crate::diagnose::causal_links::nobody_listens },
+        Link { effect: "node-all-notready-same-time", because: crate::diagnose::families::causal_links::nobody_listens },
         Link { effect: "kubelet-api-unreachable", because: SAME },
     ],
     ..Rule::DEFAULT

@@ -1,8 +1,8 @@
 //! A flag of a static pod names a file that is not in its container.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API server exits because a file that a flag names is missing.", "API 服务器因参数所指的文件不存在而退出。"),

@@ -1,6 +1,6 @@
 //! etcd does not answer the API server in time.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 

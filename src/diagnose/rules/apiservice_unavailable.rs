@@ -1,10 +1,10 @@
 //! An aggregated API is not available.
 
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::fields::condition;
 use crate::diagnose::kubectl_errors;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::join_sentences;
 use crate::model::cluster::MessageClass;
 use crate::span::Span;
 
@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
     explains: &[
         Link { effect: "metrics-api-missing-cascade", because: METRICS },
         Link { effect: "namespace-terminating-stuck", because: LEFT },
-        Link { effect: "hpa-unknown-metric", because: crate::diagnose::metrics::link_unread_metrics },
+        Link { effect: "hpa-unknown-metric", because: crate::diagnose::families::metrics::link_unread_metrics },
     ],
     ..Rule::DEFAULT
 };

@@ -1,8 +1,8 @@
 //! A Certificate of cert-manager is not issued, or an ACME check for one fails.
 
+use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{join_sentences, shorten_message};
 use crate::i18n::Text;
 
 pub(super) const RULE: Rule = Rule {

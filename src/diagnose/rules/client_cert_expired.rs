@@ -1,6 +1,6 @@
 //! API servers reject a client whose certificate has expired, often a kubelet.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::time::Stamp;

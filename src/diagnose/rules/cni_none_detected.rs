@@ -1,7 +1,7 @@
 //! Nodes lack a pod network, and the list of all pods shows no network plugin: one cause for all of them.
 
-use crate::diagnose::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::pod_network::is_absent;
+use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
+use crate::diagnose::families::pod_network::is_absent;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 

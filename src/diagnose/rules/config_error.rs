@@ -1,8 +1,8 @@
 //! A container cannot be created from its configuration: a ConfigMap, Secret or key is missing.
 
+use crate::diagnose::families::termination::{newest_event, share_object, shorten_message};
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{newest_event, share_object, shorten_message};
 use crate::diagnose::workload::{Group, groups};
 use crate::span::Seen;
 
@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A container cannot be created from its configuration.", "无法按配置创建容器。"),
     needs: "kubectl get pods",
     check: |cluster| groups(cluster, waiting).iter().map(finding).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!("its new pods cannot be started", "它的新 Pod 无法启动"))],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!("its new pods cannot be started", "它的新 Pod 无法启动"))],
     ..Rule::DEFAULT
 };
 

@@ -1,8 +1,8 @@
 //! A control-plane container exits again and again, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     explains: &[
         Link { effect: "apiserver-down", because: GONE },
         Link { effect: "kubelet-api-unreachable", because: GONE },
-        Link { effect: "kubeadm-failed", because: crate::diagnose::causal_links::kubeadm_waits },
+        Link { effect: "kubeadm-failed", because: crate::diagnose::families::causal_links::kubeadm_waits },
     ],
     ..Rule::DEFAULT
 };

@@ -1,6 +1,6 @@
 //! CoreDNS exits because it forwards queries to itself, as its log says.
 
-use crate::diagnose::dns::{is_server, servers};
+use crate::diagnose::families::dns::{is_server, servers};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;

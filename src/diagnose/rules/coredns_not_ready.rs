@@ -1,7 +1,7 @@
 //! No DNS pod is ready: no pod can resolve a name.
 
-use crate::diagnose::dns::{all_down, is_server, may_miss_it, misses_it, no_nodes};
-use crate::diagnose::pod_network::dns_waits;
+use crate::diagnose::families::dns::{all_down, is_server, may_miss_it, misses_it, no_nodes};
+use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::queries::{pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::products;

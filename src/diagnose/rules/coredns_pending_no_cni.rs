@@ -1,7 +1,7 @@
 //! DNS cannot start, and the list of all pods shows no network plugin.
 
-use crate::diagnose::dns::all_down;
-use crate::diagnose::pod_network::dns_waits;
+use crate::diagnose::families::dns::all_down;
+use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
@@ -11,8 +11,8 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -A",
     check,
     explains: &[
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::dns::is_server },
-        Link { effect: "sched-no-event", because: crate::diagnose::dns::is_server },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::dns::is_server },
+        Link { effect: "sched-no-event", because: crate::diagnose::families::dns::is_server },
     ],
     ..Rule::DEFAULT
 };

@@ -1,15 +1,15 @@
 //! A container exits again and again.
 
-use crate::diagnose::container_start::{explain_start_error, start_error};
-use crate::diagnose::jobs::{is_job_finished, job_family};
-use crate::diagnose::log_findings::worst_line;
-use crate::diagnose::queries::{pod_reason, pod_status};
-use crate::diagnose::refused_pods::between;
-use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::{
+use crate::diagnose::families::container_start::{explain_start_error, start_error};
+use crate::diagnose::families::jobs::{is_job_finished, job_family};
+use crate::diagnose::families::log_findings::worst_line;
+use crate::diagnose::families::refused_pods::between;
+use crate::diagnose::families::termination::{
     RECENT_SECS, ended_ago, exit_code_meaning, fix_for_log, join_sentences, out_of_memory, share_object, shorten_message,
 };
+use crate::diagnose::queries::{pod_reason, pod_status};
+use crate::diagnose::render::shell_quote::quote_word;
+use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by, replica_set};
 use crate::i18n::thousands;
 use crate::model::component::Role;
@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A container exits again and again, or exited with an error.", "容器反复退出，或出错退出。"),
     needs: "kubectl get pods",
     check,
-    explains: crate::diagnose::causal_links::of_pods![
+    explains: crate::diagnose::families::causal_links::of_pods![
         "coredns-not-ready" because network_agent,
         "deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!("its new pods do not stay up", "它的新 Pod 无法持续运行")),
     ],

@@ -1,7 +1,7 @@
 //! A `CronJob` does not start its Jobs.
 
+use crate::diagnose::families::termination::{join_sentences, newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{join_sentences, newest_event, shorten_message};
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,13 +1,13 @@
 //! The CSI driver of a volume is not registered with the kubelet of the pod's node.
 
+use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::volume_mounts::{MountProblem, Trouble, mount_problems};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("The driver of a volume is not registered on the pod's node.", "Pod 所在节点没有注册卷的 CSI 驱动。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| mount_problems(cluster, MountProblem::NoDriver).iter().map(finding).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

@@ -1,11 +1,11 @@
 //! A rollout is stuck: the Deployment exceeded its progress deadline.
 
+use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
+use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::{condition, field_text};
-use crate::diagnose::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::queries::{on_lost_node, pod_line, pod_status};
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::{join_sentences, shorten_message};
 use crate::diagnose::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
 pub(super) const RULE: Rule = Rule {

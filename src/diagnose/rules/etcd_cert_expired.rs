@@ -1,6 +1,6 @@
 //! etcd, or a client or peer of it, rejects a certificate.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,8 +1,8 @@
 //! An etcd pod is not ready.
 
+use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
-use crate::diagnose::{log_findings, static_pod};
 use crate::model::component::Role;
 use crate::model::topology::Quorum;
 
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -n kube-system",
     check,
     explains: &[
-        Link { effect: "readiness-failing", because: crate::diagnose::causal_links::same_pods },
+        Link { effect: "readiness-failing", because: crate::diagnose::families::causal_links::same_pods },
         Link { effect: "etcd-quorum-lost", because: COUNTED },
         Link { effect: "etcd-quorum-at-risk", because: COUNTED },
         Link { effect: "apiserver-crashloop", because: LOCAL },

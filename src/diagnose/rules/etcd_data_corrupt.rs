@@ -1,6 +1,6 @@
 //! The data of an etcd member is damaged.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! An etcd member cannot join: it starts as one of another cluster, or as a new one.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

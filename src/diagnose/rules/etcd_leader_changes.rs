@@ -1,6 +1,6 @@
 //! etcd changes its leader again and again.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! The database of etcd has reached its quota: etcd refuses writes.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

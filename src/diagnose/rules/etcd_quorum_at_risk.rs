@@ -1,6 +1,6 @@
 //! Members are down and the others are just a majority: one more loss stops writes.
 
-use crate::diagnose::etcd_members::members;
+use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::rule::prelude::*;
 use crate::model::topology::Quorum;
 

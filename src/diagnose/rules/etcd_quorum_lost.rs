@@ -1,6 +1,6 @@
 //! Fewer members than a majority are alive: etcd cannot write.
 
-use crate::diagnose::etcd_members::members;
+use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::rule::prelude::*;
 use crate::model::topology::Quorum;
 
@@ -23,8 +23,8 @@ pub(super) const RULE: Rule = Rule {
             effect: "leader-election-churn",
             because: |_, _, _| Some(phrase!("no lease can be renewed while etcd cannot write", "etcd 无法写入时，任何租约都无法续期")),
         },
-        Link { effect: "node-all-notready-same-time", because: crate::diagnose::causal_links::nothing_stored },
-        Link { effect: "readyz-check-failed", because: crate::diagnose::causal_links::check_of_etcd },
+        Link { effect: "node-all-notready-same-time", because: crate::diagnose::families::causal_links::nothing_stored },
+        Link { effect: "readyz-check-failed", because: crate::diagnose::families::causal_links::check_of_etcd },
     ],
     ..Rule::DEFAULT
 };

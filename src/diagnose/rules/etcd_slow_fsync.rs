@@ -1,6 +1,6 @@
 //! etcd logs that its disk or its answers are too slow.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

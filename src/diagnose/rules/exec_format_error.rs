@@ -1,9 +1,9 @@
 //! A program was built for another CPU than that of its node.
 
-use crate::diagnose::log_findings::is_from_pod;
+use crate::diagnose::families::log_findings::is_from_pod;
+use crate::diagnose::families::termination::{join_sentences, share_object};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{join_sentences, share_object};
 use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::span::Span;
 
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A program cannot run on its node's CPU (exec format error).", "程序无法在该节点的 CPU 上运行（exec format error）。"),
     needs: "kubectl logs … --previous; kubectl describe pod …",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["crashloop" because CPU, "deploy-rollout-stuck" because CPU],
+    explains: crate::diagnose::families::causal_links::of_pods!["crashloop" because CPU, "deploy-rollout-stuck" because CPU],
     ..Rule::DEFAULT
 };
 

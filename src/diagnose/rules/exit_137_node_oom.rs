@@ -1,8 +1,8 @@
 //! A container was killed because its node ran out of memory.
 
+use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, newest_event, out_of_memory, share_object};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{RECENT_SECS, ended_ago, newest_event, out_of_memory, share_object};
 use crate::model::pod::Container;
 use crate::span::Span;
 

@@ -1,15 +1,15 @@
 //! A container was killed because it ran out of memory.
 
+use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, out_of_memory, share_object};
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{RECENT_SECS, ended_ago, failing, out_of_memory, share_object};
 use crate::diagnose::workload::{Group, any_status, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A container ran out of memory (OOMKilled).", "容器因内存不足被终止（OOMKilled）。"),
     needs: "kubectl describe pod …",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["crashloop" because SAME, "liveness-failing" because SAME, "readiness-failing" because SAME, "restarts-recent" because SAME, "deploy-rollout-stuck" because SAME],
+    explains: crate::diagnose::families::causal_links::of_pods!["crashloop" because SAME, "liveness-failing" because SAME, "readiness-failing" because SAME, "restarts-recent" because SAME, "deploy-rollout-stuck" because SAME],
     ..Rule::DEFAULT
 };
 

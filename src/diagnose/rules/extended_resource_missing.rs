@@ -1,14 +1,14 @@
 //! A pod requests an extended resource, such as a GPU, that no node offers.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, check};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
+use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::{Reason, RefusalReason};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod requests a device that no node offers.", "Pod 请求的设备没有任何节点提供。"),
     needs: "kubectl describe pod …, kubectl describe nodes",
     check: |cluster| check(cluster, Verdict::NotOffered, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,6 @@
 //! A pod needs a host port that is in use on every node where it could run.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, check};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;

@@ -1,6 +1,6 @@
 //! A Windows image in a pod that selects no Windows node.
 
-use crate::diagnose::image_pull::image_to_pull;
+use crate::diagnose::families::image_pull::image_to_pull;
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};

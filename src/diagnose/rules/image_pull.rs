@@ -1,16 +1,16 @@
 //! An image cannot be pulled.
 
-use crate::diagnose::image_pull::{image_to_pull, pull_error};
+use crate::diagnose::families::image_pull::{image_to_pull, pull_error};
+use crate::diagnose::families::termination::share_object;
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::share_object;
 use crate::diagnose::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("An image cannot be pulled.", "镜像拉取失败。"),
     needs: "kubectl get pods",
     check: |cluster| groups_by(cluster.noteworthy_pods().filter(waiting).collect(), alike).iter().map(finding).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!(
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!(
         "its new pods cannot get their image",
         "它的新 Pod 拉取不到镜像"))],
     ..Rule::DEFAULT

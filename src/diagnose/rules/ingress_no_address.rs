@@ -1,8 +1,8 @@
 //! An Ingress has no address: no controller serves it, or its controller fails.
 
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
-use crate::diagnose::termination::shorten_message;
 use crate::model::component::Role;
 use crate::model::event::Event;
 

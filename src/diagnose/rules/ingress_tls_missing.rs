@@ -1,7 +1,7 @@
 //! An Ingress names a Secret for TLS that does not exist.
 
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::span::Span;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,8 +1,8 @@
 //! A pod waits for an init container that does not finish.
 
-use crate::diagnose::init_wait::{awaited_service, init_progress, running_init_container};
+use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
+use crate::diagnose::families::termination::share_object;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::share_object;
 use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::pod::Container;
 use crate::span::Seen;
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A pod has long been waiting for an init container.", "Pod 长时间等待 Init 容器。"),
     needs: "kubectl get pods",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!(
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because |_, cause, effect| share_object(cause, effect).then(|| phrase!(
         "its new pods are stuck in an init container",
         "它的新 Pod 停在 Init 容器"))],
     ..Rule::DEFAULT

@@ -1,6 +1,6 @@
 //! A Job has failed and is not retried.
 
-use crate::diagnose::jobs::{is_complete, job_failure, scheduled_run};
+use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;

@@ -1,7 +1,7 @@
 //! A kube-controller-manager pod is not ready.
 
+use crate::diagnose::families::static_pod;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::static_pod;
 use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
@@ -9,9 +9,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -n kube-system",
     check,
     explains: &[
-        Link { effect: "readiness-failing", because: crate::diagnose::causal_links::same_pods },
-        Link { effect: "workload-unavailable", because: crate::diagnose::causal_links::nobody_controls },
-        Link { effect: "svc-no-endpoints", because: crate::diagnose::causal_links::nobody_controls },
+        Link { effect: "readiness-failing", because: crate::diagnose::families::causal_links::same_pods },
+        Link { effect: "workload-unavailable", because: crate::diagnose::families::causal_links::nobody_controls },
+        Link { effect: "svc-no-endpoints", because: crate::diagnose::families::causal_links::nobody_controls },
     ],
     ..Rule::DEFAULT
 };

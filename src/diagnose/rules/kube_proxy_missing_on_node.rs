@@ -1,6 +1,6 @@
 //! A node has no kube-proxy, while others do.
 
-use crate::diagnose::per_node::missing_agents;
+use crate::diagnose::families::per_node::missing_agents;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

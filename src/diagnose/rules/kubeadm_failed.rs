@@ -1,7 +1,7 @@
 //! kubeadm stopped: a preflight check failed, the token has expired, or the control plane does not start.
 //! Source: kubernetes/kubernetes, `cmd/kubeadm/app/preflight/checks.go`, `cmd/kubeadm/app/discovery/token`.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 

@@ -1,8 +1,8 @@
 //! kubectl is not set up on this machine: it has no kubeconfig, cannot use it, or a proxy fails.
 
 use crate::diagnose::kubectl_errors;
+use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_path;
 use crate::model::cluster::MessageClass;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::queries::{member_of, pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;

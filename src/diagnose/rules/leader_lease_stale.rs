@@ -11,9 +11,9 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[
         Link { effect: "scheduler-down-symptoms", because: WAITS },
-        Link { effect: "sched-no-event", because: crate::diagnose::causal_links::nobody_schedules },
-        Link { effect: "workload-unavailable", because: crate::diagnose::causal_links::nobody_controls },
-        Link { effect: "svc-no-endpoints", because: crate::diagnose::causal_links::nobody_controls },
+        Link { effect: "sched-no-event", because: crate::diagnose::families::causal_links::nobody_schedules },
+        Link { effect: "workload-unavailable", because: crate::diagnose::families::causal_links::nobody_controls },
+        Link { effect: "svc-no-endpoints", because: crate::diagnose::families::causal_links::nobody_controls },
     ],
     ..Rule::DEFAULT
 };

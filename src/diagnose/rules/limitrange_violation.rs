@@ -1,13 +1,13 @@
 //! A `LimitRange` rejects pods whose requests or limits are outside its bounds.
 
-use crate::diagnose::refused_pods::{Refused, between, refused};
+use crate::diagnose::families::refused_pods::{Refused, between, refused};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A LimitRange rejects the pods of a workload.", "LimitRange 拒绝了工作负载的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &[" usage per ", "limit to request ratio per"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::rollout }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
     ..Rule::DEFAULT
 };
 

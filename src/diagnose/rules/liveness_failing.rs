@@ -1,9 +1,9 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
-use crate::diagnose::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
+use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
+use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, join_sentences, newest_event, out_of_memory, share_object};
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{RECENT_SECS, ended_ago, failing, join_sentences, newest_event, out_of_memory, share_object};
 use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::event::Event;
 use crate::model::pod::Container;

@@ -1,6 +1,6 @@
 //! A program's log says "connection refused", and the Service that it calls has no ready pod.
 
-use crate::diagnose::log_findings::{current_facts, is_about, log_note, log_object};
+use crate::diagnose::families::log_findings::{current_facts, is_about, log_note, log_object};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{matches, pods_beside, selector};

@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("The metrics API does not answer: kubectl top and HPAs fail.", "指标 API 没有应答：kubectl top 和 HPA 无法工作。"),
     needs: "kubectl top",
     check,
-    explains: &[Link { effect: "hpa-unknown-metric", because: crate::diagnose::metrics::link_unread_metrics }],
+    explains: &[Link { effect: "hpa-unknown-metric", because: crate::diagnose::families::metrics::link_unread_metrics }],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,6 @@
 //! metrics-server rejects the certificates of the kubelets.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     explains: &[
         Link { effect: "apiservice-unavailable", because: SCRAPES },
         Link { effect: "metrics-api-missing-cascade", because: SCRAPES },
-        Link { effect: "hpa-unknown-metric", because: crate::diagnose::metrics::link_unread_metrics },
+        Link { effect: "hpa-unknown-metric", because: crate::diagnose::families::metrics::link_unread_metrics },
     ],
     ..Rule::DEFAULT
 };

@@ -1,13 +1,13 @@
 //! A pod mounts a ConfigMap or Secret that does not exist.
 
+use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, missing_object, mount_problems};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::volume_mounts::{MountProblem, Trouble, missing_object, mount_problems};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod mounts a ConfigMap or Secret that does not exist.", "Pod 挂载的 ConfigMap 或 Secret 不存在。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| mount_problems(cluster, MountProblem::Missing).iter().map(|it| finding(cluster, it)).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

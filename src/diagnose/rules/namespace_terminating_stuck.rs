@@ -1,8 +1,8 @@
 //! The deletion of a namespace does not finish.
 
+use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{join_sentences, shorten_message};
 use crate::time::Stamp;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! A `NetworkPolicy` does not allow pods to reach port 53, and names do not resolve.
 
-use crate::diagnose::log_findings::current_facts;
+use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Seen;
 

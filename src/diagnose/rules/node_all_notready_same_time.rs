@@ -1,6 +1,6 @@
 //! Most nodes stopped reporting at the same time: the cause is something they share, not each node.
 
-use crate::diagnose::node_trouble::{lost_together, node_trouble};
+use crate::diagnose::families::node_trouble::{lost_together, node_trouble};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
@@ -9,10 +9,10 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("Most nodes stopped reporting at the same time.", "多数节点同时失联。"),
     needs: "kubectl describe nodes",
     check,
-    explains: crate::diagnose::causal_links::of_nodes![
+    explains: crate::diagnose::families::causal_links::of_nodes![
         "etcd-quorum-at-risk" because SILENT,
         "etcd-quorum-lost" because SILENT,
-        "pod-terminating-node-lost" because crate::diagnose::causal_links::ends_there,
+        "pod-terminating-node-lost" because crate::diagnose::families::causal_links::ends_there,
     ],
     story,
     ..Rule::DEFAULT

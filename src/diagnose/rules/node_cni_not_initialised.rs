@@ -1,6 +1,6 @@
 //! A node is not Ready because it has no pod network, with the network agent that fails there.
 
-use crate::diagnose::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble, nodes_from_logs};
+use crate::diagnose::families::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble, nodes_from_logs};
 use crate::diagnose::queries::{pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A node is not Ready because it has no pod network.", "节点没有 Pod 网络，因此未就绪。"),
     needs: "kubectl describe nodes; kubectl get pods -A -o wide; journalctl -u kubelet",
     check,
-    explains: crate::diagnose::causal_links::of_nodes![
+    explains: crate::diagnose::families::causal_links::of_nodes![
         "crashloop" because agent,
         "image-pull" because agent,
         "config-error" because agent,
@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
         "coredns-not-ready" because no_place,
         "etcd-quorum-at-risk" because counted,
         "etcd-quorum-lost" because counted,
-        "sched-untolerated-taint" because crate::diagnose::pending::node_taint,
+        "sched-untolerated-taint" because crate::diagnose::families::pending::node_taint,
     ],
     ..Rule::DEFAULT
 };
@@ -49,7 +49,7 @@ fn on_the_node(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<P
 }
 
 fn counted(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    crate::diagnose::causal_links::etcd_member(cluster, cause, effect)?;
+    crate::diagnose::families::causal_links::etcd_member(cluster, cause, effect)?;
     Some(phrase!(
         "its member counts as lost because the node is not Ready; but etcd uses the host network and may still run",
         "节点未就绪，其成员因此被视为失效；但 etcd 使用主机网络，可能仍在运行"

@@ -9,8 +9,8 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get nodes",
     check,
     explains: &[
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::causal_links::cordoned },
-        Link { effect: "sched-insufficient", because: crate::diagnose::causal_links::cordoned },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::cordoned },
+        Link { effect: "sched-insufficient", because: crate::diagnose::families::causal_links::cordoned },
     ],
     ..Rule::DEFAULT
 };

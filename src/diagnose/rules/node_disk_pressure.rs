@@ -1,6 +1,6 @@
 //! A node is short of disk space, by its condition or its kubelet's log.
 
-use crate::diagnose::pressure::{Words, check};
+use crate::diagnose::families::pressure::{Words, check};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
@@ -8,10 +8,10 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe nodes",
     check: |cluster| check(cluster, "node-disk-pressure", "DiskPressure", &WORDS),
     explains: &[
-        Link { effect: "pod-evicted", because: crate::diagnose::causal_links::evicts },
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::causal_links::pressure_taint },
-        Link { effect: "etcd-crashloop", because: crate::diagnose::causal_links::disk_of_etcd },
-        Link { effect: "image-pull", because: crate::diagnose::causal_links::full_disk },
+        Link { effect: "pod-evicted", because: crate::diagnose::families::causal_links::evicts },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::pressure_taint },
+        Link { effect: "etcd-crashloop", because: crate::diagnose::families::causal_links::disk_of_etcd },
+        Link { effect: "image-pull", because: crate::diagnose::families::causal_links::full_disk },
     ],
     ..Rule::DEFAULT
 };

@@ -1,6 +1,6 @@
 //! A node evicted pods of several workloads at once, and the text does not show which resource is short.
 
-use crate::diagnose::evictions::{Wave, waves};
+use crate::diagnose::families::evictions::{Wave, waves};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 

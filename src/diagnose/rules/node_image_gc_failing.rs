@@ -1,8 +1,8 @@
 //! A node cannot free disk space by removing images; disk pressure comes next.
 
-use crate::diagnose::log_findings::is_about;
+use crate::diagnose::families::log_findings::is_about;
+use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{newest_event, shorten_message};
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {

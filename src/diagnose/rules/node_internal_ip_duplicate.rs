@@ -1,6 +1,6 @@
 //! Two nodes have the same address.
 
-use crate::diagnose::duplicate_values::{DuplicateValue, addresses, duplicate_values};
+use crate::diagnose::families::duplicate_values::{DuplicateValue, addresses, duplicate_values};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

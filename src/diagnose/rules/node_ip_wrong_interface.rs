@@ -1,6 +1,6 @@
 //! A node registered with the address of the NAT interface of `VirtualBox`, which is the same in every virtual machine.
 
-use crate::diagnose::duplicate_values::addresses;
+use crate::diagnose::families::duplicate_values::addresses;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 

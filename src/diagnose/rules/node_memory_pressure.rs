@@ -1,6 +1,6 @@
 //! A node is short of memory, by its condition or its kubelet's log.
 
-use crate::diagnose::pressure::{Words, check};
+use crate::diagnose::families::pressure::{Words, check};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
@@ -8,9 +8,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe nodes",
     check: |cluster| check(cluster, "node-memory-pressure", "MemoryPressure", &WORDS),
     explains: &[
-        Link { effect: "pod-evicted", because: crate::diagnose::causal_links::evicts },
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::causal_links::pressure_taint },
-        Link { effect: "exit-137-node-oom", because: crate::diagnose::causal_links::same_node },
+        Link { effect: "pod-evicted", because: crate::diagnose::families::causal_links::evicts },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::pressure_taint },
+        Link { effect: "exit-137-node-oom", because: crate::diagnose::families::causal_links::same_node },
     ],
     ..Rule::DEFAULT
 };

@@ -1,22 +1,22 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
-use crate::diagnose::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::pending::node_taint;
+use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
+use crate::diagnose::families::pending::node_taint;
+use crate::diagnose::families::volume_mounts::held_there;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::volume_mounts::held_there;
 use crate::model::node::Node;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node is not Ready.", "节点未就绪。"),
     needs: "kubectl get nodes",
     check,
-    explains: crate::diagnose::causal_links::of_nodes![
-        "etcd-quorum-at-risk" because crate::diagnose::causal_links::etcd_member,
-        "etcd-quorum-lost" because crate::diagnose::causal_links::etcd_member,
+    explains: crate::diagnose::families::causal_links::of_nodes![
+        "etcd-quorum-at-risk" because crate::diagnose::families::causal_links::etcd_member,
+        "etcd-quorum-lost" because crate::diagnose::families::causal_links::etcd_member,
         "sched-untolerated-taint" because node_taint,
         "volume-multi-attach" because held_there,
-        "pod-terminating-node-lost" because crate::diagnose::causal_links::ends_there,
+        "pod-terminating-node-lost" because crate::diagnose::families::causal_links::ends_there,
     ],
     ..Rule::DEFAULT
 };

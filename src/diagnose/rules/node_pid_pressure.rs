@@ -1,6 +1,6 @@
 //! A node is short of process IDs, by its condition or its kubelet's log.
 
-use crate::diagnose::pressure::{Words, check};
+use crate::diagnose::families::pressure::{Words, check};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
@@ -8,8 +8,8 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe nodes",
     check: |cluster| check(cluster, "node-pid-pressure", "PIDPressure", &WORDS),
     explains: &[
-        Link { effect: "pod-evicted", because: crate::diagnose::causal_links::evicts },
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::causal_links::pressure_taint },
+        Link { effect: "pod-evicted", because: crate::diagnose::families::causal_links::evicts },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::pressure_taint },
     ],
     ..Rule::DEFAULT
 };

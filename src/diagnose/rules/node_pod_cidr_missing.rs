@@ -1,7 +1,7 @@
 //! A node has no pod CIDR, and the network plugin needs one.
 
+use crate::diagnose::families::node_trouble::failing_agent;
 use crate::diagnose::kubectl_errors::on_control_plane;
-use crate::diagnose::node_trouble::failing_agent;
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;

@@ -1,6 +1,6 @@
 //! Two nodes have the same pod CIDR.
 
-use crate::diagnose::duplicate_values::{DuplicateValue, duplicate_values};
+use crate::diagnose::families::duplicate_values::{DuplicateValue, duplicate_values};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! A node is not Ready because its container runtime does not answer the kubelet.
 
-use crate::diagnose::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
+use crate::diagnose::families::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::span::Span;
@@ -9,9 +9,9 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A node's container runtime does not answer its kubelet.", "节点的容器运行时没有响应 kubelet。"),
     needs: "kubectl describe nodes; journalctl -u kubelet",
     check,
-    explains: crate::diagnose::causal_links::of_nodes![
-        "etcd-quorum-at-risk" because crate::diagnose::causal_links::etcd_member,
-        "etcd-quorum-lost" because crate::diagnose::causal_links::etcd_member,
+    explains: crate::diagnose::families::causal_links::of_nodes![
+        "etcd-quorum-at-risk" because crate::diagnose::families::causal_links::etcd_member,
+        "etcd-quorum-lost" because crate::diagnose::families::causal_links::etcd_member,
     ],
     ..Rule::DEFAULT
 };

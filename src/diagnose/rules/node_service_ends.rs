@@ -1,8 +1,8 @@
 //! The kubelet, the container runtime or k3s of a node keeps exiting; its last error says why.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
+use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::service_log::{OF_SERVICE, is_up};
 use crate::model::log_fact::{Level, LogFact};
 
 pub(super) const RULE: Rule = Rule {

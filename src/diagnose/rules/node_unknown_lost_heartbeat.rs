@@ -1,6 +1,6 @@
 //! A node's kubelet has stopped reporting: the condition Ready is Unknown.
 
-use crate::diagnose::node_trouble::{Trouble, lost_together, node_trouble};
+use crate::diagnose::families::node_trouble::{Trouble, lost_together, node_trouble};
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
@@ -10,12 +10,12 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A node's kubelet has stopped reporting.", "节点的 kubelet 已停止上报状态。"),
     needs: "kubectl describe nodes",
     check,
-    explains: crate::diagnose::causal_links::of_nodes![
-        "etcd-quorum-at-risk" because crate::diagnose::causal_links::etcd_member,
-        "etcd-quorum-lost" because crate::diagnose::causal_links::etcd_member,
-        "sched-untolerated-taint" because crate::diagnose::pending::node_taint,
-        "volume-multi-attach" because crate::diagnose::volume_mounts::held_there,
-        "pod-terminating-node-lost" because crate::diagnose::causal_links::ends_there,
+    explains: crate::diagnose::families::causal_links::of_nodes![
+        "etcd-quorum-at-risk" because crate::diagnose::families::causal_links::etcd_member,
+        "etcd-quorum-lost" because crate::diagnose::families::causal_links::etcd_member,
+        "sched-untolerated-taint" because crate::diagnose::families::pending::node_taint,
+        "volume-multi-attach" because crate::diagnose::families::volume_mounts::held_there,
+        "pod-terminating-node-lost" because crate::diagnose::families::causal_links::ends_there,
     ],
     story,
     ..Rule::DEFAULT

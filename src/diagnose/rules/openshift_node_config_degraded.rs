@@ -10,8 +10,8 @@ pub(super) const RULE: Rule = Rule {
     explains: &[
         Link { effect: "openshift-operator-degraded", because: OPERATOR },
         Link { effect: "node-cordoned", because: CORDON },
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::causal_links::cordoned },
-        Link { effect: "sched-insufficient", because: crate::diagnose::causal_links::cordoned },
+        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::cordoned },
+        Link { effect: "sched-insufficient", because: crate::diagnose::families::causal_links::cordoned },
     ],
     ..Rule::DEFAULT
 };

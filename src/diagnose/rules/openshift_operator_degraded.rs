@@ -1,8 +1,8 @@
 //! An operator or a machine config pool of `OpenShift` reports that it is unavailable or degraded.
 
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::shorten_message;
 use crate::span::Span;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,8 +1,8 @@
 //! A `PodDisruptionBudget` allows no disruption, so a drain cannot finish.
 
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::storage_field;
-use crate::diagnose::termination::join_sentences;
 use crate::model::cluster::KubectlMessage;
 
 pub(super) const RULE: Rule = Rule {

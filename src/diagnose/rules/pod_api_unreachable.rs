@@ -1,8 +1,8 @@
 //! A program in a pod cannot reach the API server through Service `kubernetes`.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
+use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::service_log::same_pod;
 use crate::diagnose::workload::workload_of;
 use crate::model::log_fact::LogFact;
 

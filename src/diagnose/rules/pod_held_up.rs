@@ -1,8 +1,8 @@
 //! A pod is stuck in a state that is neither running nor finished, and nothing else in the text explains it.
 
+use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{join_sentences, shorten_message};
 use crate::diagnose::workload::{Group, groups_by, youngest_sibling};
 use crate::i18n::Text;
 use crate::model::component::Role;
@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     check: |cluster| {
         groups_by(cluster.noteworthy_pods().filter(|pod| held_up(cluster, pod)).collect(), pod_status).iter().filter_map(finding).collect()
     },
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A pod's sandbox cannot be created.", "无法创建 Pod 的沙箱。"),
     needs: "kubectl describe pod …, kubectl get events",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

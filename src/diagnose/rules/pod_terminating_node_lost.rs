@@ -1,10 +1,10 @@
 //! Pods stay Terminating because their node does not report.
 
+use crate::diagnose::families::node_trouble::out_of_service;
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::node_trouble::out_of_service;
 use crate::diagnose::queries::{on_lost_node, pod_names, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
 use crate::diagnose::workload::status_line;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,6 +1,6 @@
 //! The API server rejects requests because there are too many.
 
-use crate::diagnose::log_findings;
+use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 

@@ -1,9 +1,9 @@
 //! A claim waits for a volume, and no event explains it: its class binds at once, or it names one volume.
 
+use crate::diagnose::families::termination::shorten_message;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::diagnose::storage::{pending_claims, pending_event, same_claim, state_line, storage_class, storage_field, volume_status};
-use crate::diagnose::termination::shorten_message;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim waits for its volume, and no event says why.", "PVC 一直在等待卷，而没有事件说明原因。"),
@@ -92,7 +92,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             }
         };
         title = phrase!("PVC {name} waits for volume {wanted} only", "PVC {name} 只等待卷 {wanted}", name = name, wanted = wanted);
-        why = crate::diagnose::termination::join_sentences(
+        why = crate::diagnose::families::termination::join_sentences(
             &phrase!(
                 "A claim that names a volume binds to no other, and class, size and access modes must match too.",
                 "指定了卷名的 PVC 只能绑定到该卷，且存储类、容量和访问模式也必须匹配。"

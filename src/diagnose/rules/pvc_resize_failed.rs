@@ -1,8 +1,8 @@
 //! The volume of a claim cannot be enlarged.
 
+use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{newest_event, shorten_message};
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,7 +1,7 @@
 //! Claims of several workloads wait for volumes of one class, and no event says why: what they share is the provisioner.
 
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 use crate::order::{self, Map};
 

@@ -1,6 +1,6 @@
 //! A pod cannot be scheduled because its claim has no volume, or does not exist.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, pending_by_verdict};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdict};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{claims_of, pending_claims};
 
@@ -8,7 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A pod waits for a claim that has no volume.", "Pod 在等待尚未绑定卷的 PVC。"),
     needs: "kubectl describe pod …, kubectl get pvc",
     check: |cluster| pending_by_verdict(cluster, Verdict::Claim).iter().map(|it| finding(cluster, it)).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 
@@ -42,7 +42,7 @@ fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
         },
         next: vec![kubectl(format!("kubectl describe pvc{scope} {name}"), phrase!("why the claim waits", "PVC 为何在等待"))],
     };
-    let mut finding = crate::diagnose::pending::finding(cluster, stuck, words);
+    let mut finding = crate::diagnose::families::pending::finding(cluster, stuck, words);
     if let Some(name) = claim {
         let pod = std::mem::replace(
             &mut finding.subject,

@@ -1,15 +1,15 @@
 //! A `ResourceQuota` refuses pods that a controller wants to create.
 
-use crate::diagnose::refused_pods::{Refused, between, refused};
+use crate::diagnose::families::refused_pods::{Refused, between, refused};
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::model::quantity::milli;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is used up, so new pods are refused.", "配额已用尽，无法创建新的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &["exceeded quota"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::rollout }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
     ..Rule::DEFAULT
 };
 

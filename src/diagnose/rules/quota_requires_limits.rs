@@ -1,14 +1,14 @@
 //! A `ResourceQuota` counts requests or limits, so pods that set none are refused.
 
-use crate::diagnose::refused_pods::{Refused, between, refused};
+use crate::diagnose::families::refused_pods::{Refused, between, refused};
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota requires requests or limits that the pods do not set.", "配额要求 Pod 设置请求或限制，而 Pod 没有设置。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &["must specify"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::rollout }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
     ..Rule::DEFAULT
 };
 

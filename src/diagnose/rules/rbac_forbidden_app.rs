@@ -1,10 +1,10 @@
 //! The log of a program says that its service account lacks a right; the line holds all that a Role for it needs.
 
-use crate::diagnose::log_findings::{current_facts, log_note, log_object};
-use crate::diagnose::rbac_grant::{Right, UserKind, by_right, no_master_key};
+use crate::diagnose::families::log_findings::{current_facts, log_note, log_object};
+use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
+use crate::diagnose::families::termination::share_object;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::share_object;
 use crate::model::log_fact::LogFact;
 
 pub(super) const RULE: Rule = Rule {
@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
         Link { effect: "crashloop", because: LACKS },
         Link { effect: "running-not-ready", because: LACKS },
         Link { effect: "readiness-failing", because: LACKS },
-        Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::rollout },
+        Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout },
     ],
     ..Rule::DEFAULT
 };

@@ -1,9 +1,9 @@
 //! An event reports that a readiness probe failed.
 
-use crate::diagnose::probes::{explain_probe_answer, failed_probe};
+use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
 use crate::diagnose::workload::{Group, groups_by};
 
 pub(super) const RULE: Rule = Rule {

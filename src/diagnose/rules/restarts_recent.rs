@@ -1,8 +1,8 @@
 //! Pods are ready now, but keep restarting.
 
+use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, exit_code_meaning, out_of_memory};
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{RECENT_SECS, ended_ago, exit_code_meaning, out_of_memory};
 use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
 use crate::model::pod::Container;
 use crate::order;

@@ -1,9 +1,9 @@
 //! The API server refuses the pods of a controller, and neither a quota nor a limit range is the reason.
 
 use crate::diagnose::fields::condition;
-use crate::diagnose::refused_pods::{Refused, refused, workload};
+use crate::diagnose::families::refused_pods::{Refused, refused, workload};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::shorten_message;
+use crate::diagnose::families::termination::shorten_message;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!(

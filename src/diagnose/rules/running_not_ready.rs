@@ -1,10 +1,10 @@
 //! A pod runs but is not ready long after its start, and nothing in the text explains it.
 
-use crate::diagnose::dns::all_down;
-use crate::diagnose::probes::failed_probe;
+use crate::diagnose::families::dns::all_down;
+use crate::diagnose::families::probes::failed_probe;
+use crate::diagnose::families::termination::share_object;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::share_object;
 use crate::diagnose::workload::{Group, groups};
 
 pub(super) const RULE: Rule = Rule {

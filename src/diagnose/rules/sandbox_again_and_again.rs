@@ -1,9 +1,9 @@
 //! The sandboxes of a node's pods are recreated again and again although their programs do not fail: runtime and kubelet use different
 //! cgroup drivers.
 
+use crate::diagnose::families::termination::{RECENT_SECS, ended_ago};
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::{RECENT_SECS, ended_ago};
 use crate::diagnose::workload::workload_of;
 use crate::model::event::Event;
 use crate::order::{self, Map};

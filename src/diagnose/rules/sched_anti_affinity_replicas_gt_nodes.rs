@@ -1,6 +1,6 @@
 //! Required anti-affinity: each replica needs a node of its own, and there are more replicas than nodes.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 
@@ -8,7 +8,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("Required anti-affinity leaves no node for a pod.", "强制的 Pod 反亲和性使 Pod 没有可用节点。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| check(cluster, Verdict::Apart, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,17 +1,17 @@
 //! The nodes that a pod may use have too little of a resource left, or too many pods.
 
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts, in_chinese};
+use crate::diagnose::families::scheduler::{Reason, RefusalReason};
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts, in_chinese};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::{Reason, RefusalReason};
-use crate::diagnose::termination::join_sentences;
 use crate::model::quantity::format_quantity;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("The nodes have too little room for a pod.", "节点的剩余资源容不下 Pod。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| check(cluster, Verdict::Insufficient, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,6 +1,6 @@
 //! Pods have been Pending for minutes, and no event or condition in the text says why.
 
-use crate::diagnose::pending::pending_groups;
+use crate::diagnose::families::pending::pending_groups;
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage;
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A pod waits for a node, and the text does not say why.", "Pod 在等待节点，而文本没有说明原因。"),
     needs: "kubectl get pods",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because no_node_at_all],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because no_node_at_all],
     ..Rule::DEFAULT
 };
 
@@ -41,7 +41,7 @@ fn no_nodes(cluster: &Cluster) -> Option<&Listing> {
 
 /// Without any node, DNS cannot run either.
 fn no_node_at_all(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    no_nodes(cluster).and_then(|_| crate::diagnose::causal_links::dns_pods(cluster, cause, effect))
+    no_nodes(cluster).and_then(|_| crate::diagnose::families::causal_links::dns_pods(cluster, cause, effect))
 }
 
 /// If this many workloads have waiting pods, the finding is about the cluster.

@@ -1,15 +1,15 @@
 //! No node has the labels that a pod's node selector or required node affinity asks for.
 
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::node_fit::{affinity, selected, selector};
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::RefusalReason;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("No node has the labels that a pod asks for.", "没有节点带有 Pod 要求的标签。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| check(cluster, Verdict::Selector, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

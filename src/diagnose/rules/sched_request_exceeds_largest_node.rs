@@ -1,16 +1,16 @@
 //! A pod requests more of a resource than the largest node can allocate, so it can never be scheduled.
 
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
+use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::node_fit::{allocatable, request};
-use crate::diagnose::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::{Reason, RefusalReason};
 use crate::model::quantity::format_quantity;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod requests more than any node can allocate.", "Pod 请求的资源超过任何一个节点。"),
     needs: "kubectl describe pod …, kubectl describe nodes",
     check: |cluster| check(cluster, Verdict::ExceedsLargest, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

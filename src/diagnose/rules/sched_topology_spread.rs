@@ -1,14 +1,14 @@
 //! Topology spread constraints or affinity to other pods cannot be met.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::RefusalReason;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pod affinity or topology spread constraints exclude every node.", "Pod 亲和性或拓扑分布约束排除了所有节点。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| check(cluster, Verdict::Together, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,10 +1,10 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::node_fit::{selected, selector, untolerated};
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::scheduler::{Reason, RefusalReason};
 use crate::i18n::Text;
 use crate::model::node::Node;
 
@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("Taints that a pod does not tolerate keep it off the nodes.", "污点使 Pod 无法调度到节点上。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| [Verdict::Taint, Verdict::Unschedulable].into_iter().flat_map(|verdict| check(cluster, verdict, words)).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,15 +1,15 @@
 //! A pod's volume is bound to a node or zone, and no node there can take the pod.
 
-use crate::diagnose::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::queries::list_names;
-use crate::diagnose::refused_pods::between;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume can only be used on nodes that cannot take the pod.", "卷只能在某些节点使用，而这些节点无法接收该 Pod。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| check(cluster, Verdict::Volume, words),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout, "coredns-not-ready" because crate::diagnose::causal_links::dns_pods],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
 

@@ -1,7 +1,7 @@
 //! A kube-scheduler pod is not ready.
 
+use crate::diagnose::families::static_pod;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::static_pod;
 use crate::model::component::Role;
 
 pub(super) const RULE: Rule = Rule {
@@ -9,9 +9,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods -n kube-system",
     check,
     explains: &[
-        Link { effect: "readiness-failing", because: crate::diagnose::causal_links::same_pods },
-        Link { effect: "scheduler-down-symptoms", because: crate::diagnose::causal_links::nobody_schedules },
-        Link { effect: "sched-no-event", because: crate::diagnose::causal_links::nobody_schedules },
+        Link { effect: "readiness-failing", because: crate::diagnose::families::causal_links::same_pods },
+        Link { effect: "scheduler-down-symptoms", because: crate::diagnose::families::causal_links::nobody_schedules },
+        Link { effect: "sched-no-event", because: crate::diagnose::families::causal_links::nobody_schedules },
     ],
     ..Rule::DEFAULT
 };

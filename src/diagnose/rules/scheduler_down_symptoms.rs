@@ -9,8 +9,8 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl describe pod …",
     check: |cluster| groups(cluster, unseen).iter().map(finding).collect(),
     explains: &[
-        Link { effect: "sched-no-event", because: crate::diagnose::causal_links::same_pods },
-        Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::rollout },
+        Link { effect: "sched-no-event", because: crate::diagnose::families::causal_links::same_pods },
+        Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout },
     ],
     ..Rule::DEFAULT
 };

@@ -1,8 +1,8 @@
 //! The API server refused a request of kubectl (403), so whether the objects exist is unknown.
 
-use crate::diagnose::rbac_grant::{Right, UserKind, by_right, no_master_key};
+use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::shell_quote::quote_word;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const RULE: Rule = Rule {

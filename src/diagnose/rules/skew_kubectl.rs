@@ -1,8 +1,8 @@
 //! kubectl is more than one minor release away from the API server.
 
 use crate::diagnose::facts::releases::minor;
+use crate::diagnose::families::version_skew::server;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::version_skew::server;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubectl and the API server are too far apart.", "kubectl 与 API 服务器的版本相差过大。"),

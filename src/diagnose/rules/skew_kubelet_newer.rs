@@ -1,8 +1,8 @@
 //! A kubelet is newer than the API server. Source: kubernetes.io, "Version Skew Policy".
 
+use crate::diagnose::families::version_skew::{kubelets, server};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::version_skew::{kubelets, server};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A kubelet is newer than the API server.", "kubelet 的版本高于 API 服务器。"),

@@ -1,8 +1,8 @@
 //! A kubelet is older than the API server supports. Source: kubernetes.io, "Version Skew Policy": three minor releases from 1.28 on, two before.
 
+use crate::diagnose::families::version_skew::{kubelets, server};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::version_skew::{kubelets, server};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A kubelet is too old for the API server.", "kubelet 的版本过旧，超出 API 服务器支持的范围。"),

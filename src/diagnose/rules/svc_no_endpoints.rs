@@ -1,6 +1,6 @@
 //! A Service has no endpoints, and no broken pod explains it.
 
-use crate::diagnose::log_findings::{current_facts, log_proof};
+use crate::diagnose::families::log_findings::{current_facts, log_proof};
 use crate::diagnose::queries::{on_lost_node, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{is_external_name, pods_beside, scaled_to_zero, selector};

@@ -1,13 +1,13 @@
 //! A volume cannot be attached to a node or mounted there.
 
+use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume cannot be attached or mounted.", "卷无法挂接或挂载。"),
     needs: "kubectl describe pod …, kubectl get events",
     check,
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

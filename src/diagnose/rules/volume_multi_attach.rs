@@ -1,17 +1,17 @@
 //! A volume that only one node may attach is still attached to the node of the old pod.
 
-use crate::diagnose::node_trouble::out_of_service;
+use crate::diagnose::families::node_trouble::out_of_service;
+use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::queries::{pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::termination::join_sentences;
-use crate::diagnose::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::workload::workload_of;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume is still attached to another node.", "卷仍挂接在另一个节点上。"),
     needs: "kubectl describe pod …, kubectl get events",
     check: |cluster| mount_problems(cluster, MountProblem::MultiAttach).iter().map(|it| finding(cluster, it)).collect(),
-    explains: crate::diagnose::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::causal_links::rollout],
+    explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout],
     ..Rule::DEFAULT
 };
 

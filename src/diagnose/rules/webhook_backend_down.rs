@@ -1,13 +1,13 @@
 //! The API server cannot reach an admission webhook.
 
+use crate::diagnose::families::webhook::{self, Failing, Failure};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::webhook::{self, Failing, Failure};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("An admission webhook cannot be reached.", "准入 Webhook 无法访问。"),
     needs: "kubectl get events -A, or the error of kubectl apply",
     check,
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::refused_pods }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::refused_pods }],
     ..Rule::DEFAULT
 };
 

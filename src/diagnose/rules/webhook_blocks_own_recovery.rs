@@ -1,7 +1,7 @@
 //! A webhook blocks the creation of its own pods.
 
+use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::webhook::{self, Failure};
 use crate::model::event::Event;
 
 pub(super) const RULE: Rule = Rule {

@@ -1,13 +1,13 @@
 //! A webhook presents a certificate that the API server does not trust.
 
+use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::webhook::{self, Failure};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("The certificate of an admission webhook is not trusted.", "准入 Webhook 的证书不受信任。"),
     needs: "kubectl get events -A, or the error of kubectl apply",
     check,
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::refused_pods }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::refused_pods }],
     ..Rule::DEFAULT
 };
 

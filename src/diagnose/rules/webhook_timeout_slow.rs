@@ -1,13 +1,13 @@
 //! An admission webhook answers too late.
 
+use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::webhook::{self, Failure};
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("An admission webhook answers too late.", "准入 Webhook 应答超时。"),
     needs: "kubectl get events -A, or the error of kubectl apply",
     check,
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::causal_links::refused_pods }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::refused_pods }],
     ..Rule::DEFAULT
 };
 

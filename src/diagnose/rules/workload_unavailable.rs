@@ -1,8 +1,8 @@
 //! A Deployment, `StatefulSet` or `DaemonSet` lacks ready pods, and nothing else in the text explains it: its pods are not shown, or were
 //! never created.
 
+use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::queries::{list_names, pod_line};
-use crate::diagnose::refused_pods::refused;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 use crate::model::workload::Replicas;

@@ -1,7 +1,7 @@
 //! Why an image was not pulled, by the words of the runtime and the registry.
 
-use crate::diagnose::shell_quote::quote_word;
-use crate::diagnose::termination::newest_event;
+use crate::diagnose::families::termination::newest_event;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::model::pod::Pod;
 use crate::span::Seen;
 

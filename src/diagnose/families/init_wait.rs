@@ -1,8 +1,8 @@
 //! The Service that an init container waits for.
 
+use crate::diagnose::families::webhook::{is_pod_behind, selector_of};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::pod_status;
-use crate::diagnose::webhook::{is_pod_behind, selector_of};
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;

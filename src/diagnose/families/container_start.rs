@@ -1,8 +1,8 @@
 //! Why the runtime could not start a container, from its error.
 
-use crate::diagnose::innermost_error::innermost;
-use crate::diagnose::refused_pods::between;
-use crate::diagnose::termination::{newest_event, shorten_message};
+use crate::diagnose::families::refused_pods::between;
+use crate::diagnose::families::termination::{newest_event, shorten_message};
+use crate::diagnose::read::innermost_error::innermost;
 use crate::i18n::Phrase;
 use crate::model::pod::Pod;
 use crate::phrase;

@@ -11,7 +11,7 @@ use crate::phrase;
 const MOST: usize = 6;
 
 /// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 relevant log lines`; empty if there is nothing.
-pub(super) fn coverage(cluster: &Cluster) -> Phrase {
+pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     let mut kinds: Map<&str, usize> = Map::new();
     for other in cluster.others.values() {
         *kinds.slot(other.id.kind.name(), || 0) += 1;

@@ -1,7 +1,7 @@
 //! The DNS pods of the cluster, and how to see that a program fails without them.
 
+use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::log_findings::is_from_pod;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;

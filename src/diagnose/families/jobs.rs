@@ -1,6 +1,6 @@
 //! Jobs and their pods.
 
-use crate::diagnose::termination::newest_event;
+use crate::diagnose::families::termination::newest_event;
 use crate::diagnose::workload::workload_of;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};

@@ -1,6 +1,6 @@
 //! Whether the cluster has a pod network, and whether DNS waits for one.
 
-use crate::diagnose::dns::no_nodes;
+use crate::diagnose::families::dns::no_nodes;
 use crate::diagnose::queries::pod_reason;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;

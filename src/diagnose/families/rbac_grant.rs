@@ -1,7 +1,7 @@
 //! A permission that the API server refused, and the Role that grants exactly this.
 
-use crate::diagnose::refused_pods::between;
-use crate::diagnose::shell_quote::quote_word;
+use crate::diagnose::families::refused_pods::between;
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::i18n::Phrase;
 use crate::phrase;
 

@@ -1,6 +1,6 @@
 //! Failed probes, from events and definitions.
 
-use crate::diagnose::termination::newest_event;
+use crate::diagnose::families::termination::newest_event;
 use crate::i18n::Phrase;
 use crate::model::event::Event;
 use crate::model::pod::Pod;

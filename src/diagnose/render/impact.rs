@@ -1,8 +1,8 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
+use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
-use crate::diagnose::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::queries::{list_names, on_lost_node};
 use crate::diagnose::replicas::{Replicas, Serving};
 use crate::diagnose::rule::Story;
@@ -19,7 +19,7 @@ use crate::phrase;
 const MOST: usize = 3;
 
 /// Adds the impact of the findings of an incident to its story.
-pub(super) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) {
+pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) {
     story.hit.extend(unreplaced(cluster, members));
     let down = down(cluster, members);
     if !down.is_empty() {

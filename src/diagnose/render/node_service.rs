@@ -1,7 +1,7 @@
 //! The names and logs of kubelet and container runtime by distribution. Rules write commands for a node of kubeadm
 //! (`systemctl status kubelet`, `crictl ps`), and k3s, RKE2, k0s, `MicroK8s` and Talos differ.
 
-use crate::diagnose::shell::{Role, Word, shell_words};
+use crate::diagnose::render::shell::{Role, Word, shell_words};
 use crate::model::cluster::Cluster;
 
 /// A node service in one distribution.

@@ -8,7 +8,7 @@ use crate::model::component::Role;
 use crate::phrase;
 
 /// The gaps, most useful first.
-pub(super) fn gaps(cluster: &Cluster) -> Vec<Gap> {
+pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
     let mut gaps = Vec::new();
     if cluster.pods.is_empty() && cluster.nodes.is_empty() && cluster.others.is_empty() && cluster.endpoints.is_empty() {
         return gaps;

@@ -20,7 +20,7 @@ pub fn is_up(cluster: &Cluster, fact: &LogFact) -> bool {
 pub const OF_SERVICE: &[Link] = &[
     Link { effect: "node-not-ready", because: same_node },
     Link { effect: "node-unknown-lost-heartbeat", because: same_node },
-    Link { effect: "kubeadm-failed", because: crate::diagnose::causal_links::kubeadm_waits },
+    Link { effect: "kubeadm-failed", because: crate::diagnose::families::causal_links::kubeadm_waits },
 ];
 
 /// The effect is about the node whose kubelet wrote the log.

@@ -1,8 +1,8 @@
 //! How containers exited: the meaning of an exit code, how long ago it was, and the last log lines.
 
 use crate::diagnose::catalogue_findings::fix;
+use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::log_findings::is_about;
 use crate::diagnose::queries::pod_reason;
 use crate::i18n::{Phrase, Text};
 use crate::model::cluster::Cluster;

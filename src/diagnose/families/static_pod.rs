@@ -1,7 +1,7 @@
 //! Shared by the rules about static pods of the control plane.
 
+use crate::diagnose::families::log_findings;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::log_findings;
 use crate::diagnose::queries::{in_namespace, kubectl, list_names, on_node, pod_line, pod_reason, pod_status, pods_of};
 use crate::diagnose::workload::replica_set;
 use crate::i18n::{Phrase, thousands};

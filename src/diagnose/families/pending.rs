@@ -1,9 +1,9 @@
 //! Pods that wait for a node, by workload, and why. Each has one verdict, so that one rule reports it.
 
+use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity, Step};
 use crate::diagnose::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
 use crate::diagnose::queries::{in_namespace, kubectl, pod_status};
-use crate::diagnose::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
 use crate::diagnose::workload::{Group, groups, workload_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;

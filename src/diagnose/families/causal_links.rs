@@ -1,14 +1,15 @@
 //! Causal links that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
 
+use crate::diagnose::families::refused_pods::refused;
+use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, refusal};
+use crate::diagnose::families::termination::share_object;
+use crate::diagnose::families::webhook::{any_pod_behind, is_pod_behind, selector_of};
+use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::{on_lost_node, pod_status, pods_of};
-use crate::diagnose::refused_pods::refused;
-use crate::diagnose::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::services::matches;
-use crate::diagnose::termination::share_object;
-use crate::diagnose::webhook::{any_pod_behind, is_pod_behind, selector_of};
 use crate::diagnose::workload::workload_of;
-use crate::diagnose::{image_pull, log_findings, pdb, storage};
+use crate::diagnose::{pdb, storage};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
@@ -23,21 +24,21 @@ macro_rules! of_pods {
     ($($effect:literal because $because:expr),* $(,)?) => {
         &[
             $(crate::diagnose::rule::Link { effect: $effect, because: $because },)*
-            crate::diagnose::rule::Link { effect: "webhook-backend-down", because: crate::diagnose::causal_links::backend },
-            crate::diagnose::rule::Link { effect: "webhook-timeout-slow", because: crate::diagnose::causal_links::backend },
-            crate::diagnose::rule::Link { effect: "apiservice-unavailable", because: crate::diagnose::causal_links::backend },
+            crate::diagnose::rule::Link { effect: "webhook-backend-down", because: crate::diagnose::families::causal_links::backend },
+            crate::diagnose::rule::Link { effect: "webhook-timeout-slow", because: crate::diagnose::families::causal_links::backend },
+            crate::diagnose::rule::Link { effect: "apiservice-unavailable", because: crate::diagnose::families::causal_links::backend },
             crate::diagnose::rule::Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
-            crate::diagnose::rule::Link { effect: "openshift-operator-degraded", because: crate::diagnose::causal_links::operand },
+            crate::diagnose::rule::Link { effect: "openshift-operator-degraded", because: crate::diagnose::families::causal_links::operand },
             crate::diagnose::rule::Link { effect: "pvc-provisioner-absent", because: crate::diagnose::storage::link_provisioner },
             crate::diagnose::rule::Link { effect: "pvc-provisioning-failed", because: crate::diagnose::storage::link_provisioner },
-            crate::diagnose::rule::Link { effect: "pdb-blocks-drain", because: crate::diagnose::causal_links::guarded },
-            crate::diagnose::rule::Link { effect: "job-failed", because: crate::diagnose::causal_links::tries },
-            crate::diagnose::rule::Link { effect: "extended-resource-missing", because: crate::diagnose::causal_links::announces },
+            crate::diagnose::rule::Link { effect: "pdb-blocks-drain", because: crate::diagnose::families::causal_links::guarded },
+            crate::diagnose::rule::Link { effect: "job-failed", because: crate::diagnose::families::causal_links::tries },
+            crate::diagnose::rule::Link { effect: "extended-resource-missing", because: crate::diagnose::families::causal_links::announces },
             crate::diagnose::rule::Link { effect: "csi-node-plugin-missing-on-node", because: crate::diagnose::storage::link_node_plugin },
-            crate::diagnose::rule::Link { effect: "svc-lb-pending", because: crate::diagnose::causal_links::gives_addresses },
-            crate::diagnose::rule::Link { effect: "pod-terminating-stuck", because: crate::diagnose::causal_links::takes_down },
-            crate::diagnose::rule::Link { effect: "pods-hang-together", because: crate::diagnose::causal_links::takes_down },
-            crate::diagnose::rule::Link { effect: "init-blocking", because: crate::diagnose::init_wait::link_awaited_pods },
+            crate::diagnose::rule::Link { effect: "svc-lb-pending", because: crate::diagnose::families::causal_links::gives_addresses },
+            crate::diagnose::rule::Link { effect: "pod-terminating-stuck", because: crate::diagnose::families::causal_links::takes_down },
+            crate::diagnose::rule::Link { effect: "pods-hang-together", because: crate::diagnose::families::causal_links::takes_down },
+            crate::diagnose::rule::Link { effect: "init-blocking", because: crate::diagnose::families::init_wait::link_awaited_pods },
         ]
     };
 }
@@ -47,16 +48,16 @@ macro_rules! of_nodes {
     ($($effect:literal because $because:expr),* $(,)?) => {
         &[
             $(crate::diagnose::rule::Link { effect: $effect, because: $because },)*
-            crate::diagnose::rule::Link { effect: "webhook-backend-down", because: crate::diagnose::causal_links::backend_there },
-            crate::diagnose::rule::Link { effect: "webhook-timeout-slow", because: crate::diagnose::causal_links::backend_there },
-            crate::diagnose::rule::Link { effect: "apiservice-unavailable", because: crate::diagnose::causal_links::backend_there },
-            crate::diagnose::rule::Link { effect: "sched-no-event", because: crate::diagnose::causal_links::no_ready_node },
+            crate::diagnose::rule::Link { effect: "webhook-backend-down", because: crate::diagnose::families::causal_links::backend_there },
+            crate::diagnose::rule::Link { effect: "webhook-timeout-slow", because: crate::diagnose::families::causal_links::backend_there },
+            crate::diagnose::rule::Link { effect: "apiservice-unavailable", because: crate::diagnose::families::causal_links::backend_there },
+            crate::diagnose::rule::Link { effect: "sched-no-event", because: crate::diagnose::families::causal_links::no_ready_node },
             crate::diagnose::rule::Link { effect: "pods-hang-together", because: crate::diagnose::hanging::lost_with },
         ]
     };
 }
 
-pub(super) use {of_nodes, of_pods};
+pub(crate) use {of_nodes, of_pods};
 
 /// The pods that a finding is about, as far as the text shows them.
 fn pods<'a>(cluster: &'a Cluster, finding: &'a Finding) -> impl Iterator<Item = &'a Pod> {

@@ -1,7 +1,7 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
+use crate::diagnose::families::node_trouble::kubelet_facts;
 use crate::diagnose::finding::{Confidence, Finding, Proof, Step};
-use crate::diagnose::node_trouble::kubelet_facts;
 use crate::diagnose::queries::{pod_line, pod_status};
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;

@@ -1,7 +1,7 @@
 //! Pods that a node evicted together.
 
+use crate::diagnose::families::termination::{RECENT_SECS, newest_event};
 use crate::diagnose::queries::{pod_line, pod_status};
-use crate::diagnose::termination::{RECENT_SECS, newest_event};
 use crate::diagnose::workload::{workload_of, youngest_sibling};
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;

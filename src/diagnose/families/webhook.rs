@@ -1,7 +1,7 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
+use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::log_findings::is_past;
 use crate::diagnose::queries::kubectl;
 use crate::diagnose::services;
 use crate::diagnose::workload::workload_of;

@@ -1,7 +1,7 @@
 //! Why a node is not Ready. Several rules share the cases, so that each node has one finding.
 
+use crate::diagnose::families::service_log::is_up;
 use crate::diagnose::queries::{pod_line, pod_reason};
-use crate::diagnose::service_log::is_up;
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
