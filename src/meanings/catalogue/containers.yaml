@@ -5,6 +5,8 @@
 
 - id: env-configmap-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'configmap "{configmap}" not found'
     - 'CreateContainerConfigError: "configmap "{configmap}" not found'
@@ -25,6 +27,8 @@
 
 - id: env-secret-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'secret "{secret}" not found'
     - 'CreateContainerConfigError: "secret "{secret}" not found'
@@ -45,6 +49,8 @@
 
 - id: named-secret-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'secret "{namespace}"/"{secret}" not found'
     - 'secret ''{namespace}/{secret}'' not found'
@@ -64,15 +70,17 @@
 
 - id: env-configmap-key-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: "couldn't find key {key} in ConfigMap {where}/{configmap}"
   en:
     title: 'the ConfigMap {configmap} has no key {key}'
     why: A container takes an environment variable from it.
-    fix: Add the key {key}, or correct its name where it is used. Capital letters count. `optional true` at the reference lets the container start without it.
+    fix: 'Add the key {key}, or correct its name where it is used. Capital letters count. `optional: true` at the reference lets the container start without it.'
   zh:
     title: 'ConfigMap {configmap} 中没有键 {key}'
     why: 有环境变量要从该键取值。
-    fix: 补上键 {key}，或修正引用处的键名，注意区分大小写。若在引用处设置 `optional true`，缺少该键也能启动。
+    fix: '补上键 {key}，或修正引用处的键名，注意区分大小写。若在引用处设置 `optional: true`，缺少该键也能启动。'
   next:
     - kubectl describe configmap {configmap} -n {where}
   samples:
@@ -80,6 +88,8 @@
 
 - id: env-secret-key-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: "couldn't find key {key} in Secret {where}/{secret}"
   en:
     title: 'the Secret {secret} has no key {key}'
@@ -96,6 +106,8 @@
 
 - id: services-not-yet-read
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'services have not yet been read at least once, cannot construct envvars'
   en:
     title: 'harmless: the kubelet has just started and does not know the Services yet'
@@ -110,6 +122,8 @@
 
 - id: run-as-root-image
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'container has runAsNonRoot and image will run as root'
     - "container's runAsUser breaks non-root policy"
@@ -131,6 +145,8 @@
 
 - id: run-as-user-by-name
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'container has runAsNonRoot and image has non-numeric user ({user}), cannot verify user is non-root'
   en:
     title: 'the image names its user as "{user}", and the kubelet needs a number'
@@ -147,6 +163,8 @@
 
 - id: container-volume-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'cannot find volume "{volume}" to mount into container "{container}"'
   en:
     title: 'the volume {volume} of container {container} is not ready in the kubelet'
@@ -163,6 +181,8 @@
 
 - id: subpath-not-prepared
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to prepare subPath for volumeMount "{volume}" of container "{container}"'
     - 'failed to create subPath directory for volumeMount "{volume}" of container "{container}"'
@@ -183,6 +203,8 @@
 
 - id: container-program-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'exec: "{program}": executable file not found in $PATH'
@@ -211,6 +233,8 @@
 
 - id: container-argument-as-program
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'exec: "-{argument}": executable file not found in $PATH'
@@ -233,6 +257,8 @@
 
 - id: gpu-runtime-absent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not select device driver "{driver}" with capabilities: [[gpu'
     - 'could not select device driver "" with capabilities: [[gpu'
@@ -254,6 +280,8 @@
 
 - id: container-program-with-arguments-in-one
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec: "{program} {argument}": executable file not found in $PATH'
     - 'exec: "{program} {argument} {more}": executable file not found in $PATH'
@@ -278,6 +306,8 @@
 
 - id: container-program-not-executable
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'exec: "{program}": permission denied'
@@ -301,6 +331,8 @@
 
 - id: container-program-is-directory
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec: "{program}": is a directory'
     - 'exec {program}: is a directory'
@@ -319,6 +351,8 @@
 
 - id: container-program-interpreter-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec {program}: no such file or directory'
     - 'exec user process caused: no such file or directory'
@@ -339,6 +373,8 @@
 
 - id: container-program-of-other-cpu
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: exec-format-error
   patterns:
     - 'exec {program}: exec format error'
@@ -365,6 +401,8 @@
 
 - id: windows-program-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'CreateProcess {container}: The system cannot find the file specified'
     - 'hcs::System::CreateProcess … The system cannot find the file specified'
@@ -386,6 +424,8 @@
 
 - id: windows-container-refused
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   patterns:
     - 'hcs::CreateComputeSystem {id}: {reason...}'
@@ -409,6 +449,8 @@
 
 - id: no-command
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'spec: … no command specified'
     - 'Error response from daemon: No command specified'
@@ -428,6 +470,8 @@
 
 - id: working-directory-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'chdir to cwd ("{path}") set in config.json failed: no such file or directory'
     - 'chdir to cwd ("{path}") set in config.json failed: permission denied'
@@ -447,6 +491,8 @@
 
 - id: working-directory-relative
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Cwd must be an absolute path'
   en:
     title: the container's working directory does not begin with /
@@ -463,6 +509,8 @@
 
 - id: container-user-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to find user {user}: no matching entries in passwd file'
     - 'unable to find user {user}: invalid argument'
@@ -486,6 +534,8 @@
 
 - id: mount-file-over-directory
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … not a directory'
@@ -509,6 +559,8 @@
 
 - id: mount-into-read-only
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … read-only file system'
     - 'create mountpoint for {path} mount: … read-only file system'
@@ -527,6 +579,8 @@
 
 - id: subpath-of-changed-configmap
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error mounting "/var/lib/kubelet/pods/{source}/volume-subpaths/{volume}" to rootfs at "{path}": … no such file or directory'
     - 'mounting "/var/lib/kubelet/pods/{source}/volume-subpaths/{volume}" to rootfs at "{path}" … no such file or directory'
@@ -545,6 +599,8 @@
 
 - id: mount-source-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error mounting "{source}" to rootfs at "{path}": … no such file or directory'
     - 'failed to generate spec: failed to stat "{source}": no such file or directory'
@@ -565,6 +621,8 @@
 
 - id: host-path-not-writable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to mkdir "{source}": mkdir … read-only file system'
     - 'failed to mkdir "{source}": {reason...}'
@@ -583,6 +641,8 @@
 
 - id: mount-not-shared
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'path "{path}" is mounted on "{mount}" but it is not a shared mount'
     - 'path "{path}" is mounted on "{mount}" but it is not a shared or slave mount'
@@ -603,6 +663,8 @@
 
 - id: idmap-mount-unsupported
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to set MOUNT_ATTR_IDMAP on {path}'
     - "maybe the filesystem used doesn't support idmap mounts on this kernel?"
@@ -625,6 +687,8 @@
 
 - id: limit-below-runtime
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'container init was OOM-killed (memory limit too low?)'
@@ -654,6 +718,8 @@
 
 - id: cgroup-no-space
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to apply cgroup configuration: … no space left on device'
     - 'mkdir /sys/fs/cgroup/… no space left on device'
@@ -674,6 +740,8 @@
 
 - id: cgroup-threaded
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'with domain controllers -- it is in threaded mode'
     - 'with domain controllers -- it is in an invalid state'
@@ -692,6 +760,8 @@
 
 - id: cgroup-cpus-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns: '/cpuset.cpus: permission denied'
   en:
     title: 'the container cannot have its CPUs: the cgroup above it lacks them'
@@ -710,6 +780,8 @@
 
 - id: cgroup-driver-differs
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kubelet-cgroup-driver-mismatch
   patterns:
     - 'expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups, got'
@@ -732,6 +804,8 @@
 
 - id: container-device-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to apply OCI options: lstat {device}: no such file or directory'
     - 'error gathering device information while adding custom device "{device}": no such file or directory'
@@ -754,6 +828,8 @@
 
 - id: nvidia-driver-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'nvml error: driver/library version mismatch'
     - 'Failed to initialize NVML: Driver/library version mismatch'
@@ -774,6 +850,8 @@
 
 - id: nvidia-driver-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'nvidia-container-cli: initialization error: load library failed: libnvidia-ml.so.1'
     - 'nvidia-container-cli: initialization error: nvml error: driver not loaded'
@@ -801,6 +879,8 @@
 
 - id: cdi-device-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unresolvable CDI devices {device}'
     - 'CDI devices ({device...}) requested but CDI support is explicitly disabled'
@@ -821,6 +901,8 @@
 
 - id: devices-unhealthy
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no healthy devices present; cannot allocate unhealthy devices {device}'
     - 'previously allocated devices are no longer healthy; cannot allocate unhealthy devices {device}'
@@ -841,6 +923,8 @@
 
 - id: devices-too-few
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'requested number of devices unavailable for {device}. Requested: {wanted}, Available: {left}'
     - 'cannot allocate unregistered device {device}'
@@ -861,6 +945,8 @@
 
 - id: apparmor-profile-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'apparmor profile not found {profile}'
     - 'AppArmor profile "{profile}" specified but not loaded'
@@ -868,12 +954,12 @@
     - 'apparmor failed to apply profile'
     - 'write /proc/self/attr/apparmor/exec: no such file or directory'
   en:
-    title: 'the AppArmor profile {profile|of the pod} is not loaded on the node'
-    why: New nodes lack it until somebody loads it there.
+    title: 'the runtime cannot apply the AppArmor profile {profile|of the pod}'
+    why: 'The usual cause is that the profile is not loaded on the node. Each new node needs it too.'
     fix: Load the profile on all nodes, for instance with the Security Profiles Operator or a DaemonSet, or use the profile RuntimeDefault.
   zh:
-    title: '节点上没有加载 {profile|Pod 指定的} AppArmor 配置文件'
-    why: 新节点需要单独加载。
+    title: '运行时无法应用 {profile|Pod 指定的} AppArmor 配置文件'
+    why: '常见原因是节点上没有加载该配置文件。新节点也需要单独加载。'
     fix: 在所有节点上加载该配置文件，例如使用 Security Profiles Operator 或 DaemonSet；或改用 RuntimeDefault。
   next:
     - node: aa-status
@@ -884,6 +970,8 @@
 
 - id: apparmor-tools-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec: "apparmor_parser": executable file not found in $PATH'
   en:
@@ -903,6 +991,8 @@
 
 - id: node-inside-lxc
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd … permission denied'
     - 'open /proc/sys/net/ipv4/ip_unprivileged_port_start: permission denied'
@@ -923,6 +1013,8 @@
 
 - id: apparmor-not-enabled
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot enforce AppArmor: AppArmor is not enabled on the host'
     - 'profile "{profile}" specified but AppArmor is disabled on the host'
@@ -944,6 +1036,8 @@
 
 - id: seccomp-profile-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot load seccomp profile "{profile}"'
     - 'unable to load local profile "{profile}"'
@@ -966,6 +1060,8 @@
 
 - id: seccomp-filter-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error loading seccomp filter into kernel'
     - 'seccomp: config provided but seccomp not supported'
@@ -986,6 +1082,8 @@
 
 - id: capability-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unknown capability "{capability}" to add'
     - 'unknown capability "{capability}"'
@@ -1005,6 +1103,8 @@
 
 - id: capabilities-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unable to apply caps: operation not permitted'
   en:
     title: 'the container asks for capabilities that the node cannot give'
@@ -1021,6 +1121,8 @@
 
 - id: capability-of-file
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec {program}: operation not permitted'
     - 'line {number}: {program}: Operation not permitted'
@@ -1039,6 +1141,8 @@
 
 - id: sysctl-forbidden
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'forbidden sysctl: "{sysctl}" not allowlisted'
     - 'forbidden sysctl: "{sysctl}" not whitelisted'
@@ -1060,6 +1164,8 @@
 
 - id: selinux-label-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'write /proc/self/attr/keycreate: {reason...}'
     - "can't set process label"
@@ -1083,6 +1189,8 @@
 
 - id: container-name-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Conflict. The container name "{container}" is already in use by container "{holder}"'
     - 'Conflict. The container name "{container}" is already in use by container'
@@ -1103,6 +1211,8 @@
 
 - id: container-name-reserved
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to reserve container name "{container}": name "{container}" is reserved for "{id}"'
     - 'failed to reserve container name {container}; check if another CreateContainer request is in progress'
@@ -1125,6 +1235,8 @@
 
 - id: container-create-timeout
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error: failed to create containerd task: … context deadline exceeded'
     - 'failed to create shim task: context deadline exceeded'
@@ -1148,6 +1260,8 @@
 
 - id: runtime-handler-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no runtime for "{handler}" is configured'
     - 'failed to find runtime handler {handler} from runtime list'
@@ -1168,6 +1282,8 @@
 
 - id: runtime-binary-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'runtime "{runtime}" binary not installed "{program}"'
     - 'exec: "{program}": executable file not found in $PATH: … failed to start shim'
@@ -1192,6 +1308,8 @@
 
 - id: shim-version-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unsupported shim version'
   en:
     title: containerd on the node is older than its shim, so no container starts
@@ -1210,17 +1328,19 @@
 
 - id: container-snapshot-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to create containerd container: … snapshot {snapshot} does not exist: not found'
     - 'failed to create containerd container: error unpacking image'
     - 'parent snapshot {snapshot} does not exist: not found'
   en:
-    title: 'the copy of the image on the node is incomplete'
-    why: The runtime knows the image, but a layer of it is gone, as after a full disk, a hard reset, or files that were deleted by hand.
+    title: 'the runtime cannot unpack the image on the node'
+    why: 'The usual cause is that the node''s copy of the image is incomplete: a layer is missing after a full disk, a hard reset or a manual deletion of files.'
     fix: Remove the image on that node with `crictl rmi`, so that it is pulled again.
   zh:
-    title: '节点上的镜像副本不完整'
-    why: 运行时记录了该镜像，但缺少其中一层，例如磁盘写满、强制重启或手动删除文件之后。
+    title: '运行时无法在节点上解包镜像'
+    why: '常见原因是节点上的镜像副本不完整：磁盘写满、强制重启或手动删除文件之后，缺少了其中一层。'
     fix: 在该节点上用 `crictl rmi` 删除镜像，使其重新拉取。
   next:
     - node: crictl images
@@ -1231,6 +1351,8 @@
 
 - id: container-root-not-mounted
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to mount rootfs component: {reason...}'
   en:
@@ -1250,6 +1372,8 @@
 
 - id: pod-sandbox-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to get sandbox container task: no running task found'
   en:
@@ -1267,6 +1391,8 @@
 
 - id: pod-cgroup-not-made
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'unable to ensure pod container exists: {reason...}'
   en:
@@ -1284,6 +1410,8 @@
 
 - id: pod-directories-not-made
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error making pod data directories: {reason...}'
   en:
@@ -1303,6 +1431,8 @@
 
 - id: volume-relabel-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'relabel failed {path}: lsetxattr'
     - 'failed to set file label on {path}: {reason...}'
@@ -1321,6 +1451,8 @@
 
 - id: shim-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'ttrpc: closed: unknown'
   en:
@@ -1338,6 +1470,8 @@
 
 - id: container-start-refused
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [crashloop, config-error]
   patterns:
     - 'runtime create failed: {reason...}'
@@ -1366,6 +1500,8 @@
 - id: named-object-missing
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'secrets "{missing}" not found'
     - 'secret {space}/{missing} does not exist'
@@ -1389,6 +1525,8 @@
 
 - id: container-not-made
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [config-error, crashloop]
   patterns:
     - 'Error: CreateContainerConfigError'
@@ -1413,6 +1551,8 @@
 
 - id: device-hook-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Internal PreStartContainer hook failed: {reason...}'
     - 'Internal PreCreateContainer hook failed: {reason...}'
@@ -1436,6 +1576,8 @@
 
 - id: probe-path-missing
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 404'
@@ -1456,6 +1598,8 @@
 
 - id: probe-login-needed
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 401'
@@ -1475,6 +1619,8 @@
 
 - id: probe-bad-request
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 400'
@@ -1495,6 +1641,8 @@
 
 - id: probe-server-error
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 5{code}'
@@ -1515,6 +1663,8 @@
 
 - id: probe-other-status
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns: '{probe} probe failed: HTTP probe failed with statuscode: {code}'
   en:
@@ -1532,6 +1682,8 @@
 
 - id: probe-refused
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: error: failed to connect service at "{address}": … connection refused'
@@ -1556,6 +1708,8 @@
 
 - id: probe-timeout
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "{url}": context deadline exceeded'
@@ -1586,6 +1740,8 @@
 
 - id: probe-no-route
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: … no route to host'
@@ -1605,6 +1761,8 @@
 
 - id: probe-connection-closed
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "http{url}": EOF'
@@ -1628,6 +1786,8 @@
 
 - id: probe-tls
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: … server gave HTTP response to HTTPS client'
@@ -1647,6 +1807,8 @@
 
 - id: probe-grpc-unimplemented
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'this server does not implement the grpc health protocol (grpc.health.v1.Health)'
   en:
     title: 'the program has no gRPC health service, which the probe asks for'
@@ -1663,17 +1825,19 @@
 
 - id: probe-grpc-not-serving
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - 'service unhealthy (responded with "{status}")'
     - 'probe failed: error: health rpc probe failed: {reason...}'
   en:
-    title: 'the gRPC health check of the program says that it is not ready'
-    why: It is starting or ending, or misses something that it depends on. The probe may also name a service that the program does not know.
+    title: 'the gRPC health check failed'
+    why: 'The usual cause is that the application is not ready: it is starting or stopping, or a dependency is unavailable. The probe may also name a service that the application has not registered.'
     fix: Read the log of the program, and compare `service` of the probe with the names that the program registers.
   zh:
-    title: '程序的 gRPC 健康检查报告未就绪'
-    why: 它正在启动或退出，或缺少所依赖的服务。也可能探针指定了程序不认识的服务名。
+    title: 'gRPC 健康检查失败'
+    why: '常见原因是应用未就绪：正在启动或退出，或所依赖的服务不可用。也可能探针指定了应用未注册的服务名。'
     fix: 查看程序的日志，并核对探针的 `service` 与程序注册的名称。
   next:
     - kubectl logs {pod}
@@ -1682,6 +1846,8 @@
 
 - id: probe-command-timeout
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: command timed out: "{command...}" timed out after {limit}'
@@ -1705,6 +1871,8 @@
 
 - id: probe-program-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'probe errored… exec: "{program}": executable file not found in $PATH'
     - 'probe errored… exec: "{program}": stat {path}: no such file or directory'
@@ -1726,6 +1894,8 @@
 
 - id: probe-port-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'probe errored… strconv.Atoi: parsing "{port}": invalid syntax'
     - 'probe errored… port {port} not found'
@@ -1746,6 +1916,8 @@
 
 - id: probe-container-gone
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'probe errored… container not running'
     - 'probe errored… no running task found'
@@ -1767,6 +1939,8 @@
 
 - id: probe-file-missing
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing]
   patterns:
     - "{probe} probe failed: cat: can't open '{file}': No such file or directory"
@@ -1787,6 +1961,8 @@
 
 - id: probe-said-no
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Readiness probe failed: {reason...}'
@@ -1794,11 +1970,11 @@
     - 'Startup probe failed: {reason...}'
     - '{probe} probe failed'
   en:
-    title: 'a probe failed: the program says that it is not well'
+    title: 'a probe failed'
     why: 'The check of the container answered: {reason|see its events}. While a readiness probe fails, the pod gets no traffic; after a failed liveness or startup probe the container is restarted.'
     fix: Read the log of the program at that time. A single failure right after the start is normal.
   zh:
-    title: '探针失败：程序报告自身不健康'
+    title: '探针失败'
     why: '容器的检查返回：{reason|见其事件}。就绪探针失败期间，Pod 不会收到流量；存活探针或启动探针失败后，容器会被重启。'
     fix: 查看该时刻程序的日志。刚启动时偶尔失败一次属于正常。
   next:
@@ -1809,6 +1985,8 @@
 
 - id: probe-answered-with-error
   severity: warning
+  role: state
+  speakers: any
   matches_info: true
   superseded_by: [readiness-failing, liveness-failing, running-not-ready, crashloop]
   patterns:
@@ -1829,6 +2007,8 @@
 
 - id: probe-request-failed
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "http{url}": {reason...}'
@@ -1849,6 +2029,8 @@
 
 - id: probe-failed-silently
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Readiness probe failed:'
@@ -1870,6 +2052,8 @@
 
 - id: probe-redirect
   severity: info
+  role: cause
+  speakers: any
   patterns: 'probe warning: Probe terminated redirects, Response body: {reason...}'
   en:
     title: 'the probe is redirected to another host, and counts that as success'
@@ -1886,6 +2070,8 @@
 
 - id: container-killed-by-probe
   severity: warning
+  role: outcome
+  speakers: any
   superseded_by: liveness-failing
   patterns:
     - 'Container {container} failed liveness probe, will be restarted'
@@ -1911,6 +2097,8 @@
 
 - id: container-definition-changed
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Container {container} definition changed, will be restarted'
     - 'Init container {container} definition changed'
@@ -1931,6 +2119,8 @@
 
 - id: hook-start-failed
   severity: critical
+  role: wrapper
+  speakers: any
   event_reasons: [FailedPostStartHook, Killing, PostStartHookError]
   patterns:
     - 'Exec lifecycle hook ({command...}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
@@ -1954,15 +2144,17 @@
 
 - id: hook-http-failed
   severity: critical
+  role: wrapper
+  speakers: any
   event_reasons: [FailedPostStartHook]
   patterns: 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
   en:
-    title: 'the program does not answer the lifecycle hook {path} of container {container}'
-    why: At the start the program often does not listen yet.
+    title: 'the lifecycle hook {path} of container {container} failed'
+    why: 'The usual cause is that the application does not answer because it is not listening yet.'
     fix: Correct port and path of the hook, or use an exec hook that waits for the program.
   zh:
-    title: '程序没有应答容器 {container} 的生命周期回调 {path}'
-    why: 启动时程序往往尚未开始监听。
+    title: '容器 {container} 的生命周期回调 {path} 失败'
+    why: '常见原因是应用尚未开始监听，因此没有应答。'
     fix: 修正回调的端口和路径，或改用会等待程序就绪的 exec 回调。
   next:
     - kubectl describe {object}
@@ -1971,6 +2163,8 @@
 
 - id: hook-stop-failed
   severity: warning
+  role: wrapper
+  speakers: any
   event_reasons: [FailedPreStopHook]
   patterns:
     - 'Exec lifecycle hook ({command...}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
@@ -1995,6 +2189,8 @@
 
 - id: container-back-off
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [crashloop, exit-137-oom, liveness-failing, exec-format-error, init-blocking, restarts-recent, config-error, cni-agent-crashloop-blast, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Back-off restarting failed container {container} in pod {place}'
@@ -2019,6 +2215,8 @@
 
 - id: container-oom-killed
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [exit-137-oom, exit-137-node-oom]
   patterns:
     - 'Reason: OOMKilled'
@@ -2045,6 +2243,8 @@
 
 - id: container-state-lost
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'The container could not be located when the pod was terminated'
     - 'The container could not be located when the pod was deleted. The container used to be Running'
@@ -2065,6 +2265,8 @@
 
 - id: pod-grace-period-exceeded
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'Container runtime did not kill the pod within specified grace period'
     - 'ExceededGracePeriod'
@@ -2083,6 +2285,8 @@
 
 - id: pod-kill-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'error killing pod: {reason...}'
     - 'failed to "KillContainer" for "{container}" with KillContainerError: {reason...}'
@@ -2103,6 +2307,8 @@
 
 - id: pod-deadline-exceeded
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Pod was active on the node longer than the specified deadline'
   en:
     title: 'the pod was ended: it ran longer than its time limit allows'
@@ -2121,6 +2327,8 @@
 
 - id: evicted-for-memory
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: node-evicts-pods
   patterns:
     - 'The node was low on resource: memory… Container {container} was using {used}, request is {request}'
@@ -2143,6 +2351,8 @@
 
 - id: evicted-for-disk
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: node-evicts-pods
   patterns:
     - 'The node was low on resource: ephemeral-storage'
@@ -2168,6 +2378,8 @@
 
 - id: evicted-for-pids
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: node-evicts-pods
   patterns: 'The node was low on resource: pids'
   en:
@@ -2185,6 +2397,8 @@
 
 - id: emptydir-limit-exceeded
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: pod-evicted
   patterns: 'Usage of EmptyDir volume "{volume}" exceeds the limit "{limit}"'
   en:
@@ -2202,6 +2416,8 @@
 
 - id: ephemeral-limit-exceeded
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Container {container} exceeded its local ephemeral storage limit "{limit}"'
     - 'Pod ephemeral local storage usage exceeds the total limit of containers {limit}'
@@ -2221,6 +2437,8 @@
 
 - id: kubelet-preempts-pod
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Preempted in order to admit critical pod'
     - 'Pod was preempted by Kubelet to accommodate a critical pod'
@@ -2241,6 +2459,8 @@
 
 - id: node-out-of-resource
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
     - "Pod was rejected: Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
@@ -2259,16 +2479,18 @@
 
 - id: node-affinity-refuses
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Predicate NodeAffinity failed'
     - 'Predicate {predicate} failed: {reason...}'
   en:
-    title: 'the node refused the pod: it does not have the labels that the pod asks for'
-    why: The labels of the node changed in between, or after a reboot the node came back without them.
+    title: 'the kubelet rejected the pod'
+    why: 'The usual cause is that the node lacks the labels that the pod''s node affinity or selector requires: they changed after scheduling, or were lost in a reboot.'
     fix: Delete the refused pod, so that its workload makes a new one. Set the labels where they survive a restart of the node.
   zh:
-    title: '节点拒绝了该 Pod：节点没有 Pod 要求的标签'
-    why: 节点的标签在此期间发生了变化，或节点重启后标签丢失。
+    title: 'kubelet 拒绝了该 Pod'
+    why: '常见原因是节点没有 Pod 的节点亲和性或选择器要求的标签：标签在调度之后发生了变化，或在节点重启后丢失。'
     fix: 删除被拒绝的 Pod，由工作负载重建。请在节点重启后仍能保留的位置设置标签。
   next:
     - run: kubectl get nodes --show-labels
@@ -2279,6 +2501,8 @@
 
 - id: topology-affinity-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Resources cannot be allocated with Topology locality'
     - 'TopologyAffinityError'
@@ -2297,6 +2521,8 @@
 
 - id: whole-cores-refuse
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'SMT Alignment Error: requested {wanted} cpus not multiple cpus per core = {core}'
     - 'SMT Alignment Error: not enough free physical CPUs'
@@ -2315,6 +2541,8 @@
 
 - id: admission-unexpected
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Allocate failed due to {reason...}, which is unexpected'
     - 'Update plugin resources failed due to {reason...}, which is unexpected'
@@ -2337,6 +2565,8 @@
 
 - id: resize-infeasible
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - "Node didn't have enough capacity: {resource}, requested: {wanted}, capacity: {capacity}"
     - 'Resize is infeasible for Guaranteed Pods alongside CPU Manager policy'
@@ -2356,6 +2586,8 @@
 
 - id: resize-deferred
   severity: info
+  role: state
+  speakers: any
   patterns:
     - "Node didn't have enough resource: {resource}, requested: {wanted}, used: {used}, capacity: {capacity}"
     - 'Pod resize Deferred: {reason...}'

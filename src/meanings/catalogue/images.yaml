@@ -5,6 +5,8 @@
 
 - id: image-tag-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pull image "{image}": … failed to resolve reference … not found'
     - 'pulling image "{image}": … failed to resolve reference … not found'
@@ -39,6 +41,8 @@
 
 - id: image-tag-missing-by-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'manifest tagged by "{tag}" is not found'
   en:
@@ -56,6 +60,8 @@
 
 - id: image-repository-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "The repository with name '{repository}' does not exist in the registry with id '{account}'"
     - 'repository {repository} not found: name unknown'
@@ -79,6 +85,8 @@
 
 - id: image-bitnami-moved
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pull image "docker.io/bitnami/{image}": … failed to resolve reference … not found'
     - 'pull image "docker.io/bitnami/{image}": … not found'
@@ -108,6 +116,8 @@
 
 - id: image-old-kubernetes-registry
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pull image "k8s.gcr.io/{image}": … failed to resolve reference … not found'
     - 'pull image "k8s.gcr.io/{image}": … not found'
@@ -129,6 +139,8 @@
 
 - id: image-harbor-artifact-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unknown: artifact {image} not found'
     - 'unknown: project {project} not found'
@@ -151,6 +163,8 @@
 
 - id: image-access-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … pull access denied'
     - 'image "{image}": … requested access to the resource is denied'
@@ -179,6 +193,8 @@
 
 - id: harbor-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unauthorized to access repository: {repository}, action: {action}'
     - 'image "{image}": … unauthorized to access repository: {repository}, action: {action}'
@@ -195,6 +211,8 @@
 
 - id: image-login-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … failed to fetch anonymous token'
     - 'image "{image}": … 401 Unauthorized'
@@ -224,6 +242,8 @@
 
 - id: image-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … invalid username/password'
     - 'image "{image}": … incorrect username or password'
@@ -250,6 +270,8 @@
 
 - id: image-registry-forbids
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … 403 Forbidden'
     - 'image "{image}": … invalid status code from registry 403 (Forbidden)'
@@ -276,6 +298,8 @@
 
 - id: image-ecr-login-expired
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Your authorization token has expired. Reauthenticate and try again'
   en:
     title: 'the login to Amazon ECR has expired'
@@ -295,6 +319,8 @@
 
 - id: image-ecr-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'User: {role} is not authorized to perform: ecr:{action} on resource'
     - 'image "{image}": … .dkr.ecr.… 403 Forbidden'
@@ -317,6 +343,8 @@
 
 - id: image-ecr-no-login
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … .dkr.ecr.… no basic auth credentials'
     - '.dkr.ecr.… no basic auth credentials'
@@ -336,6 +364,8 @@
 
 - id: image-acr-firewall
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'client with IP {address} is not allowed access'
     - 'azurecr.io/v2/… 403 Forbidden'
@@ -355,6 +385,8 @@
 
 - id: image-acr-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … .azurecr.io/oauth2/token… 401 Unauthorized'
     - '.azurecr.io/oauth2/token… 401 Unauthorized'
@@ -373,6 +405,8 @@
 
 - id: image-google-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Permission "artifactregistry.repositories.downloadArtifacts" denied on resource "{repository}"'
     - 'do not have permission "artifactregistry.repositories.downloadArtifacts" on resource "{repository}"'
@@ -396,6 +430,8 @@
 
 - id: image-github-private
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … https://ghcr.io/token… 403 Forbidden'
     - 'image "{image}": … https://ghcr.io/token… 401 Unauthorized'
@@ -423,6 +459,8 @@
 
 - id: image-harbor-vulnerable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'current image with {finding...} cannot be pulled due to configured policy in'
     - 'current image without vulnerability scanning cannot be pulled due to configured policy'
@@ -442,6 +480,8 @@
 
 - id: image-pull-secret-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Unable to retrieve some image pull secrets ({secret...}); attempting to pull the image may not succeed'
   en:
     title: 'the pull secret {secret} does not exist in the pod''s namespace'
@@ -463,6 +503,8 @@
 
 - id: image-rate-limit
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … 429 Too Many Requests'
     - 'image "{image}": … toomanyrequests'
@@ -488,6 +530,8 @@
 
 - id: image-pull-qps
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'pull QPS exceeded'
   en:
     title: 'the kubelet delays the pull: too many images at once on this node'
@@ -506,6 +550,8 @@
 
 - id: image-registry-ca-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'https://{registry}/v2/…/manifests/… certificate signed by unknown authority'
     - 'https://{registry}/v2/…/blobs/… certificate signed by unknown authority'
@@ -528,6 +574,8 @@
 
 - id: image-registry-certificate-expired
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'https://{registry}/v2/…/manifests/… certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'pinging container registry {registry}: … certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -550,6 +598,8 @@
 
 - id: image-registry-certificate-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … certificate is valid for {names...}, not {registry}'
     - 'image "{image}": … cannot validate certificate for {registry} because it doesn''t contain any IP SANs'
@@ -569,6 +619,8 @@
 
 - id: image-registry-plain-http
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'https://{registry}/v2/…/manifests/… server gave HTTP response to HTTPS client'
     - 'https://{registry}/v2/": http: server gave HTTP response to HTTPS client'
@@ -591,6 +643,8 @@
 
 - id: image-registry-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … lookup {registry} on {server}: no such host'
     - 'image "{image}": … lookup {registry}: no such host'
@@ -616,6 +670,8 @@
 
 - id: image-registry-dns-timeout
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … lookup {registry} on {server}: read udp … i/o timeout'
     - 'image "{image}": … lookup {registry}: i/o timeout'
@@ -636,6 +692,8 @@
 
 - id: image-no-name-server
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'lookup {registry} on [::1]:53: read udp … connection refused'
     - 'lookup {registry} on 127.0.0.1:53: read udp … connection refused'
@@ -657,6 +715,8 @@
 
 - id: image-registry-timeout
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'https://{registry}/v2/…/manifests/… i/o timeout'
     - 'https://{registry}/v2/…/manifests/… connection timed out'
@@ -689,6 +749,8 @@
 
 - id: image-registry-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'https://{registry}/v2/…/manifests/… connection refused'
     - 'https://{registry}/v2/": … connection refused'
@@ -711,6 +773,8 @@
 
 - id: image-mirror-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … connection refused'
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … i/o timeout'
@@ -735,6 +799,8 @@
 
 - id: image-registry-no-route
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … no route to host'
     - 'image "{image}": … network is unreachable'
@@ -760,6 +826,8 @@
 
 - id: image-proxy
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … proxyconnect tcp'
     - 'https://{registry}/v2/": proxyconnect tcp'
@@ -781,6 +849,8 @@
 
 - id: image-layers-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: i/o timeout'
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: connect: connection refused'
@@ -803,6 +873,8 @@
 
 - id: image-layers-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … unknown blob'
     - 'image "{image}": … blob unknown to registry'
@@ -823,6 +895,8 @@
 
 - id: image-download-broken
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … unexpected EOF'
     - 'image "{image}": … connection reset by peer'
@@ -844,6 +918,8 @@
 
 - id: image-registry-error
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … 500 Internal Server Error'
     - 'image "{image}": … 502 Bad Gateway'
@@ -865,6 +941,8 @@
 
 - id: image-registry-unavailable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image pull failed for {image} because the registry is unavailable: {reason...}'
     - 'image pull failed for {image} because the registry is unavailable'
@@ -883,6 +961,8 @@
 
 - id: image-pull-cancelled
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … context canceled'
     - 'cancel pulling image {image} because of no progress in {time}'
@@ -902,6 +982,8 @@
 
 - id: image-pull-deadline
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … context deadline exceeded'
     - 'image "{image}": … DeadlineExceeded'
@@ -923,6 +1005,8 @@
 
 - id: image-disk-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … no space left on device'
     - 'failed to extract layer … no space left on device'
@@ -945,6 +1029,8 @@
 
 - id: image-platform
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … no match for platform in manifest'
     - 'no matching manifest for {platform...} in the manifest list entries'
@@ -972,6 +1058,8 @@
 
 - id: image-of-other-system
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image operating system "{system}" cannot be used on this platform'
   programs: [containerd, docker, dockerd, kubelet]
@@ -992,6 +1080,8 @@
 
 - id: image-windows-build
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'a Windows version {wanted}-based image is incompatible with a {have} host'
     - 'The container operating system does not match the host operating system'
@@ -1014,6 +1104,8 @@
 
 - id: image-old-manifest
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'media type "{type}" is no longer supported since containerd v2.0'
     - 'Docker Image Format v1 and Docker Image manifest version 2, schema 1 support is'
@@ -1035,6 +1127,8 @@
 
 - id: image-layers-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'number of layers and diffIDs don''t match'
   en:
     title: 'containerd cannot unpack the image: it does not know the type of its layers'
@@ -1051,6 +1145,8 @@
 
 - id: image-content-damaged
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … unexpected commit digest'
     - 'image "{image}": … failed size validation'
@@ -1074,6 +1170,8 @@
 
 - id: image-owner-ids
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image "{image}": … failed to Lchown'
     - 'image "{image}": … potentially insufficient UIDs or GIDs available in user namespace'
@@ -1094,6 +1192,8 @@
 
 - id: image-inspect-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to inspect image "{image}": {reason...}'
   unless: [invalid reference format]
@@ -1115,6 +1215,8 @@
 
 - id: image-short-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'short-name "{image}" did not resolve to an alias and no unqualified-search registries are defined'
     - 'short-name resolution enforced but cannot prompt without a TTY'
@@ -1134,6 +1236,8 @@
 
 - id: image-name-upper-case
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'couldn''t parse image name "{image}": … repository name must be lowercase'
     - 'couldn''t parse image reference "{image}": … repository name must be lowercase'
@@ -1154,6 +1258,8 @@
 
 - id: image-name-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to apply default image tag "{image...}": couldn''t parse image'
     - 'couldn''t parse image name "{image...}": invalid reference format'
@@ -1178,6 +1284,8 @@
 
 - id: image-never-pulled
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Container image "{image}" is not present with pull policy of Never'
     - 'Error: ErrImageNeverPull'
@@ -1199,6 +1307,8 @@
 
 - id: image-signature-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image pull failed for {image} because the signature validation failed: … A signature was required, but no signature exists'
     - 'Source image rejected: A signature was required, but no signature exists'
@@ -1220,17 +1330,19 @@
 
 - id: image-signature-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'image pull failed for {image} because the signature validation failed'
     - 'Source image rejected: {reason...}'
     - 'None of the signatures were accepted'
   en:
-    title: 'the signature of {image|the image} is not accepted'
-    why: The policy of the node trusts other keys or another signer.
+    title: 'signature verification failed for {image|the image}'
+    why: 'The usual cause is that the node''s policy trusts other keys or another signer, so the signature is not accepted.'
     fix: Sign the image with the key that the policy names, or add the new public key to the policy of the nodes.
   zh:
-    title: '{image|该镜像} 的签名不被接受'
-    why: 节点的策略信任的是其他密钥或签名者。
+    title: '{image|该镜像} 的签名验证失败'
+    why: '常见原因是节点的策略信任其他密钥或签名者，因此不接受该签名。'
     fix: 用策略中指定的密钥为镜像签名，或把新的公钥加入节点的策略。
   next:
     - node: cat /etc/containers/policy.json
@@ -1241,6 +1353,8 @@
 
 - id: image-policy-rejects
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Source image rejected: Running image {image} is rejected by policy'
     - 'Running image {image} is rejected by policy'
@@ -1263,6 +1377,8 @@
 
 - id: image-pause-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to get sandbox image "{image}": {reason...}'
     - 'Failed to create pod sandbox: … failed pulling image "{image}": Error response from daemon: Get'
@@ -1287,6 +1403,8 @@
 
 - id: image-pause-registry
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'trying next host … Head "{registry}/pause/manifests/{tag}": dial tcp {address}: … no route to host'
@@ -1310,6 +1428,8 @@
 
 - id: image-pull-back-off
   severity: warning
+  role: state
+  speakers: any
   superseded_by: image-pull
   patterns:
     - 'Back-off pulling image "{image}"'

@@ -5,6 +5,8 @@
 
 - id: kube-server-refused
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-down
   patterns:
     - 'The connection to the server {server} was refused'
@@ -35,6 +37,8 @@
 
 - id: kube-server-localhost
   severity: critical
+  role: cause
+  speakers: [tool, installer]
   superseded_by: [kubectl-no-config, apiserver-down]
   patterns:
     - 'The connection to the server localhost:8080 was refused'
@@ -61,6 +65,8 @@
 
 - id: kube-server-timeout
   severity: critical
+  role: cause
+  speakers: [tool, installer]
   superseded_by: apiserver-down
   patterns:
     - 'Unable to connect to the server: dial tcp {server}: i/o timeout'
@@ -88,6 +94,8 @@
 
 - id: kube-server-no-route
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-down
   patterns:
     - 'Unable to connect to the server: dial tcp {server}: connect: no route to host'
@@ -110,6 +118,8 @@
 
 - id: kube-server-unknown-host
   severity: critical
+  role: cause
+  speakers: [tool, installer]
   superseded_by: apiserver-down
   patterns:
     - 'Unable to connect to the server: dial tcp: lookup {host} on {resolver}: no such host'
@@ -136,6 +146,8 @@
 
 - id: kube-server-eof
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-down
   patterns:
     - 'Unable to connect to the server: EOF'
@@ -161,6 +173,8 @@
 
 - id: kube-server-handshake-timeout
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-down
   patterns: 'Unable to connect to the server: net/http: TLS handshake timeout'
   en:
@@ -180,6 +194,8 @@
 
 - id: kube-server-not-https
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: apiserver-not-tls
   patterns:
     - 'http: server gave HTTP response to HTTPS client'
@@ -197,6 +213,8 @@
 
 - id: kube-server-wants-https
   severity: warning
+  role: generic
+  speakers: any
   patterns: 'Client sent an HTTP request to an HTTPS server'
   en:
     title: the port expects TLS, the request came as plain HTTP
@@ -211,6 +229,8 @@
 
 - id: kube-proxy-forbids
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: kubectl-no-config
   patterns:
     - 'Unable to connect to the server: Forbidden'
@@ -237,6 +257,8 @@
 
 - id: kube-x509-unknown-authority
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull]
   patterns:
     - 'Unable to connect to the server: … x509: certificate signed by unknown authority'
@@ -259,6 +281,8 @@
 
 - id: x509-unknown-authority
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull, metrics-server-kubelet-san]
   patterns:
     - 'x509: certificate signed by unknown authority'
@@ -278,6 +302,8 @@
 
 - id: kube-x509-expired
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-cert-expired
   patterns:
     - 'Unable to connect to the server: … x509: certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -301,6 +327,8 @@
 
 - id: x509-expired
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
   patterns:
     - 'x509: certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -321,6 +349,8 @@
 
 - id: x509-expired-or-clock
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
   patterns: 'x509: certificate has expired or is not'
   unless: ['current time', 'Unable to authenticate the request', 'calling webhook']
@@ -337,6 +367,8 @@
 
 - id: x509-not-yet-valid
   severity: critical
+  role: generic
+  speakers: any
   patterns: 'x509: certificate has expired or is not yet valid: current time {now} is before {begin}'
   en:
     title: 'the certificate is not valid yet: this host''s clock is behind'
@@ -355,6 +387,8 @@
 
 - id: x509-name-missing
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [apiserver-cert-san-missing, metrics-server-kubelet-san, webhook-ca-mismatch]
   patterns:
     - 'x509: certificate is valid for {names...}, not {host}'
@@ -374,6 +408,8 @@
 
 - id: x509-common-name
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'x509: certificate relies on legacy Common Name field, use SANs instead'
     - 'https://{host}/… x509: certificate relies on legacy Common Name field, use SANs instead'
@@ -392,6 +428,8 @@
 
 - id: tls-bad-certificate
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [etcd-cert-expired, client-cert-expired, webhook-ca-mismatch]
   patterns:
     - 'remote error: tls: bad certificate'
@@ -411,6 +449,8 @@
 
 - id: tls-client-distrusts
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   superseded_by: [etcd-cert-expired, webhook-ca-mismatch]
   patterns:
@@ -433,6 +473,8 @@
 
 - id: kube-unauthorized
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kubectl-unauthorized
   patterns:
     - 'You must be logged in to the server'
@@ -458,6 +500,8 @@
 
 - id: kube-anonymous
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kubectl-unauthorized
   patterns:
     - 'User "system:anonymous" cannot {verb}'
@@ -479,6 +523,8 @@
 
 - id: kube-forbidden-account
   severity: critical
+  role: cause
+  speakers: any
   signal: rbac-forbidden-app
   superseded_by: [rbac-forbidden-app, scope-forbidden]
   patterns:
@@ -502,6 +548,8 @@
 
 - id: kube-forbidden-unnamed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failure executing: … Message: Forbidden'
     - 'Exec Failure: HTTP 403, Status: 403'
@@ -520,6 +568,8 @@
 
 - id: kube-forbidden-user
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … in the namespace "{namespace}"'
     - 'forbidden: User "{user}" cannot {verb} resource "{resource}" in API group … at the cluster scope'
@@ -542,6 +592,8 @@
 
 - id: kube-escalation
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'is attempting to grant RBAC permissions not currently held'
   en:
     title: you may only give away rights that you have yourself
@@ -560,6 +612,8 @@
 
 - id: kube-exec-plugin-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec: executable {plugin} not found'
     - 'exec: "{plugin}": executable file not found in $PATH … credential'
@@ -583,6 +637,8 @@
 
 - id: kube-exec-plugin-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: kubectl-unknown-command
   patterns: 'getting credentials: exec: executable {plugin} failed with exit code {code}'
   en:
@@ -602,6 +658,8 @@
 
 - id: kube-exec-plugin-version
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'exec plugin: invalid apiVersion "{version}"'
     - 'exec plugin is configured to use API version {version}, plugin returned version'
@@ -622,6 +680,8 @@
 
 - id: kube-auth-provider-removed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no Auth Provider found for name "{name}"'
     - 'The {name} auth plugin has been removed'
@@ -640,6 +700,8 @@
 
 - id: client-without-oidc-login
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'no Auth Provider found for name "oidc"'
   en:
     title: this program cannot log in with the OIDC entry of the kubeconfig
@@ -654,16 +716,18 @@
 
 - id: kube-oidc-refresh-failed
   severity: critical
+  role: wrapper
+  speakers: [tool, installer]
   patterns:
     - 'failed to refresh token: {reason...}'
     - 'No valid id-token, and cannot refresh without refresh-token'
   en:
-    title: the login through the identity provider (OIDC) has run out
-    why: The ID token is too old, and the refresh token that should replace it is missing, expired or revoked.
+    title: 'the OIDC token cannot be refreshed'
+    why: 'The ID token has expired. The usual cause is that the refresh token from the identity provider is missing, expired or revoked.'
     fix: Log in again with your OIDC login tool.
   zh:
-    title: 通过身份提供商（OIDC）的登录已失效
-    why: ID 令牌已过期，而用于续期的刷新令牌缺失、过期或已被吊销。
+    title: '无法刷新 OIDC 令牌'
+    why: 'ID 令牌已过期。常见原因是身份提供商签发的刷新令牌缺失、过期或已被吊销。'
     fix: 使用 OIDC 登录工具重新登录。
   samples:
     - 'Unable to connect to the server: failed to refresh token: oauth2: cannot fetch token: 400 Bad Request'
@@ -672,6 +736,8 @@
 
 - id: kubeconfig-none
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kubectl-no-config
   patterns:
     - 'no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
@@ -701,6 +767,8 @@
 
 - id: kubeconfig-context-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'context "{context}" does not exist'
     - 'context was not found for specified context: {context}'
@@ -725,6 +793,8 @@
 
 - id: kubeconfig-current-unset
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'current-context is not set'
     - 'error: current-context must exist in order to minify'
@@ -746,6 +816,8 @@
 
 - id: kubeconfig-entry-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{kind} "{entry}" was not found for context "{context}"'
     - 'cluster was not specified for context "{context}"'
@@ -767,6 +839,8 @@
 
 - id: kubeconfig-damaged
   severity: critical
+  role: cause
+  speakers: [node, tool, installer]
   superseded_by: kubectl-no-config
   patterns: 'error loading config file "{file}": {reason...}'
   en:
@@ -786,6 +860,8 @@
 
 - id: kubeconfig-certificate-file
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to read client-cert {file} for'
     - 'unable to read client-key {file} for'
@@ -803,6 +879,8 @@
 
 - id: in-cluster-config-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined'
   en:
     title: the program expects to run in a pod, but does so outside a cluster
@@ -817,6 +895,8 @@
 
 - id: service-account-token-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'serviceaccount/token is missing'
     - 'open /var/run/secrets/kubernetes.io/serviceaccount/token: no such file or directory'
@@ -839,6 +919,8 @@
 
 - id: kube-pod-not-found
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:
     - 'pods "{pod_name}" not found'
@@ -861,6 +943,8 @@
 
 - id: kube-namespace-not-found
   severity: warning
+  role: cause
+  speakers: any
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:
     - 'namespaces "{namespace}" not found'
@@ -883,6 +967,8 @@
 
 - id: namespace-not-named
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'an empty namespace may not be set'
   en:
@@ -898,6 +984,8 @@
 
 - id: kube-object-not-found
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:
     - 'Error from server (NotFound): {resource} "{found}" not found'
@@ -928,6 +1016,8 @@
 
 - id: kube-reference-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'secrets "{found}" not found'
     - 'configmaps "{found}" not found'
@@ -948,6 +1038,8 @@
 
 - id: secret-key-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'key "{key}" in secret "{secret}" not found'
     - 'key "{key}" in secret {secret} not found'
@@ -965,6 +1057,8 @@
 
 - id: kube-custom-object-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{kind}.{group}.{top} "{found}" not found'
   en:
@@ -980,6 +1074,8 @@
 
 - id: kube-node-not-found
   severity: warning
+  role: cause
+  speakers: any
   programs: [kubectl, oc]
   patterns: 'Error from server (NotFound): nodes "{node}" not found'
   en:
@@ -1000,6 +1096,8 @@
 
 - id: kube-already-exists
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:
     - 'Error from server (AlreadyExists): {resource} "{found}" already exists'
@@ -1028,6 +1126,8 @@
 
 - id: kube-conflict-modified
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'the object has been modified; please apply your changes to the latest version and try again'
     - 'StorageError: invalid object, Code: 4'
@@ -1046,6 +1146,8 @@
 
 - id: kube-namespace-terminating
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: namespace-terminating-stuck
   patterns:
     - 'because it is being terminated'
@@ -1069,6 +1171,8 @@
 
 - id: kube-resource-type-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'the server doesn''t have a resource type "{type}"'
   en:
     title: the cluster knows no resource type {type}
@@ -1087,6 +1191,8 @@
 
 - id: kube-removed-apps
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "Deployment" in version "extensions/v1beta1"'
     - 'no matches for kind "Deployment" in version "apps/v1beta1"'
@@ -1113,6 +1219,8 @@
 
 - id: kube-removed-ingress
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "Ingress" in version "extensions/v1beta1"'
     - 'no matches for kind "Ingress" in version "networking.k8s.io/v1beta1"'
@@ -1131,6 +1239,8 @@
 
 - id: kube-removed-cronjob
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "CronJob" in version "batch/v1beta1"'
     - 'no matches for kind "CronJob" in version "batch/v2alpha1"'
@@ -1147,6 +1257,8 @@
 
 - id: kube-removed-pdb
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no matches for kind "PodDisruptionBudget" in version "policy/v1beta1"'
   en:
     title: the manifest uses an old API version of PodDisruptionBudget, removed in Kubernetes 1.25
@@ -1161,6 +1273,8 @@
 
 - id: kube-removed-psp
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no matches for kind "PodSecurityPolicy" in version "'
   en:
     title: 'PodSecurityPolicy no longer exists: it was removed in Kubernetes 1.25'
@@ -1175,6 +1289,8 @@
 
 - id: kube-removed-hpa
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta1"'
     - 'no matches for kind "HorizontalPodAutoscaler" in version "autoscaling/v2beta2"'
@@ -1191,6 +1307,8 @@
 
 - id: kube-removed-networkpolicy
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no matches for kind "NetworkPolicy" in version "extensions/v1beta1"'
   en:
     title: the manifest uses an old API version of NetworkPolicy, removed in Kubernetes 1.16
@@ -1205,6 +1323,8 @@
 
 - id: kube-removed-beta-api
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "{kind}" in version "rbac.authorization.k8s.io/v1beta1"'
     - 'no matches for kind "{kind}" in version "apiextensions.k8s.io/v1beta1"'
@@ -1234,6 +1354,8 @@
 
 - id: kube-kind-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "{kind}" in version "{version}"'
     - 'no matches for kind "{kind}" in group "{version}"'
@@ -1262,6 +1384,8 @@
 
 - id: kube-core-kind-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no matches for kind "Namespace" in version "v1"'
     - 'no matches for kind "Pod" in version "v1"'
@@ -1281,6 +1405,8 @@
 
 - id: kube-server-no-resource
   severity: warning
+  role: generic
+  speakers: any
   patterns: 'the server could not find the requested resource'
   unless: ['metrics.k8s.io', 'pods/log']
   en:
@@ -1300,6 +1426,8 @@
 
 - id: kube-metrics-api-missing
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: [metrics-api-missing-cascade, apiservice-unavailable]
   patterns:
     - 'error: Metrics API not available'
@@ -1327,6 +1455,8 @@
 
 - id: kube-metrics-not-yet
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'error: metrics not available yet'
     - 'metrics not available for pod'
@@ -1345,6 +1475,8 @@
 
 - id: kube-service-unavailable
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [apiservice-unavailable, apiserver-unavailable, metrics-api-missing-cascade]
   patterns:
     - 'Error from server (ServiceUnavailable)'
@@ -1367,18 +1499,20 @@
 
 - id: kube-discovery-incomplete
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: [apiservice-unavailable, metrics-api-missing-cascade]
   patterns:
     - 'unable to retrieve the complete list of server APIs: {group}:'
     - 'couldn''t get resource list for {group}:'
     - 'failed to discover some groups: {group...}'
   en:
-    title: 'an aggregated API does not answer: {group|see the line}'
-    why: Others work, but listing and deleting namespaces can hang.
+    title: 'API discovery failed for {group|an API group}'
+    why: 'The usual cause is an aggregated API that does not answer. Other APIs then work, but listing and deleting namespaces can hang.'
     fix: Repair the pods behind that APIService. If the add-on is gone for good, delete its APIService.
   zh:
-    title: 某个聚合 API 没有应答：{group|见该行}
-    why: 其他 API 仍可用，但删除命名空间等操作可能卡住。
+    title: 'API 组 {group|（见该行）} 的发现失败'
+    why: '常见原因是某个聚合 API 没有应答。此时其他 API 仍可用，但删除命名空间等操作可能卡住。'
     fix: 修复该 APIService 背后的 Pod；如果附加组件已永久移除，请删除其 APIService。
   next:
     - run: 'kubectl get apiservices'
@@ -1389,6 +1523,8 @@
 
 - id: kube-too-many-requests
   severity: warning
+  role: cause
+  speakers: any
   signal: priority-and-fairness-reject
   superseded_by: priority-and-fairness-reject
   patterns:
@@ -1412,6 +1548,8 @@
 
 - id: kube-client-throttling
   severity: info
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'Waited for {time} due to client-side throttling, not priority and fairness'
@@ -1428,6 +1566,8 @@
 
 - id: kube-client-out-of-time
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'client rate limiter Wait returned an error: {reason...}'
     - 'client rate limiter: context deadline exceeded'
@@ -1447,6 +1587,8 @@
 
 - id: kube-request-too-large
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Request entity too large: limit is {limit}'
     - 'rpc error: code = ResourceExhausted desc = trying to send message larger than max'
@@ -1465,6 +1607,8 @@
 
 - id: kube-configmap-too-large
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Too long: must have at most 1048576 bytes'
     - 'Too long: may not be more than 1048576 bytes'
@@ -1482,6 +1626,8 @@
 
 - id: kube-annotation-too-long
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'metadata.annotations: Too long: must have at most 262144 bytes'
     - 'metadata.annotations: Too long: may not be more than 262144 bytes'
@@ -1499,6 +1645,8 @@
 
 - id: kube-timeout-answer
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: apiserver-request-timeout-etcd
   patterns:
     - 'Error from server (Timeout)'
@@ -1523,6 +1671,8 @@
 
 - id: kube-internal-error
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'an error on the server ("{reason...}") has prevented the request from succeeding'
     - 'an error on the server ("") has prevented the request from succeeding'
@@ -1546,6 +1696,8 @@
 
 - id: kube-webhook-denied
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: kyverno-rule-broken
   patterns:
     - 'admission webhook "{webhook}" denied the request: {reason...}'
@@ -1568,6 +1720,8 @@
 
 - id: kube-webhook-no-dry-run
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'admission webhook "{webhook}" does not support dry run'
     - 'admission webhook "{webhook}" does not support dry'
@@ -1589,6 +1743,8 @@
 
 - id: kube-webhook-x509
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: webhook-ca-mismatch
   event_reasons: [InternalError]
   patterns:
@@ -1612,6 +1768,8 @@
 
 - id: kube-webhook-not-running
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: webhook-backend-down
   event_reasons: [InternalError]
   patterns:
@@ -1637,6 +1795,8 @@
 
 - id: kube-webhook-no-answer
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: webhook-timeout-slow
   event_reasons: [InternalError]
   patterns:
@@ -1661,6 +1821,8 @@
 
 - id: kube-webhook-failed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-ca-mismatch]
   event_reasons: [InternalError]
   patterns:
@@ -1686,6 +1848,8 @@
 
 - id: kube-podsecurity-violation
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: rs-failedcreate
   patterns: 'violates PodSecurity "{level}": {reason...}'
   unless: ['would violate']
@@ -1706,6 +1870,8 @@
 
 - id: kube-podsecurity-would-violate
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'would violate PodSecurity "{level}"'
     - 'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level'
@@ -1724,6 +1890,8 @@
 
 - id: kube-selector-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'spec.selector: Invalid value: … field is immutable'
   en:
     title: the selector of an existing workload cannot be changed
@@ -1742,6 +1910,8 @@
 
 - id: kube-job-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Job … spec.template: Invalid value: … field is immutable'
     - 'job … spec.template: Invalid value: … field is immutable'
@@ -1766,6 +1936,8 @@
 
 - id: kube-statefulset-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'updates to statefulset spec for fields other than'
   en:
     title: this field of an existing StatefulSet cannot be changed
@@ -1784,6 +1956,8 @@
 
 - id: kube-pod-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'pod updates may not change fields other than'
   en:
     title: a running pod cannot be changed, apart from its image and a few other fields
@@ -1802,6 +1976,8 @@
 
 - id: kube-roleref-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'is invalid: roleRef: Invalid value: … cannot change roleRef'
     - 'cannot change roleRef'
@@ -1822,6 +1998,8 @@
 
 - id: kube-claim-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'spec is immutable after creation except resources.requests'
     - 'is immutable after creation except resources.requests for bound claims'
@@ -1844,6 +2022,8 @@
 
 - id: kube-claim-shrink
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'spec.resources.requests.storage: Forbidden: field can not be less than'
   en:
     title: a claim cannot be made smaller
@@ -1862,6 +2042,8 @@
 
 - id: kube-service-ip-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'spec.clusterIP: Invalid value: … field is immutable'
     - 'primary clusterIP can not be unset'
@@ -1883,6 +2065,8 @@
 
 - id: kube-field-immutable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{field}: Invalid value: … field is immutable'
     - '{field}: Forbidden: field is immutable'
@@ -1899,6 +2083,8 @@
 
 - id: kube-selector-labels
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '`selector` does not match template `labels`'
     - 'selector does not match template labels'
@@ -1915,6 +2101,8 @@
 
 - id: kube-name-invalid
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{field}: Invalid value: "{bad...}": a lowercase RFC 1123 subdomain must consist of'
     - '{field}: Invalid value: "{bad...}": a lowercase RFC 1123 label must consist of'
@@ -1935,6 +2123,8 @@
 
 - id: kube-generate-name
   severity: warning
+  role: cause
+  speakers: any
   patterns: cannot use generate name with apply
   en:
     title: '`kubectl apply` does not take manifests with generateName'
@@ -1949,6 +2139,8 @@
 
 - id: kube-label-invalid
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{field}: Invalid value: "{bad...}": a valid label must be an empty string or consist of'
     - '{field}: Invalid value: "{bad...}": must be no more than 63 characters'
@@ -1966,6 +2158,8 @@
 
 - id: kube-volume-mount-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'volumeMounts[{index}].name: Not found: "{volume}"'
   en:
     title: the container mounts a volume {volume} that the pod does not define
@@ -1980,6 +2174,8 @@
 
 - id: kube-mount-path-twice
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'volumeMounts[{index}].mountPath: Invalid value: "{path}": must be unique'
   en:
     title: two volumes are mounted at the same path {path}
@@ -1994,6 +2190,8 @@
 
 - id: kube-request-above-limit
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'must be less than or equal to {resource} limit'
   en:
     title: the container asks for more {resource} than its own limit allows
@@ -2012,6 +2210,8 @@
 
 - id: kube-quantity-invalid
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'quantities must match the regular expression'
     - 'unable to parse quantity''s suffix'
@@ -2028,6 +2228,8 @@
 
 - id: kube-nodeport-taken
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'nodePort: Invalid value: {port}: provided port is already allocated'
   en:
     title: the node port {port} is already in use by another Service
@@ -2046,6 +2248,8 @@
 
 - id: kube-nodeport-range
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'nodePort: Invalid value: {port}: provided port is not in the valid range'
   en:
     title: '{port} is outside the range of node ports'
@@ -2060,6 +2264,8 @@
 
 - id: kube-cluster-ip-taken
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to allocate IP {ip}: provided IP is already allocated'
     - 'failed to allocate IP {ip}: the provided IP is not in the valid range'
@@ -2081,6 +2287,8 @@
 
 - id: kube-resource-version-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'metadata.resourceVersion: Invalid value: 0x0: must be specified for an update'
   en:
     title: the update does not say on which version of the object it rests
@@ -2095,6 +2303,8 @@
 
 - id: kube-unsupported-value
   severity: warning
+  role: cause
+  speakers: any
   patterns: '{field}: Unsupported value: "{bad...}": supported values: {good...}'
   en:
     title: '{field} does not know the value "{bad}"'
@@ -2109,6 +2319,8 @@
 
 - id: kube-duplicate-value
   severity: warning
+  role: cause
+  speakers: any
   patterns: '{field}: Duplicate value: {twice...}'
   en:
     title: '{field} contains the same entry twice'
@@ -2123,6 +2335,8 @@
 
 - id: kube-required-value
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{field}: Required value: {hint...}'
     - '{field}: Required value'
@@ -2140,6 +2354,8 @@
 
 - id: kube-invalid-value
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'is invalid: {field}: Invalid value: {bad...}'
     - '{field}: Invalid value: {bad...}'
@@ -2157,6 +2373,8 @@
 
 - id: kube-crd-schema
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'openAPIV3Schema … Invalid value: {reason...}'
     - 'openAPIV3Schema … Required value: {reason...}'
@@ -2174,6 +2392,8 @@
 
 - id: kube-owner-incomplete
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'metadata.ownerReferences … must not be empty'
   en:
     title: the owner reference of the object lacks its apiVersion, kind, name or uid
@@ -2189,6 +2409,8 @@
 
 - id: crd-version-still-stored
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'CustomResourceDefinition … "{definition}" is invalid: status.storedVersions … Invalid value: "{version}": must appear in spec.versions'
   en:
@@ -2208,6 +2430,8 @@
 
 - id: kube-invalid-forbidden
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'is invalid: {field}: Forbidden: {reason...}'
     - '* {field}: Forbidden: {reason...}'
@@ -2226,6 +2450,8 @@
 
 - id: manifest-unknown-field
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unknown field "{field}" in io.k8s.{type}'
     - 'strict decoding error: unknown field "{field}"'
@@ -2245,6 +2471,8 @@
 
 - id: manifest-required-field
   severity: warning
+  role: cause
+  speakers: [controller, tool, installer]
   patterns:
     - 'missing required field "{field}" in'
     - 'missing required field "{field}"'
@@ -2261,6 +2489,8 @@
 
 - id: manifest-string-expected
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'json: cannot unmarshal number into Go struct field {field} of type string'
     - 'json: cannot unmarshal bool into Go struct field {field} of type string'
@@ -2283,6 +2513,8 @@
 
 - id: manifest-wrong-type
   severity: warning
+  role: generic
+  speakers: [controller, tool, installer]
   patterns:
     - 'json: cannot unmarshal {got} into Go struct field {field} of type {expected}'
     - 'json: cannot unmarshal {got} into Go value of type {expected}'
@@ -2300,6 +2532,8 @@
 
 - id: manifest-empty-value
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unknown object type "nil" in {path}'
   en:
     title: '{path} has no value, which is not allowed'
@@ -2314,6 +2548,8 @@
 
 - id: manifest-yaml-error
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'error converting YAML to JSON: yaml: {reason...}'
   en:
     title: the file is no valid YAML
@@ -2328,6 +2564,8 @@
 
 - id: manifest-no-kind
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Object ''Kind'' is missing in'
     - 'apiVersion not set'
@@ -2346,6 +2584,8 @@
 
 - id: kustomization-as-manifest
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'kustomization.yaml": error validating data: [apiVersion not set'
     - 'no matches for kind "Kustomization" in version "kustomize.config.k8s.io/{version}"'
@@ -2363,6 +2603,8 @@
 
 - id: manifest-file-missing
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   patterns:
     - 'error: the path "{file}" does not exist'
     - 'error: open {file}: no such file or directory'
@@ -2379,6 +2621,8 @@
 
 - id: manifest-nothing-to-apply
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'error: no objects passed to apply'
     - 'error: no objects passed to create'
@@ -2395,6 +2639,8 @@
 
 - id: manifest-namespace-mismatch
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'the namespace from the provided object "{own}" does not match the namespace "{given}"'
   en:
     title: the manifest is made for the namespace {own}, the command says {given}
@@ -2409,6 +2655,8 @@
 
 - id: apply-conflict
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Apply failed with {count} conflict: conflict with "{manager}"{how...}'
     - 'Apply failed with {count} conflicts: {how...}'
@@ -2416,20 +2664,18 @@
   en:
     title: another tool manages the fields that you want to change
     why: 'Server-side apply keeps record of who set which field: {manager|another manager} owns these.'
-    fix: If the other one should keep them (an autoscaler owns replicas, for instance), remove the fields from your manifest. Only to take them over, add `--force-conflicts`.
+    fix: 'If the other one should keep them (an autoscaler owns replicas, for instance), remove the fields from your manifest. Only to take them over, add `--force-conflicts`. To see who owns each field, get the object with `-o yaml --show-managed-fields`.'
   zh:
     title: 你要修改的字段由另一个工具管理
     why: 服务器端应用会记录每个字段由谁设置：这些字段属于 {manager|其他管理者}。
-    fix: 如果应由对方继续管理（例如自动扩缩器管理 replicas），从清单中去掉这些字段；只有确定要接管时才加 `--force-conflicts`。
-  next:
-    - run: 'kubectl get {object} -o yaml --show-managed-fields'
-      en: who set which field
-      zh: 各字段由谁设置
+    fix: '如果应由对方继续管理（例如自动扩缩器管理 replicas），从清单中去掉这些字段；只有确定要接管时才加 `--force-conflicts`。用 `-o yaml --show-managed-fields` 获取该对象，可查看各字段由谁管理。'
   samples:
     - 'error: Apply failed with 1 conflict: conflict with "kubectl-client-side-apply" using apps/v1: .spec.replicas'
 
 - id: kustomize-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'error: accumulating resources: {reason...}'
     - 'accumulation err=''{reason...}'''
@@ -2439,18 +2685,20 @@
     - 'no matches for Id {target...}'
   unless: ['git cmd =', 'timeout running']
   en:
-    title: 'the kustomization cannot be built: it names a file or object that is not there'
-    why: 'A path under resources, a patch target or a configuration entry does not fit what exists: {reason|see the line}.'
+    title: 'kustomize cannot build the kustomization'
+    why: 'The usual cause is a path under resources, a patch target or a configuration entry that names a missing file or object: {reason|see the line}.'
     fix: Correct that entry of kustomization.yaml; paths count from its own directory.
   zh:
-    title: 无法构建 kustomization：它引用了不存在的文件或对象
-    why: resources 中的路径、补丁目标或配置项与实际内容不符：{reason|见该行}。
+    title: 'kustomize 无法构建 kustomization'
+    why: '常见原因是 resources 中的路径、补丁目标或配置项引用了不存在的文件或对象：{reason|见该行}。'
     fix: 修正 kustomization.yaml 中的对应条目；路径以该文件所在目录为准。
   samples:
     - 'error: accumulating resources: accumulation err=''accumulating resources from ''web.yaml'': open /work/web.yaml: no such file or directory'''
 
 - id: kustomize-defined-twice
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'may not add resource with an already registered id: {what}'
     - 'exists; behavior must be merge or replace'
@@ -2467,6 +2715,8 @@
 
 - id: kustomize-outside-folder
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'security; file {file} is not in or below {folder}'
   en:
@@ -2482,6 +2732,8 @@
 
 - id: kustomize-too-old
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error: json: unknown field "{field}"'
     - 'invalid Kustomization: json: unknown field "{field}"'
@@ -2504,6 +2756,8 @@
 
 - id: logs-not-started
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'container "{container}" in pod "{pod}" is waiting to start: ContainerCreating'
     - 'container "{container}" in pod "{pod}" is waiting to start: PodInitializing'
@@ -2524,6 +2778,8 @@
 
 - id: logs-image-missing
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [image-pull, image-google-no-right, image-tag-missing, image-access-denied, image-login-missing, image-repository-missing]
   patterns:
     - 'container "{container}" in pod "{pod}" is waiting to start: trying and failing to pull image'
@@ -2545,6 +2801,8 @@
 
 - id: logs-config-error
   severity: critical
+  role: state
+  speakers: any
   superseded_by: config-error
   patterns: 'container "{container}" in pod "{pod}" is waiting to start: CreateContainerConfigError'
   en:
@@ -2562,6 +2820,8 @@
 
 - id: logs-no-previous
   severity: info
+  role: cause
+  speakers: any
   patterns: 'previous terminated container "{container}" in pod "{pod}" not found'
   en:
     title: the container {container} has not restarted, so there is no earlier log
@@ -2578,6 +2838,8 @@
 
 - id: logs-which-container
   severity: info
+  role: cause
+  speakers: any
   patterns: 'a container name must be specified for pod {pod}, choose one of: [{containers...}]'
   en:
     title: 'the pod has more than one container: say which with `-c`'
@@ -2594,6 +2856,8 @@
 
 - id: logs-container-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'container {container} is not valid for pod {pod} out of: {containers...}'
     - 'container {container} is not valid for pod {pod}'
@@ -2616,6 +2880,8 @@
 
 - id: dump-log-not-started
   severity: info
+  role: state
+  speakers: any
   patterns: 'Request log error: the server rejected our request for an unknown reason'
   en:
     title: the dump has no log of this container, because it has not started
@@ -2632,6 +2898,8 @@
 
 - id: dump-log-unreachable
   severity: info
+  role: state
+  speakers: any
   patterns: 'Request log error: an error on the server'
   en:
     title: 'the dump has no log of this container: the kubelet of its node did not answer'
@@ -2650,16 +2918,18 @@
 
 - id: logs-gone
   severity: info
+  role: wrapper
+  speakers: [node, tool]
   patterns:
     - 'unable to retrieve container logs for {id}'
     - 'failed to open log file'
   en:
-    title: 'the log is gone: the node has already removed that container'
-    why: The log of a running container is not affected.
+    title: 'the node cannot read the container''s log'
+    why: 'The usual cause is that the node has already removed that container, so its log is gone. The log of a running container is not affected.'
     fix: Ask again, or look into your log storage for what happened earlier.
   zh:
-    title: 日志已不存在：节点已清理该容器
-    why: 正在运行的容器的日志不受影响。
+    title: '节点无法读取容器的日志'
+    why: '常见原因是节点已清理该容器，日志已不存在。正在运行的容器的日志不受影响。'
     fix: 重新查询；更早的内容请到日志系统中查找。
   next:
     - kubectl logs {pod}
@@ -2668,6 +2938,8 @@
 
 - id: logs-driver
   severity: warning
+  role: cause
+  speakers: any
   patterns: configured logging driver does not support reading
   en:
     title: the node's Docker sends the logs elsewhere, so kubectl cannot show them
@@ -2682,6 +2954,8 @@
 
 - id: logs-watch-limit
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: inotify-limit
   patterns:
     - 'failed to create fsnotify watcher: too many open files'
@@ -2703,6 +2977,8 @@
 
 - id: kubelet-not-reached
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kubelet-port-unreachable
   patterns:
     - 'Error from server: Get "https://{node_address}:10250/{path}": dial tcp … connection refused'
@@ -2731,6 +3007,8 @@
 
 - id: kubelet-no-serving-certificate
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [csr-pending, kubelet-port-unreachable]
   patterns: 'remote error: tls: internal error'
   en:
@@ -2750,6 +3028,8 @@
 
 - id: kubelet-refuses-apiserver
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Forbidden (user={user}, verb={verb}, resource=nodes, subresource={subresource}'
   en:
     title: 'the kubelet does not let the API server in: {user} may not {verb} nodes/{subresource}'
@@ -2764,6 +3044,8 @@
 
 - id: konnectivity-no-agent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No agent available'
     - 'failed to find agent for'
@@ -2784,6 +3066,8 @@
 
 - id: exec-no-shell
   severity: warning
+  role: cause
+  speakers: [tool]
   patterns:
     - 'exec: "bash": executable file not found in $PATH'
     - 'exec: "/bin/bash": stat /bin/bash: no such file or directory'
@@ -2806,6 +3090,8 @@
 
 - id: exec-pod-completed
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'cannot exec into a container in a completed pod; current phase is {phase}'
     - 'cannot attach a container in a completed pod; current phase is {phase}'
@@ -2825,6 +3111,8 @@
 
 - id: exec-container-not-running
   severity: warning
+  role: state
+  speakers: [pod, controller, tool, installer]
   patterns:
     - 'unable to upgrade connection: container not found ("{container}")'
     - 'cannot exec in a stopped container'
@@ -2848,6 +3136,8 @@
 
 - id: exec-pod-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unable to upgrade connection: pod does not exist'
     - 'could not find the requested resource ( pods/log {pod_asked})'
@@ -2868,6 +3158,8 @@
 
 - id: kubelet-refuses-api-server
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'the server has asked for the client to provide credentials ( pods/'
     - 'unable to upgrade connection: Unauthorized'
@@ -2889,6 +3181,8 @@
 
 - id: exec-exit-code
   severity: info
+  role: outcome
+  speakers: any
   patterns: 'command terminated with exit code {code}'
   en:
     title: the command ran in the container and ended with exit code {code}
@@ -2903,23 +3197,27 @@
 
 - id: portforward-port-taken
   severity: warning
+  role: wrapper
+  speakers: [tool]
   patterns:
     - 'Unable to listen on port {port}: {reason...}'
     - 'unable to listen on any of the requested ports: {reason...}'
   unless: ['permission denied']
   en:
-    title: the local port {port|asked for} is already in use by another program on your computer
-    why: Often an earlier `kubectl port-forward` still runs.
+    title: 'port-forward cannot listen on the local port {port|that you chose}'
+    why: 'The usual cause is that the port is already in use by another program on your computer, often an earlier `kubectl port-forward`.'
     fix: End that program, or choose another local port, for instance `8081:80`.
   zh:
-    title: 本机端口 {port|（见该行）} 已被其他程序占用
-    why: 常见原因是先前的 `kubectl port-forward` 仍在运行。
+    title: 'port-forward 无法监听本机端口 {port|（见该行）}'
+    why: '常见原因是该端口已被其他程序占用，例如先前的 `kubectl port-forward` 仍在运行。'
     fix: 结束该程序，或换一个本地端口，例如 `8081:80`。
   samples:
     - 'Unable to listen on port 8080: Listeners failed to create with the following errors: [unable to create listener: Error listen tcp4 127.0.0.1:8080: bind: address already in use]'
 
 - id: portforward-privileged
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'unable to create listener: Error listen tcp4 {address}: bind: permission denied'
   en:
     title: the local port {address} needs administrator rights
@@ -2934,16 +3232,18 @@
 
 - id: portforward-refused
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'error forwarding port {port} to pod {id}, uid : {reason...}'
     - 'error forwarding port {port} to pod {id}: {reason...}'
   en:
-    title: nothing listens on port {port} inside the pod
-    why: 'port-forward reached the pod, but not the program: it uses another port, is not up yet, or listens on another address than localhost.'
+    title: 'port-forward cannot connect to port {port} in the pod'
+    why: 'The usual cause is that nothing listens on that port: the application uses another port, has not started yet, or does not listen on localhost.'
     fix: Forward the port on which the program really listens.
   zh:
-    title: Pod 内没有程序监听端口 {port}
-    why: port-forward 已到达 Pod，但没有连上程序：它使用其他端口、尚未启动，或没有监听 localhost。
+    title: 'port-forward 无法连接 Pod 内的端口 {port}'
+    why: '常见原因是没有程序监听该端口：应用使用其他端口、尚未启动，或没有监听 localhost。'
     fix: 转发程序实际监听的端口。
   next:
     - kubectl logs {pod}
@@ -2952,6 +3252,8 @@
 
 - id: portforward-lost
   severity: info
+  role: outcome
+  speakers: any
   patterns:
     - 'error: lost connection to pod'
     - 'lost connection to pod'
@@ -2972,6 +3274,8 @@
 
 - id: portforward-pod-pending
   severity: warning
+  role: state
+  speakers: any
   patterns: 'unable to forward port because pod is not running. Current status={phase}'
   en:
     title: the pod is not running ({phase}), so no port can be forwarded
@@ -2990,6 +3294,8 @@
 
 - id: portforward-no-service-port
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error: Service {service} does not have a service port {port}'
     - 'Service {service} does not have a service port {port}'
@@ -3011,6 +3317,8 @@
 
 - id: portforward-socat
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unable to do port forwarding: socat not found'
     - 'unable to do port forwarding: nsenter not found'
@@ -3027,6 +3335,8 @@
 
 - id: cp-no-tar
   severity: warning
+  role: cause
+  speakers: [tool]
   patterns: 'exec: "tar": executable file not found in $PATH'
   en:
     title: '`kubectl cp` does not work: the image has no tar'
@@ -3043,6 +3353,8 @@
 
 - id: drain-daemonset-pods
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): {pods...}'
     - 'DaemonSet-managed pods (use --ignore-daemonsets to ignore): {pods...}'
@@ -3059,6 +3371,8 @@
 
 - id: drain-local-storage
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot delete Pods with local storage (use --delete-emptydir-data to override): {pods...}'
     - 'cannot delete Pods with local storage (use --delete-local-data to override): {pods...}'
@@ -3076,6 +3390,8 @@
 
 - id: drain-bare-pods
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot delete Pods declare no controller (use --force to override): {pods...}'
     - 'cannot delete Pods that declare no controller (use --force to override): {pods...}'
@@ -3095,6 +3411,8 @@
 
 - id: drain-disruption-budget
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: pdb-blocks-drain
   patterns: 'Cannot evict pod as it would violate the pod''s disruption budget'
   en:
@@ -3114,6 +3432,8 @@
 
 - id: drain-several-budgets
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   en:
     title: two disruption budgets select the same pod, so it cannot be evicted
@@ -3132,6 +3452,8 @@
 
 - id: rollout-deadline-exceeded
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: deploy-rollout-stuck
   patterns: 'deployment "{deployment}" exceeded its progress deadline'
   en:
@@ -3151,6 +3473,8 @@
 
 - id: rollout-waiting
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Waiting for deployment "{workload}" rollout to finish'
     - 'Waiting for deployment spec update to be observed'
@@ -3170,6 +3494,8 @@
 
 - id: wait-timed-out
   severity: warning
+  role: outcome
+  speakers: [tool, installer]
   patterns:
     - 'error: timed out waiting for the condition on {what}'
     - 'timed out waiting for the condition on {what}'
@@ -3191,6 +3517,8 @@
 
 - id: rollout-no-history
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error: no rollout history found for deployment "{workload}"'
     - 'error: no last revision to roll back to'
@@ -3214,6 +3542,8 @@
 
 - id: kubectl-defaulted-container
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Defaulted container "{container}" out of'
     - 'Defaulting container name to'
@@ -3231,6 +3561,8 @@
 
 - id: kubectl-deprecated-api
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'is deprecated in v{version}, unavailable in v{end}'
     - 'is deprecated in v{version}'
@@ -3247,6 +3579,8 @@
 
 - id: kubectl-last-applied-missing
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'is missing the kubectl.kubernetes.io/last-applied-configuration annotation'
   en:
     title: 'harmless: the object was not made with `kubectl apply`; the missing note is now added'
@@ -3261,6 +3595,8 @@
 
 - id: kubectl-notice
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'If you don''t see a command prompt, try pressing enter'
     - 'Unable to use a TTY - input is not a terminal or the right kind of file'
@@ -3290,6 +3626,8 @@
 
 - id: kubectl-nothing-found
   severity: info
+  role: state
+  speakers: any
   patterns: 'No resources found in {space} namespace'
   en:
     title: there is nothing of this kind in the namespace {space}
@@ -3304,6 +3642,8 @@
 
 - id: kubectl-version-skew
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'version difference between client ({client}) and server ({server}) exceeds the supported minor version skew'
   en:
     title: kubectl {client} and the server {server} are further apart than supported
@@ -3320,6 +3660,8 @@
 
 - id: reflector-forbidden
   severity: critical
+  role: cause
+  speakers: any
   signal: rbac-forbidden-app
   superseded_by: rbac-forbidden-app
   patterns:
@@ -3343,6 +3685,8 @@
 
 - id: reflector-unreachable
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [pod-api-unreachable, apiserver-down, kubelet-api-unreachable]
   patterns:
     - 'Failed to watch … connect: connection refused'
@@ -3371,6 +3715,8 @@
 
 - id: sa-token-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no API token found for service account {account}, retry after the token'
     - 'No API token found for service account "{account}", retry after the token'
@@ -3389,6 +3735,8 @@
 
 - id: reflector-crd-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to list {type}: the server could not find the requested resource'
     - 'Failed to watch … the server could not find the requested resource'
@@ -3409,6 +3757,8 @@
 
 - id: reflector-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'very short watch'
     - 'Unexpected watch close - watch lasted less than a second'
@@ -3435,6 +3785,8 @@
 
 - id: api-client-too-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to list *v1.{kind}: v1.{list}: Items: []v1.'
     - 'Failed to list *v1.{kind}: v1.{list}.Items: []v1.'
@@ -3457,6 +3809,8 @@
 
 - id: kubectl-manifest-url
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'unable to read URL "{url}", server reported {code}, status code={number}'
     - 'unable to read URL "{url}"'
@@ -3473,15 +3827,17 @@
 
 - id: kubectl-openapi-download
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [apiserver-down, kubectl-no-config]
   patterns: 'failed to download openapi: {reason...}'
   en:
-    title: kubectl cannot check the manifest, because it does not reach the API server
-    why: 'Before it sends anything, it reads the field list from there: {reason}.'
+    title: 'kubectl cannot download the OpenAPI schema to validate the manifest'
+    why: 'The usual cause is that kubectl cannot reach the API server or log in to it: {reason}.'
     fix: Correct the connection first. Turning validation off would not help.
   zh:
-    title: kubectl 无法校验清单，因为它连接不上 API 服务器
-    why: 发送之前，它要先从那里读取字段列表：{reason}。
+    title: 'kubectl 无法下载用于校验清单的 OpenAPI 模式'
+    why: '常见原因是 kubectl 无法连接或登录 API 服务器：{reason}。'
     fix: 先解决连接问题；关闭校验无济于事。
   next:
     - run: 'kubectl config view --minify'
@@ -3492,6 +3848,8 @@
 
 - id: kubectl-schema-error
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'SchemaError({type}): invalid object doesn''t have additional properties'
   en:
     title: this kubectl is much too old for the cluster
@@ -3510,6 +3868,8 @@
 
 - id: kubectl-unknown-command
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unknown command "{command}" for "kubectl"'
     - 'unknown command "{command}" for "oc"'
@@ -3528,6 +3888,8 @@
 
 - id: kubectl-usage
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form'
     - 'error: a resource cannot be retrieved by name across all namespaces'
@@ -3555,6 +3917,8 @@
 
 - id: shell-no-matches
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'zsh: no matches found: {pattern...}'
   en:
     title: the shell took brackets in the command as a file pattern
@@ -3569,6 +3933,8 @@
 
 - id: kubectl-jsonpath
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error: error parsing jsonpath {expression...}'
     - 'error: error executing jsonpath "{expression}": {reason...}'
@@ -3586,6 +3952,8 @@
 
 - id: kube-method-not-allowed
   severity: warning
+  role: generic
+  speakers: any
   patterns: 'the server does not allow this method on the requested resource'
   en:
     title: this resource does not support the request
@@ -3604,6 +3972,8 @@
 
 - id: kube-request-not-understood
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'the server rejected our request for an unknown reason'
     - 'the server rejected our request due to an error in our request'
@@ -3627,6 +3997,8 @@
 
 - id: kube-continue-expired
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'The provided continue parameter is too old'
     - 'The provided from parameter is too old to display a consistent list result'
@@ -3643,6 +4015,8 @@
 
 - id: exec-upgrade-blocked
   severity: warning
+  role: cause
+  speakers: [tool]
   patterns:
     - 'Upgrade request required'
     - 'unable to upgrade connection: <html'
@@ -3663,6 +4037,8 @@
 
 - id: kubectl-watch-ended
   severity: info
+  role: generic
+  speakers: [tool, installer]
   patterns:
     - 'watch closed before UntilWithoutRetry timeout'
     - 'error: unexpected EOF'
@@ -3683,6 +4059,8 @@
 
 - id: kubectl-debug-unsupported
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'ephemeral containers are disabled for this cluster'
   en:
     title: this cluster is too old for `kubectl debug` in a running pod
@@ -3701,6 +4079,8 @@
 
 - id: kube-rejected-login
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to list {type}: Unauthorized'
     - 'Failed to watch {type}: failed to list {type_again}: Unauthorized'
@@ -3725,6 +4105,8 @@
 
 - id: api-server-refused-by-port
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [apiserver-down, kubelet-api-unreachable, pod-api-unreachable]
   patterns:
     - 'dial tcp {server}:6443: connect: connection refused'
@@ -3752,6 +4134,8 @@
 
 - id: api-service-unreachable
   severity: critical
+  role: cause
+  speakers: any
   signal: pod-api-unreachable
   superseded_by: [pod-api-unreachable, coredns-api-unreachable]
   patterns:
@@ -3791,6 +4175,8 @@
 
 - id: kube-recreate-rolling-update
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'spec.strategy.rollingUpdate: Forbidden: may not be specified when strategy `type` is ''Recreate'''
   en:
     title: the strategy Recreate does not go with the rollingUpdate settings that the Deployment still has
@@ -3805,6 +4191,8 @@
 
 - id: kube-port-name-long
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'ports[{index}].name: Invalid value: "{bad}": must be no more than 15 characters'
     - 'ports[{index}].name: Invalid value: "{bad}": must be no more than 15 bytes'
@@ -3821,6 +4209,8 @@
 
 - id: kube-cron-schedule
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'spec.schedule: Invalid value: "{bad...}": {reason...}'
   en:
     title: the CronJob's schedule "{bad}" cannot be read
@@ -3835,6 +4225,8 @@
 
 - id: kube-env-both
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'may not be specified when `value` is not empty'
   en:
     title: an environment variable has both a value and a valueFrom
@@ -3849,6 +4241,8 @@
 
 - id: kube-secret-base64
   severity: warning
+  role: cause
+  speakers: [controller, tool, installer]
   patterns:
     - 'cannot be handled as a Secret: illegal base64 data at input byte {position}'
     - 'illegal base64 data at input byte {position}'
@@ -3866,6 +4260,8 @@
 
 - id: kube-immutable-config
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'field is immutable when `immutable` is set'
   en:
     title: this ConfigMap or Secret is marked as immutable and cannot be changed
@@ -3880,6 +4276,8 @@
 
 - id: kube-docker-secret
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'data[.dockerconfigjson]: Required value'
     - 'data[.dockerconfigjson]: Invalid value: "<secret contents redacted>": {reason...}'
@@ -3896,6 +4294,8 @@
 
 - id: kube-path-type
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'pathType: Required value: pathType must be specified'
   en:
     title: the Ingress lacks pathType for one of its paths
@@ -3910,6 +4310,8 @@
 
 - id: kube-old-resource-version
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Error from server (Conflict): error when applying patch'
   en:
     title: the manifest rests on an older version of the object
@@ -3924,6 +4326,8 @@
 
 - id: kube-overwrite-label
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'already has a value ({old}), and --overwrite is false'
   en:
     title: the label or annotation is already set to {old}
@@ -3938,6 +4342,8 @@
 
 - id: kube-paused-deployment
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'can''t restart paused deployment (run rollout resume first)'
     - 'cannot rollback a paused deployment'
@@ -3954,6 +4360,8 @@
 
 - id: kube-quota-answer
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: quota-exceeded
   patterns:
     - 'error when {doing} "{file}": pods "{refused}" is forbidden: exceeded quota: {quota}, requested: {numbers...}'
@@ -3975,6 +4383,8 @@
 
 - id: kube-account-answer
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'error when {doing} "{file}": pods "{refused}" is forbidden: error looking up service account {space}/{account}: {reason...}'
   en:
     title: the pod names the service account {account}, which does not exist in {space}
@@ -3993,6 +4403,8 @@
 
 - id: kube-field-selector
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'field label not supported: {field}'
     - '"{field}" is not a known field selector: {reason...}'
@@ -4009,6 +4421,8 @@
 
 - id: kube-selector-syntax
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unable to parse requirement: {reason...}'
     - 'couldn''t parse the selector string "{selector}": {reason...}'
@@ -4025,6 +4439,8 @@
 
 - id: cp-file-missing
   severity: warning
+  role: cause
+  speakers: [tool]
   patterns:
     - 'tar: {file}: Cannot stat: No such file or directory'
     - 'tar: can''t open ''{file}'': No such file or directory'
@@ -4043,6 +4459,8 @@
 
 - id: kube-plugin-output
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'getting credentials: decoding stdout: {reason...}'
     - 'exec plugin didn''t return a token or cert/key pair'
@@ -4064,6 +4482,8 @@
 
 - id: cloud-login-expired
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The security token included in the request is expired'
     - 'The SSO session associated with this profile has expired or is otherwise invalid'
@@ -4088,6 +4508,8 @@
 
 - id: kube-cloud-user-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Your current user or role does not have access to Kubernetes objects on this EKS cluster'
     - 'is not mapped in aws-auth'
@@ -4110,6 +4532,8 @@
 
 - id: kubectl-notice-more
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'the gcp auth plugin is deprecated in'
     - 'is not namespace scoped'

@@ -5,6 +5,8 @@
 
 - id: own-state
   severity: warning
+  role: state
+  speakers: any
   en:
     title: '{said}'
     why: The object reports this itself; its conditions and events may say more.
@@ -18,6 +20,8 @@
 
 - id: program-gives-up
   severity: warning
+  role: outcome
+  speakers: any
   en:
     title: 'fatal error: {said}'
     why: The program itself calls this the reason why it cannot go on.
@@ -33,6 +37,8 @@
 
 - id: host-unknown
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: sts-service-name
   patterns:
     - 'getaddrinfo(host=''{host}'', err=4): Domain name not found'
@@ -104,6 +110,8 @@
 
 - id: pod-name-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'UnknownHostException: {peer}.{headless}.{namespace}.svc.cluster.local'
     - 'lookup {peer}.{headless}.{namespace}.svc.cluster.local on … no such host'
@@ -127,6 +135,8 @@
 
 - id: dns-no-answer
   severity: warning
+  role: generic
+  speakers: [pod, controller, tool]
   patterns:
     - 'getaddrinfo(host=''{host}'', … Timeout while contacting DNS servers'
     - 'getaddrinfo EAI_AGAIN {host}'
@@ -164,6 +174,8 @@
 
 - id: connection-refused
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [log-refused-joined, pod-api-unreachable]
   patterns:
     - 'Error condition on socket for SYNC: Connection refused'
@@ -250,6 +262,8 @@
 
 - id: connection-not-made
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing]
   patterns:
     - 'no upstream connections available to {address}'
@@ -302,6 +316,8 @@
 
 - id: grpc-unavailable
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: service-registry-silent
   patterns:
     - 'StatusRuntimeException: UNAVAILABLE'
@@ -330,6 +346,8 @@
 
 - id: connection-refused-localhost
   severity: warning
+  role: cause
+  speakers: [pod]
   patterns:
     - 'dial tcp 127.0.0.1:{port}: connect: … refused'
     - 'dial tcp [::1]:{port}: connect: … refused'
@@ -383,6 +401,8 @@
 
 - id: connection-timed-out
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: pod-api-unreachable
   patterns:
     - 'to tcp://{address} timed out after'
@@ -432,6 +452,8 @@
 
 - id: ping-no-answer
   severity: info
+  role: state
+  speakers: any
   patterns: '100% packet loss'
   en:
     title: nothing answers the ping
@@ -450,6 +472,8 @@
 
 - id: answer-too-late
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: pod-api-unreachable
   patterns:
     - '"{address}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
@@ -493,6 +517,8 @@
 - id: time-limit-passed
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'deadline exceeded'
     - 'operation timed out'
@@ -511,6 +537,8 @@
 
 - id: login-refused
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'authentication failed'
     - 'invalid credentials'
@@ -555,6 +583,8 @@
 
 - id: oauth2-proxy-no-session
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'No valid authentication in request'
@@ -573,6 +603,8 @@
 
 - id: oauth2-proxy-csrf-differs
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to find a valid CSRF token'
     - 'Error while loading CSRF cookie'
@@ -597,6 +629,8 @@
 - id: access-refused
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - '403 Forbidden'
     - 'status code 403'
@@ -621,6 +655,8 @@
 
 - id: requests-too-many
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'Too Many Requests'
     - 'rate limit exceeded'
@@ -641,6 +677,8 @@
 - id: versions-differ
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'version mismatch'
     - 'incompatible version'
@@ -661,6 +699,8 @@
 - id: not-supported
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'is not supported by'
     - 'is not supported on'
@@ -682,6 +722,8 @@
 - id: lock-held
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'failed to acquire lock'
     - 'lock is held by'
@@ -701,6 +743,8 @@
 
 - id: file-locks-unavailable
   severity: critical
+  role: generic
+  speakers: any
   patterns: 'no locks available'
   en:
     title: the file system of the volume cannot lock files
@@ -715,6 +759,8 @@
 - id: data-checksum
   fallback: true
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'checksum mismatch'
     - 'checksum does not match'
@@ -734,6 +780,8 @@
 - id: license-refused
   fallback: true
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'license expired'
     - 'license has expired'
@@ -754,6 +802,8 @@
 - id: thing-missing
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - '404 Not Found'
     - 'status code 404'
@@ -772,6 +822,8 @@
 
 - id: url-malformed
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Unable to connect to the server: … invalid control character in URL'
     - 'invalid control character in URL'
@@ -799,6 +851,8 @@
 
 - id: no-route-to-host
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: pod-api-unreachable
   patterns:
     - 'dial tcp {address}: connect: no route to host'
@@ -839,6 +893,8 @@
 
 - id: connection-reset
   severity: info
+  role: generic
+  speakers: any
   patterns:
     - 'fatal: early EOF'
     - 'RPC failed; curl'
@@ -881,6 +937,8 @@
 
 - id: grpc-method-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unknown method {method} for service {api}'
   en:
     title: the server does not know the call {method}, so the two programs are of different releases
@@ -897,6 +955,8 @@
 
 - id: tls-ca-unknown
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'PKIX path building failed'
     - 'unable to find valid certification path to requested target'
@@ -938,6 +998,8 @@
 
 - id: tls-cert-expired
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'certificate has expired'
     - 'CERT_HAS_EXPIRED'
@@ -978,6 +1040,8 @@
 
 - id: tls-name-differs
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'certificate relies on legacy Common Name field'
     - 'Hostname/IP does not match certificate''s altnames: Host: {host}. is not'
@@ -1009,6 +1073,8 @@
 
 - id: tls-to-plain-port
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'SSL routines:ssl3_get_record:wrong version number'
     - 'SSL routines::wrong version number'
@@ -1038,6 +1104,8 @@
 
 - id: plain-to-tls-port
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'The plain HTTP request was sent to HTTPS port'
     - 'speaking plain HTTP to an SSL-enabled server port'
@@ -1057,6 +1125,8 @@
 
 - id: tls-no-common-version
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'tls: protocol version not supported'
     - 'SSL routines::unsupported protocol'
@@ -1082,6 +1152,8 @@
 
 - id: tls-handshake-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'SSL handshake failed'
     - 'TLS handshake failed'
@@ -1100,6 +1172,8 @@
 
 - id: no-ca-bundle
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error setting certificate verify locations'
     - 'error adding trust anchors from file: {file}'
@@ -1120,6 +1194,8 @@
 
 - id: proxy-in-between
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'proxyconnect tcp: … {reason...}'
     - 'Received HTTP code {code} from proxy after CONNECT'
@@ -1148,6 +1224,8 @@
 
 - id: port-in-use
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'could not bind to distribution port {address}, it is in use'
     - 'eaddrinuse (address already in use)'
@@ -1218,6 +1296,8 @@
 
 - id: ipv6-not-available
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Address family not supported by protocol'
     - 'EAFNOSUPPORT'
@@ -1237,6 +1317,8 @@
 
 - id: port-not-permitted
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'listen tcp {address}: bind: permission denied'
     - 'listen tcp :{address}: bind: permission denied'
@@ -1269,6 +1351,8 @@
 
 - id: port-reserved-by-windows
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'An attempt was made to access a socket in a way forbidden by its access permissions'
   en:
     title: Windows does not let the program open this port
@@ -1287,6 +1371,8 @@
 
 - id: listen-address-foreign
   severity: critical
+  role: generic
+  speakers: [pod]
   patterns:
     - 'listen EADDRNOTAVAIL: address not available {address}'
     - 'BindException: Cannot assign requested address'
@@ -1308,6 +1394,8 @@
 
 - id: disk-full
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - ': No space left on device'
     - '[Errno 28] No space left on device'
@@ -1354,6 +1442,8 @@
 
 - id: file-watches-used-up
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: inotify-limit
   patterns:
     - 'System limit for number of file watchers reached, watch ''{file}'''
@@ -1378,6 +1468,8 @@
 
 - id: file-system-read-only
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'mkdir {file}: read-only file system'
     - 'open {file}: read-only file system'
@@ -1413,6 +1505,8 @@
 
 - id: dotnet-runtime-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create CoreCLR, HRESULT: {code}'
     - 'Starting the CLR failed with HRESULT {code}.'
@@ -1432,6 +1526,8 @@
 
 - id: file-not-permitted
   severity: critical
+  role: generic
+  speakers: [pod]
   patterns:
     - 'file_put_contents({file}): failed to open stream: Permission denied'
     - 'The stream or file "{file}" could not be opened in append mode'
@@ -1494,6 +1590,8 @@
 
 - id: dotnet-watches-root
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "UnauthorizedAccessException: Access to the path '/proc/{path}' is denied"
   en:
@@ -1511,6 +1609,8 @@
 
 - id: chown-refused
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'changing ownership of ''{file}'': Operation not permitted'
     - 'changing ownership of ''{file}'': Permission denied'
@@ -1537,6 +1637,8 @@
 
 - id: sudo-not-possible
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'su: must be suid to work properly'
     - 'sudo: effective uid is not 0'
@@ -1559,6 +1661,8 @@
 
 - id: init-not-first-process
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'fatal: can only run as pid 1'
   en:
@@ -1576,6 +1680,8 @@
 
 - id: ansible-manifest-unreadable
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Failed to load resource definition: {reason...}'
   en:
     title: 'Ansible cannot read the manifest: {reason}'
@@ -1590,6 +1696,8 @@
 
 - id: file-missing
   severity: critical
+  role: generic
+  speakers: [pod]
   patterns:
     - 'Primary script unknown'
     - 'open() "{file}" failed (2: No such file or directory) in'
@@ -1658,6 +1766,8 @@
 
 - id: webhook-server-no-certificate
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'open /tmp/k8s-webhook-server/serving-certs/tls.crt: … such file'
     - 'stat /tmp/certs/tls.crt: … such file'
@@ -1676,6 +1786,8 @@
 
 - id: too-many-open-files
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'accept: too many open files'
     - 'EMFILE: too many open files'
@@ -1704,6 +1816,8 @@
 
 - id: no-more-threads
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to create new native thread'
     - 'unable to create native thread'
@@ -1733,6 +1847,8 @@
 
 - id: variable-missing
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'required environment variable "{variable}" is not set'
     - 'required key {variable} missing value'
@@ -1797,6 +1913,8 @@
 
 - id: python-key-missing
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'KeyError: ''{key}'''
     - 'key not found: "{key}" (KeyError)'
@@ -1815,6 +1933,8 @@
 
 - id: config-not-parsed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to get config: {reason...}'
     - 'Datasource provisioning error: {reason...}'
@@ -1888,6 +2008,8 @@
 
 - id: google-key-not-json
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to create credentials from JSON'
   en:
@@ -1904,6 +2026,8 @@
 - id: value-refused
   fallback: true
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'IllegalArgumentException: {reason...}'
     - 'ValueError: {reason...}'
@@ -1923,6 +2047,8 @@
 - id: program-exception
   fallback: true
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Unhandled exception. {reason...}'
     - 'Unhandled exception: {reason...}'
@@ -1957,6 +2083,8 @@
 
 - id: service-variable-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'invalid literal for int() with base 10: ''tcp://{value}'''
     - 'parsing "tcp://{value}": invalid syntax'
@@ -1982,6 +2110,8 @@
 
 - id: flag-unknown
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'flag provided but not defined: -{flag}'
     - 'unknown flag: {flag}'
@@ -2021,6 +2151,8 @@
 
 - id: argument-missing
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'the following arguments are required: {option...}'
     - 'one of the arguments {option...} is required'
@@ -2047,6 +2179,8 @@
 
 - id: shell-command-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'env: can''t execute ''{command}'': No such file or directory'
     - 'line {line}: {command}: command not found'
@@ -2075,6 +2209,8 @@
 
 - id: script-windows-line-ends
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '$''\r'': command not found'
     - '/bin/bash^M: bad interpreter'
@@ -2098,6 +2234,8 @@
 
 - id: shell-syntax
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'syntax error: unexpected {token...}'
     - 'syntax error near unexpected token {token...}'
@@ -2126,6 +2264,8 @@
 
 - id: shared-library-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error while loading shared libraries: {library}: cannot open shared object file'
     - 'Error loading shared library {library}: No such file'
@@ -2148,6 +2288,8 @@
 
 - id: libc-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'version ''GLIBC_{version}'' not found'
     - 'version `GLIBC_{version}'' not found'
@@ -2175,6 +2317,8 @@
 
 - id: java-heap-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'OutOfMemoryError: Java heap space'
     - 'OutOfMemoryError: GC overhead limit exceeded'
@@ -2195,6 +2339,8 @@
 
 - id: java-memory-outside-heap
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'os::commit_memory({size}, … failed; error=''Cannot allocate memory'''
     - 'os::commit_memory({size}, … failed; error=''Not enough space'''
@@ -2221,6 +2367,8 @@
 
 - id: java-option-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unrecognized VM option ''{option}'''
     - 'Unrecognized option: {option} … Could not create the Java Virtual Machine'
@@ -2244,6 +2392,8 @@
 
 - id: java-jar-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to access jarfile {file}'
     - 'no main manifest attribute, in {file}'
@@ -2263,6 +2413,8 @@
 
 - id: java-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not find or load main class {class}'
     - 'ClassNotFoundException: {class}'
@@ -2286,6 +2438,8 @@
 
 - id: java-release-older
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'has been compiled by a more recent version of the Java Runtime (class file version {version}), this'
     - 'has been compiled by a more recent version of the Java Runtime'
@@ -2304,6 +2458,8 @@
 
 - id: java-module-closed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'InaccessibleObjectException: Unable to make … module {module} does not "opens {package}"'
     - 'IllegalAccessError: … module {module} does not export {package} to'
@@ -2320,6 +2476,8 @@
 
 - id: spring-no-database-url
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to configure a DataSource'
     - 'Failed to determine a suitable driver class'
@@ -2338,6 +2496,8 @@
 
 - id: spring-property-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not resolve placeholder ''{property}'' in value'
     - 'Failed to bind properties under ''{property}'' to'
@@ -2360,6 +2520,8 @@
 
 - id: spring-bean-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'required a bean of type ''{type}'' that could not be found'
     - 'required a bean named ''{type}'' that could not be found'
@@ -2377,6 +2539,8 @@
 
 - id: spring-bean-cycle
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'beans in the application context form a cycle'
   en:
@@ -2393,6 +2557,8 @@
 - id: spring-bean-failed
   fallback: true
   severity: info
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error creating bean with name ''{bean}'''
     - 'UnsatisfiedDependencyException: … name ''{bean}'''
@@ -2413,6 +2579,8 @@
 
 - id: spring-stopped
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'ReadinessState changed to REFUSING_TRAFFIC'
@@ -2433,6 +2601,8 @@
 
 - id: service-registry-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Server check fail, please check server {server}'
     - 'NacosException: Client not connected'
@@ -2455,6 +2625,8 @@
 
 - id: service-not-registered
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No provider available from registry … for service {service} on consumer'
     - 'No provider available for the service {service}'
@@ -2478,6 +2650,8 @@
 
 - id: java-api-call-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'KubernetesClientException: Operation: [{verb}] for kind: [{kind}]'
     - 'KubernetesClientException'
@@ -2497,6 +2671,8 @@
 
 - id: quarkus-setting-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The config property {property} is required but it could not be found'
     - 'SRCFG00011: Could not expand value {property} in property'
@@ -2516,6 +2692,8 @@
 
 - id: hibernate-no-dialect
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'Unable to determine Dialect without JDBC metadata'
     - 'Access to DialectResolutionInfo cannot be null when ''hibernate.dialect'' not set'
@@ -2534,6 +2712,8 @@
 
 - id: db-pool-empty
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'Connection is not available, request timed out after {time}'
     - 'Exception during pool initialization'
@@ -2557,6 +2737,8 @@
 
 - id: db-migration-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Migration checksum mismatch for migration version {version}'
     - 'Validate failed: Migrations have failed validation'
@@ -2575,18 +2757,20 @@
   unless:
     - 'already exists, skipping'
   en:
-    title: the database's migrations do not match the program
-    why: An applied migration was changed afterwards, failed halfway, or the database was filled by something else.
+    title: 'the database migration failed'
+    why: 'The usual cause is that the migrations do not match the program: an applied migration was changed afterwards or failed halfway, or another program filled the database.'
     fix: Restore the changed file, or repair by hand what failed and record it (`flyway repair`, `migrate force`), after a backup.
   zh:
-    title: 数据库迁移记录与程序不一致
-    why: 已执行的迁移文件被修改过，某次迁移中途失败，或者数据库由其他程序写入。
+    title: '数据库迁移失败'
+    why: '常见原因是迁移记录与程序不一致：已执行的迁移文件被修改过，某次迁移中途失败，或者数据库由其他程序写入。'
     fix: 恢复被改动的文件；或在备份后手动修复失败的部分，再更新记录（`flyway repair`、`migrate force`）。
   samples:
     - 'Migration checksum mismatch for migration version 12'
 
 - id: db-migration-locked
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Could not acquire change log lock'
     - 'Waiting for changelog lock'
@@ -2606,6 +2790,8 @@
 
 - id: db-release-too-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{database} {needed} or later is required (found {have})'
     - 'Unsupported Database: {database} {have}'
@@ -2624,6 +2810,8 @@
 
 - id: nextcloud-version-jump
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Can''t start Nextcloud because upgrading from {old} to {new} is not supported'
     - 'Can''t start Nextcloud because the version of the data ({old}) is higher than the docker image version ({new})'
@@ -2640,6 +2828,8 @@
 
 - id: node-module-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot find module ''{module}'''
     - 'Cannot find package ''{module}'' imported from'
@@ -2662,6 +2852,8 @@
 
 - id: node-heap-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'JavaScript heap out of memory'
     - 'Ineffective mark-compacts near heap limit'
@@ -2680,6 +2872,8 @@
 
 - id: node-module-type
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot use import statement outside a module'
     - 'Error [ERR_REQUIRE_ESM]: require() of ES Module {file}'
@@ -2701,6 +2895,8 @@
 
 - id: node-build-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not find a production build in the ''{directory}'' directory'
     - 'Could not read package.json: {reason...}'
@@ -2723,6 +2919,8 @@
 
 - id: npm-install-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'npm ERR! code ERESOLVE'
     - 'npm error code ERESOLVE'
@@ -2745,6 +2943,8 @@
 
 - id: package-unavailable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{package} is not in this registry'
     - 'No matching version found for {package}'
@@ -2766,6 +2966,8 @@
 
 - id: kubernetes-repository-gone
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - '{host}.kubernetes.io kubernetes-xenial'
@@ -2789,6 +2991,8 @@
 
 - id: package-key-missing
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'the public key is not available: NO_PUBKEY {key}'
@@ -2806,6 +3010,8 @@
 
 - id: apt-sources-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'does not have a Release file'
     - 'no longer has a Release file'
@@ -2824,6 +3030,8 @@
 
 - id: program-ended
   severity: info
+  role: outcome
+  speakers: any
   patterns:
     - 'npm ERR! code ELIFECYCLE'
     - 'npm error Lifecycle script `{script}` failed with error'
@@ -2872,6 +3080,8 @@
 
 - id: build-step-failed
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'failed to solve: process {command...} did not complete successfully: exit code: {code}'
     - 'executor failed running {command...}: exit code: {code}'
@@ -2890,6 +3100,8 @@
 
 - id: build-file-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to read dockerfile: open {file}: no such file'
     - 'failed to compute cache key: … "{file}": not found'
@@ -2909,6 +3121,8 @@
 
 - id: build-compiler-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not build wheels for {package}'
     - 'Failed building wheel for {package}'
@@ -2928,6 +3142,8 @@
 
 - id: build-tool-older
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'go.mod requires go >= {version}'
     - 'invalid target release: {version}'
@@ -2946,6 +3162,8 @@
 - id: already-there
   fallback: true
   severity: info
+  role: generic
+  speakers: any
   patterns:
     - 'already exists'
     - 'AlreadyExists'
@@ -2964,6 +3182,8 @@
 
 - id: cancelled-from-outside
   severity: info
+  role: generic
+  speakers: any
   patterns:
     - 'context canceled'
     - 'context cancelled'
@@ -2981,6 +3201,8 @@
 
 - id: node-openssl-old-hash
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error:0308010C:digital envelope routines'
     - 'ERR_OSSL_EVP_UNSUPPORTED'
@@ -2997,6 +3219,8 @@
 
 - id: node-release-older
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unsupported engine'
     - 'EBADENGINE'
@@ -3014,6 +3238,8 @@
 
 - id: prisma-engine-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Prisma Client could not locate the Query Engine for runtime "{runtime}"'
     - '@prisma/client did not initialize yet'
@@ -3031,6 +3257,8 @@
 
 - id: node-exception
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'UnhandledPromiseRejection'
     - 'Uncaught TypeError: {reason...}'
@@ -3053,12 +3281,16 @@
 
 - id: airflow-provider-skipped
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'Exception when importing ''{class}'' from ''{package}'' package'
   samples:
     - 'WARNING - Exception when importing ''airflow.providers.example.hooks.store.StoreHook'' from ''apache-airflow-providers-example'' package: No module named ''store'''
 
 - id: python-module-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No module named ''{module}'''
     - 'No module named {module}'
@@ -3077,6 +3309,8 @@
 
 - id: python-name-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot import name ''{name}'' from ''{module}'''
     - 'module ''{module}'' has no attribute ''{name}'''
@@ -3093,6 +3327,8 @@
 
 - id: python-settings-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'validation error for {class}'
     - 'validation errors for {class}'
@@ -3118,6 +3354,8 @@
 
 - id: web-framework-key-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The SECRET_KEY setting must not be empty'
     - 'settings are not configured. You must either define the environment variable {variable}'
@@ -3142,6 +3380,8 @@
 
 - id: host-header-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Invalid HTTP_HOST header: ''{host}'''
     - 'DisallowedHost'
@@ -3161,6 +3401,8 @@
 
 - id: migrations-pending
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'You need to initialize the database'
     - 'unapplied migration(s)'
@@ -3183,6 +3425,8 @@
 
 - id: worker-timeout
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'WORKER TIMEOUT (pid:{pid})'
     - 'Timeout reached for worker, killing it'
@@ -3203,6 +3447,8 @@
 
 - id: airflow-webserver-late
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'No response from gunicorn master within {seconds} seconds'
   en:
     title: the Airflow webserver did not start within {seconds} seconds
@@ -3218,6 +3464,8 @@
 
 - id: airflow-dag-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Dag ''{dag}'' could not be found; either it does not exist or it failed to parse'
     - 'dag_id could not be found: {dag}'
@@ -3234,6 +3482,8 @@
 
 - id: airflow-scheduler-silent
   severity: critical
+  role: state
+  speakers: any
   patterns: 'The scheduler does not appear to be running'
   en:
     title: the Airflow scheduler does not run
@@ -3249,6 +3499,8 @@
 
 - id: airflow-log-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Could not read served logs'
     - 'Failed to fetch log file from worker'
@@ -3264,6 +3516,8 @@
 
 - id: airflow-fernet-key
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Fernet key must be 32 url-safe base64-encoded bytes'
     - 'fernet.InvalidToken'
@@ -3279,6 +3533,8 @@
 
 - id: worker-killed
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'was sent SIGKILL! Perhaps out of memory?'
     - 'Worker exited prematurely: signal 9 (SIGKILL)'
@@ -3301,6 +3557,8 @@
 
 - id: worker-died
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Worker {worker} pid {pid} died, exit code: {code}'
   en:
@@ -3318,6 +3576,8 @@
 
 - id: python-app-not-loaded
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [python-module-missing, python-name-missing, python-settings-invalid, python-key-missing]
   patterns:
     - 'Failed to find attribute ''{name}'' in ''{module}'''
@@ -3347,6 +3607,8 @@
 
 - id: celery-broker-unreachable
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'consumer: Cannot connect to {broker}: … Trying again in … seconds'
     - 'consumer: Cannot connect to {broker}: … Connection refused.. Trying again'
@@ -3367,6 +3629,8 @@
 
 - id: celery-task-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Received unregistered task of type ''{task}'''
   en:
     title: the Celery worker does not know the task {task}
@@ -3381,6 +3645,8 @@
 
 - id: airflow-connection-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The conn_id `{connection}` isn''t defined'
   en:
@@ -3396,6 +3662,8 @@
 
 - id: gpu-memory-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'CUDA out of memory'
     - 'CUDA error: out of memory'
@@ -3421,6 +3689,8 @@
 
 - id: gpu-call-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'CUDA error: {reason...}'
     - 'CUDA runtime error: {reason...}'
@@ -3438,6 +3708,8 @@
 
 - id: gpu-not-visible
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No CUDA GPUs are available'
     - 'Found no NVIDIA driver on your system'
@@ -3460,6 +3732,8 @@
 
 - id: gpu-runtime-not-used
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: crashloop
   patterns:
     - 'exec: "nvidia-smi": executable file not found'
@@ -3480,6 +3754,8 @@
 
 - id: gpu-fabric-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'system not yet initialized'
     - 'CUDA_ERROR_SYSTEM_NOT_READY'
@@ -3503,6 +3779,8 @@
 
 - id: model-access-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot access gated repo'
     - 'trying to access a gated repo'
@@ -3520,6 +3798,8 @@
 
 - id: go-panic
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'panic: runtime error: {reason...}'
     - 'invalid memory address or nil pointer dereference'
@@ -3543,6 +3823,8 @@
 
 - id: dotnet-runtime-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'a compatible .NET SDK is not installed'
     - 'The command could not be loaded, possibly because'
@@ -3569,6 +3851,8 @@
 
 - id: dotnet-service-unregistered
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to resolve service for type ''{type}'' while attempting to activate ''{user}'''
     - 'No service for type ''{type}'' has been registered'
@@ -3586,6 +3870,8 @@
 
 - id: dotnet-setting-empty
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The ConnectionString property has not been initialized'
     - 'Value cannot be null. (Parameter ''{name}'')'
@@ -3606,6 +3892,8 @@
 
 - id: dotnet-icu-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Couldn''t find a valid ICU package installed on the system'
     - 'Only the invariant culture is supported in globalization-invariant mode'
@@ -3622,6 +3910,8 @@
 
 - id: dotnet-https-certificate
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Unable to configure HTTPS endpoint. No server certificate was specified'
   en:
     title: ASP.NET Core is to serve HTTPS but has no certificate
@@ -3636,6 +3926,8 @@
 
 - id: dotnet-keys-not-kept
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to determine the https port for redirect'
     - 'No XML encryptor configured'
@@ -3654,6 +3946,8 @@
 
 - id: php-memory-limit
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Allowed memory size of {size} bytes exhausted'
   en:
     title: a PHP request needed more memory than PHP allows
@@ -3668,6 +3962,8 @@
 
 - id: php-part-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Call to undefined function {name}()'
     - 'Uncaught Error: Class "{name}" not found'
@@ -3689,6 +3985,8 @@
 
 - id: php-fpm-full
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'reached pm.max_children setting ({number})'
     - 'server reached pm.max_children'
@@ -3705,6 +4003,8 @@
 
 - id: ruby-gem-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'An error occurred while installing {gem} ('
     - 'bundler: command not found: {gem}'
@@ -3728,6 +4028,8 @@
 
 - id: rails-pid-left
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'A server is already running. Check {file}'
     - 'A server is already running (pid: {pid}, file: {file})'
@@ -3744,6 +4046,8 @@
 
 - id: rust-panic
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'thread ''{thread}'' panicked at ''{reason...}'', src'
     - 'thread ''{thread}'' panicked at'
@@ -3765,6 +4069,8 @@
 
 - id: nginx-host-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'host not found in upstream "{host}"'
     - '{host} could not be resolved (3: Host not found)'
@@ -3783,6 +4089,8 @@
 
 - id: nginx-config-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[emerg] no "{what}" is defined for'
     - '[emerg] invalid host in upstream "{what}"'
@@ -3810,6 +4118,8 @@
 
 - id: web-certificate-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot load certificate "{file}"'
     - 'cannot load certificate key "{file}"'
@@ -3835,6 +4145,8 @@
 
 - id: upstream-refused
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: log-refused-joined
   patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: connection failure'
@@ -3871,6 +4183,8 @@
 
 - id: upstream-none-left
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Server {upstream} is DOWN, reason: Layer7 wrong status'
     - 'no live upstreams while connecting to upstream … upstream: "{upstream}"'
@@ -3898,6 +4212,8 @@
 
 - id: upstream-slow
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'upstream connect error or disconnect/reset before headers. reset reason: connection timeout'
     - 'Server {upstream} is DOWN, reason: Layer4 timeout'
@@ -3924,6 +4240,8 @@
 
 - id: web-server-full
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'worker_connections are not enough'
     - 'server reached MaxRequestWorkers setting'
@@ -3940,6 +4258,8 @@
 
 - id: upstream-closed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'upstream prematurely closed connection while reading response header from upstream … upstream: "{upstream}"'
     - 'upstream prematurely closed connection'
@@ -3962,6 +4282,8 @@
 
 - id: proxy-request-too-large
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'client intended to send too large body: {size} bytes'
     - 'client intended to send too large chunked body'
@@ -3987,6 +4309,8 @@
 
 - id: web-page-missing
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'open() "{file}" failed (2: No such file or directory), client'
     - 'directory index of "{file}" is forbidden'
@@ -4006,6 +4330,8 @@
 
 - id: web-server-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'the "user" directive makes sense only if the master process runs with super-user privileges'
     - 'Could not reliably determine the server''s fully qualified domain name'
@@ -4025,6 +4351,8 @@
 
 - id: web-server-config-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'AH00526: Syntax error on line {line} of {file}'
     - 'Invalid command ''{directive}'', perhaps misspelled or defined by a module not included'
@@ -4049,6 +4377,8 @@
 
 - id: git-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not read Username for ''{repository}'''
     - 'could not read Password for ''{repository}'''
@@ -4073,6 +4403,8 @@
 
 - id: git-host-key-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Host key verification failed'
     - 'No ECDSA host key is known for {host}'
@@ -4093,6 +4425,8 @@
 
 - id: git-owner-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'detected dubious ownership in repository at ''{directory}'''
     - 'unsafe repository (''{directory}'' is owned by someone else)'
@@ -4109,6 +4443,8 @@
 
 - id: git-repository-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'repository ''{repository}'' not found'
     - 'Remote branch {repository} not found in upstream origin'
@@ -4129,6 +4465,8 @@
 
 - id: ci-docker-missing
   severity: critical
+  role: cause
+  speakers: [pod, tool]
   patterns:
     - 'lookup docker on … no such host'
     - 'error during connect: … lookup docker'
@@ -4147,6 +4485,8 @@
 
 - id: ci-runner-pod-late
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'prepare environment: waiting for pod running: {reason...}'
     - 'timed out waiting for pod to start'
@@ -4170,6 +4510,8 @@
 
 - id: ci-job-not-prepared
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'ERROR: Preparation failed: {reason...}'
     - 'Preparation failed: failed to pull image {image}: {reason...}'
@@ -4186,6 +4528,8 @@
 
 - id: ci-job-container-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'pod failed to come online with error: {reason...}'
     - 'Executing the custom container implementation failed'
@@ -4205,6 +4549,8 @@
 
 - id: jenkins-agent-ended
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'Pod has terminated containers: {pod} ({container...})'
   en:
     title: the container {container} of the Jenkins agent ended before the build began
@@ -4219,6 +4565,8 @@
 
 - id: jenkins-agent-awaited
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Still waiting to schedule task'
     - 'doesn''t have label ''{label}'''
@@ -4239,6 +4587,8 @@
 
 - id: jenkins-script-approval
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Scripts not permitted to use {method...}'
   en:
@@ -4254,6 +4604,8 @@
 
 - id: jupyter-server-late
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'pod/{pod} did not start in {seconds} seconds'
     - 'pod {pod} did not start in {seconds} seconds'
@@ -4276,6 +4628,8 @@
 
 - id: ci-runner-unregistered
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'is deprecated and cannot receive messages'
     - 'A session for this runner already exists'
@@ -4297,6 +4651,8 @@
 
 - id: ci-job-too-long
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Job failed: execution took longer than {time}'
     - 'has exceeded the maximum execution time of {time}'
@@ -4313,6 +4669,8 @@
 
 - id: ci-runner-none
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'doesn''t have any runners online assigned to it'
     - 'No runner matching the specified labels was found'
@@ -4332,6 +4690,8 @@
 
 - id: ci-runner-lost
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'runner: {runner} lost communication with the server'
     - 'The channel is closing down or has closed down'
@@ -4353,6 +4713,8 @@
 
 - id: ci-scale-set-session
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'already has an active session for owner {owner}'
   en:
@@ -4368,6 +4730,8 @@
 
 - id: download-refused
   severity: warning
+  role: generic
+  speakers: any
   superseded_by: [upstream-refused, upstream-closed, upstream-slow]
   patterns:
     - 'The requested URL returned error: {code}'
@@ -4411,6 +4775,8 @@
 
 - id: memory-refused
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Cannot allocate memory for the buffer pool'
     - 'MemoryError'
@@ -4445,6 +4811,8 @@
 
 - id: process-killed
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'signal: killed'
     - 'exit code 137'
@@ -4469,6 +4837,8 @@
 
 - id: process-crashed
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Segmentation fault'
     - 'Aborted (core dumped)'
@@ -4501,6 +4871,8 @@
 
 - id: program-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Configurations based on environment variables will not be applied'
     - 'Using a password on the command line interface can be insecure'
