@@ -5,6 +5,8 @@
 
 - id: etcd-database-full
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-nospace-alarm
   superseded_by: etcd-nospace-alarm
   matches_info: true
@@ -32,6 +34,8 @@
 
 - id: etcd-disk-slow
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-slow-fsync
   superseded_by: etcd-slow-fsync
   patterns:
@@ -57,6 +61,8 @@
 
 - id: etcd-requests-slow
   severity: warning
+  role: state
+  speakers: any
   signal: etcd-slow-fsync
   programs: [etcd]
   superseded_by: etcd-slow-fsync
@@ -82,6 +88,8 @@
 
 - id: etcd-leader-slow
   severity: warning
+  role: state
+  speakers: any
   signal: etcd-readindex-slow
   patterns:
     - 'waiting for ReadIndex response took too long, retrying'
@@ -104,6 +112,8 @@
 
 - id: etcd-quorum-missing
   severity: critical
+  role: state
+  speakers: any
   superseded_by: etcd-quorum-lost
   patterns:
     - 'serving /health false; no leader'
@@ -132,6 +142,8 @@
 
 - id: etcd-election
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'is starting a new election at term {term}'
@@ -157,6 +169,8 @@
 
 - id: etcd-timeout
   severity: critical
+  role: generic
+  speakers: any
   signal: apiserver-request-timeout-etcd
   superseded_by: apiserver-request-timeout-etcd
   patterns:
@@ -183,6 +197,8 @@
 
 - id: etcd-peer-lost
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: etcd-cert-expired
   patterns:
     - 'prober detected unhealthy status'
@@ -194,11 +210,11 @@
     - 'dropped internal Raft message since sending buffer is full'
   en:
     title: this etcd member does not reach another one
-    why: 'The other member is down, or port 2380 between the two machines is blocked: {reason|see the line}. While a majority is left, the cluster works.'
+    why: 'Usually the other member is down, or port 2380 between the two machines is blocked: {reason|see the line}. The cluster works as long as a majority is left.'
     fix: Check that etcd runs on that machine and that its port 2380 is open.
   zh:
     title: 该 etcd 成员无法连接另一个成员
-    why: 对方已停止，或两台主机之间的 2380 端口被拦截：{reason|见该行}。只要仍有多数派，集群就能工作。
+    why: 常见原因：对方已停止，或两台主机之间的 2380 端口被拦截：{reason|见该行}。只要仍有多数派，集群就能工作。
     fix: 确认那台主机上的 etcd 在运行，且 2380 端口已开放。
   next:
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
@@ -209,6 +225,8 @@
 
 - id: etcd-already-bootstrapped
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -231,6 +249,8 @@
 
 - id: etcd-initial-cluster
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -255,6 +275,8 @@
 
 - id: etcd-cluster-id
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -274,6 +296,8 @@
 
 - id: etcd-removed
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-member-removed
   patterns:
     - 'the member has been permanently removed from the cluster'
@@ -292,6 +316,8 @@
 
 - id: etcd-damaged
   severity: critical
+  role: cause
+  speakers: any
   signal: etcd-data-corrupt
   superseded_by: etcd-data-corrupt
   matches_info: true
@@ -324,6 +350,8 @@
 
 - id: etcd-clocks
   severity: warning
+  role: cause
+  speakers: any
   signal: etcd-clock-drift
   superseded_by: etcd-clock-drift
   patterns:
@@ -346,6 +374,8 @@
 
 - id: etcd-rejected-client
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: etcd-cert-expired
   patterns:
     - 'rejected connection … error="remote error: tls: bad certificate"'
@@ -353,12 +383,12 @@
     - 'rejected connection … error="{reason...}'
   unless: ['EOF']
   en:
-    title: etcd refused a connection because of its certificate
-    why: The client showed a certificate that has expired or comes from another CA, or a program asks port 2379 without any.
+    title: etcd rejected a connection
+    why: The usual cause is a client certificate that has expired or comes from another CA, or a client that connects to port 2379 without a certificate.
     fix: Check the date of the certificates in /etc/kubernetes/pki. If only a monitoring program asks, give it a client certificate or the metrics port 2381.
   zh:
-    title: etcd 因证书问题拒绝了连接
-    why: 客户端出示的证书已过期或由其他 CA 签发，或者某个程序不带证书访问 2379 端口。
+    title: etcd 拒绝了一个连接
+    why: 常见原因是客户端证书已过期或由其他 CA 签发，或者客户端未带证书就连接 2379 端口。
     fix: 检查 /etc/kubernetes/pki 中证书的有效期；如果只是监控程序在访问，为它配置客户端证书或改用指标端口 2381。
   next:
     - node: 'kubeadm certs check-expiration'
@@ -369,6 +399,8 @@
 
 - id: etcd-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'rejected connection … error="EOF"'
@@ -396,6 +428,8 @@
 
 - id: etcd-learner
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'can only promote a learner member which is in sync with leader'
     - 'rejecting promote learner: learner is not ready'
@@ -414,6 +448,8 @@
 
 - id: etcd-member-change-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 're-configuration failed due to not enough started members'
     - 'rejecting member add request; not enough healthy members'
@@ -439,6 +475,8 @@
 
 - id: apiserver-etcd-refused
   severity: critical
+  role: wrapper
+  speakers: any
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
   patterns:
@@ -452,12 +490,12 @@
     - 'createTransport failed to connect to … dial tcp {etcd}:12379: connect: connection refused'
   unless: ['operation was canceled', 'context canceled', 'phase check-etcd']
   en:
-    title: etcd does not answer, and without it the API server cannot work
-    why: etcd is down, restarts, or refuses the certificate.
+    title: the API server or another client cannot connect to etcd
+    why: Usually etcd is down, is restarting, or refuses the certificate. The API server cannot work while etcd does not answer.
     fix: See on the control plane whether etcd runs, and read its log first.
   zh:
-    title: etcd 没有应答，API 服务器因此无法工作
-    why: etcd 已停止、正在重启，或拒绝了证书。
+    title: API 服务器或其他客户端无法连接 etcd
+    why: 通常是 etcd 已停止、正在重启或拒绝了证书。etcd 没有应答时，API 服务器无法工作。
     fix: 在控制平面节点上确认 etcd 是否在运行，并先查看它的日志。
   next:
     - node: 'crictl ps -a --name etcd'
@@ -468,6 +506,8 @@
 
 - id: apiserver-etcd-certificate
   severity: critical
+  role: cause
+  speakers: any
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
   patterns:
@@ -491,6 +531,8 @@
 
 - id: apiserver-token-expired
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to authenticate the request … service account token has expired'
     - 'invalid bearer token, service account token has expired'
@@ -509,6 +551,8 @@
 
 - id: apiserver-token-foreign
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'go-jose: error in cryptographic primitive'
     - 'square/go-jose: error in cryptographic primitive'
@@ -536,6 +580,8 @@
 
 - id: apiserver-client-certificate
   severity: critical
+  role: cause
+  speakers: any
   signal: client-cert-expired
   superseded_by: client-cert-expired
   patterns: 'Unable to authenticate the request … x509: certificate has expired'
@@ -556,6 +602,8 @@
 
 - id: apiserver-start-hook
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'PostStartHook "{hook}" failed: {reason...}'
   en:
     title: 'the API server ends while it starts: {hook} failed'
@@ -570,6 +618,8 @@
 
 - id: apiserver-client-unknown-ca
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Unable to authenticate the request … x509: certificate signed by unknown authority'
   en:
     title: a client presents a certificate of another cluster or of an old CA
@@ -584,6 +634,8 @@
 
 - id: apiserver-aggregated-api
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: apiservice-unavailable
   patterns:
     - '{service} failed with: failing or missing response from {url}: {reason...}'
@@ -592,12 +644,12 @@
     - 'failing or missing response from {url}: Get "{url_again}": {reason...}'
     - 'no response from {url}: Get {url_again}: {reason...}'
   en:
-    title: an add-on API does not answer the API server
-    why: The APIService names a Service whose pods are down or unreachable, often metrics-server. `kubectl top`, autoscalers and the deletion of namespaces suffer.
+    title: the API server gets no valid response from an add-on API
+    why: Usually the APIService names a Service whose pods are down or unreachable, often metrics-server. This affects `kubectl top`, autoscalers and the deletion of namespaces.
     fix: Repair the pods behind that APIService. If the add-on is gone for good, delete its APIService.
   zh:
-    title: 某个附加组件的 API 没有应答 API 服务器
-    why: 该 APIService 指向的 Service 背后的 Pod 已停止或不可达，常见的是 metrics-server；`kubectl top`、自动扩缩和命名空间删除会受影响。
+    title: API 服务器没有得到扩展 API 的有效应答
+    why: 常见原因：该 APIService 指向的 Service 背后的 Pod 已停止或不可达，常见的是 metrics-server；`kubectl top`、自动扩缩和命名空间删除会受影响。
     fix: 修复该 APIService 背后的 Pod；如果附加组件已永久移除，请删除其 APIService。
   next:
     - run: 'kubectl get apiservices'
@@ -608,6 +660,8 @@
 
 - id: apiserver-openapi
   severity: info
+  role: wrapper
+  speakers: any
   superseded_by: apiservice-unavailable
   patterns:
     - 'loading OpenAPI spec for "{service}" failed with: {reason...}'
@@ -615,11 +669,11 @@
     - 'Error updating APIService "{service}" with err: {reason...}'
   en:
     title: the API server cannot read the description of the add-on API {service}
-    why: 'The add-on behind it (for metrics.k8s.io: metrics-server) is starting or down. The built-in APIs are not affected.'
+    why: 'Usually the add-on behind it (for metrics.k8s.io: metrics-server) is starting or down. The built-in APIs are not affected.'
     fix: Nothing to do if it stops soon. Otherwise look at the pods of that add-on.
   zh:
     title: API 服务器无法读取附加 API {service} 的描述
-    why: 其背后的附加组件（metrics.k8s.io 对应 metrics-server）正在启动或已停止；内置 API 不受影响。
+    why: 常见原因：其背后的附加组件（metrics.k8s.io 对应 metrics-server）正在启动或已停止；内置 API 不受影响。
     fix: 如果很快消失则无需处理；否则检查该附加组件的 Pod。
   next:
     - run: 'kubectl get apiservices'
@@ -630,6 +684,8 @@
 
 - id: apiserver-encryption-key
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'data from the storage is not transformable'
     - 'no matching prefix found'
@@ -637,29 +693,31 @@
     - 'no matching key was found for the provided'
     - 'output array was not large enough for encryption'
   en:
-    title: 'the API server cannot decrypt objects in etcd: the right encryption key is missing'
-    why: They were written with a key that the present --encryption-provider-config does not list, or that differs between the control planes.
+    title: the API server cannot decrypt objects in etcd
+    why: 'The usual cause is a missing encryption key: the objects were written with a key that the current --encryption-provider-config does not list, or that differs between the control planes. With KMS, the plugin may be unreachable.'
     fix: Put the former key back into the configuration, the same on all control planes, and restart the API servers. Without that key the data cannot be read.
   zh:
-    title: API 服务器无法解密 etcd 中的对象：缺少正确的加密密钥
-    why: 这些对象使用的密钥不在当前的 --encryption-provider-config 中，或各控制平面的配置不一致。
+    title: API 服务器无法解密 etcd 中的对象
+    why: 常见原因是缺少加密密钥：写入对象时所用的密钥不在当前的 --encryption-provider-config 中，或各控制平面的密钥不一致。使用 KMS 时，也可能是无法连接其插件。
     fix: 将原来的密钥恢复到配置中，并在所有控制平面上保持一致，然后重启 API 服务器；没有该密钥就无法读取数据。
   samples:
     - 'Internal error occurred: unable to transform key "/registry/secrets/shop/tls": no matching prefix found'
 
 - id: apiserver-flag-unknown
   severity: critical
+  role: cause
+  speakers: [pod, node]
   patterns:
     - 'Error: unknown flag: {flag}'
     - '"command failed" err="unknown flag: {flag}'
   en:
-    title: this release of the program has no option {flag}
-    why: 'The options do not fit this version of it. Of the API server, --insecure-port ended with 1.24, --cloud-provider with 1.33.'
-    fix: Remove {flag}, or use the version that has it. Static pods have their files in /etc/kubernetes/manifests.
+    title: the flag {flag} is unknown to this release
+    why: Either the flag is misspelled, or this version has no such option. kube-apiserver removed --insecure-port in 1.24 and --cloud-provider in 1.33.
+    fix: Correct or remove {flag}, or use a version that has it. For a control-plane component, edit its static pod manifest in /etc/kubernetes/manifests.
   zh:
-    title: 该版本的程序没有选项 {flag}
-    why: '选项与该程序的版本不符。API 服务器的 --insecure-port 在 1.24 中移除，--cloud-provider 在 1.33 中移除。'
-    fix: 删除 {flag}，或使用支持它的版本。静态 Pod 的文件在 /etc/kubernetes/manifests。
+    title: 该版本不识别选项 {flag}
+    why: 要么选项拼写有误，要么该版本没有此选项。kube-apiserver 在 1.24 中移除了 --insecure-port，在 1.33 中移除了 --cloud-provider。
+    fix: 改正或删除 {flag}，或使用支持它的版本。如果是控制平面组件，请修改 /etc/kubernetes/manifests 中它的静态 Pod 清单。
   next:
     - node: 'grep -rn -- {flag} /etc/kubernetes/manifests'
       en: where it is set
@@ -669,6 +727,8 @@
 
 - id: apiserver-admission-plugin-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '-admission-plugins plugin "{plugin}" is unknown'
     - 'unknown admission plugin: {plugin}'
@@ -689,6 +749,8 @@
 
 - id: apiserver-token-options
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'service-account-issuer is a required flag'
     - 'service-account-key-file is a required flag'
@@ -705,6 +767,8 @@
 
 - id: apiserver-port-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to create listener: failed to listen on {address}: listen tcp {again}: bind: address already in use'
     - 'failed to listen on {address}: listen tcp … address already in use'
@@ -725,6 +789,8 @@
 
 - id: apiserver-no-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to find suitable network address'
     - 'no default routes found in "/proc/net/route"'
@@ -747,6 +813,8 @@
 
 - id: apiserver-missing-file
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: apiserver-flag-file-not-mounted
   patterns:
     - 'open /etc/kubernetes/pki/{file}: no such file or directory'
@@ -768,6 +836,8 @@
 
 - id: apiserver-node-authorizer
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'no relationship found between node ''{node}'' and this object'
   en:
     title: 'harmless if it ends soon: the kubelet asked for an object that no pod on its node uses'
@@ -782,6 +852,8 @@
 
 - id: mount-not-authorized
   severity: warning
+  role: cause
+  speakers: any
   event_reasons: [FailedMount]
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : {what...} is forbidden: User "system:node:{machine}" … no relationship found between node'
   en:
@@ -799,6 +871,8 @@
 
 - id: apiserver-range-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to allocate a serviceIP: range is full'
     - 'failed to allocate a nodePort: range is full'
@@ -821,6 +895,8 @@
 
 - id: apiserver-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'Resetting endpoints for master service "kubernetes"'
@@ -857,16 +933,18 @@
 
 - id: apiserver-ip-check
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unable to perform initial IP allocation check: {reason...}'
     - 'Unable to perform initial Kubernetes service initialization: {reason...}'
   en:
-    title: the API server ends, because it does not reach itself or etcd at the start
-    why: 'It calls its own address once to set up Services: {reason}.'
+    title: the API server fails its startup check of Services
+    why: 'The API server calls its own address once to set up Services, and exits if that fails: {reason}. Usually it cannot reach itself or etcd.'
     fix: Check that localhost and the advertised address work on this machine, and that etcd answers.
   zh:
-    title: API 服务器启动时无法访问自身（localhost）或 etcd，因此退出
-    why: 启动时它会访问自己的地址来初始化 Service：{reason}。
+    title: API 服务器启动时的 Service 检查失败
+    why: API 服务器会访问一次自己的地址来初始化 Service，失败即退出：{reason}。通常是它无法访问自身或 etcd。
     fix: 确认本机的 localhost 和通告地址可用，且 etcd 有应答。
   next:
     - node: 'crictl ps -a --name etcd'
@@ -877,6 +955,8 @@
 
 - id: apiserver-health-check
   severity: warning
+  role: state
+  speakers: any
   superseded_by: readyz-check-failed
   patterns: '[-]{check} failed: reason withheld'
   en:
@@ -894,6 +974,8 @@
 
 - id: apiserver-informers-late
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'informers not started yet: [{types...}]'
     - 'informer 没有同步'
@@ -916,6 +998,8 @@
 
 - id: leader-lost
   severity: critical
+  role: outcome
+  speakers: any
   signal: leader-election-lost
   matches_info: true
   superseded_by: [leader-election-churn, leader-lock-unreachable]
@@ -929,11 +1013,11 @@
     - 'failed election to renew leadership on lease'
   en:
     title: the program lost its role as leader and ends; it is started again
-    why: 'It could not renew its lease at the API server within ten seconds: API server or etcd were too slow, or the machine was overloaded.'
+    why: The lease was not renewed within ten seconds. Usually the API server or etcd was too slow or unreachable, or the machine was overloaded.
     fix: If it recurs, look at the speed of etcd's disk and at the load of the control plane.
   zh:
     title: 程序失去领导者角色并退出，随后会重新启动
-    why: 它没能在十秒内向 API 服务器续租：API 服务器或 etcd 过慢，或主机过载。
+    why: 租约未能在十秒内续订。通常是 API 服务器或 etcd 过慢或无法访问，或者机器过载。
     fix: 如果反复出现，检查 etcd 的磁盘速度和控制平面的负载。
   next:
     - run: 'kubectl get pods -n kube-system'
@@ -944,6 +1028,8 @@
 
 - id: leader-lock-unreachable
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: leader-election-churn
   patterns:
     - 'endpoints/kube-controller-manager: {reason...}'
@@ -954,12 +1040,12 @@
     - 'error initially creating leader election record: {reason...}'
   unless: ['the object has been modified', 'not found', 'already exists', 'is forbidden']
   en:
-    title: 'the program cannot read or renew its lease: the API server answers too slowly or not at all'
-    why: 'After ten seconds without success it gives up its role as leader and restarts: {reason|see the line}.'
+    title: the controller cannot read or renew its leader lease
+    why: 'Usually the API server answers too slowly or not at all: {reason|see the line}. After ten seconds without a renewal, the leader loses its role and restarts.'
     fix: Look at the API server and at etcd behind it.
   zh:
-    title: 程序无法读取或续订租约：API 服务器应答过慢或没有应答
-    why: 如果十秒内仍未成功，它会放弃领导者角色并重启：{reason|见该行}。
+    title: 控制器无法读取或续订领导者租约
+    why: 通常是 API 服务器应答过慢或没有应答：{reason|见该行}。十秒内未能续订，领导者就会失去角色并重启。
     fix: 检查 API 服务器及其背后的 etcd。
   next:
     - run: 'kubectl get --raw=''/readyz?verbose'''
@@ -970,6 +1056,8 @@
 
 - id: leader-normal
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'attempting to acquire leader lease'
@@ -990,6 +1078,8 @@
 
 - id: node-cidr-exhausted
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: node-pod-cidr-missing
   patterns:
     - 'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range'
@@ -1013,6 +1103,8 @@
 
 - id: kcm-all-nodes-silent
   severity: critical
+  role: state
+  speakers: any
   superseded_by: node-all-notready-same-time
   matches_info: true
   patterns:
@@ -1035,11 +1127,14 @@
 
 - id: kcm-signing-key
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to start certificate controller: {reason...}'
     - 'error reading CA cert file "{file}": {reason...}'
     - 'Error starting "{controller}": {reason...}'
     - 'error starting controllers: {reason...}'
+    - 'Error starting controllers" err="{reason...}'
   en:
     title: the controller manager cannot start one of its controllers
     why: 'It says: {reason}. Often a file of /etc/kubernetes/pki is missing or not mounted.'
@@ -1052,9 +1147,12 @@
     - kubectl logs -n kube-system -l component=kube-controller-manager --tail=50
   samples:
     - 'error starting controllers: error reading key for service account token controller: data does not contain any valid RSA or ECDSA private keys'
+    - '"Error starting controllers" err="error reading key for service account token controller: data does not contain a valid RSA or ECDSA private key"'
 
 - id: gc-cache-sync
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'unable to sync caches for garbage collector'
     - 'timed out waiting for dependency graph builder sync during GC sync'
@@ -1076,6 +1174,8 @@
 
 - id: ccm-load-balancer
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error syncing load balancer: failed to ensure load balancer: {reason...}'
     - 'error processing service {service} (will retry): failed to ensure load balancer: {reason...}'
@@ -1100,6 +1200,8 @@
 
 - id: ccm-load-balancer-stays
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error syncing load balancer: failed to delete load balancer: {reason...}'
     - 'Error deleting load balancer (will retry): {reason...}'
@@ -1117,6 +1219,8 @@
 
 - id: ccm-no-nodes
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'There are no available nodes for LoadBalancer'
   en:
     title: the load balancer has no node to send traffic to
@@ -1135,6 +1239,8 @@
 
 - id: ccm-node-gone
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'because it does not exist in the cloud provider'
     - 'Deleting Node {node} because it''s not present according to cloud provider'
@@ -1155,6 +1261,8 @@
 
 - id: ccm-node-uninitialised
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to initialize node {node} at cloudprovider: {reason...}'
     - 'error syncing ''{node}'': failed to get provider ID for node'
@@ -1181,6 +1289,8 @@
 
 - id: cloud-provider-built-in
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
   en:
     title: this release of Kubernetes no longer contains the cloud provider {provider}
@@ -1195,6 +1305,8 @@
 
 - id: ccm-route-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Could not create route {route} {cidr} for node {node} after {time}: {reason...}'
     - 'Node created without a route'
@@ -1217,6 +1329,8 @@
 
 - id: kube-proxy-iptables-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to execute iptables-restore … err="{reason...}'
     - 'Failed to execute iptables-restore: {reason...}'
@@ -1226,12 +1340,12 @@
     - 'could not run nftables command: {reason...}'
     - '"nftables sync failed"'
   en:
-    title: kube-proxy cannot write its rules, so Services do not work on this node
-    why: The iptables program in the image does not fit the node's kernel, a kernel module is missing, or another tool damaged the tables.
+    title: kube-proxy cannot write its rules
+    why: Services do not work on this node. Usually iptables in the image does not match the node's kernel, a kernel module is missing, or another tool damaged the tables.
     fix: 'Compare with a node that works: kernel, loaded modules, and what else writes iptables rules (Docker, firewalld). Load missing modules with modprobe.'
   zh:
-    title: kube-proxy 无法写入规则，该节点上的 Service 因此不可用
-    why: 镜像中的 iptables 与节点内核不匹配、缺少内核模块，或其他工具损坏了规则表。
+    title: kube-proxy 无法写入规则
+    why: 该节点上的 Service 无法工作。通常是镜像中的 iptables 与节点内核不匹配、缺少内核模块，或其他工具破坏了规则表。
     fix: 与正常节点比较内核、已加载的模块，以及还有哪些程序在写 iptables 规则（Docker、firewalld）；用 modprobe 加载缺少的模块。
   next:
     - run: 'kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide'
@@ -1242,6 +1356,8 @@
 
 - id: proxy-iptables-unavailable
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: kube-proxy-iptables-failed
   patterns:
     - 'iptables is not available on this host : {reason...}'
@@ -1254,12 +1370,12 @@
     - 'modprobe: FATAL: Module ip6_tables not found in directory'
     - 'modprobe: FATAL: Module iptable_nat not found in directory'
   en:
-    title: the node's kernel lacks iptables support, so Services do not work
-    why: A slim kernel leaves it out, or the kernel was updated without a reboot, so that its modules are gone.
+    title: iptables cannot be used on this node
+    why: 'Services do not work without it. Usually the node''s kernel lacks iptables support: a slim kernel leaves it out, or the kernel was updated without a reboot, so that its modules are gone.'
     fix: Reboot the node if its kernel was updated. Otherwise install the package with extra kernel modules (linux-modules-extra, kernel-modules-extra).
   zh:
-    title: 节点内核不支持 iptables，Service 无法工作
-    why: 精简内核不含该模块，或内核更新后尚未重启，旧模块已被删除。
+    title: 该节点上无法使用 iptables
+    why: 没有它，Service 无法工作。通常是节点内核缺少 iptables 支持：精简内核未包含它，或内核更新后没有重启，原有模块已不存在。
     fix: 如果更新过内核，重启节点；否则安装附加内核模块包（linux-modules-extra、kernel-modules-extra）。
   next:
     - node: 'uname -r; ls /lib/modules'
@@ -1270,6 +1386,8 @@
 
 - id: kernel-module-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'modprobe: FATAL: Module {module} not found in directory'
   en:
     title: the node's kernel has no module {module}
@@ -1284,6 +1402,8 @@
 
 - id: iptables-permission
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'can''t initialize iptables table `{table}'': Permission denied'
     - 'iptables: Permission denied (you must be root)'
@@ -1305,17 +1425,19 @@
 
 - id: proxy-conntrack-denied
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
     - 'could not set conntrack parameters from kube-proxy configuration: {reason...}'
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: read-only file system'
   en:
-    title: 'kube-proxy ends: it may not change the kernel''s connection limit nf_conntrack_max'
-    why: The node itself is a container (kind, minikube, LXC) in which that kernel setting is read-only.
+    title: kube-proxy cannot set conntrack parameters such as nf_conntrack_max
+    why: The usual cause is that the node itself is a container (kind, minikube, LXC), in which this kernel setting is read-only. kube-proxy then exits.
     fix: 'Set conntrack.maxPerCore: 0 in the configuration of kube-proxy, so that it leaves the limit alone; newer releases of kind do so.'
   zh:
-    title: kube-proxy 退出：它无权修改内核的连接数上限 nf_conntrack_max
-    why: 节点本身是容器（kind、minikube、LXC），该内核参数在其中是只读的。
+    title: kube-proxy 无法设置 nf_conntrack_max 等 conntrack 参数
+    why: 常见原因是节点本身是容器（kind、minikube、LXC），其中该内核参数是只读的。kube-proxy 随即退出。
     fix: '在 kube-proxy 的配置中设置 conntrack.maxPerCore: 0，使其不修改上限（新版 kind 已默认如此）。'
   next:
     - run: 'kubectl get configmap kube-proxy -n kube-system -o yaml'
@@ -1326,6 +1448,8 @@
 
 - id: proxy-ipvs-modules
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'IPVS proxier will not be used because the following required kernel modules are not loaded: {modules...}'
     - 'can''t use the IPVS proxier: {modules...}'
@@ -1335,12 +1459,12 @@
     - 'Can''t use ipvs proxier, trying iptables proxier'
     - 'Failed to sync service: …, err: no such file or directory'
   en:
-    title: 'kube-proxy cannot use IPVS: the node lacks kernel modules'
-    why: 'Missing: {modules|mostly ip_vs, ip_vs_rr or nf_conntrack}. It then falls back to iptables, ends, or Services do not work.'
+    title: kube-proxy cannot use IPVS
+    why: 'Usually the node lacks kernel modules: {modules|ip_vs, ip_vs_rr or nf_conntrack}. kube-proxy then falls back to iptables or exits, or Services do not work.'
     fix: 'Load them with modprobe and list them in /etc/modules-load.d, or set mode: iptables (or nftables).'
   zh:
-    title: kube-proxy 无法使用 IPVS：节点缺少内核模块
-    why: '缺少：{modules|多半是 ip_vs、ip_vs_rr 或 nf_conntrack}。它随后会退回 iptables、直接退出，或 Service 不可用。'
+    title: kube-proxy 无法使用 IPVS
+    why: 通常是节点缺少内核模块：{modules|ip_vs、ip_vs_rr 或 nf_conntrack}。此时 kube-proxy 会退回 iptables 或退出，或者 Service 无法工作。
     fix: 用 modprobe 加载这些模块并写入 /etc/modules-load.d，或将模式设为 iptables（或 nftables）。
   next:
     - node: 'lsmod | grep -e ip_vs -e nf_conntrack'
@@ -1351,6 +1475,8 @@
 
 - id: kube-vip-ipvs
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'querying backends … file does not exist'
     - 'ensure IPVS kernel modules are loaded'
@@ -1372,6 +1498,8 @@
 
 - id: proxy-node-unknown
   severity: warning
+  role: cause
+  speakers: any
   programs: [kube-proxy]
   patterns:
     - 'Failed to retrieve node info: nodes "{node}" not found'
@@ -1395,6 +1523,8 @@
 
 - id: proxy-bridge-netfilter
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Missing br-netfilter module or unset sysctl br-nf-call-iptables, proxy may not work as intended'
     - 'Missing br-netfilter module or unset sysctl'
@@ -1415,6 +1545,8 @@
 
 - id: proxy-xtables-lock
   severity: info
+  role: cause
+  speakers: any
   patterns: 'Another app is currently holding the xtables lock'
   en:
     title: another program is changing the firewall rules at the same moment
@@ -1433,6 +1565,8 @@
 
 - id: proxy-port-open
   severity: warning
+  role: cause
+  speakers: any
   programs: [kube-proxy]
   patterns:
     - 'can''t open port, skipping it … port="{port...}'
@@ -1455,6 +1589,8 @@
 
 - id: proxy-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'nodePortAddresses is unset; NodePort connections will be accepted on all local IPs'
@@ -1485,6 +1621,8 @@
 
 - id: dns-loop
   severity: critical
+  role: cause
+  speakers: any
   signal: coredns-loop
   superseded_by: coredns-loop
   patterns:
@@ -1508,6 +1646,8 @@
 
 - id: coredns-upstream-timeout
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: i/o timeout'
     - 'plugin/errors: {code} {name_asked} {type}: dial tcp {upstream}: i/o timeout'
@@ -1532,6 +1672,8 @@
 
 - id: dns-loop-test-unanswered
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: coredns-upstream-timeout
   patterns:
     - 'plugin/errors: {code} {name_asked} HINFO: read udp {pod_address}->{upstream}: i/o timeout'
@@ -1553,6 +1695,8 @@
 
 - id: dns-upstream-refused
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: coredns-upstream-timeout
   patterns:
     - 'plugin/errors: {code} {name_asked} {type}: read udp {pod_address}->{upstream}: read: connection refused'
@@ -1576,6 +1720,8 @@
 
 - id: dns-no-nameservers
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'plugin/forward: no nameservers found'
     - 'plugin/forward: no valid upstream addresses found'
@@ -1596,6 +1742,8 @@
 
 - id: dns-no-next-plugin
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no next plugin found'
   en:
@@ -1615,6 +1763,8 @@
 
 - id: coredns-corefile-bad
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Corefile:{line} - Error during parsing: {reason...}'
     - 'Error during parsing: Unknown directive ''{reason...}'''
@@ -1638,6 +1788,8 @@
 
 - id: dnsmasq-queries-full
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'Maximum number of concurrent DNS queries reached (max: {max})'
   en:
@@ -1655,6 +1807,8 @@
 
 - id: coredns-api-unreachable
   severity: critical
+  role: cause
+  speakers: any
   signal: coredns-api-unreachable
   patterns: 'plugin/kubernetes: Failed to watch … Get "https://{server}/api … dial tcp {reason...}'
   en:
@@ -1674,6 +1828,8 @@
 
 - id: dns-api-waiting
   severity: info
+  role: state
+  speakers: any
   superseded_by: coredns-api-unreachable
   matches_info: true
   patterns:
@@ -1698,6 +1854,8 @@
 
 - id: dns-log-file
   severity: info
+  role: cause
+  speakers: any
   patterns: 'log: exiting because of error: log: cannot create log: {reason...}'
   en:
     title: the program ended because it could not write an error to a log file
@@ -1712,6 +1870,8 @@
 
 - id: dns-port-denied
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'Listen: listen tcp :53: bind: permission denied'
     - 'listen udp :53: bind: permission denied'
@@ -1733,6 +1893,8 @@
 
 - id: dns-port-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'listen tcp :53: bind: address already in use'
     - 'listen udp :53: bind: address already in use'
@@ -1755,6 +1917,8 @@
 
 - id: dns-overloaded
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Local health request to "{url}" took more than 1s'
     - 'Local health request to "{url}" failed: {reason...}'
@@ -1777,6 +1941,8 @@
 
 - id: dns-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'No files matching import glob pattern'
@@ -1801,6 +1967,8 @@
 
 - id: kubeadm-port-used
   severity: critical
+  role: cause
+  speakers: [node, tool, installer]
   patterns:
     - '[ERROR Port-{port}]: Port {port_again} is in use'
     - '[ERROR Port-{port}]'
@@ -1823,6 +1991,8 @@
 
 - id: kubeadm-file-exists
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR FileAvailable-{check}]: {file} already exists'
     - '[ERROR DirAvailable-{check}]: {file} is not empty'
@@ -1844,6 +2014,8 @@
 
 - id: kubeadm-sysctl
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR FileContent--proc-sys-{check}]: {file} contents are not set to {value}'
     - '[ERROR FileContent--proc-sys-{check}]: {file} does not exist'
@@ -1866,6 +2038,8 @@
 
 - id: kubeadm-program-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR FileExisting-{program}]: {program_again} not found in system path'
     - '{program} not found in system path'
@@ -1883,6 +2057,8 @@
 
 - id: kubeadm-swap
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR Swap]: running with swap on is not supported'
     - '[ERROR Swap]: {reason...}'
@@ -1904,6 +2080,8 @@
 
 - id: kubeadm-too-small
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR NumCPU]: the number of available CPUs {have} is less than the required {need}'
     - '[ERROR Mem]: the system RAM ({have} MB) is less than the minimum {need} MB'
@@ -1920,18 +2098,20 @@
 
 - id: kubeadm-cri
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - '[ERROR CRI]: container runtime is not running: {reason...}'
     - '[ERROR CRI]: could not connect to the container runtime: {reason...}'
     - '[ERROR CRI]: unable to check if the container runtime … is running: {reason...}'
   unless: ['unknown service runtime']
   en:
-    title: the container runtime does not answer kubeadm
-    why: containerd, CRI-O or cri-dockerd is not installed, not running, or uses another socket.
+    title: kubeadm cannot connect to the container runtime
+    why: Usually containerd, CRI-O or cri-dockerd is not installed, is not running, or uses another socket.
     fix: Start it and check with `crictl info`. With several runtimes name one with --cri-socket.
   zh:
-    title: 容器运行时没有应答 kubeadm
-    why: containerd、CRI-O 或 cri-dockerd 没有安装、没有运行，或使用了其他套接字。
+    title: kubeadm 无法连接容器运行时
+    why: 常见原因：containerd、CRI-O 或 cri-dockerd 没有安装、没有运行，或使用了其他套接字。
     fix: 启动它并用 `crictl info` 检查；有多个运行时时，用 --cri-socket 指定一个。
   next:
     - node: 'systemctl status containerd crio cri-docker --no-pager'
@@ -1942,6 +2122,8 @@
 
 - id: kubeadm-several-runtimes
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Found multiple CRI endpoints on the host'
   en:
     title: two container runtimes are installed, and kubeadm does not know which to use
@@ -1956,6 +2138,8 @@
 
 - id: kubeadm-not-root
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR IsPrivilegedUser]: user is not running as root'
     - 'user is not running as root'
@@ -1972,17 +2156,19 @@
 
 - id: kubeadm-image-pull
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - '[ERROR ImagePull]: failed to pull image {image}: output: {reason...}'
     - '[ERROR ImagePull]: failed to pull image {image}: rpc error: {reason...}'
     - '[ERROR ImagePull]: failed to pull image "{image}": {reason...}'
   en:
     title: this machine cannot fetch the image {image}
-    why: 'It does not reach the registry: no internet, a proxy that the runtime does not know, or a blocked country.'
+    why: 'Usually the registry is unreachable: no internet access, a proxy that is not configured for the runtime, or a registry that is blocked in this country.'
     fix: Set the proxy for the runtime's service, or take the images from a mirror with --image-repository.
   zh:
     title: 本机无法拉取镜像 {image}
-    why: 无法访问镜像仓库：没有外网、运行时未配置代理，或所在地区无法访问。
+    why: 常见原因：无法访问镜像仓库：没有外网、运行时未配置代理，或所在地区无法访问。
     fix: 为运行时的服务配置代理，或用 --image-repository 从镜像站获取。
   next:
     - node: 'kubeadm config images list'
@@ -1993,6 +2179,8 @@
 
 - id: kubeadm-kubelet-version
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[ERROR KubeletVersion]: {reason...}'
     - 'the kubelet version is higher than the control plane version'
@@ -2015,6 +2203,8 @@
 
 - id: kubeadm-coredns-plugins
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'there are unsupported plugins in the CoreDNS Corefile'
     - 'CoreDNSUnsupportedPlugins'
@@ -2037,6 +2227,8 @@
 
 - id: kubeadm-check-other
   severity: critical
+  role: wrapper
+  speakers: [node, tool, installer]
   patterns: '[ERROR {check}]: {reason...}'
   en:
     title: the kubeadm check {check} failed
@@ -2051,6 +2243,8 @@
 
 - id: kubeadm-warnings
   severity: harmless
+  role: noise
+  speakers: [node, tool, installer]
   patterns:
     - '[WARNING Hostname]: hostname "{host}" could not be reached'
     - '[WARNING Hostname]: hostname "{host}": lookup'
@@ -2075,6 +2269,8 @@
 
 - id: kubeadm-kubelet-silent
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [kubeadm-failed, kubeadm-check-etcd]
   patterns:
     - '[kubelet-check] The kubelet is not healthy after {time}'
@@ -2099,6 +2295,8 @@
 
 - id: kubeadm-control-plane-silent
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: kubeadm-failed
   patterns:
     - '[control-plane-check] {component} is not healthy after {time}'
@@ -2124,6 +2322,8 @@
 
 - id: kubeadm-token-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'token id "{token}" is invalid for this cluster or it has expired'
     - 'there is no JWS signed token in the cluster-info ConfigMap'
@@ -2146,16 +2346,18 @@
 
 - id: kubeadm-etcd-client-file
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to create etcd client for external etcd: open {file}'
     - 'failed to create etcd client for external etcd'
   en:
     title: kubeadm cannot use the etcd client certificate {file|that is configured}
-    why: The configuration of the cluster names one set of files for all control planes, and this node has no file of that name.
+    why: 'Usually this node has no file of that name: the cluster''s configuration names one set of files for all control planes.'
     fix: Correct certFile and keyFile under etcd.external in the ConfigMap kubeadm-config, or copy the files to this node.
   zh:
     title: kubeadm 无法使用 etcd 客户端证书：{file|所配置的文件}
-    why: 集群配置为所有控制平面指定了同一组文件，而本节点上没有该文件。
+    why: 常见原因：集群配置为所有控制平面指定了同一组文件，而本节点上没有该文件。
     fix: 修正 ConfigMap kubeadm-config 中 etcd.external 下的 certFile 和 keyFile，或把文件复制到本节点。
   next:
     - kubectl get configmap kubeadm-config -n kube-system -o yaml
@@ -2164,6 +2366,8 @@
 
 - id: kubeadm-ca-hash
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'none of the public keys "{hash}" are pinned'
     - 'none of the public keys … are pinned'
@@ -2181,6 +2385,8 @@
 
 - id: kubeadm-api-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'couldn''t validate the identity of the API Server: … dial tcp {server}: {reason...}'
     - 'failed to request the cluster-info ConfigMap: … dial tcp {server}: {reason...}'
@@ -2205,22 +2411,26 @@
 
 - id: kubeadm-certs-secret
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Secret "kubeadm-certs" was not found in the "kube-system" Namespace'
     - 'error downloading certs: {reason...}'
   en:
-    title: the certificates for another control plane are no longer stored in the cluster
-    why: '`--upload-certs` keeps them for two hours only.'
+    title: kubeadm cannot download the control-plane certificates
+    why: Usually the Secret kubeadm-certs has expired, because `--upload-certs` stores the certificates for only two hours. A wrong --certificate-key fails here too.
     fix: On an existing control plane run `kubeadm init phase upload-certs --upload-certs` and use the new key with --certificate-key.
   zh:
-    title: 集群中已不再保存供新控制平面使用的证书
-    why: '`--upload-certs` 上传的证书只保留两小时。'
+    title: kubeadm 无法下载控制平面证书
+    why: 通常是 Secret kubeadm-certs 已过期：`--upload-certs` 只保存证书两小时。--certificate-key 有误时也会在此失败。
     fix: 在现有控制平面上执行 `kubeadm init phase upload-certs --upload-certs`，并把新密钥传给 --certificate-key。
   samples:
     - 'error downloading certs: error downloading the secret: Secret "kubeadm-certs" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run `kubeadm init phase upload-certs --upload-certs` on a control plane to generate a new one'
 
 - id: kubeadm-no-endpoint
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unable to add a new control plane instance to a cluster that doesn''t have a stable controlPlaneEndpoint address'
   en:
     title: the cluster has no common address for several control planes
@@ -2239,18 +2449,20 @@
 
 - id: kubeadm-check-etcd
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error execution phase check-etcd: {reason...}'
     - 'etcd cluster is not healthy: {reason...}'
     - 'timeout waiting for etcd cluster to be available'
     - 'Failed to get etcd status for {address}: {reason...}'
   en:
-    title: 'the new control plane cannot join: an etcd member does not answer'
-    why: 'Often the list of members still has a control plane that no longer exists: {reason|no answer in time}.'
+    title: the new control plane fails the etcd health check
+    why: 'Usually an etcd member does not answer, often because the member list still has a control plane that no longer exists: {reason|no answer in time}.'
     fix: List the members with `etcdctl member list` and remove the one that is gone for good; then repeat the join.
   zh:
-    title: 新的控制平面无法加入：有 etcd 成员没有应答
-    why: 成员列表中多半仍有已不存在的控制平面：{reason|未及时应答}。
+    title: 新控制平面未通过 etcd 健康检查
+    why: 通常是某个 etcd 成员没有应答，多因成员列表中还留有已不存在的控制平面：{reason|未及时应答}。
     fix: 用 `etcdctl member list` 列出成员，移除确已不存在的那一个，然后重新加入。
   next:
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
@@ -2261,6 +2473,8 @@
 
 - id: kubeadm-name-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'a Node with name "{node}" and status "{status}" already exists in the cluster'
   en:
     title: there is already a node named {node} in the cluster
@@ -2279,16 +2493,18 @@
 
 - id: kubeadm-crisocket
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'error uploading crisocket: {reason...}'
     - 'Error writing Crisocket information for the control-plane node: {reason...}'
   en:
-    title: the node did not register in time, so kubeadm gives up
-    why: 'The kubelet runs, but its node does not appear in the cluster: {reason}. The kubelet''s log tells why.'
+    title: kubeadm cannot record the CRI socket on the Node object
+    why: 'Usually the kubelet runs, but its node did not register in time: {reason}. The kubelet''s log shows why.'
     fix: Read that log, then run `kubeadm reset` on this machine and join again.
   zh:
-    title: 节点没有及时注册，kubeadm 因此放弃
-    why: kubelet 在运行，但其节点没有出现在集群中：{reason}。原因见 kubelet 日志。
+    title: kubeadm 无法在 Node 对象上记录 CRI 套接字
+    why: 通常是 kubelet 在运行，但其节点未能及时注册：{reason}。原因见 kubelet 的日志。
     fix: 查看该日志，然后在本机执行 `kubeadm reset` 并重新加入。
   next:
     - node: 'journalctl -u kubelet -n 50 --no-pager'
@@ -2299,6 +2515,8 @@
 
 - id: kubeadm-upgrade-version
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Specified version to upgrade to "{version}" {reason...}'
     - 'FATAL: the --version argument is invalid due to these fatal errors'
@@ -2319,6 +2537,8 @@
 
 - id: kubeadm-upgrade-node-not-ready
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'there are NotReady control-planes in the cluster: [{node}'
     - 'there are NotReady Nodes in the cluster: [{node}'
@@ -2339,6 +2559,8 @@
 
 - id: kubeadm-upgrade-job
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'Job "upgrade-health-check-{end}" in the namespace "kube-system" did not complete in {time}'
   en:
     title: the test pod of kubeadm did not run within {time}, so it does not upgrade
@@ -2357,6 +2579,8 @@
 
 - id: kubeadm-upgrade-stuck
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'static Pod hash for component {component} on Node {node} did not change after {time}'
     - 'couldn''t upgrade control plane. kubeadm has tried to recover everything into the earlier state'
@@ -2377,6 +2601,8 @@
 
 - id: kubeadm-config-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'your configuration file uses an old API spec: "{version}"'
     - 'your configuration file uses a deprecated API spec: "{version}"'
@@ -2393,6 +2619,8 @@
 
 - id: kubeadm-phase-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: kubeadm-failed
   patterns:
     - 'error execution phase {phase}: {reason...}'
@@ -2416,6 +2644,8 @@
 
 - id: k3s-node-password-rejected
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   matches_info: true
   patterns:
@@ -2447,6 +2677,8 @@
 
 - id: k3s-token-differs
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'bootstrap data already found and encrypted with different token'
@@ -2464,6 +2696,8 @@
 
 - id: k3s-token-form
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'failed to normalize server token; must be in format'
@@ -2481,6 +2715,8 @@
 
 - id: k3s-ca-differs
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   patterns:
     - 'token CA hash does not match the Cluster CA certificate hash'
@@ -2489,28 +2725,30 @@
     - '/server-bootstrap: 401 Unauthorized'
     - '/v1-k3s/serving-kubelet.crt: 401 Unauthorized'
   en:
-    title: 'the token belongs to another cluster: its CA does not match that of this server'
-    why: The server was reinstalled since the token was copied, or the URL leads to another cluster.
+    title: this node cannot validate its join token with the server
+    why: 'Usually the token belongs to another cluster, so its CA hash does not match: the server was reinstalled after the token was copied, or the URL leads to another cluster.'
     fix: Copy the token again from the server that the URL names.
   zh:
-    title: 令牌属于另一个集群：其中的 CA 与该服务器不符
-    why: 复制令牌之后服务器被重装，或者 URL 指向了另一个集群。
+    title: 该节点无法向服务器验证加入令牌
+    why: 通常是令牌属于另一个集群，CA 哈希因此不匹配：复制令牌后服务器被重装过，或 URL 指向了另一个集群。
     fix: 从 URL 所指的服务器重新复制令牌。
   samples:
     - 'failed to validate token: token CA hash does not match the Cluster CA certificate hash: 0f7a != 3f6b'
 
 - id: dqlite-members-damaged
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'open cluster.yaml node store: {reason...}'
     - 'open cluster.yaml node store: error converting YAML to JSON: {reason...}'
   en:
-    title: the API server does not start, because the member list of its datastore (cluster.yaml) is damaged
-    why: 'MicroK8s finds this when it reads the file: {reason}. It is usually cut off or empty after a power failure or on a full disk.'
+    title: MicroK8s cannot read its datastore's member list (cluster.yaml)
+    why: 'The API server does not start without it: {reason}. Usually the file is damaged: cut off or empty after a power failure or on a full disk.'
     fix: Copy /var/snap/microk8s/current/var/kubernetes/backend first. Then write the entry of this node into cluster.yaml again; info.yaml beside it has Address, ID and Role.
   zh:
-    title: API 服务器无法启动：数据存储的成员列表（cluster.yaml）已损坏
-    why: MicroK8s 读取该文件时出错：{reason}。断电或磁盘写满后，文件常被截断或变空。
+    title: MicroK8s 无法读取数据存储的成员列表（cluster.yaml）
+    why: 没有它，API 服务器无法启动：{reason}。通常是文件已损坏：断电或磁盘写满后被截断或清空。
     fix: 先备份 /var/snap/microk8s/current/var/kubernetes/backend，然后在 cluster.yaml 中重新写入本节点的条目；旁边的 info.yaml 中有 Address、ID 和 Role。
   next:
     - node: head /var/snap/microk8s/current/var/kubernetes/backend/cluster.yaml /var/snap/microk8s/current/var/kubernetes/backend/info.yaml
@@ -2521,17 +2759,19 @@
 
 - id: dqlite-data-damaged
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'raft_start(): io: {reason...}'
     - 'raft_start(): {reason...}'
     - 'vfsWalRestore: Assertion'
   en:
-    title: the API server does not start, because the data of its datastore (dqlite) is damaged
-    why: 'Mostly after a power failure, a hard shutdown or a full disk: {reason|its log cannot be read}.'
+    title: MicroK8s cannot start its datastore (dqlite)
+    why: 'The API server does not start without it. Usually the data is damaged after a power failure, a hard shutdown or a full disk: {reason|its log cannot be read}.'
     fix: 'Copy /var/snap/microk8s/current/var/kubernetes/backend first. If other control planes work, let this node leave and join again. Otherwise move the file that the message names out of that directory, and start MicroK8s again: the last changes may be lost.'
   zh:
-    title: API 服务器无法启动：其数据存储（dqlite）的数据已损坏
-    why: 多半发生在断电、强制关机或磁盘写满之后：{reason|无法读取其日志}。
+    title: MicroK8s 无法启动其数据存储（dqlite）
+    why: 没有它，API 服务器无法启动。通常是断电、强制关机或磁盘写满后数据损坏：{reason|无法读取其日志}。
     fix: 先备份 /var/snap/microk8s/current/var/kubernetes/backend。如果其他控制平面仍正常，让本节点退出后重新加入；否则把消息中提到的文件移出该目录，再启动 MicroK8s，最近的改动可能丢失。
   next:
     - node: ls -l /var/snap/microk8s/current/var/kubernetes/backend
@@ -2542,6 +2782,8 @@
 
 - id: k3s-server-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   matches_info: true
   patterns:
@@ -2556,17 +2798,19 @@
     - 'CA cert validation failed: Get "{url}": {reason...}'
   en:
     title: this node does not reach the server
-    why: 'The server is down, its port 6443 (RKE2: 9345) is blocked by a firewall, or the URL is wrong: {reason}.'
+    why: 'Usually the server is down, a firewall blocks its port 6443 (RKE2: 9345), or the URL is wrong: {reason}.'
     fix: 'Open these ports, or correct the server''s URL in the configuration (K3S_URL, or server: in config.yaml).'
   zh:
     title: 该节点无法访问服务器
-    why: 服务器已停止、端口 6443（RKE2 为 9345）被防火墙拦截，或 URL 有误：{reason}。
+    why: 常见原因：服务器已停止、端口 6443（RKE2 为 9345）被防火墙拦截，或 URL 有误：{reason}。
     fix: 放行这些端口，或修正配置中的服务器 URL（K3S_URL，或 config.yaml 中的 server:）。
   samples:
     - 'failed to get CA certs: Get "https://10.0.0.10:6443/cacerts": dial tcp 10.0.0.10:6443: connect: connection refused'
 
 - id: k3s-waiting
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'Waiting to retrieve agent configuration; server is not ready: {reason...}'
@@ -2594,6 +2838,8 @@
 
 - id: k3s-duplicate-etcd-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'etcd cluster join failed: duplicate node name found, please use a unique name for this node'
     - 'duplicate node name found, please use a unique name for this node'
@@ -2614,6 +2860,8 @@
 
 - id: k3s-config-mismatch
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'critical configuration value mismatch between servers: {values...}'
     - 'critical configuration mismatched: {values...}'
@@ -2630,6 +2878,8 @@
 
 - id: k3s-memory-cgroup
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'failed to find memory cgroup, you may need to add'
@@ -2652,6 +2902,8 @@
 
 - id: k3s-slow-sql
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Slow SQL (started: {start}) (total time: {time})'
@@ -2674,6 +2926,8 @@
 
 - id: k3s-tunnel
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Remotedialer proxy error; reconnecting… to {server}: {reason...}'
     - 'Remotedialer proxy error; reconnecting... {reason...}'
@@ -2694,6 +2948,8 @@
 
 - id: k3s-part-ended
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   patterns:
     - 'kubelet exited: {reason...}'
@@ -2721,6 +2977,8 @@
 
 - id: k3s-datastore
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to test data store connection: {reason...}'
     - 'Failed to get member list from etcd cluster. Will assume this member is already added'
@@ -2744,6 +3002,8 @@
 
 - id: k3s-config-denied
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to read /etc/rancher/k3s/k3s.yaml, please start server with --write-kubeconfig-mode'
     - 'open /etc/rancher/k3s/k3s.yaml: permission denied'
@@ -2761,6 +3021,8 @@
 
 - id: microk8s-stopped
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'microk8s is not running. Use microk8s inspect for a deeper inspection'
     - 'microk8s is not running, try microk8s start'
@@ -2782,6 +3044,8 @@
 
 - id: environment-dropped-by-sudo
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'preserving the entire environment is not supported'
   en:
     title: sudo ignores `-E` here, so the command runs without your variables
@@ -2796,6 +3060,8 @@
 
 - id: microk8s-permissions
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Insufficient permissions to access MicroK8s'
   en:
     title: this user may not use MicroK8s
@@ -2810,6 +3076,8 @@
 
 - id: microk8s-forward-drop
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'IPtables FORWARD policy is DROP. Consider enabling traffic forwarding'
   en:
     title: the machine's firewall drops the traffic of pods
@@ -2828,6 +3096,8 @@
 
 - id: microk8s-join-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Connection failed. Invalid token'
     - 'Connection failed. The hostname ({host}) of the joining node does not resolve to the IP'
@@ -2844,6 +3114,8 @@
 
 - id: kind-cluster-exists
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'node(s) already exist for a cluster with the name "{cluster}"'
   en:
     title: there is already a kind cluster named {cluster}
@@ -2858,6 +3130,8 @@
 
 - id: kind-create-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to create cluster: failed to init node with kubeadm'
     - 'ERROR: failed to create cluster: {reason...}'
@@ -2875,6 +3149,8 @@
 
 - id: kind-image-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'image: "{image}" not present locally'
   en:
     title: the image {image} is not on this machine, so kind cannot load it
@@ -2889,6 +3165,8 @@
 
 - id: kind-cluster-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no nodes found for cluster "{cluster}"'
   en:
     title: there is no kind cluster named {cluster} on this machine
@@ -2903,6 +3181,8 @@
 
 - id: k3d-node-not-up
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Failed Cluster Start: … Node {node} failed to get ready'
     - 'Failed waiting for log message … from node ''{node}'''
@@ -2920,6 +3200,8 @@
 
 - id: k3d-create-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: k3d-node-not-up
   patterns:
     - 'Failed to create cluster >>> Rolling Back'
@@ -2937,6 +3219,8 @@
 
 - id: minikube-docker
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Exiting due to PROVIDER_DOCKER_NOT_RUNNING'
     - 'Exiting due to PROVIDER_DOCKER_{reason}:'
@@ -2957,6 +3241,8 @@
 
 - id: minikube-root
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Exiting due to DRV_AS_ROOT'
     - 'driver should not be used with root privileges'
@@ -2973,6 +3259,8 @@
 
 - id: minikube-resources
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Exiting due to RSRC_INSUFFICIENT_CORES: {reason...}'
     - 'Exiting due to RSRC_{what}: {reason...}'
@@ -2990,6 +3278,8 @@
 
 - id: minikube-start-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Exiting due to GUEST_START: {reason...}'
     - 'Exiting due to GUEST_PROVISION: {reason...}'
@@ -3017,6 +3307,8 @@
 
 - id: minikube-no-virtualisation
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'VT-x is not available'
     - 'VT-x is disabled in the BIOS'
@@ -3037,6 +3329,8 @@
 
 - id: minikube-kubeconfig
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'Exiting due to {code}: … Failed kubeconfig update: {reason...}'
   en:
     title: minikube cannot read or write the kubeconfig
@@ -3052,6 +3346,8 @@
 
 - id: minikube-no-registry
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'is having trouble accessing {address}'
   en:
@@ -3067,6 +3363,8 @@
 
 - id: minikube-exit
   severity: warning
+  role: wrapper
+  speakers: any
   patterns: 'Exiting due to {code}: {reason...}'
   en:
     title: 'minikube stopped: {reason}'
@@ -3081,6 +3379,8 @@
 
 - id: minikube-profile-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Profile "{profile}" not found. Run "minikube profile list" to view all profiles'
     - 'The control-plane node {profile} host is not running: state=Stopped'
@@ -3098,6 +3398,8 @@
 
 - id: talos-not-bootstrapped
   severity: critical
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'etcd is waiting to join the cluster'
@@ -3120,6 +3422,8 @@
 
 - id: talos-not-configured
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'method Bootstrap not implemented'
     - 'method Kubeconfig not implemented'
@@ -3138,6 +3442,8 @@
 
 - id: talosctl-no-node
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error constructing client: failed to determine endpoints'
     - 'nodes are not set for the command: please use `--nodes` flag'
@@ -3158,6 +3464,8 @@
 
 - id: talos-api-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'dial tcp 127.0.0.1:7445: connect: connection refused'
     - 'dial tcp [::1]:7445: connect: connection refused'
@@ -3178,6 +3486,8 @@
 
 - id: talos-no-disk
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no disks matched the expression: {expression...}'
     - 'no disks matched selector for volume'
@@ -3196,6 +3506,8 @@
 
 - id: talos-etcd-has-data
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'etcd data directory is not empty'
   en:
     title: this cluster was bootstrapped before
@@ -3210,6 +3522,8 @@
 
 - id: talos-etcd-member-down
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'etcd member {member} is not started, all members must be running to perform an upgrade'
   en:
     title: Talos upgrades no control plane node while an etcd member is down
@@ -3224,6 +3538,8 @@
 
 - id: talos-service-restarts
   severity: critical
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns: 'Error running {runner}({unit}), going to restart forever: {reason...}'
   en:
@@ -3243,17 +3559,19 @@
 
 - id: k0s-token
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to decode join token: {reason...}'
     - 'failed to load join token: {reason...}'
     - 'failed to join existing etcd cluster: {reason...}'
   en:
     title: 'this node cannot join the k0s cluster: {reason}'
-    why: The token file is incomplete or too old, or port 9443 of the controller is not reachable.
+    why: Usually the token file is incomplete or too old, or port 9443 of the controller is unreachable.
     fix: Create a new token on a controller with `k0s token create` and copy it whole, without line breaks.
   zh:
     title: 该节点无法加入 k0s 集群：{reason}
-    why: 令牌文件不完整或已过期，或者无法访问控制器的 9443 端口。
+    why: 常见原因：令牌文件不完整或已过期，或者无法访问控制器的 9443 端口。
     fix: 在控制器上用 `k0s token create` 生成新令牌并完整复制，不要带换行。
   samples:
     - 'failed to decode join token: illegal base64 data at input byte 4'
@@ -3262,6 +3580,8 @@
 
 - id: openshift-scc
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to validate against any security context constraint'
     - 'security context constraint: [provider'
@@ -3282,6 +3602,8 @@
 
 - id: openshift-route-canonical
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'route is not available at canonical host {host}'
@@ -3289,12 +3611,12 @@
     - 'OAuthServerRouteEndpointAccessibleController{state}: Get "https://{host}/healthz": {reason...}'
     - 'OAuthServerRouteEndpointAccessibleController{state}: "https://{host}/healthz" returned "{reason...}'
   en:
-    title: OpenShift's login page {host} cannot be reached, so nobody can log in with a password
-    why: DNS does not know the wildcard name *.apps, the load balancer does not lead to the routers, or the router pods do not run.
+    title: OpenShift's login page {host} cannot be reached
+    why: Nobody can log in with a password. Usually the wildcard name *.apps is not in DNS, the load balancer does not lead to the routers, or the router pods are not running.
     fix: Check that the name resolves to the ingress address, then the pods in openshift-ingress. The installer's kubeconfig works without the login page.
   zh:
-    title: 无法访问 OpenShift 的登录页面 {host}，用户不能用密码登录
-    why: DNS 中没有 *.apps 泛域名、负载均衡器没有指向路由器，或路由器的 Pod 没有运行。
+    title: 无法访问 OpenShift 的登录页面 {host}
+    why: 所有人都无法用密码登录。通常是 DNS 中没有通配域名 *.apps、负载均衡器没有指向路由器，或路由器 Pod 没有运行。
     fix: 确认该名称解析到 Ingress 地址，再检查 openshift-ingress 中的 Pod。安装程序生成的 kubeconfig 不依赖登录页面。
   next:
     - run: 'kubectl get pods -n openshift-ingress -o wide'
@@ -3305,6 +3627,8 @@
 
 - id: openshift-etcd-members
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [openshift-operator-degraded, etcd-quorum-lost]
   patterns:
     - 'EtcdMembersDegraded: {reason...}'
@@ -3327,6 +3651,8 @@
 
 - id: openshift-nodes-not-ready
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [openshift-operator-degraded, node-not-ready]
   patterns:
     - 'NodeControllerDegraded: The master nodes not ready: node "{node}" not ready since {reason...}'
@@ -3351,6 +3677,8 @@
 
 - id: openshift-static-pod
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'StaticPodsDegraded: {reason...}'
@@ -3374,6 +3702,8 @@
 
 - id: openshift-machine-config
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: openshift-node-config-degraded
   patterns:
     - 'unexpected on-disk state validating against {config}: content mismatch for file "{file}"'
@@ -3399,6 +3729,8 @@
 
 - id: openshift-rendered-config-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'machineconfig.machineconfiguration.openshift.io "{config}" not found'
     - 'machineconfigs.machineconfiguration.openshift.io "{config}" not found'
@@ -3419,6 +3751,8 @@
 
 - id: openshift-pool-degraded
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [openshift-operator-degraded, openshift-node-config-degraded]
   patterns:
     - 'MachineConfigPool {pool} is not ready, retrying. Status: {reason...}'
@@ -3442,6 +3776,8 @@
 
 - id: openshift-registry-storage
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'unable to sync storage configuration: exactly one storage type should be configured'
@@ -3464,6 +3800,8 @@
 
 - id: openshift-ingress-canary
   severity: warning
+  role: state
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Canary route checks for the default ingress controller are failing'
@@ -3486,6 +3824,8 @@
 
 - id: openshift-admin-ack
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'remove several APIs which require admin consideration'
     - 'requires an administrator acknowledgement'
@@ -3507,6 +3847,8 @@
 
 - id: openshift-operator-unavailable
   severity: critical
+  role: state
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Cluster operator {operator} is not available'
@@ -3532,6 +3874,8 @@
 
 - id: openshift-operator-reports
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   superseded_by: openshift-operator-degraded
   patterns:
@@ -3554,6 +3898,8 @@
 
 - id: openshift-bootstrap-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [openshift-ingress-degraded, openshift-operator-reports, openshift-static-pod, openshift-etcd-members]
   patterns:
     - 'Bootstrap failed to complete:'
@@ -3571,6 +3917,8 @@
 
 - id: openshift-login
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   patterns:
     - 'error: Login failed (401 Unauthorized)'
     - 'Login failed (401 Unauthorized)'
@@ -3588,6 +3936,8 @@
 
 - id: openshift-project-forbidden
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'You are not allowed to request a project at this time'
     - 'You may not request a new project via this API'
@@ -3606,6 +3956,8 @@
 
 - id: etcdctl-unhealthy
   severity: critical
+  role: wrapper
+  speakers: [node, tool, installer]
   signal: etcd-endpoint-unhealthy
   superseded_by: etcd-endpoint-unhealthy
   patterns:
@@ -3616,11 +3968,11 @@
     - 'Error: unhealthy cluster'
   en:
     title: the etcd member {endpoint|that was asked} does not answer properly
-    why: 'It is down, cannot be reached from here, refuses the certificate, or has no majority behind it: {reason|see the line}.'
+    why: 'Usually the member is down, is unreachable from here, refuses the certificate, or has no majority: {reason|see the line}.'
     fix: Check etcd on that machine and port 2379. Pass --cacert, --cert and --key, or a healthy member looks unhealthy too.
   zh:
     title: etcd 成员 {endpoint|（所查询的）} 没有正常应答
-    why: 它已停止、从此处不可达、拒绝了证书，或没有多数派支持：{reason|见该行}。
+    why: 常见原因：它已停止、从此处不可达、拒绝了证书，或没有多数派支持：{reason|见该行}。
     fix: 检查该主机上的 etcd 和 2379 端口；要传入 --cacert、--cert 和 --key，否则健康的成员也会显示为不健康。
   next:
     - run: 'kubectl get pods -n kube-system -l component=etcd -o wide'
@@ -3631,6 +3983,8 @@
 
 - id: etcd-data-dir
   severity: critical
+  role: wrapper
+  speakers: any
   programs: [etcd]
   patterns:
     - 'cannot access data directory: {reason...}'
@@ -3639,11 +3993,11 @@
     - 'open wal error: {reason...}'
   en:
     title: etcd cannot use its data directory
-    why: Wrong owner or rights after a restore or copy, or another etcd still has the files open.
+    why: The usual cause is a wrong owner or wrong permissions after a restore or copy, or another etcd that still has the files open.
     fix: Give the directory to the user that etcd runs as, with mode 0700; make sure that only one etcd uses it.
   zh:
     title: etcd 无法使用其数据目录
-    why: 恢复或复制后所有者或权限有误，或者另一个 etcd 仍在使用这些文件。
+    why: 常见原因：恢复或复制后所有者或权限有误，或者另一个 etcd 仍在使用这些文件。
     fix: 将目录所有者改为运行 etcd 的用户，权限设为 0700，并确保只有一个 etcd 使用它。
   next:
     - node: 'ls -la /var/lib/etcd'
@@ -3654,6 +4008,8 @@
 
 - id: etcd-database-not-opened
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'db file is flocked by another process, or taking too long'
@@ -3673,6 +4029,8 @@
 
 - id: etcd-snapshot-restore
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'data-dir "{directory}" not empty or could not be read'
     - 'snapshot missing hash but --skip-hash-check=false'
@@ -3690,6 +4048,8 @@
 
 - id: etcd-flag-gone
   severity: critical
+  role: cause
+  speakers: any
   programs: [etcd, etcdctl]
   patterns: 'flag provided but not defined: {flag}'
   en:
@@ -3709,15 +4069,17 @@
 
 - id: apiserver-authorizer-webhook
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to make webhook authenticator request: {reason...}'
     - 'Failed to make webhook authorizer request: {reason...}'
   en:
-    title: the service that checks logins for the API server does not answer
+    title: a call to the authentication or authorization webhook fails
     why: 'An outer authentication or authorisation webhook is set up, and it fails: {reason}. Users that depend on it are refused.'
     fix: Bring that service back, or correct its address in the webhook's configuration file.
   zh:
-    title: 为 API 服务器校验登录的服务没有应答
+    title: 调用认证或鉴权 Webhook 失败
     why: 配置了外部认证或鉴权 Webhook，而它出错：{reason}。依赖它的用户会被拒绝。
     fix: 恢复该服务，或在 Webhook 配置文件中修正其地址。
   next:
@@ -3727,20 +4089,24 @@
 
 - id: apiserver-audit-backend
   severity: warning
+  role: wrapper
+  speakers: any
   patterns: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
   en:
-    title: 'audit events are lost: the log or service that takes them fails'
-    why: '{reason|Its disk is full or its address does not answer}. Requests of the API go on.'
+    title: the API server cannot write audit events
+    why: 'These audit events are lost, but API requests continue. The audit log or its receiver fails: {reason|usually its disk is full or its address does not answer}.'
     fix: Make room for the audit log, or bring its receiver back.
   zh:
-    title: 审计事件正在丢失：接收它们的日志或服务出错
-    why: '{reason|磁盘已满或地址没有应答}。API 请求不受影响。'
+    title: API 服务器无法写入审计事件
+    why: 这些审计事件会丢失，但 API 请求不受影响。审计日志或其接收端出错：{reason|通常是磁盘已满或地址没有应答}。
     fix: 为审计日志腾出空间，或恢复其接收服务。
   samples:
     - 'Error in audit plugin ''webhook'' affecting 400 audit events: Post "https://audit.example.com/": dial tcp 10.0.0.71:443: i/o timeout'
 
 - id: apiserver-slow-request
   severity: warning
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'Timeout or abort while handling: method={method} URI="{path}"'
@@ -3764,6 +4130,8 @@
 
 - id: scheduler-config-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'couldn''t get or decode the kube-scheduler config: {reason...}'
     - 'strict decoding error: unknown field "{field}" … KubeSchedulerConfiguration'
@@ -3783,6 +4151,8 @@
 
 - id: component-kubeconfig-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'stat /etc/kubernetes/{file}: no such file or directory'
     - 'open /etc/kubernetes/{file}: no such file or directory'
@@ -3805,6 +4175,8 @@
 
 - id: nodes-disrupted-events
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'Node {node} event: Removing Node {node_again} from Controller'
@@ -3828,6 +4200,8 @@
 
 - id: ccm-in-tree-removed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unknown cloud provider "{provider}"'
     - 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
@@ -3844,6 +4218,8 @@
 
 - id: etcd-login
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'etcdserver: user name is empty'
     - 'etcdserver: authentication failed, invalid user ID or password'
@@ -3862,6 +4238,8 @@
 
 - id: etcd-peer-exists
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'etcdserver: Peer URLs already exists'
     - 'etcdserver: member ID already exist'
@@ -3879,17 +4257,19 @@
 
 - id: kubeadm-cert-ca
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'is not signed by corresponding CA'
     - 'certificate {certificate} is not signed by corresponding CA'
     - 'failure loading {certificate} certificate: {reason...}'
   en:
-    title: a certificate in /etc/kubernetes/pki was not issued by the CA that lies beside it
-    why: Files of two clusters are mixed, or the CA was replaced without the others.
+    title: kubeadm cannot use a certificate in /etc/kubernetes/pki
+    why: The certificate may be missing or expired, or not signed by the CA in that directory. The latter happens when files of two clusters are mixed, or when only the CA was replaced.
     fix: Move the old certificate aside and let kubeadm create it again with `kubeadm init phase certs`.
   zh:
-    title: /etc/kubernetes/pki 中的某个证书不是由同目录下的 CA 签发的
-    why: 混用了两个集群的文件，或只替换了 CA。
+    title: kubeadm 无法使用 /etc/kubernetes/pki 中的某个证书
+    why: 证书可能缺失、已过期，或不是由该目录中的 CA 签发的。后者多因混用了两个集群的文件，或只更换了 CA。
     fix: 将旧证书移到别处，用 `kubeadm init phase certs` 重新生成。
   next:
     - node: 'kubeadm certs check-expiration'
@@ -3900,6 +4280,8 @@
 
 - id: kubeadm-cert-not-yet-valid
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'the certificate is not valid yet'
   en:
     title: 'a certificate is valid only from a later time on: a clock is wrong'
@@ -3918,6 +4300,8 @@
 
 - id: kubeadm-done
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'Your Kubernetes control-plane has initialized successfully'
@@ -3929,6 +4313,8 @@
 
 - id: component-rights-not-there-yet
   severity: info
+  role: cause
+  speakers: any
   patterns: 'forbidden: User "system:kube-{component}" cannot {verb} resource "{resource}"'
   en:
     title: 'kube-{component} has no rights yet'
@@ -3945,6 +4331,8 @@
 
 - id: component-login-lookup
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Continuing without authentication configuration'
     - 'To require authentication configuration lookup to succeed'
@@ -3953,6 +4341,8 @@
 
 - id: k3s-interface
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to find interface with specified node ip'
     - 'failed to find the interface'
@@ -3974,6 +4364,8 @@
 
 - id: rke-plane-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to bring up Control Plane: {reason...}'
     - 'Failed to bring up Worker Plane: {reason...}'
@@ -3982,34 +4374,38 @@
     - 'Failed to verify healthcheck: Failed to check {url} for service … on host … {reason...}'
   en:
     title: 'RKE could not start a part of the cluster: {reason}'
-    why: The machine does not answer, or the container there ends.
+    why: Usually the machine does not answer, or the container on it exits.
     fix: Look at the container named in the message on that host (`docker logs`), then run `rke up` again.
   zh:
     title: RKE 未能启动集群的某个部分：{reason}
-    why: 主机没有应答，或其上的容器退出。
+    why: 常见原因：主机没有应答，或其上的容器退出。
     fix: 在对应主机上查看消息所指的容器（`docker logs`），然后重新执行 `rke up`。
   samples:
     - '[controlPlane] Failed to bring up Control Plane: [Failed to verify healthcheck: Failed to check https://localhost:6443/healthz for service [kube-apiserver] on host [10.0.0.10]: connection refused]'
 
 - id: rke-ssh
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to set up SSH tunneling for host [{host}]: {reason...}'
     - 'Unable to access node with address [{host}] using SSH. {reason...}'
     - 'Cluster must have at least one etcd plane host: failed to connect to the following etcd host(s) [{host...}]'
   en:
     title: 'RKE does not reach Docker on the host {host} over SSH'
-    why: 'The key, user or port is wrong, Docker does not run there, or its SSH server does not forward ("administratively prohibited").'
+    why: Usually the key, user or port is wrong, Docker is not running there, or the SSH server does not allow forwarding ("administratively prohibited").
     fix: Log in there as RKE's SSH user and run `docker ps`. The user must be in the group docker, and sshd needs AllowTcpForwarding yes.
   zh:
     title: RKE 无法通过 SSH 访问主机 {host} 上的 Docker
-    why: 密钥、用户或端口有误，该主机上的 Docker 没有运行，或 SSH 服务器不允许转发（“administratively prohibited”）。
+    why: 常见原因：密钥、用户或端口有误，该主机上的 Docker 没有运行，或 SSH 服务器不允许转发（“administratively prohibited”）。
     fix: 用 RKE 的 SSH 用户登录该主机并执行 `docker ps`。该用户必须属于 docker 组，且 sshd 需要 AllowTcpForwarding yes。
   samples:
     - 'Failed to set up SSH tunneling for host [10.0.0.11]: Can''t retrieve Docker Info: error during connect: Get "http://%2Fvar%2Frun%2Fdocker.sock/v1.24/info": Unable to access the service on /var/run/docker.sock. The service might be still starting up. Error: ssh: rejected: connect failed (open failed)'
 
 - id: kops-machine-missing
   severity: warning
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'machine "{machine}" has not yet joined cluster'
@@ -4031,6 +4427,8 @@
 
 - id: rancher-node-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'can not build dialer to [{node}]'
     - 'Failed to set up SSH tunneling for host [{host}]: … can not build dialer to [{node}]'
@@ -4047,16 +4445,18 @@
 
 - id: rancher-agent
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'https://{server}/ping is not accessible ({reason...})'
     - 'Failed to connect to proxy. Response status: {status...}'
   en:
     title: the Rancher agent does not reach its server
-    why: The server URL does not resolve from pods, a firewall blocks port 443, or its certificate is not trusted.
+    why: Usually the server URL does not resolve from pods, a firewall blocks port 443, or the server's certificate is not trusted.
     fix: Open that URL from a pod of the cluster. Correct server-url in Rancher, or the CA checksum of the agent.
   zh:
     title: Rancher 代理无法访问其服务器
-    why: 从 Pod 中无法解析服务器 URL、防火墙拦截了 443 端口，或证书不受信任。
+    why: 常见原因：从 Pod 中无法解析服务器 URL、防火墙拦截了 443 端口，或证书不受信任。
     fix: 从集群中的 Pod 访问该 URL；修正 Rancher 的 server-url 或代理的 CA 校验和。
   next:
     - kubectl logs -n cattle-system -l app=cattle-cluster-agent --tail=50
@@ -4065,6 +4465,8 @@
 
 - id: rancher-plan-waits
   severity: warning
+  role: state
+  speakers: any
   superseded_by: rancher-ca-checksum
   matches_info: true
   patterns:
@@ -4089,6 +4491,8 @@
 
 - id: rancher-roles-missing
   severity: warning
+  role: state
+  speakers: any
   matches_info: true
   patterns: 'Either cluster is not ready for registering'
   en:
@@ -4104,6 +4508,8 @@
 
 - id: controller-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'received secret to process that was older than the last secret'
     - 'handler secret-watch: secret received was too old, requeuing'
@@ -4115,6 +4521,8 @@
 
 - id: rancher-strict-ca
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Strict CA verification is enabled but encountered error finding root CA'
   en:
     title: the Rancher agent has no CA certificate with which to check the server
@@ -4129,6 +4537,8 @@
 
 - id: ansible-task-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'fatal: [{host}]: FAILED! => … "msg": "{reason...}"'
     - 'failed: [{host}] (item= … "msg": "{reason...}'
@@ -4145,6 +4555,8 @@
 
 - id: ansible-part-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'couldn''t resolve module/action ''{part}'''
     - 'the role ''{part}'' was not found'
@@ -4161,6 +4573,8 @@
 
 - id: ansible-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'fatal: [{host}]: UNREACHABLE! => … "msg": "{reason...}"'
   en:
     title: Ansible cannot log in to {host}
@@ -4175,6 +4589,8 @@
 
 - id: kubespray-limit
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Kubespray does not support ''--limit'' without a populated facts cache'
   en:
     title: Kubespray has no facts of the hosts that `--limit` leaves out
@@ -4189,6 +4605,8 @@
 
 - id: kubekey-binary-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'get KubeBinary key {program} by pipeline cache failed'
   en:
     title: KubeKey has no {program} to install
@@ -4203,6 +4621,8 @@
 
 - id: kubekey-etcd-unhealthy
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'etcd health check failed: Failed to exec command'
   en:
     title: 'KubeKey does not go on: the etcd that it installed is not healthy'
@@ -4221,6 +4641,8 @@
 
 - id: rancher-ca-checksum
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Initial connection to Kubernetes cluster failed with error … certificate signed by unknown authority'
     - 'error while connecting to Kubernetes cluster with nullified CA data'
@@ -4239,6 +4661,8 @@
 
 - id: kubesphere-token-unknown
   severity: warning
+  role: cause
+  speakers: any
   programs: [ks-apiserver]
   patterns:
     - 'Unable to authenticate the request due to error: token not found in cache'
@@ -4259,6 +4683,8 @@
 
 - id: openshift-ingress-degraded
   severity: critical
+  role: state
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'ingresscontroller "{controller}" is degraded: {reason...}'
@@ -4283,6 +4709,8 @@
 
 - id: openshift-image-stream
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'imagestreamtags.image.openshift.io "{tag}" not found'
     - 'Output image could not be resolved'
@@ -4305,6 +4733,8 @@
 
 - id: openshift-update-blocked
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: openshift-operator-degraded
   patterns:
     - 'Unable to apply {version}: {reason...}'
@@ -4331,6 +4761,8 @@
 
 - id: etcd-version-mix
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'request sent was ignored by remote peer due to server version incompatibility'
     - 'cluster version of remote member is not compatible; too low'
@@ -4353,6 +4785,8 @@
 
 - id: component-port-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'listen tcp :10257: bind: address already in use'
     - 'listen tcp :10259: bind: address already in use'
@@ -4378,6 +4812,8 @@
 
 - id: node-no-addresses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no preferred addresses found; known addresses: [{addresses...}]'
     - 'no preferred addresses found; known addresses: []'
@@ -4398,16 +4834,18 @@
 
 - id: sysctl-read-only
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'can''t set sysctl {setting} to {value}: {reason...}'
     - 'open /proc/sys/net/ipv4/conf/all/route_localnet: read-only file system'
   en:
-    title: the program may not change the kernel setting {setting|it needs}
-    why: 'Its container sees /proc/sys read-only: it is not privileged, or the node itself is a container.'
+    title: a kernel setting ({setting|sysctl}) cannot be changed
+    why: 'Usually /proc/sys is read-only in the container: it is not privileged, or the node itself is a container.'
     fix: Run kube-proxy or the network plugin as privileged, or set the value on the host beforehand.
   zh:
-    title: 程序无权修改内核参数 {setting|（所需的）}
-    why: 容器中的 /proc/sys 为只读：容器不是特权模式，或节点本身就是容器。
+    title: 无法修改内核参数（{setting|sysctl}）
+    why: 常见原因：容器中的 /proc/sys 为只读：容器不是特权模式，或节点本身就是容器。
     fix: 以特权模式运行 kube-proxy 或网络插件，或预先在宿主机上设置该参数。
   samples:
     - 'can''t set sysctl net/ipv4/conf/all/route_localnet to 1: open /proc/sys/net/ipv4/conf/all/route_localnet: read-only file system'

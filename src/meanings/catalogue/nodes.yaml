@@ -5,6 +5,8 @@
 
 - id: kubelet-swap-on
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'running with swap on is not supported'
   en:
@@ -24,6 +26,8 @@
 
 - id: kubelet-cgroup-driver-mismatch
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'misconfiguration: kubelet cgroup driver: "{own}" is different from docker cgroup driver: "{other}"'
@@ -41,6 +45,8 @@
 
 - id: kubelet-config-missing
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - failed to load kubelet config file … no such file
@@ -58,6 +64,8 @@
 
 - id: kubelet-config-invalid
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'failed to load kubelet config file, path: {file}, error: {reason...}'
   unless: [no such file, failed to read, '>']
@@ -74,14 +82,16 @@
 
 - id: kubelet-config-not-read
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   patterns: 'failed to load kubelet config file'
   en:
-    title: 'the kubelet does not start: it cannot read its configuration file'
+    title: the kubelet cannot load its configuration file
     why: The file is missing, as before `kubeadm init` or `join`, or it has a mistake. The rest of the message tells which.
     fix: Read the whole line in the kubelet's log.
   zh:
-    title: kubelet 无法启动：无法读取其配置文件
+    title: kubelet 无法加载配置文件
     why: 文件不存在（执行 `kubeadm init` 或 `join` 之前即如此），或内容有误。消息的其余部分会说明是哪一种。
     fix: 在 kubelet 的日志中查看完整的一行。
   next:
@@ -91,6 +101,8 @@
 
 - id: kubelet-unknown-flag
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'failed to parse kubelet flag: unknown flag: {flag}'
   en:
@@ -110,6 +122,8 @@
 
 - id: kubelet-option-refused
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   programs: [kubelet]
   requires_program: true
@@ -137,6 +151,8 @@
 
 - id: kubelet-no-runtime-endpoint
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'the container runtime endpoint address was not specified or empty'
   en:
@@ -156,6 +172,8 @@
 
 - id: kubelet-feature-gate-unknown
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'unrecognized feature gate: {gate}'
@@ -173,6 +191,8 @@
 
 - id: kubelet-client-cert-expired
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'since a valid client cert was found'
@@ -199,6 +219,8 @@
 
 - id: kubelet-cri-v1-missing
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -224,6 +246,8 @@
 
 - id: kubelet-runtime-socket
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -257,6 +281,8 @@
 
 - id: kubelet-dockershim-socket
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   superseded_by: node-runtime-down
   patterns:
@@ -275,6 +301,8 @@
 
 - id: kubelet-cgroup-v1
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'kubelet is configured to not run on a host using cgroup v1'
@@ -296,6 +324,8 @@
 
 - id: kubelet-cgroup-v1-notice
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns: 'cgroup v1 support is in maintenance mode'
   en:
@@ -315,6 +345,8 @@
 
 - id: runtime-cgroup-v1-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cgroup mountpoint does not exist'
     - 'cannot find cgroup mount destination'
@@ -337,6 +369,8 @@
 
 - id: kubelet-cgroup-subsystem
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'Following Cgroup subsystem not mounted: {missing...}'
@@ -355,6 +389,8 @@
 
 - id: kubelet-kernel-settings
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'invalid kernel flag: {flag}, expected value: {value}, actual value: {actual}'
   en:
@@ -370,6 +406,8 @@
 
 - id: kubelet-in-container
   severity: critical
+  role: cause
+  speakers: [node, tool, installer]
   fatal: true
   patterns:
     - 'open /dev/kmsg: no such file or directory'
@@ -389,6 +427,8 @@
 
 - id: kubelet-node-ip-unknown
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'node IP: "{ip}" not found in the host''s network interfaces'
   en:
@@ -408,6 +448,8 @@
 
 - id: kubelet-ended
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   superseded_by: [node-service-ends, kubelet-swap-on, kubelet-config-missing, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
   patterns:
@@ -432,6 +474,8 @@
 
 - id: kubelet-not-allowed-to-modify
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'node "{own}" is not allowed to modify node "{other}"'
@@ -455,6 +499,8 @@
 
 - id: kubelet-label-forbidden
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'is not allowed to set the following labels: {labels...}'
@@ -473,6 +519,8 @@
 
 - id: kubelet-register-failed
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   signal: kubelet-api-unreachable
   superseded_by: kubelet-api-unreachable
@@ -497,6 +545,8 @@
 
 - id: kubelet-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to register node … API server … Unauthorized'
     - 'ensure lease exists, will retry … Unauthorized'
@@ -522,6 +572,8 @@
 
 - id: kubelet-api-refused
   severity: critical
+  role: wrapper
+  speakers: [node, tool, installer]
   fatal: true
   signal: kubelet-api-unreachable
   superseded_by: kubelet-api-unreachable
@@ -535,12 +587,12 @@
     - 'error trying to get node lease'
   unless: ['the object has been modified', 'not found', 'Unauthorized']
   en:
-    title: the kubelet cannot report to the API server; after 40 to 50 seconds its node becomes NotReady
-    why: The API server is down, or this machine does not reach it. Pods go on running for the time being.
+    title: the kubelet cannot report its node's status to the API server
+    why: Usually the API server is down, or this machine cannot reach it. After 40 to 50 seconds the node becomes NotReady; its pods keep running for now.
     fix: From this machine try the address in /etc/kubernetes/kubelet.conf. If nothing answers, see to the API server or the load balancer before it.
   zh:
-    title: kubelet 无法向 API 服务器上报状态；40 至 50 秒后，其节点会变为 NotReady
-    why: API 服务器已停止，或者本机无法访问它。Pod 暂时继续运行。
+    title: kubelet 无法向 API 服务器上报节点状态
+    why: 通常是 API 服务器已停止，或者本机无法访问它。40 至 50 秒后节点会变为 NotReady；其 Pod 暂时继续运行。
     fix: 在本机测试 /etc/kubernetes/kubelet.conf 中的地址；如果没有应答，检查 API 服务器或其前面的负载均衡器。
   next:
     - run: 'kubectl get nodes'
@@ -551,6 +603,8 @@
 
 - id: api-asked-at-localhost
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'Failed to list *v1.{kind}: Get "http://localhost:8080/ … refused'
@@ -568,6 +622,8 @@
 
 - id: kubelet-node-missing
   severity: warning
+  role: state
+  speakers: [node, installer]
   signal: kubelet-node-not-found
   superseded_by: kubelet-api-unreachable
   patterns:
@@ -593,6 +649,8 @@
 
 - id: node-stopped-posting
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [node-unknown-lost-heartbeat, node-not-ready, node-all-notready-same-time]
   patterns:
     - 'Kubelet stopped posting node status'
@@ -614,6 +672,8 @@
 
 - id: kubelet-serving-certificate
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: csr-pending
   matches_info: true
   patterns:
@@ -637,6 +697,8 @@
 
 - id: csr-not-signed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: csr-pending
   patterns:
     - 'certificate request was not signed: {reason...}'
@@ -647,11 +709,11 @@
     - 'cannot create certificate signing request: the server has asked for the client to provide credentials'
   en:
     title: the kubelet gets no certificate from the cluster
-    why: Its request waits for approval or was refused, or the bootstrap token with which it asks has expired.
+    why: Usually the request is waiting for approval or was denied, or the kubelet's bootstrap token has expired.
     fix: Look at the requests. If there is none, join the node again with a new token.
   zh:
     title: kubelet 没有从集群获得证书
-    why: 其请求等待批准或被拒绝，或者用于申请的引导令牌已过期。
+    why: 常见原因：其请求等待批准或被拒绝，或者用于申请的引导令牌已过期。
     fix: 查看证书签名请求；如果没有，使用新令牌重新加入节点。
   next:
     - run: 'kubectl get csr'
@@ -662,6 +724,8 @@
 
 - id: kubelet-bootstrap-user-forbidden
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'cannot create certificate signing request: User "{user}'
@@ -684,6 +748,8 @@
 
 - id: csr-not-recognised
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: csr-pending
   patterns: 'recognized csr "{csr}" as {kinds...} but subject access review was not approved'
   en:
@@ -703,6 +769,8 @@
 
 - id: static-pod-manifest
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not process manifest file … path="{file}" … err="{reason...}'
     - 'Can''t process manifest file "{file}": {reason...}'
@@ -720,6 +788,8 @@
 
 - id: kubelet-manifests-missing
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'Unable to read config path … path does not exist, ignoring'
   en:
     title: 'harmless: this node has no static pods'
@@ -736,6 +806,8 @@
 
 - id: node-pleg
   severity: critical
+  role: state
+  speakers: any
   signal: node-runtime-down
   superseded_by: node-runtime-down
   patterns: 'PLEG is not healthy: pleg was last seen active {ago} ago'
@@ -760,6 +832,8 @@
 
 - id: runtime-too-slow
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: node-runtime-down
   patterns:
     - 'from runtime service failed … code = DeadlineExceeded'
@@ -784,6 +858,8 @@
 
 - id: runtime-needs-root
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   patterns: 'dial unix {socket}: connect: permission denied'
   unless: ['docker']
   en:
@@ -799,6 +875,8 @@
 
 - id: node-runtime-stopped
   severity: critical
+  role: state
+  speakers: any
   signal: node-runtime-down
   superseded_by: node-runtime-down
   patterns:
@@ -825,6 +903,8 @@
 
 - id: node-network-not-ready
   severity: critical
+  role: cause
+  speakers: any
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast]
   patterns:
@@ -852,6 +932,8 @@
 
 - id: kubelet-starting
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'container runtime status check may not have completed yet'
     - 'pleg has yet to be successful'
@@ -880,6 +962,8 @@
 
 - id: kubelet-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Failed to retrieve checkpoint for sandbox'
     - 'Failed to get system container stats'
@@ -937,6 +1021,8 @@
 
 - id: kubelet-orphaned-volumes
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'orphaned pod "{uid}" found, but volume paths are still present on disk'
     - 'orphaned pod "{uid}" found, but volume subpaths are still present on disk'
@@ -961,6 +1047,8 @@
 
 - id: node-reclaims-disk
   severity: warning
+  role: cause
+  speakers: any
   signal: node-disk-pressure
   superseded_by: node-disk-pressure
   matches_info: true
@@ -979,23 +1067,28 @@
     - 'node has conditions: [DiskPressure]'
     - 'NodeHasDiskPressure'
   en:
-    title: the node's disk is nearly full; the kubelet frees space and evicts pods
+    title: the node's disk is nearly full or out of inodes; the kubelet frees space and evicts pods
     why: It first removes unused images and dead containers, then pods, those with most on disk first.
-    fix: Find the largest directories and clean them up, or enlarge the disk before pods are evicted.
+    fix: Find the largest directories and clean them up, or enlarge the disk before pods are evicted. If `df -i` shows few free inodes, clean up the directories with the most files.
   zh:
-    title: 节点磁盘即将写满；kubelet 正在清理空间并驱逐 Pod
+    title: 节点磁盘即将写满或 inode 即将耗尽；kubelet 正在清理空间并驱逐 Pod
     why: 它先删除未使用的镜像和已停止的容器，然后驱逐占用磁盘最多的 Pod。
-    fix: 找出最大的目录并清理，或在 Pod 被驱逐之前扩容磁盘。
+    fix: 找出最大的目录并清理，或在 Pod 被驱逐之前扩容磁盘。如果 `df -i` 显示 inode 所剩无几，请清理文件数量最多的目录。
   next:
     - node: 'df -h /var/lib/kubelet /var/lib/containerd /var/log'
       en: which file system is full
       zh: 哪个文件系统已满
+    - node: 'df -i /var/lib/kubelet /var/lib/containerd /var/log'
+      en: which file system is out of inodes
+      zh: 哪个文件系统的 inode 已耗尽
   samples:
     - 'Attempting to reclaim ephemeral-storage'
     - '"Eviction manager: attempting to reclaim" resourceName="ephemeral-storage"'
 
 - id: node-reclaims-memory
   severity: warning
+  role: cause
+  speakers: any
   signal: node-memory-pressure
   superseded_by: node-memory-pressure
   matches_info: true
@@ -1024,6 +1117,8 @@
 
 - id: node-reclaims-pids
   severity: warning
+  role: cause
+  speakers: any
   signal: node-pid-pressure
   superseded_by: node-pid-pressure
   matches_info: true
@@ -1049,6 +1144,8 @@
 
 - id: node-image-gc
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: node-image-gc-failing
   patterns:
     - 'Failed to free sufficient space by deleting unused images'
@@ -1072,6 +1169,8 @@
 
 - id: node-image-gc-error
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: node-image-gc-failing
   patterns:
     - 'Image garbage collection failed multiple times in a row … err="{reason...}'
@@ -1094,17 +1193,19 @@
 
 - id: node-image-gc-in-use
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: node-image-gc-failing
   patterns:
     - 'wanted to free {bytes} bytes, but freed {freed} bytes space with errors in image deletion: {reason...}'
     - 'wanted to free {bytes}, but freed {freed} space with errors in image deletion: {reason...}'
   en:
     title: 'the kubelet cannot remove some images: {reason}'
-    why: Containers outside of Kubernetes, or stopped ones, still use them, or the runtime is damaged or read-only.
+    why: Usually stopped containers, or containers outside Kubernetes, still use the images. Otherwise the runtime's storage may be damaged or read-only.
     fix: List the containers on the node and remove those that nobody needs.
   zh:
     title: kubelet 无法删除部分镜像：{reason}
-    why: Kubernetes 之外的容器或已停止的容器仍在使用它们，或者运行时受损或只读。
+    why: 常见原因：Kubernetes 之外的容器或已停止的容器仍在使用它们，或者运行时受损或只读。
     fix: 列出节点上的容器，删除不再需要的容器。
   next:
     - node: 'crictl ps -a'
@@ -1115,6 +1216,8 @@
 
 - id: node-oom-event
   severity: critical
+  role: cause
+  speakers: any
   signal: oom-killed-node
   superseded_by: exit-137-node-oom
   patterns:
@@ -1137,22 +1240,26 @@
 
 - id: node-allocatable-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to update Node Allocatable Limits {reason...}'
     - 'Failed to enforce {what} Reserved Cgroup Limits on "{cgroup}": {reason...}'
   en:
     title: the kubelet cannot set the limit that keeps memory free for the system
-    why: The cgroup named in kubeReservedCgroup or systemReservedCgroup does not exist, or the limit is below what is already in use.
+    why: Usually the cgroup named in kubeReservedCgroup or systemReservedCgroup does not exist, or the limit is below what is already in use.
     fix: Create that cgroup (a systemd slice), or take it out of enforceNodeAllocatable.
   zh:
     title: kubelet 无法设置为系统预留资源的限制
-    why: kubeReservedCgroup 或 systemReservedCgroup 指定的 cgroup 不存在，或者限制低于当前用量。
+    why: 常见原因：kubeReservedCgroup 或 systemReservedCgroup 指定的 cgroup 不存在，或者限制低于当前用量。
     fix: 创建该 cgroup（systemd slice），或从 enforceNodeAllocatable 中去掉它。
   samples:
     - 'Failed to update Node Allocatable Limits ["kubepods"]: failed to set supported cgroup subsystems for cgroup [kubepods]'
 
 - id: node-swap-secrets
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'The tmpfs noswap option is not supported'
   en:
@@ -1168,6 +1275,8 @@
 
 - id: node-rebooted
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'has been rebooted, boot id: {boot}'
   en:
     title: the node was restarted; all its pods started anew
@@ -1186,6 +1295,8 @@
 
 - id: node-shutdown
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Shutdown manager detected new shutdown event'
     - 'Pod was terminated in response to imminent node shutdown'
@@ -1208,6 +1319,8 @@
 
 - id: node-state-events
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'status is now: NodeReady'
     - 'status is now: NodeHasSufficientMemory'
@@ -1226,6 +1339,8 @@
 
 - id: pod-on-lost-node
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [node-not-ready, node-unknown-lost-heartbeat, node-all-notready-same-time, pod-terminating-node-lost]
   event_reasons: [NodeNotReady]
   patterns: 'Node is not ready'
@@ -1247,6 +1362,8 @@
 
 - id: node-unschedulable
   severity: info
+  role: state
+  speakers: any
   patterns: 'status is now: NodeNotSchedulable'
   en:
     title: 'the node is cordoned: it takes no new pods'
@@ -1265,6 +1382,8 @@
 
 - id: node-not-ready-event
   severity: critical
+  role: state
+  speakers: any
   superseded_by: [node-all-notready-same-time, node-not-ready, node-unknown-lost-heartbeat, node-runtime-down, node-cni-not-initialised]
   patterns: 'status is now: NodeNotReady'
   en:
@@ -1282,6 +1401,8 @@
 
 - id: node-resolv-conf-limits
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: {servers...}'
     - 'Nameserver limits exceeded'
@@ -1299,6 +1420,8 @@
 
 - id: node-resolv-conf-search
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Search Line limits were exceeded, some search paths have been omitted'
     - 'Resolv.conf file ''{file}'' contains search line consisting of more than'
@@ -1315,6 +1438,8 @@
 
 - id: kubelet-no-cluster-dns
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'kubelet does not have ClusterDNS IP configured'
     - 'MissingClusterDNS'
@@ -1337,6 +1462,8 @@
 
 - id: containerd-cri-plugin-failed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: node-runtime-down
   patterns:
     - 'failed to load plugin io.containerd.grpc.v1.cri" error="{reason...}'
@@ -1345,12 +1472,12 @@
     - 'failed to load plugin … io.containerd.cri.v1.runtime'
     - 'invalid plugin config: {reason...}'
   en:
-    title: 'containerd runs without its Kubernetes part: its configuration has a mistake'
-    why: The kubelet then finds no runtime, and the node stays NotReady.
+    title: containerd cannot load its CRI plugin
+    why: The usual cause is a mistake in containerd's configuration. The kubelet then finds no runtime, and the node stays NotReady.
     fix: Correct /etc/containerd/config.toml and restart containerd. A fresh one comes from `containerd config default`; save the old file first.
   zh:
-    title: containerd 在运行，但其 Kubernetes 部分未加载：配置有误
-    why: kubelet 因此找不到运行时，节点保持 NotReady。
+    title: containerd 无法加载 CRI 插件
+    why: 常见原因是 containerd 的配置有误。此时 kubelet 找不到运行时，节点一直处于 NotReady。
     fix: 修正 /etc/containerd/config.toml 并重启 containerd；`containerd config default` 可输出默认配置，替换前先备份旧文件。
   next:
     - node: 'journalctl -u containerd -n 50 --no-pager'
@@ -1361,6 +1488,8 @@
 
 - id: containerd-config-unreadable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'containerd: failed to load TOML'
     - 'failed to unmarshal TOML: {reason...}'
@@ -1383,6 +1512,8 @@
 
 - id: containerd-cni-at-start
   severity: info
+  role: cause
+  speakers: any
   patterns: 'failed to load cni during init, please check CRI plugin status before setting up network for pods'
   en:
     title: containerd started before a network plugin had written its configuration
@@ -1401,6 +1532,8 @@
 
 - id: containerd-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'cleaning up after shim disconnected'
@@ -1436,6 +1569,8 @@
 
 - id: containerd-timeout
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: node-runtime-down
   patterns:
     - 'containerd: timeout waiting for containerd to start'
@@ -1446,12 +1581,12 @@
     - 'containerd not ready: {reason...}'
     - 'dial unix:///run/containerd/containerd.sock: timeout'
   en:
-    title: 'containerd does not answer: it is still starting, overloaded, or stuck'
-    why: After a reboot with many containers it can need minutes; on a slow disk it may never finish.
+    title: the connection to containerd fails
+    why: Usually containerd does not answer because it is still starting, overloaded, or stuck. After a reboot with many containers it can need minutes; on a slow disk it may never finish.
     fix: Look at its log and at the load of the disk, then restart it.
   zh:
-    title: containerd 没有应答：仍在启动、负载过高或已卡住
-    why: 重启后如果容器很多，可能需要数分钟；磁盘过慢时可能一直无法完成。
+    title: 连接 containerd 失败
+    why: 通常是 containerd 仍在启动、过载或卡住，因而没有应答。容器很多时，重启后可能需要几分钟；磁盘很慢时可能一直无法完成。
     fix: 查看其日志和磁盘负载，然后重启它。
   next:
     - node: 'journalctl -u containerd -n 50 --no-pager'
@@ -1462,6 +1597,8 @@
 
 - id: runtime-database-damaged
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'panic: invalid page type: {page}'
     - 'panic: page {page} already freed'
@@ -1480,6 +1617,8 @@
 
 - id: runtime-layer-damaged
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'layer not known'
     - 'failed to get reader from content store: content digest {digest}: not found'
@@ -1491,13 +1630,13 @@
     - 'open /var/lib/docker/overlay2/{layer}/link: no such file or directory'
   unless: ['no space left', 'exec format', lchown]
   en:
-    title: 'an image on this node is damaged: one of its layers is missing or unreadable'
-    why: A power cut, a full disk or a clean-up by hand left the image store incomplete.
-    fix: Remove that image on the node and let it be pulled again (`crictl rmi` with its name).
+    title: the container runtime cannot read or unpack an image layer
+    why: Either the pull was interrupted, the runtime cannot write to its storage, or the image on this node is damaged. A power failure, a full disk or a manual cleanup can leave layers missing from the image store.
+    fix: If the error persists and names a missing or unreadable layer, remove the image on the node (`crictl rmi` with its name) and pull it again.
   zh:
-    title: 该节点上的某个镜像已损坏：缺少某一层或无法读取
-    why: 断电、磁盘写满或手动清理使镜像存储不完整。
-    fix: 在该节点上删除该镜像并重新拉取（`crictl rmi` 加镜像名称）。
+    title: 容器运行时无法读取或解压镜像层
+    why: 可能是拉取被中断、运行时无法写入其存储，或该节点上的镜像已损坏。断电、磁盘写满或手动清理都可能使镜像存储缺少某些层。
+    fix: 如果错误持续出现，且指出某一层缺失或无法读取，请在该节点上删除该镜像（`crictl rmi` 加镜像名称）并重新拉取。
   next:
     - node: 'crictl images'
       en: which images are there
@@ -1507,6 +1646,8 @@
 
 - id: crio-runtime-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'invalid conmon path: {reason...}'
     - 'conmon validation: {reason...}'
@@ -1515,12 +1656,12 @@
     - 'validating runtime config: {reason...}'
     - 'Runtime handler "{runtime}" is being ignored due to: {reason...}'
   en:
-    title: CRI-O lacks a program that it needs to run containers
-    why: conmon or the OCI runtime (crun, runc) is not installed, or not at the path that its configuration names.
+    title: CRI-O cannot validate its runtime configuration
+    why: Usually conmon or the OCI runtime (crun, runc) is not installed, or is not at the configured path.
     fix: Install the package, or correct the path in /etc/crio/crio.conf or crio.conf.d, then restart CRI-O.
   zh:
-    title: CRI-O 缺少运行容器所需的程序
-    why: conmon 或 OCI 运行时（crun、runc）未安装，或不在配置所指的路径。
+    title: CRI-O 的运行时配置未通过校验
+    why: 常见原因：conmon 或 OCI 运行时（crun、runc）未安装，或不在配置所指的路径。
     fix: 安装对应的软件包，或修正 /etc/crio/crio.conf 或 crio.conf.d 中的路径，然后重启 CRI-O。
   next:
     - node: 'journalctl -u crio -n 20 --no-pager'
@@ -1531,22 +1672,26 @@
 
 - id: crio-storage-damaged
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'creating read-write layer with ID "{layer}": {reason...}'
     - 'Errors found while checking storage directory {directory} for errors'
   en:
-    title: the image store of CRI-O on this node is damaged
-    why: Layers are missing in /var/lib/containers/storage, mostly after a power failure or a full disk.
-    fix: Drain the node, stop CRI-O, run `crio wipe -f` there and start it again. It then pulls its images anew.
+    title: CRI-O cannot use its image store on this node
+    why: 'Usually the store is damaged: layers are missing in /var/lib/containers/storage after a power failure or a full disk.'
+    fix: If layers are missing, drain the node, stop CRI-O, run `crio wipe -f` there and start CRI-O. All images are then pulled again.
   zh:
-    title: 该节点上 CRI-O 的镜像存储已损坏
-    why: /var/lib/containers/storage 中缺少镜像层，多半是断电或磁盘写满所致。
-    fix: 排空节点，停止 CRI-O，执行 `crio wipe -f` 后重新启动；镜像会重新拉取。
+    title: CRI-O 无法使用该节点上的镜像存储
+    why: 通常是存储已损坏：断电或磁盘写满后，/var/lib/containers/storage 中缺少某些层。
+    fix: 如果缺少镜像层，请排空节点，停止 CRI-O，在节点上执行 `crio wipe -f` 后再启动。所有镜像随后会重新拉取。
   samples:
     - 'creating container storage: creating read-write layer with ID "9c1d": Stat /var/lib/containers/storage/overlay/77aa: no such file or directory'
 
 - id: runtime-cni-config-broken
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error validating CNI config file {file}: {reason...}'
     - 'error loading CNI config file {file}: {reason...}'
@@ -1568,6 +1713,8 @@
 
 - id: docker-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot connect to the Docker daemon at {socket}. Is the docker daemon running?'
     - 'Cannot connect to the Docker daemon at {socket}'
@@ -1586,6 +1733,8 @@
 
 - id: docker-socket-denied
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'permission denied while trying to connect to the Docker daemon socket'
     - 'permission denied while trying to connect to the docker API'
@@ -1603,6 +1752,8 @@
 
 - id: docker-config-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'the following directives are specified both as a flag and in the configuration file: {what...}'
     - 'unable to configure the Docker daemon with file {file}: {reason...}'
@@ -1623,6 +1774,8 @@
 
 - id: docker-start-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to start daemon: {reason...}'
     - 'Error starting daemon: {reason...}'
@@ -1644,6 +1797,8 @@
 
 - id: docker-thin-pool-full
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Thin Pool has {free} free {kind} blocks which is less than minimum required'
   en:
     title: 'Docker''s storage pool on the node is full'
@@ -1662,6 +1817,8 @@
 
 - id: docker-address-pools-used
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not find an available, non-overlapping IPv4 address pool'
     - 'all predefined address pools have been fully subnetted'
@@ -1682,6 +1839,8 @@
 
 - id: wsl-no-tap
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'opening tap interface: no such file or directory'
     - 'creating tap device {device} failed: no such file or directory'
@@ -1698,6 +1857,8 @@
 
 - id: node-program-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'nsenter: failed to execute {program}: No such file or directory'
   en:
     title: 'the program {program} is missing on the node, and pods there get no network'
@@ -1716,6 +1877,8 @@
 
 - id: iptables-chain-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'iptables: No chain/target/match by that name'
     - 'iptables failed: … No chain/target/match by that name'
@@ -1736,6 +1899,8 @@
 
 - id: systemd-exec-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: node-service-ends
   patterns:
     - 'Failed at step EXEC spawning {program}: No such file or directory'
@@ -1754,6 +1919,8 @@
 
 - id: systemd-unit-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unit {unit} could not be found'
     - 'Unit {unit} not found'
@@ -1777,6 +1944,8 @@
 
 - id: systemd-unit-masked
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Unit {unit} is masked'
     - 'Failed to start {unit}: Unit {unit_again} is masked'
@@ -1793,6 +1962,8 @@
 
 - id: systemd-oom-kill
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{unit}: Failed with result ''oom-kill'''
     - '{unit}: A process of this unit has been killed by the OOM killer'
@@ -1813,6 +1984,8 @@
 
 - id: systemd-start-limit
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: node-service-ends
   patterns:
     - '{unit}: Start request repeated too quickly'
@@ -1835,6 +2008,8 @@
 
 - id: systemd-start-timeout
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - '{unit}: start operation timed out. Terminating'
     - '{unit}: Failed with result ''timeout'''
@@ -1855,6 +2030,8 @@
 
 - id: systemd-job-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: node-service-ends
   patterns:
     - 'Job for {unit} failed because {reason...}'
@@ -1877,6 +2054,8 @@
 
 - id: systemd-changed-on-disk
   severity: info
+  role: state
+  speakers: any
   patterns: 'changed on disk. Run ''systemctl daemon-reload'' to reload units'
   en:
     title: the service's configuration was edited, and systemd has not read it yet
@@ -1891,6 +2070,8 @@
 
 - id: systemd-none
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'System has not been booted with systemd as init system'
     - 'Failed to connect to bus: No such file or directory'
@@ -1910,6 +2091,8 @@
 
 - id: kernel-oom-container
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: exit-137-oom
   patterns:
     - 'Memory cgroup out of memory: Killed process {pid} ({process})'
@@ -1932,6 +2115,8 @@
 
 - id: kernel-oom-node
   severity: critical
+  role: cause
+  speakers: any
   signal: oom-killed-node
   superseded_by: exit-137-node-oom
   patterns:
@@ -1956,6 +2141,8 @@
 
 - id: kernel-invoked-oom
   severity: warning
+  role: outcome
+  speakers: any
   superseded_by: [exit-137-oom, exit-137-node-oom]
   patterns: '{process} invoked oom-killer'
   en:
@@ -1971,6 +2158,8 @@
 
 - id: kernel-soft-lockup
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'soft lockup - CPU#{cpu} stuck for {time}'
     - 'Watchdog detected hard LOCKUP on cpu {cpu}'
@@ -1994,6 +2183,8 @@
 
 - id: kernel-task-blocked
   severity: critical
+  role: state
+  speakers: any
   patterns: 'task {task} blocked for more than {seconds} seconds'
   en:
     title: processes on the node hang, since they wait for a disk or network file system
@@ -2012,6 +2203,8 @@
 
 - id: kernel-allocation-failed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'page allocation failure: order:{order}'
     - 'SLUB: Unable to allocate memory on node'
@@ -2032,6 +2225,8 @@
 
 - id: kernel-panic
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Kernel panic - not syncing: {reason...}'
   en:
     title: 'the machine crashed: {reason}'
@@ -2050,6 +2245,8 @@
 
 - id: kernel-bug
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'BUG: unable to handle kernel NULL pointer dereference'
     - 'BUG: unable to handle page fault for address'
@@ -2069,6 +2266,8 @@
 
 - id: kernel-hardware
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '[Hardware Error]: {reason...}'
     - 'mce: [Hardware Error]'
@@ -2092,6 +2291,8 @@
 
 - id: kernel-thermal
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Core temperature above threshold, cpu clock throttled'
     - 'Package temperature above threshold, cpu clock throttled'
@@ -2108,6 +2309,8 @@
 
 - id: kernel-files-limit
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'VFS: file-max limit {limit} reached'
   en:
     title: the whole node has reached its limit of open files ({limit})
@@ -2126,6 +2329,8 @@
 
 - id: kernel-nvidia-xid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'NVRM: Xid (PCI:{device}): {code}, {reason...}'
     - 'NVRM: Xid (PCI:{device}): {code}'
@@ -2149,6 +2354,8 @@
 
 - id: kernel-disk-error
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'I/O error, dev {device}, sector {sector}'
     - 'Buffer I/O error on dev {device}, logical block {block}'
@@ -2180,6 +2387,8 @@
 
 - id: kernel-readonly-remount
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'EXT4-fs ({device}): Remounting filesystem read-only'
     - 'Remounting filesystem read-only'
@@ -2205,6 +2414,8 @@
 
 - id: kernel-filesystem-error
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'EXT4-fs error (device {device}): {reason...}'
     - 'XFS ({device}): Metadata corruption detected'
@@ -2230,6 +2441,8 @@
 
 - id: kernel-disk-timeout
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{device}: I/O {tag} QID {queue} timeout'
     - '{device}: controller is down; will reset'
@@ -2254,6 +2467,8 @@
 
 - id: kernel-nfs-not-responding
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'nfs: server {server} not responding, still trying'
     - 'nfs: server {server} not responding, timed out'
@@ -2278,6 +2493,8 @@
 
 - id: conntrack-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'nf_conntrack: table full, dropping packet'
     - 'table full, dropping packet'
@@ -2298,6 +2515,8 @@
 
 - id: kernel-neighbour-table
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'neighbor table overflow'
     - 'neighbour table overflow'
@@ -2319,6 +2538,8 @@
 
 - id: kernel-syn-flood
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Possible SYN flooding on port {port}. Sending cookies'
     - 'Possible SYN flooding on port {port}. Dropping request'
@@ -2335,6 +2556,8 @@
 
 - id: kernel-tcp-memory
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'TCP: out of memory -- consider tuning tcp_mem'
     - 'TCP: too many orphaned sockets'
@@ -2355,6 +2578,8 @@
 
 - id: kernel-link-down
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{device}: Link is Down'
     - '{device}: NIC Link is Down'
@@ -2379,6 +2604,8 @@
 
 - id: kernel-nic-hangs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'NETDEV WATCHDOG: {device} {rest...} transmit queue'
     - 'Detected Tx Unit Hang'
@@ -2400,6 +2627,8 @@
 
 - id: kernel-unregister-netdevice
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'unregister_netdevice: waiting for {device} to become free'
   en:
     title: the kernel cannot remove a network interface of a pod that has ended
@@ -2414,6 +2643,8 @@
 
 - id: kernel-noise
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'entered blocking state'
@@ -2448,6 +2679,8 @@
 
 - id: clock-not-synchronised
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Can''t synchronise: no selectable sources'
     - 'Can''t synchronise: no majority'
@@ -2475,6 +2708,8 @@
 
 - id: own-host-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'listen tcp: lookup {host} on … no such host'
     - 'listen tcp: lookup {host}: no such host'
@@ -2497,6 +2732,8 @@
 
 - id: inotify-limit
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'inotify_init: too many open files'
@@ -2523,6 +2760,8 @@
 
 - id: node-host-ip-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'host IP unknown; known addresses: [{addresses...}]'
     - 'host IP unknown; known addresses: []'
@@ -2543,6 +2782,8 @@
 
 - id: kubelet-root-cgroup
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns: 'root container [{group}] doesn''t exist'
   en:
@@ -2561,6 +2802,8 @@
     - 'root container [kubepods] doesn''t exist'
 - id: systemd-exited
   severity: critical
+  role: outcome
+  speakers: any
   fatal: true
   signal: systemd-unit-failed
   superseded_by: [node-service-ends, kubelet-config-missing, kubelet-swap-on, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
@@ -2588,6 +2831,8 @@
 
 - id: kernel-segfault
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'segfault at {address} ip {ip} sp {sp} error {code} in {library}'
     - 'segfault at {address} ip'
@@ -2609,6 +2854,8 @@
 
 - id: kernel-disk-full-node
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [etcd-crashloop, etcd-nospace-alarm]
   programs: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
   patterns: 'no space left on device'
@@ -2629,6 +2876,8 @@
 
 - id: filesystem-full
   severity: warning
+  role: cause
+  speakers: any
   programs: [df]
   requires_program: true
   patterns:
@@ -2651,6 +2900,8 @@
 
 - id: service-stopped
   severity: critical
+  role: state
+  speakers: any
   programs: [systemctl]
   requires_program: true
   superseded_by: [node-service-ends, systemd-exited]
@@ -2675,6 +2926,8 @@
 
 - id: etcd-manifest-missing
   severity: warning
+  role: cause
+  speakers: any
   programs: [ls]
   requires_program: true
   patterns: 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
@@ -2695,6 +2948,8 @@
 
 - id: node-problem-detector
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Node condition {condition} is now: True, reason: {reason}, message: "{message...}"'
     - 'Node condition {condition} is now: True, reason: {reason}'
@@ -2715,6 +2970,8 @@
 
 - id: node-lease-normal
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'Fast updating node status as it just became ready'
@@ -2726,6 +2983,8 @@
 
 - id: cri-dockerd-network
   severity: critical
+  role: cause
+  speakers: any
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast, api-asked-at-localhost]
   patterns:
@@ -2733,11 +2992,11 @@
     - 'Couldn''t initialize network plugin'
   en:
     title: no network plugin has configured this node yet
-    why: None is installed, its pod cannot start, or cri-dockerd runs without --network-plugin=cni.
+    why: Either no network plugin is installed, or its pod cannot start on this node.
     fix: Install one network plugin, and see that its pod runs on this node.
   zh:
     title: 该节点上还没有网络插件的配置
-    why: 没有安装网络插件、其 Pod 无法启动，或 cri-dockerd 启动时没有使用 --network-plugin=cni。
+    why: 要么没有安装网络插件，要么其 Pod 无法在该节点上启动。
     fix: 安装一种网络插件，并确认其 Pod 在该节点上运行。
   next:
     - run: 'kubectl get pods -A -o wide'
@@ -2748,6 +3007,8 @@
 
 - id: cgroup-create-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to start transient scope unit: {reason...}'
     - 'failed to create cgroup: {reason...}'
@@ -2767,6 +3028,8 @@
 
 - id: cgroups-used-up
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mkdir /sys/fs/cgroup/{path}: no space left on device'
     - 'mkdir /sys/fs/cgroup/memory/{path}: cannot allocate memory'
@@ -2790,6 +3053,8 @@
 
 - id: cpu-manager-state
   severity: critical
+  role: cause
+  speakers: any
   fatal: true
   patterns:
     - 'start cpu manager error: could not restore state from checkpoint: {reason...}'
@@ -2809,6 +3074,8 @@
 
 - id: kubelet-port-used
   severity: critical
+  role: cause
+  speakers: [node, tool, installer]
   fatal: true
   patterns:
     - 'Failed to listen and serve … listen tcp {address}: bind: address already in use'
@@ -2831,6 +3098,8 @@
 
 - id: kubelet-device-plugin
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'no registered device plugin'
     - 'Unable to register device plugin'
@@ -2856,6 +3125,8 @@
 
 - id: node-no-processes
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'fork/exec {program}: resource temporarily unavailable'
     - 'fork/exec {program}: cannot allocate memory'
@@ -2879,6 +3150,8 @@
 
 - id: kubelet-container-manager
   severity: critical
+  role: wrapper
+  speakers: any
   fatal: true
   superseded_by: [kubelet-swap-on, kubelet-cgroup-driver-mismatch]
   patterns:
@@ -2902,6 +3175,8 @@
 
 - id: node-slow-start
   severity: warning
+  role: state
+  speakers: any
   patterns: 'Node not becoming ready in time after startup'
   en:
     title: the node is still not Ready minutes after its kubelet started
@@ -2920,6 +3195,8 @@
 
 - id: address-not-here
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'listen tcp {address}: bind: cannot assign requested address'
     - 'listen udp {address}: bind: cannot assign requested address'
@@ -2940,6 +3217,8 @@
 
 - id: kernel-raid-failure
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Disk failure on {device}, disabling device'
     - 'md/raid1:{array}: Disk failure on {device}, disabling device'
@@ -2961,6 +3240,8 @@
 
 - id: kernel-thin-pool-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'device-mapper: thin: {device}: switching pool to out-of-data-space'
     - 'device-mapper: thin: {device}: no free data space available'
@@ -2982,6 +3263,8 @@
 
 - id: kernel-apparmor
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'apparmor="DENIED" operation="{operation}" … name="{file}"'
@@ -2999,6 +3282,8 @@
 
 - id: kernel-selinux
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'avc: denied { {access...} } for'
@@ -3020,6 +3305,8 @@
 
 - id: nodes-did-not-join
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Instances failed to join the kubernetes cluster'
     - 'NodeCreationFailure: {reason...}'
@@ -3044,6 +3331,8 @@
 
 - id: directory-still-mounted
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unlinkat {path}: device or resource busy'
     - 'Failed to unmount mounted directory in {where}: {path}'
@@ -3066,6 +3355,8 @@
 
 - id: aks-node-no-way-out
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'processing extension ''vmssCSE'' … exit status=50'
     - 'OutboundConnFailVMExtensionError'
@@ -3082,6 +3373,8 @@
 
 - id: aks-node-no-api-server
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'processing extension ''vmssCSE'' … exit status=51'
     - 'processing extension ''vmssCSE'' … exit status=52'
@@ -3101,6 +3394,8 @@
 
 - id: aks-node-setup-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'processing extension ''vmssCSE'' … exit status={status}'
     - 'Provisioning of VM extension vmssCSE has timed out'
@@ -3117,6 +3412,8 @@
 
 - id: journal-damaged
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'corrupted or uncleanly shut down, renaming and replacing'
     - 'Suppressed {count} messages from'

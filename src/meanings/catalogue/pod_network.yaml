@@ -5,6 +5,8 @@
 
 - id: cni-calico-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'stat /var/lib/calico/nodename: no such file or directory'
     - 'check that the calico/node container is running and has mounted /var/lib/calico'
@@ -23,6 +25,8 @@
 
 - id: cni-calico-unauthorized
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error getting ClusterInformation: connection is unauthorized: Unauthorized'
     - 'error getting ClusterInformation: connection is unauthorized'
@@ -42,6 +46,8 @@
 
 - id: cni-calico-locked
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Calico is currently not ready to process requests'
   en:
     title: Calico's datastore is locked, so no new pod gets a network
@@ -58,6 +64,8 @@
 
 - id: cni-calico-settings-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error getting ClusterInformation: resource does not exist: ClusterInformation(default)'
   en:
@@ -75,6 +83,8 @@
 
 - id: cni-kubeconfig-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'stat /etc/cni/net.d/{file}kubeconfig: no such file or directory'
     - 'open /etc/cni/net.d/{file}kubeconfig: no such file or directory'
@@ -96,6 +106,8 @@
 
 - id: cni-cilium-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to connect to Cilium agent: {reason...}'
     - 'unable to connect to Cilium daemon: {reason...}'
@@ -116,6 +128,8 @@
 
 - id: cni-flannel-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'loadFlannelSubnetEnv failed: open /run/flannel/subnet.env: no such file or directory'
     - 'open /run/flannel/subnet.env: no such file or directory'
@@ -137,6 +151,8 @@
 
 - id: cni-weave-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to allocate IP address: Post "http://127.0.0.1:6784/{path}": dial tcp 127.0.0.1:6784: connect: connection refused'
     - 'dial tcp 127.0.0.1:6784: connect: connection refused'
@@ -155,6 +171,8 @@
 
 - id: weave-peer-lost
   severity: warning
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns:
     - 'connection shutting down due to error: {reason...}'
@@ -173,6 +191,8 @@
 
 - id: weave-seeded-apart
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'IP allocation was seeded by different peers'
   en:
@@ -190,6 +210,8 @@
 
 - id: cni-antrea-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'dial unix /var/run/antrea/cni.sock'
   en:
@@ -207,6 +229,8 @@
 
 - id: cni-ovn-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'ovn-cni-server.sock: connect: connection refused'
     - 'ovn-cni-server.sock: connect: no such file or directory'
@@ -225,6 +249,8 @@
 
 - id: cni-ovn-port-slow
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'timed out waiting for OVS port binding'
     - 'failed to get pod annotation: timed out waiting for annotations'
@@ -243,6 +269,8 @@
 
 - id: cni-aws-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error received from AddNetwork gRPC call: … dial tcp 127.0.0.1:50051: connect: connection refused'
     - 'create pod sandbox: … dial tcp 127.0.0.1:50051: connect: connection refused'
@@ -265,6 +293,8 @@
 
 - id: cni-aws-starting
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns: 'Retrying waiting for IPAM-D'
   en:
@@ -282,6 +312,8 @@
 
 - id: cni-azure-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to get IP address from CNS … connection refused'
     - 'Post "http://localhost:10090/{path}": dial tcp 127.0.0.1:10090: connect: connection refused'
@@ -300,6 +332,8 @@
 
 - id: cni-multus-waits
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'still waiting for readinessindicatorfile @ {path}'
     - 'PollImmediate error waiting for ReadinessIndicatorFile'
@@ -318,6 +352,8 @@
 
 - id: cni-multus-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'CmdAdd (shim): failed to send CNI request: … multus.sock: connect: {reason...}'
     - 'Daemon not reachable over socketfile: … multus.sock: connect: {reason...}'
@@ -336,6 +372,8 @@
 
 - id: cni-istio-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to send event request: … pluginevent.sock: connect: {reason...}'
   en:
@@ -353,6 +391,8 @@
 
 - id: cni-ztunnel-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to push CNI event … no ztunnel connection'
     - 'no ztunnel connection'
@@ -371,6 +411,8 @@
 
 - id: cni-dhcp-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error dialing DHCP daemon: dial unix {socket}: connect: {reason...}'
     - 'error dialing DHCP daemon: {reason...}'
@@ -387,6 +429,8 @@
 
 - id: cni-token-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Unauthorized'
     - 'networkPlugin cni failed to set up pod … Unauthorized'
@@ -406,6 +450,8 @@
 
 - id: cni-ca-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … x509: {reason...}'
     - 'networkPlugin cni failed to set up pod … x509: {reason...}'
@@ -426,6 +472,8 @@
 
 - id: cni-api-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Get "https://{server}:{port}/{path}": dial tcp … i/o timeout'
     - 'Failed to create pod sandbox: … plugin type="{plugin}" … Get "https://{server}:{port}/{path}": dial tcp … connection refused'
@@ -445,6 +493,8 @@
 
 - id: cni-through-proxy
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'create pod sandbox: … Get "https://{server}/{path}": Service Unavailable'
     - 'create pod sandbox: … Get "https://{server}/{path}": Forbidden'
@@ -470,6 +520,8 @@
 
 - id: cni-node-range-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to allocate for range {index}: no IP addresses available in range set: {range}'
     - 'no IP addresses available in range set: {range}'
@@ -492,6 +544,8 @@
 
 - id: cni-address-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'requested IP address {ip} is not available in range set {range}'
   en:
     title: the address {ip}, which the pod asks for, is already given out on this node
@@ -508,6 +562,8 @@
 
 - id: cni-whereabouts-full
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Could not allocate IP in range: ip: {first} / - {last} / range: {range}'
   en:
     title: the extra network of the pod has no free address left in {range}
@@ -524,6 +580,8 @@
 
 - id: cni-calico-no-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to request IPv4 addresses: Assigned 0 out of {count} requested IPv4 addresses'
     - 'No more free affine blocks and strict affinity enabled'
@@ -545,16 +603,18 @@
 
 - id: cni-cilium-no-address
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'unable to allocate IP via local cilium agent: {reason...}'
     - 'postIpamFailure {reason...}'
   en:
-    title: Cilium has no free pod address left on this node
-    why: 'The agent answers: {reason}.'
+    title: Cilium cannot allocate a pod IP address on this node
+    why: 'Usually the node has no free pod address left. The agent reports: {reason}.'
     fix: Run fewer pods on the node, or give the nodes larger ranges or the cloud a larger subnet.
   zh:
-    title: Cilium 在该节点上已没有空闲的 Pod 地址
-    why: 代理的回答：{reason}。
+    title: Cilium 无法在该节点上分配 Pod IP 地址
+    why: 通常是该节点已没有空闲的 Pod 地址。代理报告：{reason}。
     fix: 减少该节点上的 Pod，或为节点分配更大的地址段、在云上使用更大的子网。
   next:
     - kubectl get ciliumnodes
@@ -563,6 +623,8 @@
 
 - id: cni-aws-no-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'add cmd: failed to assign an IP address to container'
     - 'failed to assign an IP address to container'
@@ -583,6 +645,8 @@
 
 - id: cni-aws-subnet-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'InsufficientFreeAddressesInSubnet'
     - 'InsufficientCidrBlocks'
@@ -604,6 +668,8 @@
 
 - id: cni-aws-config-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'eniconfigs.crd.k8s.amazonaws.com "{config}" not found'
     - 'No ENIConfig could be found for this node'
@@ -621,6 +687,8 @@
 
 - id: cni-aws-no-trunk
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'No trunk ENI found, cannot add a pod ENI'
   en:
     title: the node cannot give the pod its own security group, so the pod gets no network
@@ -637,6 +705,8 @@
 
 - id: cni-aws-policy-agent
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'add cmd: failed to setup network policy'
   en:
     title: the network policy agent of this node does not answer, so no pod there gets a network
@@ -653,6 +723,8 @@
 
 - id: cni-azure-no-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to get IP address from CNS … not enough IPs available'
     - 'AllocateIPConfig failed: not enough IPs available'
@@ -674,6 +746,8 @@
 
 - id: kube-ovn-subnet-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error syncing {object_name}: NoAvailableAddress'
     - 'NoAvailableAddress'
@@ -694,6 +768,8 @@
 
 - id: kube-ovn-no-address
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: kube-ovn-subnet-full
   patterns:
     - 'no address allocated to pod … please see kube-ovn-controller logs to find errors'
@@ -717,18 +793,20 @@
 
 - id: ovs-database-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'sock: database connection failed ({reason...})'
     - 'unix:{socket}: database connection failed ({reason...})'
     - 'tcp:{server}: database connection failed ({reason...})'
     - 'ssl:{server}: database connection failed ({reason...})'
   en:
-    title: a database of Open vSwitch or OVN does not answer
-    why: Its server (ovsdb-server) does not run there, or still starts. Until it does, pods get no network.
+    title: the connection to an Open vSwitch or OVN database fails
+    why: Usually its server (ovsdb-server) is not running or is still starting. Pods get no network until it answers.
     fix: Look at the pods of the pod network that run it, such as ovn-central, ovnkube-db or ovs-ovn, and at their logs.
   zh:
-    title: Open vSwitch 或 OVN 的数据库没有响应
-    why: 其服务（ovsdb-server）没有运行，或仍在启动。在此期间 Pod 无法获得网络。
+    title: 连接 Open vSwitch 或 OVN 数据库失败
+    why: 常见原因：其服务（ovsdb-server）没有运行，或仍在启动。在此期间 Pod 无法获得网络。
     fix: 查看运行该数据库的 Pod（例如 ovn-central、ovnkube-db 或 ovs-ovn）及其日志。
   next:
     - kubectl get pods -A -o wide
@@ -739,6 +817,8 @@
 
 - id: cni-plugin-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to find plugin "{plugin}" in path [{path}]'
   unless: [validating CNI config]
@@ -759,6 +839,8 @@
 
 - id: cni-plugin-cannot-run
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … fork/exec /opt/cni/bin/{plugin}: {reason...}'
     - 'fork/exec /opt/cni/bin/{plugin}: {reason...}'
@@ -781,6 +863,8 @@
 
 - id: cni-version-unsupported
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'incompatible CNI versions; config is "{wanted}", plugin supports [{known...}]'
   en:
@@ -800,6 +884,8 @@
 
 - id: cni-version-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'cannot convert version ["" "0.1.0" "0.2.0"] to {wanted}'
   en:
     title: a network plugin answers in the oldest format of CNI, but version {wanted} is expected
@@ -818,6 +904,8 @@
 
 - id: cni-bridge-old-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to set bridge addr: "{bridge}" already has an IP address different from {address}'
     - '"{bridge}" already has an IP address different from {address}'
@@ -838,6 +926,8 @@
 
 - id: cni-calico-old-route
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'route (Ifindex: {index}, Dst: {ip}, Scope: {scope}) already exists for an interface other than'
   en:
@@ -858,6 +948,8 @@
 
 - id: cni-extra-network-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot find a network-attachment-definition ({network}) in namespace ({of})'
     - 'cannot find get a network-attachment-definition ({network}) in namespace ({of})'
@@ -876,6 +968,8 @@
 
 - id: cni-extra-network-elsewhere
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'namespace isolation enabled, annotation violates permission, pod is in namespace {of} but refers to target namespace {target}'
   en:
     title: the pod may not use an extra network of the namespace {target}
@@ -892,6 +986,8 @@
 
 - id: cni-plugin-failed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: pod-sandbox-failed
   patterns:
     - 'plugin type="{plugin}" failed (add): {reason...}'
@@ -911,6 +1007,8 @@
 
 - id: cni-host-interface-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to lookup master "{interface}": Link not found'
   en:
@@ -930,6 +1028,8 @@
 
 - id: cni-portmap-iptables
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'plugin type="portmap" … unable to create chain {chain}: {reason...}'
     - 'plugin type="portmap" … failed to list chains: {reason...}'
@@ -942,11 +1042,11 @@
     - 'iptables-restore: unable to initialize table ''{table}'''
   en:
     title: the iptables rules for the pod cannot be set
-    why: The program iptables is not installed, its kernel modules are not loaded (as after an update without a reboot), or nftables and legacy iptables are mixed.
+    why: Usually iptables is not installed, its kernel modules are not loaded (as after an update without a reboot), or nftables and legacy iptables are mixed.
     fix: Run iptables on the node to see its own message. After a kernel update, reboot the node.
   zh:
     title: 无法为 Pod 设置 iptables 规则
-    why: 没有安装 iptables，其内核模块没有加载（例如更新后没有重启），或混用了 nftables 与旧版 iptables。
+    why: 常见原因：没有安装 iptables，其内核模块没有加载（例如更新后没有重启），或混用了 nftables 与旧版 iptables。
     fix: 在节点上执行 iptables，查看其报错。更新过内核时请重启节点。
   next:
     - node: iptables -t nat -S
@@ -959,6 +1059,8 @@
 
 - id: cni-cilium-busy
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'putEndpointIdTooManyRequests'
     - 'Cilium API client timeout exceeded'
@@ -979,6 +1081,8 @@
 
 - id: cilium-no-iptables
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'iptables modules could not be initialized'
   en:
     title: Cilium cannot load the iptables modules of the node's kernel
@@ -997,24 +1101,28 @@
 
 - id: cilium-program-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Regeneration of endpoint failed'
     - 'Error regenerating endpoint: {reason...}'
     - 'Failed to load program for host endpoint'
     - 'Failed to compile {program}: exit status'
   en:
-    title: Cilium cannot load its program for a pod or the node into the kernel
-    why: The kernel is too old or lacks an option, or another program uses the same interface.
+    title: Cilium cannot regenerate an endpoint or load its BPF program
+    why: Usually the kernel is too old or lacks an option, or another program uses the same interface.
     fix: Read the error in the same line, and compare the kernel with Cilium's requirements.
   zh:
-    title: Cilium 无法将 Pod 或节点的程序加载到内核
-    why: 内核过旧或缺少选项，或有其他程序占用同一网卡。
+    title: Cilium 无法重新生成端点或加载其 BPF 程序
+    why: 常见原因：内核过旧或缺少选项，或有其他程序占用同一网卡。
     fix: 查看同一行中的错误，并对照 Cilium 的内核要求。
   samples:
     - 'level=warning msg="Regeneration of endpoint failed" error="failed to compile template program: Failed to compile bpf_lxc.o: exit status 1"'
 
 - id: cilium-kernel-old
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'minimal supported kernel version is {needed}; kernel version that is running is: {version}'
   en:
     title: the node's kernel {version} is too old for Cilium
@@ -1029,6 +1137,8 @@
 
 - id: cilium-no-device
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'external facing device could not be determined'
     - 'unable to determine direct routing device'
@@ -1046,16 +1156,18 @@
 
 - id: cilium-no-api
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unable to contact k8s api-server … /api/v1/namespaces/kube-system": dial tcp {server}:{port}: {reason...}'
     - 'Unable to contact k8s api-server'
   en:
-    title: Cilium does not reach the API server, so the node gets no pod network
-    why: Where Cilium replaces kube-proxy, a Service address such as 10.96.0.1 works only once Cilium runs.
+    title: Cilium cannot reach the API server
+    why: 'The node gets no pod network. The usual cause is that Cilium replaces kube-proxy: a Service address such as 10.96.0.1 then works only once Cilium runs.'
     fix: Set Cilium's k8sServiceHost and k8sServicePort to the API server's own address. If kube-proxy is in use, look at its pod on this node.
   zh:
-    title: Cilium 无法访问 API 服务器，节点没有 Pod 网络
-    why: 在由 Cilium 代替 kube-proxy 的集群中，10.96.0.1 这类 Service 地址要等 Cilium 运行后才可用。
+    title: Cilium 无法访问 API 服务器
+    why: 该节点因此没有 Pod 网络。常见原因是 Cilium 取代了 kube-proxy：此时 10.96.0.1 这类 Service 地址要等 Cilium 运行后才可用。
     fix: 将 Cilium 的 k8sServiceHost 和 k8sServicePort 设为 API 服务器自身的地址。如果使用 kube-proxy，请检查该节点上它的 Pod。
   next:
     - kubectl get pods -n kube-system -o wide
@@ -1064,6 +1176,8 @@
 
 - id: cilium-tunnel-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'setting up device cilium_vxlan: address already in use'
   en:
     title: 'Cilium does not start: another network already has a VXLAN tunnel on this node'
@@ -1082,6 +1196,8 @@
 
 - id: cilium-address-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'drop (Stale or unroutable IP)'
   en:
     title: Cilium drops packets to an address that no pod has any more
@@ -1098,6 +1214,8 @@
 
 - id: cilium-drop-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'drop (Unsupported L3 protocol)'
     - 'drop (Unsupported L2 protocol)'
@@ -1106,6 +1224,8 @@
 
 - id: cilium-connections-full
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'CT: Map insertion failed'
   en:
     title: Cilium's connection table on this node is full, so new connections fail
@@ -1120,6 +1240,8 @@
 
 - id: network-policy-drops
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'drop (Policy denied)'
     - 'Policy denied DROPPED'
@@ -1137,6 +1259,8 @@
 
 - id: weave-policy-drops
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'connection from {source} to {target} blocked by Weave NPC'
   en:
     title: 'Weave drops connections to {target}'
@@ -1153,6 +1277,8 @@
 
 - id: cilium-routes-and-tunnel
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'auto-direct-node-routes cannot be used with tunneling'
   en:
     title: 'Cilium does not start: autoDirectNodeRoutes cannot be combined with tunnel mode'
@@ -1171,6 +1297,8 @@
 
 - id: sandbox-name-reserved
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to reserve sandbox name "{sandbox}": name {name} is reserved for {id}'
     - 'error reserving pod name {sandbox} for id {id}'
@@ -1189,6 +1317,8 @@
 
 - id: sandbox-timeout
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: rpc error: code = DeadlineExceeded'
     - 'Failed to create pod sandbox: … context deadline exceeded'
@@ -1209,6 +1339,8 @@
 
 - id: sandbox-runtime-ended
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'create pod sandbox: … code = Unavailable desc = transport is closing'
     - 'create pod sandbox: … code = Unavailable desc = error reading from server: EOF'
@@ -1227,6 +1359,8 @@
 
 - id: sandbox-disk-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … no space left on device'
   en:
@@ -1246,6 +1380,8 @@
 
 - id: sandbox-no-resolv-conf
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to create pod sandbox: … open {file}resolv.conf: no such file or directory'
     - 'open /run/systemd/resolve/resolv.conf: no such file or directory'
@@ -1266,16 +1402,18 @@
 
 - id: sandbox-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'create pod sandbox: {reason...}'
     - 'create pod sandbox: … desc = {reason...}'
     - 'create pod sandbox'
   en:
-    title: the node cannot create the pod's sandbox, so no container starts
+    title: the node cannot create the pod's sandbox
     why: 'The container runtime gives this reason: {reason|see its events}.'
     fix: Remove this reason. If it names a network plugin, look at the agent of the pod network on this node.
   zh:
-    title: 节点无法创建 Pod 的沙箱，容器无法启动
+    title: 节点无法创建 Pod 的沙箱
     why: 容器运行时给出的原因：{reason|见其事件}。
     fix: 消除该原因。如果其中提到网络插件，请检查该节点上 Pod 网络的代理。
   next:
@@ -1286,6 +1424,8 @@
 
 - id: sandbox-netns-gone
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to open netns "{netns}": failed to Statfs'
     - 'failed to Statfs "{netns}": no such file or directory'
@@ -1305,6 +1445,8 @@
 
 - id: sandbox-changed
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Pod sandbox changed, it will be killed and re-created'
   en:
@@ -1324,6 +1466,8 @@
 
 - id: calico-starting
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Readiness probe failed: … calico/node is not ready: felix is not ready: {reason...}'
     - 'Liveness probe failed: … calico/node is not ready: felix is not ready: {reason...}'
@@ -1345,17 +1489,19 @@
 
 - id: calico-iptables-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to program iptables, loading diags before panic. error={reason...}'
     - 'Failed to program iptables, loading diags before panic'
     - 'Failed to list routing rules, retrying... error=operation not supported'
   en:
     title: Calico cannot write its network rules on this node
-    why: The kernel lacks a module or option that Calico needs, or iptables of another kind (legacy, nftables) has written rules there.
+    why: Usually the kernel lacks a module or option that Calico needs, or another iptables backend (legacy, nftables) has written rules there.
     fix: Run `iptables-save` on the node. If it fails, load the missing modules or use a complete kernel. If it warns of legacy tables, use one kind only.
   zh:
     title: Calico 无法在该节点上写入网络规则
-    why: 内核缺少 Calico 所需的模块或选项，或另一种 iptables（legacy 或 nftables）已在此写入规则。
+    why: 常见原因：内核缺少 Calico 所需的模块或选项，或另一种 iptables（legacy 或 nftables）已在此写入规则。
     fix: 在节点上执行 `iptables-save`。如果失败，请加载缺少的模块或换用完整的内核；如果提示存在 legacy 表，请只使用其中一种。
   next:
     - node: iptables-save | head
@@ -1366,6 +1512,8 @@
 
 - id: calico-usage-report
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns:
     - 'Failed to report usage/get deprecation warnings'
@@ -1382,6 +1530,8 @@
 
 - id: calico-no-bgp
   severity: critical
+  role: cause
+  speakers: any
   signal: bgp-not-established
   superseded_by: bgp-not-established
   patterns:
@@ -1403,6 +1553,8 @@
 
 - id: calico-rpf-loose
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'Kernel''s RPF check is set to ''loose'' … This would allow endpoints to spoof'
   en:
@@ -1422,15 +1574,17 @@
 
 - id: calico-typha-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to connect to Typha'
   en:
     title: Calico on this node does not reach Typha, its link to the API server
-    why: A firewall blocks TCP port 5473, or no calico-typha pod runs.
+    why: Usually a firewall blocks TCP port 5473, or no calico-typha pod is running.
     fix: Open TCP port 5473 between the nodes, and check the calico-typha pods.
   zh:
     title: 该节点上的 Calico 无法访问 Typha（它与 API 服务器之间的中继）
-    why: 防火墙阻断了 TCP 5473 端口，或没有 calico-typha Pod 在运行。
+    why: 常见原因：防火墙阻断了 TCP 5473 端口，或没有 calico-typha Pod 在运行。
     fix: 在节点之间放行 TCP 5473 端口，并检查 calico-typha Pod。
   next:
     - kubectl get pods -A -l k8s-app=calico-typha -o wide
@@ -1439,6 +1593,8 @@
 
 - id: calico-address-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "Calico node '{other}' is already using the IPv4 address {ip}"
   en:
@@ -1456,6 +1612,8 @@
 
 - id: calico-unknown-peer
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Unexpected connect from unknown address {address}'
   en:
     title: '{address} wants a BGP session, but is not configured as a peer'
@@ -1470,6 +1628,8 @@
 
 - id: calico-no-interface
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to auto-detect an IPv4 address'
     - "Couldn't autodetect an IPv4 address"
@@ -1488,6 +1648,8 @@
 
 - id: flannel-no-subnet
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'failed to acquire lease: node "{node}" pod cidr not assigned'
   en:
     title: 'flannel ends: its node has no address range for pods (podCIDR)'
@@ -1506,6 +1668,8 @@
 
 - id: flannel-no-interface
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to find any valid interface to use: {reason...}'
     - Failed to find interface to use that matches the interfaces and/or regexes provided
@@ -1527,6 +1691,8 @@
 
 - id: flannel-old-address
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'has incompatible addresses. Remove additional addresses and try again'
   en:
     title: flannel's interface still has an address of an earlier pod range, so flannel does not start
@@ -1545,6 +1711,8 @@
 
 - id: flannel-no-vxlan
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error registering network: operation not supported'
     - 'failed to create vxlan interface: operation not supported'
@@ -1566,6 +1734,8 @@
 
 - id: network-no-pod-cidr
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: node-pod-cidr-missing
   patterns:
     - 'required IPv4 PodCIDR not available'
@@ -1590,24 +1760,28 @@
 
 - id: flannel-no-config
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Couldn''t fetch network config: {reason...}'
     - 'Failed to retrieve network config: {reason...}'
     - 'Failed to create SubnetManager: {reason...}'
     - 'Failed to acquire subnet: {number}: {reason...}'
   en:
-    title: flannel cannot read its configuration, so the node gets no pod network
-    why: 'It says: {reason}. It asks the API server, or etcd for the key /coreos.com/network/config.'
+    title: flannel cannot read its configuration
+    why: 'The node gets no pod network. flannel reads it from the API server, or from the etcd key /coreos.com/network/config, and reports: {reason}.'
     fix: In a pod, apply the kube-flannel.yml of its version, with its roles. With etcd, write that key. An old flannel reads it through API v2, which etcd 3.4 and 3.5 offer only with --enable-v2.
   zh:
-    title: flannel 无法读取配置，节点没有 Pod 网络
-    why: 它的说明：{reason}。flannel 从 API 服务器读取配置，或从 etcd 的键 /coreos.com/network/config 读取。
+    title: flannel 无法读取其配置
+    why: 该节点因此没有 Pod 网络。flannel 从 API 服务器或 etcd 的键 /coreos.com/network/config 读取配置，它报告：{reason}。
     fix: 如果在 Pod 中运行，应用对应版本的 kube-flannel.yml（包含其角色）；如果使用 etcd，写入该键。旧版 flannel 通过 v2 API 读取，etcd 3.4 和 3.5 需要 --enable-v2 才提供该 API。
   samples:
     - 'Couldn''t fetch network config: 100: Key not found (/coreos.com) [4]'
 
 - id: flannel-wrong-range
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'specified in the flannel net config doesn''t contain "{range}" PodCIDR of the "{node}" node'
   en:
@@ -1625,6 +1799,8 @@
 
 - id: flannel-no-br-netfilter
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to check br_netfilter: {reason...}'
     - 'stat /proc/sys/net/bridge/bridge-nf-call-iptables: no such file or directory'
@@ -1645,6 +1821,8 @@
 
 - id: aws-node-no-api
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to check API server connectivity: {reason...}'
     - 'Unable to reach API Server, Get "{url}": {reason...}'
@@ -1652,12 +1830,12 @@
     - 'error communicating with apiserver'
   programs: [aws-node, aws-vpc, ipamd]
   en:
-    title: aws-node does not reach the API server, so the node gives out no pod addresses
-    why: 'Its Service address does not work: kube-proxy does not run on the node, or a security group blocks port 443.'
+    title: aws-node cannot reach the API server
+    why: 'The node assigns no pod addresses. Usually the API server''s Service address does not work: kube-proxy is not running on the node, or a security group blocks port 443.'
     fix: Check kube-proxy on this node and the security groups between node and control plane.
   zh:
-    title: aws-node 无法访问 API 服务器，节点无法分配 Pod 地址
-    why: Service 地址不可用：该节点上没有运行 kube-proxy，或安全组阻断了 443 端口。
+    title: aws-node 无法访问 API 服务器
+    why: 该节点因此无法分配 Pod 地址。通常是 API 服务器的 Service 地址不通：节点上没有运行 kube-proxy，或安全组拦截了 443 端口。
     fix: 检查该节点上的 kube-proxy，以及节点与控制平面之间的安全组。
   next:
     - kubectl get pods -n kube-system -l k8s-app=kube-proxy -o wide

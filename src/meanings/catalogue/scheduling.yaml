@@ -7,6 +7,8 @@
 
 - id: no-node-fits
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns: 'nodes are available: {reason...}'
   en:
@@ -25,6 +27,8 @@
 
 - id: no-nodes-at-all
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no nodes available to schedule pods'
     - 'no minions available to schedule pods'
@@ -45,6 +49,8 @@
 
 - id: no-node-with-room
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - '0/{count} nodes are available: … Insufficient {resource}'
@@ -70,6 +76,8 @@
 
 - id: no-node-with-room-nor-label
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - '0/{count} nodes are available: … Insufficient {resource}, … node(s) didn''t match node selector'
@@ -92,6 +100,8 @@
 
 - id: no-node-with-device
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - '0/{count} nodes are available: … Insufficient {vendor}.{domain}/{device}'
@@ -110,6 +120,8 @@
 
 - id: nodes-full-of-pods
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - '0/{count} nodes are available: … Too many pods'
@@ -132,16 +144,18 @@
 
 - id: no-node-with-free-port
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns: "didn't have free ports for the requested pod ports"
   unless: [trigger scale-up]
   en:
-    title: 'the host port that the pod asks for is taken on every node'
-    why: With `hostPort` or `hostNetwork` there can be no more replicas than nodes, and during a rollout the old pod still holds the port.
+    title: the host port that the pod requests is already taken
+    why: With `hostPort` or `hostNetwork`, only one pod per node can use a port. So there can be no more replicas than nodes, and during a rollout the old pod still holds the port.
     fix: Use a Service instead of hostPort if you can. Otherwise run it as a DaemonSet, or let the rollout end the old pod first (maxSurge 0).
   zh:
-    title: '每个节点上 Pod 所需的主机端口都已被占用'
-    why: 使用 `hostPort` 或 `hostNetwork` 时，副本数不能多于节点数；滚动更新期间，旧 Pod 仍占用着端口。
+    title: Pod 所需的主机端口已被占用
+    why: 使用 `hostPort` 或 `hostNetwork` 时，每个节点上一个端口只能供一个 Pod 使用。因此副本数不能多于节点数；滚动更新期间，旧 Pod 仍占用着端口。
     fix: 尽量用 Service 代替 hostPort。否则请以 DaemonSet 方式运行，或让滚动更新先终止旧 Pod（maxSurge 设为 0）。
   next:
     - run: kubectl get pods -A -o wide
@@ -154,6 +168,8 @@
 
 - id: nodes-cordoned
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - '0/{count} nodes are available: {cordoned} node(s) were unschedulable'
@@ -175,6 +191,8 @@
 
 - id: taint-not-tolerated
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - 'node(s) had untolerated taint'
@@ -201,6 +219,8 @@
 
 - id: taint-control-plane-only
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - 'node(s) had untolerated taint … node-role.kubernetes.io/control-plane'
@@ -223,6 +243,8 @@
 
 - id: taint-node-not-ready
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - 'node(s) had untolerated taint … node.kubernetes.io/not-ready'
@@ -248,6 +270,8 @@
 
 - id: taint-node-pressure
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - 'node(s) had untolerated taint … node.kubernetes.io/{pressure}-pressure'
@@ -269,6 +293,8 @@
 
 - id: taint-being-removed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'ToBeDeletedByClusterAutoscaler'
     - 'node(s) had untolerated taint … karpenter.sh/disrupted'
@@ -289,6 +315,8 @@
 
 - id: taint-network-agent
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'node.cilium.io/agent-not-ready'
     - 'node(s) had untolerated taint … node.kubernetes.io/network-unavailable'
@@ -311,6 +339,8 @@
 
 - id: no-node-with-labels
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - "node(s) didn't match Pod's node affinity/selector"
@@ -340,16 +370,18 @@
 
 - id: no-node-of-that-name
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns: "node(s) didn't match the requested node name"
   unless: [trigger scale-up]
   en:
-    title: 'the pod names a node that does not exist'
-    why: spec.nodeName, or the affinity of a DaemonSet pod, names one node, and it is gone or was renamed.
+    title: the pod's nodeName does not match the nodes that were checked
+    why: spec.nodeName ties the pod to one node and bypasses the default scheduler, so this message usually comes from a kubelet or a scheduling simulation. It does not show whether the named node exists.
     fix: Take nodeName out of the workload, or write the name as `kubectl get nodes` shows it.
   zh:
-    title: 'Pod 指定的节点不存在'
-    why: spec.nodeName 或 DaemonSet 的 Pod 亲和性指定了某个节点，而该节点已移除或改名。
+    title: Pod 的 nodeName 与被检查的节点不符
+    why: spec.nodeName 把 Pod 固定在一个节点上并绕过默认调度器，因此这条消息通常来自 kubelet 或调度模拟。它不能说明所指定的节点是否存在。
     fix: 从工作负载中去掉 nodeName，或按 `kubectl get nodes` 显示的名称填写。
   next:
     - kubectl get nodes
@@ -358,6 +390,8 @@
 
 - id: node-lacks-features
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "node(s) didn't match Pod's required features"
     - 'Pod requires node features that are not available: {feature...}'
@@ -379,6 +413,8 @@
 
 - id: anti-affinity-leaves-no-node
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod anti-affinity rules"
@@ -404,6 +440,8 @@
 
 - id: affinity-finds-no-pod
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod affinity rules"
@@ -425,6 +463,8 @@
 
 - id: spread-leaves-no-node
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - "0/{count} nodes are available: … node(s) didn't match pod topology spread constraints"
@@ -449,6 +489,8 @@
 
 - id: spread-label-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns: "node(s) didn't match pod topology spread constraints (missing required label)"
   unless: [trigger scale-up]
@@ -471,6 +513,8 @@
 
 - id: claim-unbound
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [pvc-unbound, pvc-pending-class-missing, pvc-pending-no-class, pvc-provisioner-absent, pvc-provisioning-failed]
   patterns:
     - 'pod has unbound immediate PersistentVolumeClaims'
@@ -494,6 +538,8 @@
 
 - id: claim-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-unbound
   patterns:
     - 'persistentvolumeclaim "{claim}" not found'
@@ -512,6 +558,8 @@
 
 - id: claim-being-deleted
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'persistentvolumeclaim "{claim}" is being deleted'
   en:
     title: 'the claim {claim} is being deleted, so no new pod may use it'
@@ -528,6 +576,8 @@
 
 - id: claim-lost-its-volume
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-lost
   patterns:
     - 'persistentvolumeclaim "{claim}" bound to non-existent persistentvolume "{volume}"'
@@ -550,6 +600,8 @@
 
 - id: claim-of-ephemeral-volume
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'waiting for ephemeral volume controller to create the persistentvolumeclaim "{claim}"'
   en:
     title: 'harmless: the claim {claim} is just being created'
@@ -564,6 +616,8 @@
 
 - id: volume-on-other-node
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [sched-insufficient, sched-request-exceeds-largest-node, extended-resource-missing, sched-untolerated-taint, sched-node-selector-none, sched-anti-affinity-replicas-gt-nodes, sched-topology-spread, sched-volume-node-affinity, hostport-conflict, pvc-unbound, node-cordoned, coredns-pending-no-cni]
   patterns:
     - "0/{count} nodes are available: … node(s) had volume node affinity conflict"
@@ -590,6 +644,8 @@
 
 - id: volume-limit-of-nodes
   severity: critical
+  role: cause
+  speakers: any
   patterns: '0/{count} nodes are available: … node(s) exceed max volume count'
   en:
     title: 'the nodes have as many disks attached as they can hold'
@@ -609,6 +665,8 @@
 
 - id: volume-driver-not-on-node
   severity: critical
+  role: cause
+  speakers: any
   patterns: '{driver} CSI driver is not installed on the node'
   en:
     title: 'the storage driver {driver} does not run on the nodes'
@@ -627,6 +685,8 @@
 
 - id: no-volume-to-bind
   severity: critical
+  role: cause
+  speakers: any
   patterns: "node(s) didn't find available persistent volumes to bind"
   unless: [trigger scale-up]
   en:
@@ -645,6 +705,8 @@
 
 - id: no-storage-left-on-nodes
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'node(s) did not have enough free storage'
   unless: [trigger scale-up]
   en:
@@ -662,6 +724,8 @@
 
 - id: claim-for-one-pod-only
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'
   en:
     title: 'another pod uses the claim, and its access mode allows only one'
@@ -678,6 +742,8 @@
 
 - id: disk-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'node(s) had no available disk'
   unless: [trigger scale-up]
   en:
@@ -695,6 +761,8 @@
 
 - id: volume-binding-timeout
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'running PreBind plugin "VolumeBinding": binding volumes: {reason...}'
     - 'binding volumes: timed out waiting for the condition'
@@ -702,12 +770,12 @@
     - 'provisioning failed for PVC "{claim}"'
     - 'selectedNode annotation reset for PVC "{claim}"'
   en:
-    title: 'a node was found, but the volume for the pod was not created in time'
-    why: The driver failed or is slow, or that zone has no capacity.
+    title: the scheduler found a node, but cannot bind the pod's volume
+    why: 'Usually the volume was not created in time: the driver failed or is slow, or that zone has no capacity.'
     fix: Describe the claims of the pod; their events say what the driver answers. The scheduler tries again by itself.
   zh:
-    title: '已找到节点，但卷没有及时创建'
-    why: 驱动出错或过慢，或该区域没有容量。
+    title: 调度器已找到节点，但无法绑定 Pod 的卷
+    why: 通常是卷未能及时创建：驱动出错或过慢，或者该可用区没有容量。
     fix: 用 describe 查看 Pod 的 PVC，其事件会说明驱动的回答。调度器会自动重试。
   next:
     - kubectl describe pvc{in}
@@ -718,6 +786,8 @@
 
 - id: scheduling-gated
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Scheduling is blocked due to non-empty scheduling gates'
     - 'waiting for scheduling gates: {gates...}'
@@ -738,6 +808,8 @@
 
 - id: gang-incomplete
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'waiting for minCount pods from a gang'
     - "waiting for pods's pod group \"{group}\" to appear in scheduling queue"
@@ -756,6 +828,8 @@
 
 - id: volcano-gang-waits
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'tasks in gang unschedulable: {reason...}'
   en:
@@ -774,6 +848,8 @@
 
 - id: kueue-waits-for-quota
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - "couldn't assign flavors to pod set {podset}: insufficient unused quota for {resource} in flavor {flavor}, {missing} more needed"
     - "couldn't assign flavors to pod set {podset}: insufficient unused quota for {resource}"
@@ -793,16 +869,18 @@
 
 - id: kueue-never-fits
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - "couldn't assign flavors to pod set {podset}: insufficient quota for {resource}"
     - "couldn't assign flavors to pod set {podset}: {reason...}"
   en:
-    title: 'Kueue can never start the job: no quota of its queue is large enough for it'
-    why: The pod set {podset} asks for more {resource|resources} than the ClusterQueue may ever give, or for something that none of its flavors offers.
+    title: Kueue cannot assign a resource flavor to the job
+    why: 'Usually no quota of the queue is large enough, so the job can never start: the pod set {podset} requests more {resource|resources} than the ClusterQueue allows. Otherwise none of the flavors matches the pod set.'
     fix: Ask for less, split the job, or raise nominalQuota of the ClusterQueue.
   zh:
-    title: 'Kueue 永远无法启动该任务：队列的配额都不够大'
-    why: Pod 组 {podset} 请求的 {resource|资源} 超过 ClusterQueue 的上限，或没有任何 flavor 提供它。
+    title: Kueue 无法为作业分配 ResourceFlavor
+    why: 通常是队列的配额都不够大，作业永远无法启动：Pod 集合 {podset} 请求的 {resource|资源} 超过了 ClusterQueue 的上限。也可能是没有任何 flavor 与该 Pod 集合匹配。
     fix: 减少请求量、拆分任务，或调高 ClusterQueue 的 nominalQuota。
   next:
     - kubectl get clusterqueues
@@ -812,6 +890,8 @@
 
 - id: device-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'device class {class} does not exist'
   en:
     title: 'the device class {class}, which the pod asks for, does not exist'
@@ -828,6 +908,8 @@
 
 - id: devices-not-allocatable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot allocate all claims'
     - 'resourceclaim not available on the node'
@@ -848,6 +930,8 @@
 
 - id: resource-claim-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'resourceclaim "{claim}" not found'
     - 'resourceclaim.resource.k8s.io "{claim}" not found'
@@ -868,6 +952,8 @@
 
 - id: resource-claim-busy
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'nodes are available: … resourceclaim in use'
     - 'resourceclaim in use'
@@ -889,6 +975,8 @@
 
 - id: dra-prepare-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to prepare dynamic resources: {reason...}'
     - 'prepare dynamic resources: {reason...}'
@@ -911,6 +999,8 @@
 
 - id: pod-preempted
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Preempted by pod {preemptor} on node {node}'
     - 'Preempted by a pod on node {node}'
@@ -934,6 +1024,8 @@
 
 - id: preemption-forbidden
   severity: info
+  role: state
+  speakers: any
   patterns: 'not eligible due to preemptionPolicy=Never'
   en:
     title: 'the pod may not push others aside, so it waits for free room'
@@ -950,6 +1042,8 @@
 
 - id: preemption-no-help
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Preemption is not helpful for scheduling'
     - 'No preemption victims found for incoming pod'
@@ -969,6 +1063,8 @@
 
 - id: descheduler-idle
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'the cluster size is 0 or 1'
@@ -992,6 +1088,8 @@
 
 - id: pod-already-assigned
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'pod {pod} is already assigned to node'
     - 'skip schedule deleting pod'
@@ -1009,6 +1107,8 @@
 
 - id: autoscaler-group-unfit
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Pod {waiting} can''t be scheduled on {group}, predicate checking error: {reason...}; predicateName='
@@ -1027,6 +1127,8 @@
 
 - id: autoscaler-group-in-backoff
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pod didn''t trigger scale-up: … in backoff after failed scale-up'
     - 'Nodepool in backoff after failed scale-up'
@@ -1045,6 +1147,8 @@
 
 - id: autoscaler-addresses-used-up
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Node scale up in zones … associated with this pod failed: IP space exhausted'
     - 'associated with this pod failed: IP space exhausted'
@@ -1063,6 +1167,8 @@
 
 - id: karpenter-spread-unmet
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'unsatisfiable topology constraint for {kind...}, key={key} (counts'
   en:
     title: 'no new node could meet the pod''s rule on where its copies run: {kind} over {key}'
@@ -1080,6 +1186,8 @@
 
 - id: karpenter-claim-unbound
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pvc with immediate volume binding mode must be bound'
   en:

@@ -3,6 +3,8 @@
 
 - id: named-unknown-metric
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '<unknown>'
     - 'FailedGetResourceMetric'
@@ -26,6 +28,8 @@
     - my hpa shows <unknown>/80%
 - id: named-external-pending
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'EXTERNAL-IP'
     - 'external ip'
@@ -48,6 +52,8 @@
     - why is the EXTERNAL-IP of my service pending
 - id: named-cordoned
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'SchedulingDisabled'
     - 'is cordoned'
@@ -69,6 +75,8 @@
     - 'my node shows SchedulingDisabled since the upgrade'
 - id: named-claim-pending
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'pvc … Pending'
     - 'claim … Pending'
@@ -93,6 +101,8 @@
     - 'why is my pvc still Pending'
 - id: named-no-room
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '资源不足'
     - 'cpu 不足'
@@ -115,6 +125,8 @@
     - 'cpu 不足，0/3 节点可用'
 - id: named-taint
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '污点'
   programs: [people]
@@ -134,6 +146,8 @@
     - 'master 节点不能调度 pod，提示有污点'
 - id: named-evicted
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'Evicted'
     - '被驱逐'
@@ -156,6 +170,8 @@
     - 'pod 半夜被驱逐是什么原因'
 - id: named-probe
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '探针失败'
     - '健康检查失败'
@@ -183,6 +199,8 @@
     - 'my readiness probe fails after the update'
 - id: named-container-config
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'CreateContainerConfigError'
     - 'CreateContainerError'
@@ -204,6 +222,8 @@
     - my pod shows CreateContainerConfigError
 - id: named-image-pull
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'ImagePullBackOff'
     - 'ErrImagePull'
@@ -238,6 +258,8 @@
     - Pod 一直 ImagePullBackOff 怎么办
 - id: named-oom-killed
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'OOMKilled'
     - 'OOM killed'
@@ -268,6 +290,8 @@
     - why do I get OOMKilled all the time
 - id: named-mount
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'FailedMount'
     - 'FailedAttachVolume'
@@ -293,6 +317,8 @@
     - we see FailedMount on one node
 - id: named-crash-loop
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'CrashLoopBackOff'
     - 'crash loop'
@@ -332,6 +358,8 @@
     - Pod 一直重启怎么办
 - id: named-exit-code
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'exit code'
     - 'exit status'
@@ -358,6 +386,8 @@
     - 容器的退出状态码是 255，从哪里看原因
 - id: named-creating
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'ContainerCreating'
     - 'FailedCreatePodSandBox'
@@ -378,6 +408,8 @@
     - the pods hang in ContainerCreating, what can I do?
 - id: named-gateway-error
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'bad gateway'
     - 'gateway time-out'
@@ -406,6 +438,8 @@
     - why do I get a 502 from my ingress
 - id: named-terminating
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'Terminating'
     - '删不掉'
@@ -432,6 +466,8 @@
     - my namespace is stuck in Terminating
 - id: named-node-not-ready
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'NotReady'
     - 'node is not ready'
@@ -461,6 +497,8 @@
     - 节点 NotReady 怎么排查
 - id: named-pending
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'Pending'
     - 'FailedScheduling'
@@ -484,6 +522,8 @@
     - Pod 一直处于 Pending 状态怎么办
 - id: named-websocket
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'websocket … disconnect'
     - 'websocket … break'
@@ -508,6 +548,8 @@
     - 'my websocket connections break after 60 seconds behind the ingress'
 - id: named-api-silent
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'kubectl 连不'
     - 'kubectl 连接不'
@@ -556,6 +598,8 @@
     - '重启服务器后整个集群都挂了，kubectl 连不上 6443 端口'
 - id: named-forbidden
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'forbidden'
     - '没有权限'
@@ -578,6 +622,8 @@
     - 'serviceaccount 没有权限，提示报错 forbidden'
 - id: named-init-waits
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'Init:0/'
     - 'Init:1/'
@@ -602,6 +648,8 @@
     - 'pod 一直卡在 Init:0/1'
 - id: named-no-internet
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'not reach the internet'
     - 'can''t reach the internet'
@@ -634,6 +682,8 @@
     - 'Pod 里面 ping 不通外网，但是宿主机可以'
 - id: named-ingress-no-address
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'ingress … no address'
     - 'ingress … address is empty'
@@ -660,6 +710,8 @@
     - 'ingress 没有地址怎么办，一直卡住'
 - id: named-web-404
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'get a 404'
     - 'a 404 from'
@@ -694,6 +746,8 @@
     - 'ingress 配置了域名，访问是 404，无法打开'
 - id: named-cronjob-idle
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'cronjob … not run'
     - 'cronjob not start'
@@ -724,6 +778,8 @@
     - 'cronjob 到时间没有执行，是不是卡住了'
 - id: named-old-image
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '还是旧版本'
     - '还是旧镜像'
@@ -751,6 +807,8 @@
     - 'my deployment still runs the old version of my app'
 - id: named-config-not-read
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - 'configmap … 没有变'
     - 'configmap … 不生效'
@@ -778,6 +836,8 @@
     - 'my pod does not see the new ConfigMap, the configmap is not updated'
 - id: named-not-reached
   severity: warning
+  role: hearsay
+  speakers: any
   patterns:
     - '访问不通'
     - '访问不了'
@@ -814,6 +874,8 @@
     - 'I cannot access my service from the browser'
 - id: node-without-figures
   severity: warning
+  role: state
+  speakers: any
   patterns: 'usage: <unknown>'
   en:
     title: metrics-server gets no figures from this node
