@@ -5,6 +5,8 @@
 
 - id: db-password-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unauthorized: unauthorized access'
     - 'PossibleAuthenticationFailureException'
@@ -52,6 +54,8 @@
 
 - id: db-password-absent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'NOAUTH Authentication required'
     - 'fe_sendauth: no password supplied'
@@ -79,6 +83,8 @@
 
 - id: db-user-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'role "{user}" does not exist'
     - 'Role "{user}" is not permitted to log in'
@@ -99,6 +105,8 @@
 
 - id: db-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'listener does not currently know of service requested'
     - 'database "{database}" does not exist'
@@ -130,6 +138,8 @@
 
 - id: db-table-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'relation "{table}" does not exist'
     - 'Table ''{table}'' doesn''t exist'
@@ -160,6 +170,8 @@
 
 - id: db-first-migration
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'relation "migration_model" does not exist'
     - 'relation "public.migration_model" does not exist'
@@ -179,6 +191,8 @@
 
 - id: db-host-not-allowed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no pg_hba.conf entry for host "{client}", user "{user}"'
     - 'no pg_hba.conf entry for replication connection from host "{client}", user "{user}"'
@@ -201,6 +215,8 @@
 
 - id: db-right-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'permission denied for table {table}'
     - 'permission denied for schema {table}'
@@ -229,6 +245,8 @@
 
 - id: db-login-method
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Authentication method ''caching_sha2_password'' … cannot be loaded'
     - 'Authentication plugin ''{plugin}'' cannot be loaded'
@@ -251,6 +269,8 @@
 
 - id: pg-dump-too-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pg_dump: server version: {server} …; pg_dump version: {client}'
     - 'pg_dump: aborting because of server version mismatch'
@@ -272,6 +292,8 @@
 
 - id: db-address-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Invalid scheme, expected connection string to start with'
     - 'Could not parse SQLAlchemy URL from'
@@ -298,6 +320,8 @@
 
 - id: db-connections-full
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'sorry, too many clients already'
     - 'remaining connection slots are reserved for'
@@ -321,6 +345,8 @@
 
 - id: db-starting
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'the database system is starting up'
     - 'the database system is not yet accepting connections'
@@ -341,6 +367,8 @@
 
 - id: db-client-gone
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'terminating connection due to administrator command'
     - 'unexpected EOF on client connection with an open transaction'
@@ -363,6 +391,8 @@
 
 - id: db-connection-lost
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - 'server closed the connection unexpectedly'
     - 'MySQL server has gone away'
@@ -388,6 +418,8 @@
 
 - id: db-request-too-large
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Got a packet bigger than ''max_allowed_packet'''
     - 'is invalid. Size must be between 0 and'
@@ -404,6 +436,8 @@
 
 - id: db-jdbc-no-connection
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'Could not create connection to database server'
   en:
     title: the program gets no connection to its MySQL server
@@ -420,6 +454,8 @@
 
 - id: rabbitmq-start-hidden
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'Couldn''t start RabbitMQ in background'
   en:
     title: RabbitMQ did not start in time, and its image hides why
@@ -436,17 +472,19 @@
 
 - id: nacos-no-database
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Nacos Server did not start because dumpservice bean construction failure'
     - '[db-error] master db'
     - '[master-db] master db not found'
   en:
-    title: Nacos does not start, because it has no working database
-    why: MySQL is not reachable, refuses the login, or lacks the tables of Nacos.
+    title: Nacos cannot use its database
+    why: Nacos does not start without it. Either MySQL is unreachable, refuses the login, or lacks the Nacos tables.
     fix: Check the MYSQL_SERVICE_… variables of the pod from inside the cluster, and load the schema of this Nacos release into the database.
   zh:
-    title: Nacos 没有可用的数据库，无法启动
-    why: 无法访问 MySQL、登录被拒绝，或数据库中缺少 Nacos 的表。
+    title: Nacos 无法使用其数据库
+    why: 没有数据库，Nacos 无法启动。可能是无法访问 MySQL、登录被拒绝，或数据库中缺少 Nacos 的表。
     fix: 在集群内核对 Pod 的 MYSQL_SERVICE_… 变量，并把该版本 Nacos 的建表脚本导入数据库。
   next:
     - kubectl describe {object}
@@ -456,6 +494,8 @@
 
 - id: nacos-start-failed
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [nacos-no-database, nacos-no-members]
   patterns:
     - 'Nacos failed to start, please see {file} for more details'
@@ -479,6 +519,8 @@
 
 - id: nacos-no-members
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'UnknownHostException: jmenv.tbsite.net'
     - 'jmenv.tbsite.net'
@@ -498,6 +540,8 @@
 
 - id: db-data-locked
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'lock file "{file}" already exists'
     - 'Unable to lock ./ibdata1'
@@ -533,6 +577,8 @@
 
 - id: db-data-other-release
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'database files are incompatible with server'
     - 'The data directory was initialized by PostgreSQL version {old}, which is not compatible with this version {new}'
@@ -564,6 +610,8 @@
 
 - id: mongodb-files-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to start up WiredTiger under any compatibility version'
     - 'Terminating.: {reason...}'
@@ -582,6 +630,8 @@
 
 - id: db-data-other-owner
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Read security file failed'
     - 'data directory "{directory}" has group or world access'
@@ -624,6 +674,8 @@
 
 - id: rabbitmq-cookie-directory
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Cookie file {file} is of type directory'
   en:
     title: 'a directory stands where RabbitMQ expects its cookie file'
@@ -637,6 +689,8 @@
     - 'Cookie file /var/lib/rabbitmq/.erlang.cookie is of type directory'
 - id: db-data-not-empty
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'directory "{directory}" exists but is not empty'
     - 'specified but the data directory has files in it'
@@ -659,6 +713,8 @@
 
 - id: db-first-password-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Database is uninitialized and superuser password is not specified'
     - 'Database is uninitialized and password option is not specified'
@@ -683,6 +739,8 @@
 
 - id: pg-checkpoint-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not locate required checkpoint record'
     - 'could not find redo location referenced by checkpoint record'
@@ -702,6 +760,8 @@
 
 - id: db-data-damaged
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Ignoring the redo log due to missing'
     - '[InnoDB] Assertion failure'
@@ -746,6 +806,8 @@
 
 - id: redis-log-damaged
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Bad file format reading the append only file {file}: make a backup'
     - 'Bad file format reading the append only file'
@@ -766,6 +828,8 @@
 
 - id: db-volume-full
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Detected low-disk space condition, avoid starting the instance'
@@ -786,13 +850,13 @@
     - 'Got error 28 from storage engine'
   unless: 'limit alarm cleared'
   en:
-    title: 'the database''s volume is full: it takes no more writes'
-    why: Old data, write logs that a dead replica or failing archive still holds back, or simply growth.
-    fix: Enlarge the PVC; that works while it runs if the StorageClass has allowVolumeExpansion. Then delete old data through the database, never its files.
+    title: the database has run out of space and refuses writes
+    why: 'Usually its volume is full of old data, or of write logs retained for a dead replica or a failing archive. In MySQL, "The table is full" for a name with #sql means that a temporary table reached its size limit or filled tmpdir.'
+    fix: If the volume is full, enlarge the PVC (online if the StorageClass has allowVolumeExpansion), then delete old data through the database, never its files. For a temporary table, reduce the query, or raise temptable_max_ram and temptable_max_mmap.
   zh:
-    title: 数据库的卷已满，不再接受写入
-    why: 原因可能是旧数据、因副本失联或归档失败而保留的写入日志，或正常增长。
-    fix: 扩大 PVC；StorageClass 启用 allowVolumeExpansion 时可在线扩容。然后通过数据库删除旧数据，切勿直接删文件。
+    title: 数据库空间不足，拒绝写入
+    why: '通常是卷已满：旧数据过多，或因副本失联、归档失败而保留了写入日志。在 MySQL 中，如果“The table is full”的表名含有 #sql，则是临时表达到了大小上限或写满了 tmpdir。'
+    fix: 如果卷已满，请扩大 PVC（StorageClass 启用 allowVolumeExpansion 时可在线扩容），然后通过数据库删除旧数据，切勿直接删文件。如果是临时表，请缩小查询，或提高 temptable_max_ram 和 temptable_max_mmap。
   next:
     - kubectl get pvc{all}
   samples:
@@ -801,6 +865,8 @@
 
 - id: es-disk-watermark
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'high disk watermark [{limit}] exceeded on'
@@ -822,6 +888,8 @@
 
 - id: es-memory-maps
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'max virtual memory areas vm.max_map_count [{current}] is too low, increase to at least [{needed}]'
     - 'vm.max_map_count [{current}] is too low'
@@ -842,6 +910,8 @@
 
 - id: es-bootstrap-checks
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'bootstrap check failure [{number}] of [{count}]: {reason...}'
     - 'the default discovery settings are unsuitable for production use; {reason...}'
@@ -858,6 +928,8 @@
 
 - id: es-checks-summary
   severity: warning
+  role: outcome
+  speakers: any
   patterns: 'bootstrap checks failed'
   en:
     title: Elasticsearch refuses to start, because a check of its host or settings failed
@@ -872,6 +944,8 @@
 
 - id: es-shard-limit
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'shards, but this cluster currently has [{now}]/[{most}]'
   en:
@@ -887,6 +961,8 @@
 
 - id: es-document-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to parse field [{field}] of type [{type}]'
     - 'Limit of total fields [{limit}] has been exceeded'
@@ -903,6 +979,8 @@
 
 - id: es-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'exception during geoip databases update'
     - 'this node is locked into cluster UUID … and will not attempt further cluster bootstrapping'
@@ -910,6 +988,8 @@
 
 - id: es-data-unavailable
   severity: critical
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'all shards failed'
@@ -930,6 +1010,8 @@
 
 - id: opensearch-security-not-set-up
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'OpenSearch Security not initialized'
     - 'Open Distro Security not initialized'
@@ -950,6 +1032,8 @@
 
 - id: kibana-not-ready
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Kibana server is not ready yet'
     - 'Action failed with … Retrying attempt {number} in {time} seconds'
@@ -969,6 +1053,8 @@
 
 - id: db-shared-memory-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not resize shared memory segment "{segment}" to {size} bytes: No space left on device'
     - 'workers are out of shared memory'
@@ -986,6 +1072,8 @@
 
 - id: db-memory-full
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'OOM command not allowed when used memory > ''maxmemory'''
     - 'Memory limit (total) exceeded'
@@ -1013,6 +1101,8 @@
 
 - id: redis-kernel-hints
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Memory overcommit must be enabled'
     - 'overcommit_memory is set to 0'
@@ -1033,6 +1123,8 @@
 
 - id: db-cpu-too-old
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'requires a CPU with AVX support'
     - 'requires ARMv8.2-A or higher'
@@ -1059,6 +1151,8 @@
 
 - id: sonarqube-search-ended
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: es-memory-maps
   patterns: 'Process exited with exit value [{process}]: {code}'
   en:
@@ -1078,6 +1172,8 @@
 
 - id: db-write-to-replica
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'You can''t write against a read only replica'
     - 'MongoServerError: not primary'
@@ -1108,6 +1204,8 @@
 
 - id: db-no-leader
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'master not discovered yet'
     - 'master not discovered or elected yet'
@@ -1146,6 +1244,8 @@
 
 - id: db-members-too-few
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Insufficient number of drives online'
     - 'NOT_ENOUGH_REPLICAS'
@@ -1183,6 +1283,8 @@
 
 - id: db-member-of-other-cluster
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The Cluster ID {here} doesn''t match stored clusterId'
     - 'Configured brokerId {here} doesn''t match stored brokerId'
@@ -1215,6 +1317,8 @@
 
 - id: galera-not-last
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'It may not be safe to bootstrap the cluster from this node'
     - 'failed to open gcomm backend connection'
@@ -1240,6 +1344,8 @@
 
 - id: galera-copy-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'SST script aborted with error {code}'
     - 'Failed to read uuid:seqno from joiner script'
@@ -1262,6 +1368,8 @@
 
 - id: db-replica-too-far-behind
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'requested WAL segment {segment} has already been removed'
     - 'Cannot replicate because the master purged required binary logs'
@@ -1289,6 +1397,8 @@
 
 - id: pg-slot-missing
   severity: info
+  role: cause
+  speakers: any
   patterns: 'replication slot "{slot}" does not exist'
   en:
     title: the PostgreSQL primary has no replication slot {slot}
@@ -1305,6 +1415,8 @@
 
 - id: pg-standby-settings
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'recovery aborted because of insufficient parameter settings'
     - 'hot standby is not possible because {setting} = '
@@ -1323,6 +1435,8 @@
 
 - id: patroni-copy-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'failed to bootstrap from {part} ''{member}'''
     - 'Error when fetching backup: pg_basebackup exited with code'
@@ -1342,6 +1456,8 @@
 
 - id: patroni-init-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'PatroniFatalException: … Failed to bootstrap cluster'
     - 'removing initialize key after failed attempt to bootstrap the cluster'
@@ -1360,6 +1476,8 @@
 
 - id: patroni-waits-for-leader
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns: 'waiting for leader to bootstrap'
   en:
@@ -1377,6 +1495,8 @@
 
 - id: patroni-no-dcs
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'self because DCS is not accessible'
@@ -1393,6 +1513,8 @@
 
 - id: zalando-no-role
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'pod labels error: still failing'
     - 'pod label wait timeout'
@@ -1411,6 +1533,8 @@
 
 - id: redis-cannot-save
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'MISCONF Redis is configured to save RDB snapshots'
     - 'MISCONF Valkey is configured to save RDB snapshots'
@@ -1437,6 +1561,8 @@
 
 - id: redis-master-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to connect to MASTER: Invalid argument'
     - 'Connecting to MASTER :0'
@@ -1455,6 +1581,8 @@
 
 - id: redis-sentinel-no-master
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - '+sdown master {name} {address}'
     - '+odown master {name} {address}'
@@ -1473,6 +1601,8 @@
 
 - id: redis-replica-cut-off
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error condition on socket for SYNC: {reason...}'
     - 'MASTERDOWN Link with MASTER is down'
@@ -1495,6 +1625,8 @@
 
 - id: redis-cluster-client
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '(error) MOVED {slot} {address}'
     - 'Error: MOVED {slot} {address}'
@@ -1513,6 +1645,8 @@
 
 - id: mongodb-not-in-state
   severity: info
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'The Agent in the Pod ''{member}'' hasn''t reached the goal state yet'
@@ -1532,6 +1666,8 @@
 
 - id: mongodb-not-initiated
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no replset config has been received'
     - 'NotYetInitialized'
@@ -1550,6 +1686,8 @@
 
 - id: db-no-server-found
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [connection-refused, connection-refused-localhost, connection-timed-out, no-route-to-host, host-unknown, pod-name-unknown, dns-no-answer, db-password-refused, db-missing, connection-not-made]
   patterns:
     - 'Unable to contact any seeds'
@@ -1591,12 +1729,12 @@
     - 'It was not possible to connect to the redis server'
     - 'failed to connect to server [{address}] on first connect'
   en:
-    title: no server of the database or message broker can be reached
-    why: None of the addresses answers, or the cluster answers with addresses that this pod cannot reach or resolve (advertised listeners, replica-set hosts).
+    title: the client cannot connect to its database or message broker
+    why: 'The usual cause is that no server can be reached: none of the addresses answers, or the cluster advertises addresses that the client cannot reach or resolve (advertised listeners, replica-set hosts).'
     fix: Check that the pods run and that the address names their Service. Then look which addresses the cluster announces.
   zh:
-    title: 无法连接数据库或消息代理的任何服务器
-    why: 所有地址都没有响应，或集群返回的地址在该 Pod 中无法到达或解析（advertised listeners、副本集主机名）。
+    title: 客户端无法连接数据库或消息代理
+    why: 常见原因是无法访问任何服务器：所有地址都没有响应，或集群公布的地址在客户端无法到达或解析（advertised listeners、副本集主机名）。
     fix: 确认 Pod 在运行，且地址指向其 Service。然后检查集群对外公布的地址。
   next:
     - kubectl get pods,svc{all}
@@ -1607,6 +1745,8 @@
 
 - id: cassandra-no-seeds
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The seed provider lists no seeds'
     - 'Seed provider couldn''t lookup host {host}'
@@ -1625,6 +1765,8 @@
 
 - id: zookeeper-silent
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Client session timed out, have not heard from server in {time} for'
     - 'Coordination::Exception: Connection loss'
@@ -1649,6 +1791,8 @@
 
 - id: wordpress-no-database
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Error establishing a database connection'
   en:
@@ -1668,6 +1812,8 @@
 
 - id: db-config-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'configuration file "{file}" contains errors'
     - 'unrecognized configuration parameter "{option}" in file "{file}"'
@@ -1698,6 +1844,8 @@
 
 - id: nats-nobody-answers
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no responders available for request'
     - 'nats: no response from stream'
@@ -1717,6 +1865,8 @@
 
 - id: kafka-not-formatted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No `meta.properties` found in {directory}'
     - 'No readable meta.properties files found'
@@ -1741,6 +1891,8 @@
 
 - id: kafka-directory-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'because all log dirs in {directory} have failed'
     - 'Error while writing to checkpoint file {directory}'
@@ -1761,6 +1913,8 @@
 
 - id: kafka-stops
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'Encountered fatal fault: {reason...}'
   en:
     title: 'Kafka stops: {reason}'
@@ -1777,6 +1931,8 @@
 
 - id: kafka-old-session
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Error while creating ephemeral at {path}, node already exists'
   en:
@@ -1794,6 +1950,8 @@
 
 - id: kafka-topic-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'UNKNOWN_TOPIC_OR_PARTITION'
     - 'UnknownTopicOrPartitionException'
@@ -1813,6 +1971,8 @@
 
 - id: kafka-connect-plugin-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Failed to find any class that implements Connector and which name matches {class}'
   en:
     title: Kafka Connect has no plugin {class}
@@ -1829,6 +1989,8 @@
 
 - id: rocketmq-topic-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No route info of this topic, {topic}'
     - 'No route info of this topic: {topic}'
@@ -1845,6 +2007,8 @@
 
 - id: kafka-consumer-slow
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'CommitFailedException'
     - 'consumer poll timeout has expired'
@@ -1866,6 +2030,8 @@
 
 - id: zookeeper-id-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'My id {id} not in the peer list'
     - 'serverid {id} is not a number'
@@ -1885,6 +2051,8 @@
 
 - id: rabbitmq-waits-for-peers
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'timeout_waiting_for_tables'
     - 'Waiting for Mnesia tables for {time} ms, {number} retries left'
@@ -1906,6 +2074,8 @@
 
 - id: neo4j-waits-for-members
   severity: warning
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'Attempting to connect to the other cluster members before continuing'
@@ -1926,6 +2096,8 @@
 
 - id: neo4j-setting-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Unrecognized setting. No declared setting with name: {setting}'
   en:
     title: Neo4j does not know the setting {setting}
@@ -1942,6 +2114,8 @@
 
 - id: neo4j-memory-too-big
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Invalid memory configuration - exceeds physical memory'
   en:
     title: Neo4j is set to use more memory than it has
@@ -1958,6 +2132,8 @@
 
 - id: rabbitmq-peers-not-read
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to fetch a list of nodes from Kubernetes API: {reason...}'
     - 'Failed to get nodes from k8s - {reason...}'
@@ -1977,6 +2153,8 @@
 
 - id: rabbitmq-own-name
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'epmd error for host {host}: {reason...}'
   en:
     title: 'RabbitMQ does not start: it cannot reach its own pod as {host}'
@@ -1993,6 +2171,8 @@
 
 - id: rabbitmq-node-down
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'unable to perform an operation on node'
     - 'unable to connect to node … nodedown'
@@ -2014,6 +2194,8 @@
 
 - id: rabbitmq-cookie-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Connection attempt from disallowed node {member}'
     - 'Connection attempt from node {member} rejected. Invalid challenge reply'
@@ -2035,6 +2217,8 @@
 
 - id: rabbitmq-declared-otherwise
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'PRECONDITION_FAILED - inequivalent arg ''{argument}'' for {what...} in vhost'
     - 'PRECONDITION_FAILED - delivery acknowledgement on channel {channel} timed out'
@@ -2055,6 +2239,8 @@
 
 - id: db-pod-not-in-headless
   severity: warning
+  role: state
+  speakers: any
   patterns: '{headless} does not contain the IP of this pod: {ip}'
   en:
     title: 'DNS does not list this pod under {headless}, and its start script waits for that'
@@ -2071,6 +2257,8 @@
 
 - id: minio-drives-not-usable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unable to initialize backend: {reason...}'
     - 'Expected number of all hosts … to be remote'
@@ -2094,6 +2282,8 @@
 
 - id: s3-key-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'SignatureDoesNotMatch'
     - 'InvalidAccessKeyId'
@@ -2127,6 +2317,8 @@
 
 - id: s3-access-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'from ListObjects on {bucket}: Access Denied'
     - 'AccessDenied: Access Denied'
@@ -2144,6 +2336,8 @@
 
 - id: s3-object-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'The specified key does not exist'
     - 'NoSuchKey'
@@ -2161,6 +2355,8 @@
 
 - id: s3-endpoint-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'does not follow ip address or domain name standards'
     - 'url cannot have fully qualified paths'
@@ -2177,6 +2373,8 @@
 
 - id: s3-region-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'BucketRegionError: incorrect region'
     - 'the region ''{region}'' is wrong; expecting'
@@ -2196,6 +2394,8 @@
 
 - id: minio-console-port
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'S3 API Requests must be made to API port'
   en:
     title: the program calls the port of MinIO's web console, not that of its API
@@ -2212,6 +2412,8 @@
 
 - id: clickhouse-too-many-parts
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Too many parts ({number}'
     - 'Table is in readonly mode (replica path: {path}'
@@ -2229,16 +2431,18 @@
 
 - id: prometheus-config-wrong
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error loading config (--config.file={file})'
     - 'error loading config from "{file}"'
   en:
-    title: 'Prometheus does not start: {reason|its configuration has an error}'
-    why: The line names what is not valid, mostly a rule or a section about scraping.
+    title: Prometheus cannot load its configuration
+    why: The usual cause is an error in a rule or a scrape configuration. The message names the invalid part.
     fix: Correct the named line; `promtool check config FILE` finds it beforehand.
   zh:
-    title: Prometheus 无法启动：{reason|配置有误}
-    why: 该行指明了无效的内容，多为规则或抓取配置。
+    title: Prometheus 无法加载配置
+    why: 常见原因是规则或抓取配置有误。消息中指明了无效的部分。
     fix: 修正所指的行，可先用 `promtool check config FILE` 检查。
   next:
     - kubectl logs {pod} --previous
@@ -2247,6 +2451,8 @@
 
 - id: prometheus-reload-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error reloading config'
     - 'errors occurred while applying the new configuration'
@@ -2264,6 +2470,8 @@
 
 - id: prometheus-data-damaged
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'opening storage failed: {reason...}'
     - 'opening storage failed: block dir: "{block}": {reason...}'
@@ -2272,13 +2480,13 @@
     - 'opening storage failed: … invalid magic number'
   unless: ['permission denied', 'no space left', 'lock DB']
   en:
-    title: 'Prometheus does not start: its stored data is incomplete or damaged'
-    why: A node that crashed or a full disk leaves blocks and chunks half written.
-    fix: Move the named block or file out of the data directory and start again; only the samples in it are lost. Before that, check that the volume has room.
+    title: Prometheus cannot open its storage
+    why: 'The usual cause is incomplete or damaged data: a node crash or a full disk leaves blocks and chunks half written.'
+    fix: Check that the volume has free space. If the message names a damaged block or file, move it out of the data directory and start again; only the samples in it are lost.
   zh:
-    title: Prometheus 无法启动：存储的数据不完整或已损坏
-    why: 节点崩溃或磁盘写满会留下没有写完的数据块。
-    fix: 把所指的数据块或文件移出数据目录后重新启动，只会丢失其中的样本。移动前先确认卷有剩余空间。
+    title: Prometheus 无法打开其存储
+    why: 常见原因是数据不完整或已损坏：节点崩溃或磁盘写满会留下没有写完的数据块。
+    fix: 先确认卷有剩余空间。如果消息指出了损坏的数据块或文件，把它移出数据目录后重新启动，只会丢失其中的样本。
   next:
     - kubectl logs {pod} --previous
   samples:
@@ -2286,6 +2494,8 @@
 
 - id: prometheus-log-damaged
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'encountered WAL error, attempting repair'
     - 'Encountered WAL read error, attempting repair'
@@ -2305,6 +2515,8 @@
 
 - id: prometheus-samples-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Error on ingesting out-of-order samples'
     - 'Error on ingesting samples with different value but same timestamp'
@@ -2325,6 +2537,8 @@
 
 - id: vault-sealed
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Vault is sealed'
@@ -2352,6 +2566,8 @@
 
 - id: vault-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error authenticating: … permission denied'
     - 'service account name not authorized'
@@ -2378,6 +2594,8 @@
 
 - id: vault-path-forbidden
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Code: 403. Errors: … permission denied'
   en:
@@ -2393,6 +2611,8 @@
 
 - id: vault-secret-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no secret exists at {path}'
   en:
@@ -2408,6 +2628,8 @@
 
 - id: keycloak-settings-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'hostname is not configured; either configure hostname'
     - 'Strict hostname resolution configured but no hostname setting provided'
@@ -2428,6 +2650,8 @@
 
 - id: keycloak-no-command
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'kc.sh [OPTIONS] [COMMAND]'
@@ -2447,6 +2671,8 @@
 
 - id: keycloak-https-required
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'error=…ssl_required'
     - 'We are sorry... HTTPS required'
@@ -2463,6 +2689,8 @@
 
 - id: keycloak-wrong-password
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'error=…invalid_user_credentials'
     - 'error=…user_not_found'
@@ -2479,6 +2707,8 @@
 
 - id: login-return-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error=…invalid_redirect_uri'
     - 'Invalid parameter: redirect_uri'
@@ -2497,6 +2727,8 @@
 
 - id: dex-callback-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'expected callback URL "{expected}" did not match the URL in the config "{got}"'
   en:
     title: redirectURI of the Dex connector is not the callback address of Dex
@@ -2511,6 +2743,8 @@
 
 - id: login-group-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'user "{user}" not in required orgs or teams'
     - 'user "{user}" is not in any of the required groups'
@@ -2528,6 +2762,8 @@
 
 - id: db-query-ended
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'canceling statement due to statement timeout'
     - 'canceling statement due to conflict with recovery'
@@ -2555,6 +2791,8 @@
 
 - id: db-row-refused
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'duplicate key value violates unique constraint "{constraint}"'
     - 'Duplicate entry ''{value}'' for key ''{constraint}'''
@@ -2576,6 +2814,8 @@
 
 - id: pg-collation-changed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'collation version mismatch'
     - 'has a collation version mismatch'
@@ -2593,6 +2833,8 @@
 
 - id: pg-extension-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'extension "{extension}" is not available'
     - 'could not open extension control file "{extension}"'
@@ -2613,6 +2855,8 @@
 
 - id: cnpg-volumes-gone
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'refusing to create the primary instance while the latest generated serial is not zero'
   en:
@@ -2630,15 +2874,17 @@
 
 - id: cnpg-instance-silent
   severity: info
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns: 'Cannot extract Pod status'
   en:
-    title: an instance does not answer the CloudNativePG operator yet
-    why: PostgreSQL in it is still starting or recovering, which takes long after a crash or with much data.
+    title: the CloudNativePG operator cannot read the status of an instance
+    why: The usual cause is that PostgreSQL is still starting or recovering, which takes a long time after a crash or with a lot of data.
     fix: Wait. If it stays so, read the log of that instance.
   zh:
-    title: 某个实例尚未响应 CloudNativePG Operator
-    why: 其中的 PostgreSQL 仍在启动或恢复；崩溃之后或数据较多时需要较长时间。
+    title: CloudNativePG Operator 无法读取某个实例的状态
+    why: 常见原因是 PostgreSQL 仍在启动或恢复；崩溃之后或数据较多时需要较长时间。
     fix: 请等待。如果持续存在，查看该实例的日志。
   next:
     - kubectl get clusters.postgresql.cnpg.io -A
@@ -2647,6 +2893,8 @@
 
 - id: pg-transaction-ids-used-up
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'to avoid wraparound data loss in database "{database}"'
     - 'to avoid wraparound data loss in database with OID'
@@ -2666,6 +2914,8 @@
 
 - id: pg-transaction-ids-low
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: pg-transaction-ids-used-up
   patterns:
     - 'database "{database}" must be vacuumed within {left} transactions'
@@ -2684,6 +2934,8 @@
 
 - id: pg-archive-failing
   severity: warning
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns:
     - 'WAL archive check failed for server {server}'
@@ -2695,11 +2947,11 @@
     - 'could not find WAL segment {file} after'
   en:
     title: PostgreSQL cannot archive its write log {file|(WAL)}
-    why: 'The backup storage refuses it: wrong address or keys, or the path already holds the archive of another cluster. What is not archived stays on the volume until it is full.'
+    why: 'The usual cause is that the backup storage refuses the upload: the address or keys are wrong, or the path already holds the archive of another cluster. WAL that is not archived stays on the volume until it is full.'
     fix: 'Check the address and keys of the backup storage. A new cluster needs an empty path there: give it another name, do not delete the old backups.'
   zh:
     title: PostgreSQL 无法归档写入日志（WAL）
-    why: 备份存储拒绝写入：地址或密钥错误，或该路径中已有另一个集群的归档。未归档的日志会留在卷中，直到写满。
+    why: 常见原因是备份存储拒绝写入：地址或密钥错误，或该路径中已有另一个集群的归档。未归档的日志会留在卷中，直到写满。
     fix: 检查备份存储的地址和密钥。新集群需要空的路径：请换用其他名称，不要删除旧备份。
   next:
     - kubectl get pods,pvc{all}
@@ -2708,6 +2960,8 @@
 
 - id: pgbackrest-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'ERROR: [0{code}]: {reason...}'
     - 'ERROR [0{code}]: : {reason...}'
@@ -2728,6 +2982,8 @@
 
 - id: pgbackrest-busy
   severity: info
+  role: cause
+  speakers: any
   patterns: 'unable to acquire lock on file ''{file}'': Resource temporarily unavailable'
   en:
     title: another run of pgBackRest is still at work
@@ -2744,6 +3000,8 @@
 
 - id: cnpg-unrecoverable
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Cluster is unrecoverable and needs manual intervention'
   en:
@@ -2761,6 +3019,8 @@
 
 - id: sqlite-not-writable
   severity: critical
+  role: cause
+  speakers: [pod]
   patterns:
     - 'unable to open database file'
     - 'attempt to write a readonly database'

@@ -5,6 +5,8 @@
 
 - id: argo-path-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'desc = {path}: app path does not exist'
     - 'Manifest generation error (cached): {path}: app path does not exist'
@@ -24,6 +26,8 @@
 
 - id: argo-revision-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Manifest generation error (cached): … unable to resolve ''{revision}'' to a commit SHA'
     - 'unable to resolve ''{revision}'' to a commit SHA'
@@ -43,6 +47,8 @@
 
 - id: git-commit-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'remote error: upload-pack: not our ref {commit}'
   en:
     title: the Git repository no longer has the commit {commit}
@@ -57,6 +63,8 @@
 
 - id: argo-command-too-long
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'git … failed timeout after {time}'
     - 'helm … failed timeout after {time}'
@@ -74,6 +82,8 @@
 
 - id: git-ssh-closed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'kex_exchange_identification: Connection closed by remote host'
     - 'kex_exchange_identification: read: Connection reset by peer'
@@ -91,6 +101,8 @@
 
 - id: argo-forbidden
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'permission denied: {resource}, {action}, {what}, sub: {user}'
     - 'code = PermissionDenied desc = permission denied: {resource}, {action}, {what}, sub: {user}'
@@ -110,6 +122,8 @@
 
 - id: argo-repository-not-permitted
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'application repo {repository} is not permitted in project ''{project}'''
   en:
     title: the project {project} does not allow the repository {repository}
@@ -126,6 +140,8 @@
 
 - id: argo-destination-not-permitted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'application destination server ''{server}'' and namespace ''{target}'' do not match any of the allowed destinations in project ''{project}'''
     - 'application destination {destination...} is not permitted in project ''{project}'''
@@ -145,6 +161,8 @@
 
 - id: argo-kind-not-permitted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'resource {resource} is not permitted in project {project}'
     - 'resource {resource} "{name}" is not permitted in project {project}'
@@ -163,6 +181,8 @@
 
 - id: argo-project-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Application referencing project {project} which does not exist'
     - 'application references project {project} which does not exist'
@@ -181,6 +201,8 @@
 
 - id: argo-appset-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error generating params from generator: {reason...}'
     - 'error generating application from params: {reason...}'
@@ -201,24 +223,28 @@
 
 - id: argo-application-invalid
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'InvalidSpecError: {reason...}'
     - 'application spec for {application} is invalid: {reason...}'
     - 'application destination spec for {application} is invalid: {reason...}'
   unless: ['repository not accessible']
   en:
-    title: 'the Application is not valid, so Argo CD does nothing with it: {reason}'
-    why: Its source, destination or project cannot be used as it is written.
+    title: 'Argo CD cannot validate the Application: {reason}'
+    why: The usual cause is an invalid source, destination or project in its spec. Argo CD does not sync it until that is fixed.
     fix: Correct that part of its spec.
   zh:
-    title: Application 无效，Argo CD 不会处理它：{reason}
-    why: 其来源、目标或项目的写法无法使用。
+    title: Application 未通过 Argo CD 的校验：{reason}
+    why: 常见原因是 spec 中的来源、目标或项目无效。修复之前，Argo CD 不会同步它。
     fix: 修正 spec 中的相应部分。
   samples:
     - 'InvalidSpecError: application destination can''t have both name and server defined'
 
 - id: argo-repository-unreadable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Manifest generation error (cached): failed to list refs: {reason...}'
     - 'failed to list refs: {reason...}'
@@ -243,6 +269,8 @@
 
 - id: argo-manifests-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to load target state: … exit status 1: Error: {reason...}'
     - 'Manifest generation error (cached): {reason...}'
@@ -265,6 +293,8 @@
 
 - id: argo-comparison-failed
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   patterns:
     - 'Failed to load target state: {reason...}'
@@ -284,6 +314,8 @@
 
 - id: argo-lua-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'attempt to index a non-table object({type}) with key ''{key}'''
     - 'attempt to call a non-function object'
@@ -300,6 +332,8 @@
 
 - id: argo-repo-server-silent
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'failed to generate manifest for source {number} of {count}: rpc error: code = Unavailable'
@@ -319,6 +353,8 @@
 
 - id: argo-would-delete-all
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'auto-sync will wipe out all resources'
   en:
@@ -336,6 +372,8 @@
 
 - id: argo-sync-waits
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'waiting for completion of hook {what}'
     - 'waiting for healthy state of {what}'
@@ -354,6 +392,8 @@
 
 - id: argo-operation-running
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'another operation is already in progress'
   en:
@@ -369,6 +409,8 @@
 
 - id: argo-sync-window
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'blocked by sync window'
   en:
@@ -386,6 +428,8 @@
 
 - id: argo-not-logged-in
   severity: warning
+  role: cause
+  speakers: [tool]
   patterns:
     - 'Argo CD server address unspecified'
     - 'code = Unauthenticated desc = no session information'
@@ -403,6 +447,8 @@
 
 - id: argo-address-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Invalid redirect URL: the protocol and host'
   en:
     title: 'Argo CD refuses the login: the address in the browser is not the one in its settings'
@@ -418,6 +464,8 @@
 
 - id: argo-state-unknown
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'error getting cached app state: cache: key is missing'
     - 'error getting cached app state: … application refresh deadline exceeded'
@@ -435,6 +483,8 @@
 
 - id: argo-field-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'state to live state: … {field}: field not declared in schema'
     - 'creating typedLive: {field}: field not declared in schema'
@@ -452,6 +502,8 @@
 
 - id: argo-plugin-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'config management plugin not supported. plugin name {plugin}'
     - 'could not find cmp-server plugin with name "{plugin}" supporting the given repository'
@@ -472,6 +524,8 @@
 
 - id: argo-cluster-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to get cluster info for "{server}": {reason...}'
     - 'there are no clusters with this name: {server}'
@@ -498,6 +552,8 @@
 
 - id: argo-namespace-unmanaged
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'namespace "{target}" for {kind} "{named}" is not managed'
     - 'cluster level {kind} "{named}" can not be managed when in namespaced mode'
@@ -516,6 +572,8 @@
 
 - id: argo-sync-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'one or more objects failed to apply, reason: {reason...}'
     - 'one or more objects failed to apply'
@@ -537,6 +595,8 @@
 
 - id: argo-auto-sync-waits
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'Skipping auto-sync: failed previous sync attempt to {revision} and will not retry'
     - 'Failed sync attempt to {revision}: {reason...}'
@@ -555,6 +615,8 @@
 
 - id: argo-shared-resource
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{resource} is part of applications {first} and {second}'
     - 'Resource {resource} appeared {count} times among application resources'
@@ -573,6 +635,8 @@
 
 - id: argo-rollout-aborted
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Rollout aborted update to revision'
     - 'assessed Failed due to failed ('
@@ -592,6 +656,8 @@
 
 - id: argo-rollout-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'The Rollout "{rollout}" is invalid: {field}: Invalid value: {value}: {reason...}'
     - 'The Rollout "{rollout}" is invalid: {reason...}'
@@ -610,6 +676,8 @@
 
 - id: argo-workflow-artifacts
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'You need to configure artifact storage'
     - 'failed to save outputs: {reason...}'
@@ -629,6 +697,8 @@
 
 - id: argo-workflow-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'verify serviceaccount {account} has necessary privileges'
   en:
     title: the service account {account} of the workflow lacks a right
@@ -645,6 +715,8 @@
 
 - id: argo-workflow-executor
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   patterns:
     - 'executor error: {reason...}'
@@ -662,6 +734,8 @@
 
 - id: argo-workflow-stopped
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'workflow shutdown with strategy'
     - 'Stopped with strategy ''{how}'''
@@ -678,6 +752,8 @@
 
 - id: argo-workflow-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'invalid spec: templates.{reason...}'
     - 'templates.{reason...} was not supplied'
@@ -696,6 +772,8 @@
 
 - id: flux-git-ref-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to checkout and determine revision: … couldn''t find remote ref "{ref}"'
     - 'couldn''t find remote ref "{ref}"'
@@ -714,6 +792,8 @@
 
 - id: flux-git-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to checkout and determine revision: {reason...}'
     - 'unable to clone ''{url}'': {reason...}'
@@ -733,6 +813,8 @@
 
 - id: flux-git-secret
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'auth option: ''{field}'' is required'
     - 'auth error: knownhosts: illegal base64 data'
@@ -753,6 +835,8 @@
 
 - id: flux-path-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'kustomization path not found: stat {path}: no such file or directory'
   en:
     title: the repository has no folder for spec.path of the Kustomization
@@ -769,6 +853,8 @@
 
 - id: flux-dependency-waits
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'dependency ''{dependency}'' is not ready'
     - 'Dependencies do not meet ready condition'
@@ -790,6 +876,8 @@
 
 - id: flux-build-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'kustomize build failed: {reason...}'
     - 'error decrypting sources: {reason...}'
@@ -814,6 +902,8 @@
 
 - id: kustomize-yaml-error
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MalformedYAMLError: yaml: {reason...} in File: {file}'
   en:
@@ -829,6 +919,8 @@
 
 - id: kustomize-git-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'git cmd = ''{command...}'': exit status'
     - 'hit … timeout running ''{command...}'
@@ -847,6 +939,8 @@
 
 - id: kustomize-no-folders
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rawResources failed to read Resources: … must be a file'
   en:
@@ -862,6 +956,8 @@
 
 - id: flux-health-check-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'health check failed after {time}: timeout waiting for: {what...}'
     - 'health check failed after {time}: {what...}'
@@ -881,6 +977,8 @@
 
 - id: flux-part-not-ready
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - '✗ {part}: deployment not ready'
   en:
@@ -899,18 +997,20 @@
 
 - id: flux-apply-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - '{what} dry-run failed: {reason...}'
     - '{what} dry-run failed ({code}): {reason...}'
     - '{what} dry-run failed, reason: {reason...}'
     - '{what} namespace not specified'
   en:
-    title: the API server refuses {what}, so Flux applies nothing
-    why: 'The reason is: {reason|the manifest names no namespace}'
+    title: Flux cannot apply {what}
+    why: 'The dry run failed, so Flux applies nothing. The usual cause is that the API server refuses the manifest. The error is: {reason|the manifest names no namespace}'
     fix: Correct the manifest in the repository. If a kind is unknown, let this Kustomization depend on the one that brings its definition.
   zh:
-    title: API 服务器拒绝 {what}，因此 Flux 未应用任何内容
-    why: 原因：{reason|清单中没有指定命名空间}
+    title: Flux 无法应用 {what}
+    why: 试运行失败，因此 Flux 未应用任何内容。常见原因是 API 服务器拒绝该清单。错误为：{reason|清单中没有指定命名空间}
     fix: 修正仓库中的清单。如果类型未知，请让此 Kustomization 依赖于提供其定义的 Kustomization。
   next:
     - kubectl get kustomizations.kustomize.toolkit.fluxcd.io -A
@@ -920,6 +1020,8 @@
 
 - id: flux-source-missing
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Source ''GitRepository/{source}'' not found'
     - 'Source ''OCIRepository/{source}'' not found'
@@ -943,6 +1045,8 @@
 
 - id: signature-not-accepted
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to verify the signature using provider {tool}: {reason...}'
     - 'signature verification of {kind} {what} failed: {reason...}'
@@ -950,18 +1054,20 @@
     - 'no matching signatures'
   unless: ['dial tcp', 'unauthorized']
   en:
-    title: 'the signature of {what|the image or artifact} is missing or not accepted: {reason|none was made with the expected key}'
-    why: 'Flux or Kyverno lets in only what was signed with a known key.'
+    title: 'the signature of {what|the image or artifact} cannot be verified: {reason|no matching signatures}'
+    why: The usual cause is that the signature is missing or was not made with the expected key. Flux and Kyverno accept only what was signed with a known key.
     fix: 'Sign it in the pipeline, or correct the key or identity in the policy.'
   zh:
-    title: '{what|镜像或制品} 的签名缺失或不被接受：{reason|没有使用预期密钥的签名}'
-    why: 'Flux 或 Kyverno 只允许使用已知密钥签名的内容。'
+    title: 无法验证 {what|镜像或制品} 的签名：{reason|没有匹配的签名}
+    why: 常见原因是签名缺失，或没有使用预期的密钥。Flux 和 Kyverno 只接受使用已知密钥签名的内容。
     fix: '在流水线中签名，或修正策略中的密钥或身份。'
   samples:
     - 'failed to verify image docker.io/acme/web:1: .attestors[0].entries[0].keys: no matching signatures'
 
 - id: kyverno-rule-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to load context: failed to {reason...}'
     - 'failed to substitute variables in …: {reason...}'
@@ -979,6 +1085,8 @@
 
 - id: flux-cross-namespace
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'can''t access ''{object_path}'', cross-namespace references have been blocked'
   en:
@@ -994,6 +1102,8 @@
 
 - id: flux-artifact-unreachable
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to download artifact'
     - 'failed to download archive'
@@ -1012,6 +1122,8 @@
 
 - id: flux-oci-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to pull artifact from ''{url}'': {reason...}'
     - 'failed to determine the artifact tag for ''{url}'': {reason...}'
@@ -1028,6 +1140,8 @@
 
 - id: flux-chart-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'invalid chart reference: {reason...}'
     - 'failed to fetch Helm repository index: {reason...}'
@@ -1049,6 +1163,8 @@
 
 - id: flux-helm-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Helm {action} failed for release {release} with chart {chart}: {reason...}'
     - 'Helm {action} failed: {reason...}'
@@ -1067,6 +1183,8 @@
 
 - id: flux-helm-gave-up
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'install retries exhausted'
     - 'upgrade retries exhausted'
@@ -1092,6 +1210,8 @@
 - id: controller-object-failed
   fallback: true
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Reconciler error: {reason...}'
     - 'Reconciler error" err="{reason...}" controller'
@@ -1116,6 +1236,8 @@
 
 - id: controller-cache-unsynced
   severity: warning
+  role: outcome
+  speakers: any
   fallback: true
   patterns:
     - 'failed to wait for {what} caches to sync: {reason...}'
@@ -1123,12 +1245,12 @@
     - 'if kind is a CRD, it should be installed before calling Start'
     - 'Could not wait for Cache to sync'
   en:
-    title: 'the operator ends, because it cannot read the objects that it watches'
-    why: 'A CustomResourceDefinition is missing, its role lacks list and watch, or the API server is too slow.'
+    title: the operator cannot sync its cache of watched objects
+    why: Either a CustomResourceDefinition is missing, its role lacks list and watch, or the API server is too slow. The operator exits when the sync times out.
     fix: 'Look for `forbidden` or `no matches for kind` in its log. Install the CRDs of exactly this release.'
   zh:
-    title: 'Operator 无法读取其监视的对象，因此退出'
-    why: '缺少 CustomResourceDefinition、其角色没有 list 和 watch 权限，或 API 服务器过慢。'
+    title: Operator 无法同步所监视对象的缓存
+    why: 可能是缺少 CustomResourceDefinition、其角色没有 list 和 watch 权限，或 API 服务器过慢。同步超时后 Operator 会退出。
     fix: '在日志中查找 `forbidden` 或 `no matches for kind`。安装与该版本完全匹配的 CRD。'
   next:
     - kubectl get crds
@@ -1137,6 +1259,8 @@
 
 - id: flux-image-policy-empty
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'version list argument cannot be empty'
   en:
     title: no image tag fits the ImagePolicy
@@ -1155,6 +1279,8 @@
 
 - id: helm-release-locked
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'another operation (install/upgrade/rollback) is in progress'
     - 'STATUS: pending-install'
@@ -1179,6 +1305,8 @@
 
 - id: helm-name-in-use
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot re-use a name that is still in use'
     - 'cannot reuse a name that is still in use'
@@ -1199,6 +1327,8 @@
 
 - id: helm-foreign-object
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{kind} "{object_name}" in namespace "{target}" exists and cannot be imported into the current release'
     - 'exists and cannot be imported into the current release'
@@ -1223,17 +1353,19 @@
 
 - id: helm-never-deployed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '"{release}" has no deployed releases'
     - '{release} has no deployed releases'
   en:
-    title: the Helm release {release} was never installed with success
-    why: Its first installation failed, so there is nothing that could be upgraded.
-    fix: If it holds no data that you need, uninstall it and install again.
+    title: Helm finds no deployed release {release} to upgrade
+    why: 'The usual cause is that this namespace has no such release: the name or `-n` is wrong, or `--install` is missing. Otherwise it was uninstalled with its history kept, or its first installation failed under a Helm older than 3.3.'
+    fix: Find the release with `helm list -A -a`, then correct the name or `-n`. For a first installation, use `helm upgrade --install`. If it is listed in this namespace, check its status with `helm history`.
   zh:
-    title: Helm 发布 {release} 从未成功安装
-    why: 首次安装失败，因此没有可升级的版本。
-    fix: 如果其中没有需要的数据，请卸载后重新安装。
+    title: Helm 找不到可升级的已部署 release {release}
+    why: 常见原因是该命名空间中没有这个 release：名称或 `-n` 有误，或缺少 `--install`。也可能是它已被卸载但保留了历史，或在 3.3 之前的 Helm 中首次安装失败。
+    fix: 用 `helm list -A -a` 查找该 release，然后修正名称或 `-n`。首次安装请使用 `helm upgrade --install`。如果它就在该命名空间中，请用 `helm history` 查看其状态。
   next:
     - run: kubectl get secrets -A -l owner=helm
       en: the revisions of all releases
@@ -1243,6 +1375,8 @@
 
 - id: helm-timed-out
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'INSTALLATION FAILED: timed out waiting for the condition'
     - 'UPGRADE FAILED: timed out waiting for the condition'
@@ -1255,13 +1389,13 @@
     - 'release {release} failed: timed out waiting for the condition'
   unless: ['clone']
   en:
-    title: Helm waited in vain for the pods to become ready
-    why: The objects were created, but a pod does not start, or not within --timeout.
-    fix: 'Look at the pods of the release: the reason is there.'
+    title: Helm did not complete the install or upgrade
+    why: 'The usual cause is that Helm timed out waiting for the pods to become ready: the objects were created, but a pod does not start, or not within --timeout.'
+    fix: Check the events and logs of the pods of the release that are not ready.
   zh:
-    title: Helm 等待 Pod 就绪超时
-    why: 对象已创建，但有 Pod 无法启动，或未能在 --timeout 内启动。
-    fix: 检查该发布的 Pod，原因在那里。
+    title: Helm 未能完成安装或升级
+    why: 常见原因是 Helm 等待 Pod 就绪超时：对象已创建，但有 Pod 无法启动，或未能在 --timeout 内启动。
+    fix: 查看该 release 中未就绪 Pod 的事件和日志。
   next:
     - kubectl get pods -A
     - kubectl get events -A --sort-by=.metadata.creationTimestamp
@@ -1273,6 +1407,8 @@
 
 - id: helm-hook-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - '{hook} hooks failed: job failed: BackoffLimitExceeded'
     - 'failed {hook}: job failed: BackoffLimitExceeded'
@@ -1307,6 +1443,8 @@
 
 - id: helm-old-api-recorded
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version … no matches for kind "{kind}" in version "{version}"'
     - 'current release manifest contains removed kubernetes api(s) for this kubernetes version'
@@ -1325,6 +1463,8 @@
 
 - id: helm-kubernetes-version
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'chart requires kubeVersion: {wanted...} which is incompatible with Kubernetes {have}'
   en:
     title: the chart does not run on Kubernetes {have}
@@ -1341,6 +1481,8 @@
 
 - id: helm-values-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'execution error at ({file}): {value...}'
     - 'at <.Values.{value}>: nil pointer evaluating interface'
@@ -1365,6 +1507,8 @@
 
 - id: helm-lookup-empty
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '(lookup {wanted...}) … error calling index: index of untyped nil'
     - '(lookup {wanted...}) … nil pointer evaluating interface'
@@ -1381,6 +1525,8 @@
 
 - id: helm-template-broken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'parse error at ({file}): {reason...}'
     - 'exit status 1: Error: parse error at ({file}): {reason...} Use --debug flag to render out'
@@ -1399,6 +1545,8 @@
 
 - id: helm-rendered-yaml
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'YAML parse error on {file}:'
     - 'YAML parse error on {file}: error converting YAML to JSON: yaml:'
@@ -1415,6 +1563,8 @@
 
 - id: helmfile-template-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed executing template expressions in release "{release}".{field} = "{value...}": {reason...}'
     - 'failed executing templates in release "{file}"."{release}": {reason...}'
@@ -1434,6 +1584,8 @@
 
 - id: helmfile-no-release
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no releases found that matches specified selector({selector...}) and environment({environment})'
   en:
     title: helmfile finds no release for environment {environment} and this selector
@@ -1448,6 +1600,8 @@
 
 - id: helm-release-missing
   severity: warning
+  role: cause
+  speakers: [tool, installer]
   patterns:
     - 'Error: release: not found'
     - 'Release not loaded: {release}: release: not found'
@@ -1468,6 +1622,8 @@
 
 - id: harbor-secret-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to initialize configurations: http error: code 401'
     - 'Failed on load rest config err:http error: code 401'
@@ -1486,6 +1642,8 @@
 
 - id: delivery-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'does not exist. Installing it now'
     - '(Failed: 0, Cancelled 0)'
@@ -1494,6 +1652,8 @@
 
 - id: helm-chart-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'found in Chart.yaml, but missing in charts/ directory: {charts...}'
     - 'Error: repo {charts} not found'
@@ -1509,12 +1669,12 @@
     - 'Unable to get an update from the "{charts}" chart repository'
     - 'could not download chart: failed to download "{charts}"'
   en:
-    title: Helm does not have the chart {charts}
-    why: Dependencies have to be fetched first, and repositories added and updated on each machine.
+    title: Helm cannot load the chart or repository {charts}
+    why: 'The usual cause is that the chart is missing locally: dependencies must be fetched first, and repositories added and updated on each machine. Otherwise the name, version or URL is wrong, or the repository is unreachable.'
     fix: Run `helm dependency build` in the chart's folder, or `helm repo add` and `helm repo update`.
   zh:
-    title: Helm 没有 Chart {charts}
-    why: 依赖需要先下载，仓库需要在每台机器上添加并更新。
+    title: Helm 无法加载 Chart 或仓库 {charts}
+    why: 常见原因是本地缺少该 Chart：依赖需要先下载，仓库需要在每台机器上添加并更新。也可能是名称、版本或 URL 有误，或仓库无法访问。
     fix: 在 Chart 目录中执行 `helm dependency build`，或执行 `helm repo add` 和 `helm repo update`。
   samples:
     - 'Error: found in Chart.yaml, but missing in charts/ directory: postgresql, redis'
@@ -1523,6 +1683,8 @@
 
 - id: helm-registry-refuses
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'could not download oci://{chart}: {reason...}'
     - 'INSTALLATION FAILED: failed to authorize: {reason...}'
@@ -1531,12 +1693,12 @@
     - 'oci://{chart} failed exit status 1: {reason...}'
   unless: [dial tcp, 'x509:', 'not found']
   en:
-    title: the registry does not give out the chart
-    why: 'The login is missing or outdated, or the address is wrong: {reason}. For a dependency, `repository` ends before the name of the chart.'
+    title: Helm cannot pull the chart from the registry
+    why: 'The error is: {reason}. Usually the login is missing or outdated, or the address is wrong. For a dependency, `repository` ends before the name of the chart.'
     fix: Run `helm registry login` with the host of the registry. For a public chart run `helm registry logout`, so that no old login is sent.
   zh:
-    title: 镜像仓库拒绝提供该 Chart
-    why: 没有登录、登录已过期，或地址有误：{reason}。对于依赖项，`repository` 不包含 Chart 名称。
+    title: Helm 无法从镜像仓库拉取 Chart
+    why: 错误为：{reason}。通常是没有登录、登录已过期，或地址有误。对于依赖项，`repository` 不包含 Chart 名称。
     fix: 对该仓库的主机名执行 `helm registry login`。公开的 Chart 请执行 `helm registry logout`，以免发送旧的登录信息。
   samples:
     - 'Error: INSTALLATION FAILED: failed to authorize: failed to fetch anonymous token: unexpected status: 401 Unauthorized'
@@ -1544,6 +1706,8 @@
 
 - id: helm-template-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no template "{template}" associated with template'
   en:
@@ -1559,6 +1723,8 @@
 
 - id: helm-not-a-chart
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Chart.yaml file is missing'
     - 'does not appear to be a gzipped archive'
@@ -1575,6 +1741,8 @@
 
 - id: helm-lock-outdated
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'is out of sync with the dependencies file'
   en:
@@ -1590,6 +1758,8 @@
 
 - id: helm-value-type
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'cannot overwrite table with non table for {value}'
@@ -1608,22 +1778,26 @@
 
 - id: terraform-state-locked
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error acquiring the state lock'
     - 'the stack is currently locked by'
   en:
-    title: another run holds the state, or was interrupted
-    why: Only one run at a time may change the state.
+    title: Terraform or Pulumi cannot lock the state
+    why: The usual cause is that another run holds the state lock, or was interrupted and left it behind. Only one run at a time may change the state.
     fix: Wait for the other run. If there is none, run `terraform force-unlock` with the ID from the message, or `pulumi cancel`.
   zh:
-    title: 另一次运行占用了状态，或曾被中断
-    why: 同一时间只能有一次运行修改状态。
+    title: Terraform 或 Pulumi 无法锁定状态
+    why: 常见原因是另一次运行持有状态锁，或被中断后没有释放。同一时间只能有一次运行修改状态。
     fix: 等待另一次运行结束。如果没有其他运行，用消息中的 ID 执行 `terraform force-unlock`，或执行 `pulumi cancel`。
   samples:
     - 'Error acquiring the state lock'
 
 - id: terraform-init-needed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Backend initialization required'
     - 'Required plugins are not installed'
@@ -1641,6 +1815,8 @@
 
 - id: terraform-no-cluster
   severity: critical
+  role: cause
+  speakers: [tool, installer]
   patterns:
     - 'http://localhost/api…: dial tcp …:80: connect: connection refused'
     - 'http://localhost/version…: dial tcp …:80: connect: connection refused'
@@ -1658,6 +1834,8 @@
 
 - id: terraform-provider-inconsistent
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Provider produced inconsistent result after apply'
     - 'Provider produced inconsistent final plan'
@@ -1674,6 +1852,8 @@
 
 - id: terraform-config-wrong
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Reference to undeclared'
     - 'No value for required variable'
@@ -1691,6 +1871,8 @@
 
 - id: pulumi-not-live
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'reported that it failed to fully initialize or become live: {reason...}'
     - 'Minimum number of live Pods was not attained'
@@ -1718,6 +1900,8 @@
 
 - id: tekton-run-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'can''t be Run; {reason...}'
     - 'is missing some parameters required by Pipeline {pipeline}: {reason...}'
@@ -1749,6 +1933,8 @@
 
 - id: tekton-run-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - '"step-{step}" exited with code {code}'
     - 'Tasks Completed: {done} (Failed: 1'
@@ -1776,6 +1962,8 @@
 
 - id: build-not-pushed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to push image: {reason...}'
     - 'error checking push permissions … : checking push permission for "{image}": {reason...}'
@@ -1787,18 +1975,20 @@
     - 'denied: installation not allowed to {reason...}'
     - 'Cannot perform an interactive login from a non TTY device'
   en:
-    title: 'the build cannot push its image: {reason|the login is missing}'
-    why: 'The build needs a login that may push, and the repository must exist.'
+    title: 'the build cannot push its image: {reason|see the build log}'
+    why: The usual cause is a missing login, or one without permission to push. The repository must also exist.
     fix: 'Give the build a Secret for exactly this registry host; on OpenShift, link it to the service account `builder`. On GitHub the job needs `packages: write`.'
   zh:
-    title: '构建任务无法推送镜像：{reason|缺少登录凭据}'
-    why: '构建需要具有推送权限的登录，且仓库必须存在。'
+    title: 构建任务无法推送镜像：{reason|见构建日志}
+    why: 常见原因是缺少登录凭据，或凭据没有推送权限。此外，仓库必须存在。
     fix: '为构建提供与该仓库主机完全匹配的 Secret；在 OpenShift 上将其关联到服务账号 `builder`。在 GitHub 上，作业需要 `packages: write` 权限。'
   samples:
     - 'error: build error: Failed to push image: unauthorized: authentication required'
 
 - id: tekton-two-claims
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'more than one PersistentVolumeClaim is bound'
   en:
@@ -1814,6 +2004,8 @@
 
 - id: buildpack-no-command
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to launch: determine start command: {reason...}'
   en:
@@ -1831,6 +2023,8 @@
 
 - id: keda-target-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'ScaledObject doesn''t have correct scaleTargetRef specification'
   en:
@@ -1848,6 +2042,8 @@
 
 - id: keda-trigger-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Triggers defined in ScaledObject are not working correctly'
     - 'Some triggers defined in ScaledObject are not working correctly'
@@ -1868,12 +2064,12 @@
     - 'failed to ensure HPA is correctly created for ScaledObject'
     - 'Triggers defined in ScaledJob are not working correctly'
   en:
-    title: a trigger of KEDA gives no figures, so scaling stands still
-    why: 'Its source cannot be reached or refuses the login: {reason|its event tells why}.'
+    title: KEDA cannot get metrics from a trigger
+    why: 'Scaling on this trigger has stopped. Usually its source is unreachable or refuses the login: {reason|see the events of the ScaledObject}.'
     fix: The event KEDAScalerFailed has the reason. Check address and TriggerAuthentication.
   zh:
-    title: KEDA 的触发器没有提供数据，扩缩已停止
-    why: 数据源无法访问或拒绝登录：{reason|原因见其事件}。
+    title: KEDA 无法从触发器获取指标
+    why: 基于该触发器的扩缩已停止。通常是数据源无法访问或拒绝登录：{reason|见 ScaledObject 的事件}。
     fix: 事件 KEDAScalerFailed 中有具体原因。检查地址和 TriggerAuthentication。
   next:
     - kubectl get scaledobjects,triggerauthentications -A
@@ -1884,6 +2080,8 @@
 
 - id: keda-trigger-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error parsing … metadata: {reason...}'
     - 'error parsing metadata. Details: {reason...}'
@@ -1904,6 +2102,8 @@
 
 - id: keda-second-autoscaler
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'the workload ''{workload}'' of type ''{type}'' is already managed by the {other...}'
   en:
     title: '{workload} is already scaled by the {other}'
@@ -1920,6 +2120,8 @@
 
 - id: keda-operator-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'timeout while waiting to establish gRPC connection to KEDA Metrics Service server'
   en:
@@ -1937,6 +2139,8 @@
 
 - id: karpenter-limit-reached
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'node limits have been exhausted for nodepool'
     - 'all available instance types exceed limits for'
@@ -1955,6 +2159,8 @@
 
 - id: karpenter-label-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'incompatible requirements, label "{label}" does not have known values'
   en:
     title: no NodePool defines the label {label}, which the pod asks for
@@ -1971,6 +2177,8 @@
 
 - id: karpenter-taint
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'did not tolerate taint (taint={taint})'
     - 'incompatible with nodepool … did not tolerate taint (taint={taint})'
@@ -1992,6 +2200,8 @@
 
 - id: karpenter-bound-to-node
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'not in kubernetes.io/hostname In [{machine}]'
   en:
     title: the pod may run on the node {machine} only, and Karpenter cannot create that one
@@ -2008,6 +2218,8 @@
 
 - id: karpenter-nothing-fits
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to schedule pod, {reason...}'
     - 'incompatible with nodepool {reason...}'
@@ -2018,12 +2230,12 @@
     - 'nodepool requirements filtered out all available instance types'
   programs: [karpenter]
   en:
-    title: Karpenter finds no instance type for the pod
-    why: What the pod asks for (size, zone, labels, tolerations) is not in the requirements of any NodePool.
+    title: Karpenter cannot provision a node for the pod
+    why: 'The usual cause is that no instance type fits: what the pod requests (size, zone, labels, tolerations) is not in the requirements of any NodePool.'
     fix: Compare the pod's requests and nodeSelector with the requirements and taints of the NodePools.
   zh:
-    title: Karpenter 找不到适合该 Pod 的实例类型
-    why: Pod 的要求（大小、可用区、标签、容忍度）不在任何 NodePool 的 requirements 之内。
+    title: Karpenter 无法为该 Pod 创建节点
+    why: 常见原因是没有合适的实例类型：Pod 的要求（大小、可用区、标签、容忍度）不在任何 NodePool 的 requirements 之内。
     fix: 将 Pod 的请求量和 nodeSelector 与 NodePool 的 requirements 和污点核对。
   next:
     - kubectl describe nodepools
@@ -2033,6 +2245,8 @@
 
 - id: cloud-capacity-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'InsufficientInstanceCapacity'
     - 'UnfulfillableCapacity'
@@ -2057,6 +2271,8 @@
 
 - id: karpenter-class-finds-nothing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'SubnetSelector did not match any {what}'
     - 'SecurityGroupSelector did not match any {what}'
@@ -2078,6 +2294,8 @@
 
 - id: karpenter-not-launched
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   patterns:
     - 'launching nodeclaim, {reason...}'
@@ -2099,6 +2317,8 @@
 
 - id: karpenter-class-not-ready
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'resolving ec2nodeclass, object is awaiting reconciliation'
     - 'NodeClassRef not ready'
@@ -2120,6 +2340,8 @@
 
 - id: karpenter-node-not-joined
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Node not registered with cluster'
     - 'Failed to find readiness information for {group}'
@@ -2138,6 +2360,8 @@
 
 - id: karpenter-node-coming
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'nodeclaim does not have an associated node'
     - 'state node doesn''t contain both a node and a nodeclaim'
@@ -2156,6 +2380,8 @@
 
 - id: aws-no-spot-role
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'to create the service-linked role for EC2 Spot'
     - 'ServiceLinkedRoleCreationNotPermitted'
@@ -2172,6 +2398,8 @@
 
 - id: autoscaler-keeps-node
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present'
     - 'pod with local storage present'
@@ -2194,6 +2422,8 @@
 
 - id: karpenter-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Can''t replace with a cheaper node'
     - 'SpotToSpotConsolidation is disabled, can''t replace a spot node with a spot node'
@@ -2205,6 +2435,8 @@
 
 - id: github-scale-set-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'RunnerScaleSetNotFoundException'
     - 'No runner scale set found with identifier'
@@ -2223,6 +2455,8 @@
 
 - id: github-runner-no-right
   severity: info
+  role: cause
+  speakers: any
   patterns: 'needs View permissions to perform the action'
   en:
     title: GitHub no longer has the registration of this runner
@@ -2237,6 +2471,8 @@
 
 - id: github-runner-login
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to get runner scale set from Actions service'
     - 'failed to create registration token: {reason...}'
@@ -2245,18 +2481,20 @@
     - 'Failed to get new registration token'
     - 'No runner group found with name'
   en:
-    title: 'the runner controller gets no registration from GitHub, so no runner starts: {reason|GitHub refuses}'
-    why: 'The token or GitHub App is not valid, may not manage runners, or the address in githubConfigUrl is wrong.'
+    title: 'the runner controller cannot register runners with GitHub: {reason|see the controller''s log}'
+    why: No runner starts. Usually the token or GitHub App is invalid or may not manage runners, or the address in githubConfigUrl is wrong.
     fix: 'Renew the Secret of the runners, and compare address and runner group.'
   zh:
-    title: 'Runner 控制器无法向 GitHub 注册，因此没有 Runner 启动：{reason|被 GitHub 拒绝}'
-    why: '令牌或 GitHub App 无效、无权管理 Runner，或 githubConfigUrl 中的地址错误。'
+    title: Runner 控制器无法向 GitHub 注册 Runner：{reason|见控制器的日志}
+    why: 没有 Runner 能够启动。通常是令牌或 GitHub App 无效、无权管理 Runner，或 githubConfigUrl 中的地址错误。
     fix: '更新 Runner 的 Secret，并核对地址和 Runner 组。'
   samples:
     - 'failed to create registration token: POST https://api.github.com/orgs/acme/actions/runners/registration-token: 403 Resource not accessible by integration'
 
 - id: ci-step-killed
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Process completed with exit code 137'
     - 'script returned exit code 137'
@@ -2273,6 +2511,8 @@
 
 - id: awx-no-receptor
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Socket path does not exist: /var/run/…receptor.sock'
   en:
@@ -2289,6 +2529,8 @@
 
 - id: awx-output-lost
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error opening pod stream: {reason...}'
     - 'Stream error running pod: {reason...}'
@@ -2305,6 +2547,8 @@
 
 - id: jenkins-no-exec
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Timed out waiting for websocket connection'
     - 'Expected HTTP 101 response but was ''{answer...}'''
@@ -2324,6 +2568,8 @@
 
 - id: jenkins-step-not-started
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'process apparently never started in'
   en:
@@ -2339,6 +2585,8 @@
 
 - id: jenkins-pod-late
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Timed out waiting for [{time}] milliseconds for [Pod] with name:[{pod}]'
   en:
@@ -2356,6 +2604,8 @@
 
 - id: autoscaler-at-maximum
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pod didn''t trigger scale-up: … max node group size reached'
     - 'pod didn''t trigger scale-up (… max node group size reached'
@@ -2381,6 +2631,8 @@
 
 - id: autoscaler-scale-up-failed
   severity: critical
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns:
     - 'Scale-up failed for group {group}: {reason...}'
@@ -2406,6 +2658,8 @@
 
 - id: autoscaler-group-paused
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Node group {group} is not ready for scaleup'
   en:
@@ -2425,6 +2679,8 @@
 
 - id: autoscaler-below-minimum
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'size decrease too large - desired:{desired} min:'
     - 'size decrease too large, desired:{desired} min:'
@@ -2443,6 +2699,8 @@
 
 - id: cloud-machine-quota
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'associated with this pod failed: GCE quota exceeded'
     - 'VcpuLimitExceeded'
@@ -2463,6 +2721,8 @@
 
 - id: azure-resource-not-ready
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Cannot proceed with operation because resource {resource} used by resource {user} is not in Succeeded state. Resource is in {state} state'
   en:
     title: 'Azure refuses the change: {resource} is in the state {state}'
@@ -2477,6 +2737,8 @@
 
 - id: autoscaler-no-help
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [sched-insufficient, sched-untolerated-taint, sched-node-selector-none, sched-volume-node-affinity, sched-topology-spread, sched-anti-affinity-replicas-gt-nodes, sched-request-exceeds-largest-node, extended-resource-missing]
   patterns:
     - 'pod didn''t trigger scale-up: {reason...}'
@@ -2484,12 +2746,12 @@
     - 'pod didn''t trigger scale-up (it wouldn''t fit if a new node is added)'
     - 'pod didn''t trigger scale-up'
   en:
-    title: no node is added, because the pod would not fit on a new one either
-    why: 'Its requests, nodeSelector, tolerations or volume suit no node group: {reason|see the scheduler''s event}.'
+    title: the cluster autoscaler adds no node for the pod
+    why: 'The usual cause is that the pod would not fit on a new node either, because its requests, nodeSelector, tolerations or volume suit no node group. Reason: {reason|see the scheduler''s event}.'
     fix: Change the pod, or add a node group for it.
   zh:
-    title: 没有添加节点，因为新节点也无法容纳该 Pod
-    why: 其请求量、nodeSelector、容忍度或卷不适合任何节点组：{reason|见调度器的事件}。
+    title: 集群自动扩缩器没有为该 Pod 添加节点
+    why: 常见原因是新节点也无法容纳该 Pod：其请求量、nodeSelector、容忍度或卷不适合任何节点组。原因：{reason|见调度器的事件}。
     fix: 修改 Pod，或为它添加节点组。
   next:
     - kubectl describe {object}
@@ -2498,6 +2760,8 @@
 
 - id: autoscaler-no-option
   severity: critical
+  role: outcome
+  speakers: any
   matches_info: true
   patterns:
     - 'No expansion options'
@@ -2516,15 +2780,17 @@
 
 - id: autoscaler-size-stuck
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to fix node group sizes: {reason...}'
   en:
-    title: the autoscaler adds no nodes, because the size of a node group differs from what the cloud reports
-    why: The group counts a machine that never became a node, or whose node was deleted.
+    title: the autoscaler cannot correct the size of a node group
+    why: It adds no nodes while the size differs from what the cloud reports. The usual cause is a machine that never became a node, or whose node was deleted.
     fix: Delete that machine in the cloud, or set the group to the number of its nodes. On AKS, turn the autoscaler off and on.
   zh:
-    title: 节点组的大小与云平台记录不符，autoscaler 因此不再添加节点
-    why: 云平台计入了一台从未成为节点、或其节点已被删除的机器。
+    title: autoscaler 无法修正节点组的大小
+    why: 节点组的大小与云平台记录不符时，它不会添加节点。常见原因是某台机器从未成为节点，或其节点已被删除。
     fix: 在云平台删除该机器，或将节点组大小设为实际节点数。在 AKS 上，关闭再开启自动扩缩器。
   next:
     - kubectl get nodes
@@ -2533,16 +2799,18 @@
 
 - id: autoscaler-group-without-node
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'No node info for: {group}'
     - 'Unable to build proper template node for {group}: {reason...}'
   en:
-    title: the autoscaler adds no nodes, because it does not know what a node of {group} looks like
-    why: None of the nodes of this group is ready, so it has no model of them.
+    title: the autoscaler cannot build a node template for {group}
+    why: It adds no nodes without a template. The usual cause is that none of the nodes of this group is ready.
     fix: Repair or delete these nodes, or set the size of the group to 0.
   zh:
-    title: autoscaler 无法得知 {group} 的节点规格，因此不再添加节点
-    why: 该组没有就绪的节点可供参照。
+    title: autoscaler 无法为 {group} 生成节点模板
+    why: 没有模板，它不会添加节点。常见原因是该组没有就绪的节点可供参照。
     fix: 修复或删除这些节点，或将该组大小设为 0。
   next:
     - kubectl get nodes
@@ -2551,6 +2819,8 @@
 
 - id: autoscaler-cluster-unhealthy
   severity: critical
+  role: state
+  speakers: any
   matches_info: true
   patterns: 'Cluster is not ready for autoscaling'
   en:
@@ -2566,6 +2836,8 @@
 
 - id: autoscaler-no-cloud
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: aws-role-not-assumable
   patterns:
     - 'Failed to create {cloud} cloud provider: {reason...}'
@@ -2589,6 +2861,8 @@
 
 - id: autoscaler-skips-daemonsets
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'Filtered out {count} daemon set pods'
   unless: 'Filtered out 0 '
@@ -2609,6 +2883,8 @@
 
 - id: metrics-server-no-figures
   severity: info
+  role: state
+  speakers: any
   patterns: 'no metrics to serve'
   en:
     title: metrics-server has no figures yet
@@ -2625,6 +2901,8 @@
 
 - id: metrics-server-no-time
   severity: warning
+  role: state
+  speakers: any
   patterns: 'for container "{container}" in pod {pod_read} on node "{node}", discarding data: no non-zero timestamp'
   en:
     title: the kubelet has not measured {pod_read} yet
@@ -2639,6 +2917,8 @@
 
 - id: metrics-server-kubelet-certificate
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: metrics-server-kubelet-san
   patterns:
     - 'Failed to scrape node … x509: cannot validate certificate for {address} because it doesn''t contain any IP SANs'
@@ -2659,6 +2939,8 @@
 
 - id: metrics-server-kubelet-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to scrape node, timeout to access kubelet'
     - 'Failed to scrape node … i/o timeout'
@@ -2681,17 +2963,19 @@
 
 - id: metrics-server-node-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to scrape node … no such host'
     - 'unable to fully scrape metrics … no such host'
     - 'unable to fetch metrics from Kubelet … no such host'
   en:
     title: metrics-server asks the nodes by their host names, which DNS in the cluster does not know
-    why: It takes the first address that a node reports, and that is the name.
+    why: metrics-server tries address types in a fixed order, and by default the host name comes first.
     fix: Start metrics-server with --kubelet-preferred-address-types=InternalIP, or enter the names in your DNS.
   zh:
     title: metrics-server 用主机名访问节点，而集群内的 DNS 无法解析
-    why: 它使用节点上报的第一个地址，而该地址是主机名。
+    why: metrics-server 按固定的顺序选择地址类型，默认主机名排在最前。
     fix: 为 metrics-server 加上 --kubelet-preferred-address-types=InternalIP，或在 DNS 中登记这些主机名。
   next:
     - kubectl get nodes -o wide
@@ -2700,6 +2984,8 @@
 
 - id: metrics-server-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Failed to scrape node" err="request failed, status: "403 Forbidden'
   en:
     title: the kubelets do not let metrics-server read their figures (403)
@@ -2715,6 +3001,8 @@
 - id: metrics-server-no-answer
   fallback: true
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to scrape node" err="{reason...}" node='
     - 'unable to fully scrape metrics from node {machine}: {reason...}'
@@ -2734,6 +3022,8 @@
 
 - id: prometheus-operator-object-rejected
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - '{kind} {rule_name} was rejected due to invalid configuration: {reason...}'
     - 'skipping object: {reason...}'
@@ -2755,6 +3045,8 @@
 
 - id: prometheus-rule-failed
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'found duplicate series for the match group'
     - 'many-to-many matching not allowed'
@@ -2773,6 +3065,8 @@
 
 - id: prometheus-sample-time
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'samples that are too old or are too far into the future'
     - 'Appending scrape report failed … out of bounds'
@@ -2789,6 +3083,8 @@
 
 - id: query-too-big
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'would load too many samples into memory'
     - 'exceeded maximum resolution of'
@@ -2808,6 +3104,8 @@
 
 - id: thanos-compact-halted
   severity: critical
+  role: wrapper
+  speakers: any
   fallback: true
   patterns:
     - 'critical error detected; halting: {reason...}'
@@ -2825,6 +3123,8 @@
 
 - id: thanos-no-bucket
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'no supported bucket was configured, uploads will be disabled'
   en:
@@ -2842,6 +3142,8 @@
 
 - id: thanos-no-labels
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no external labels configured on Prometheus server'
     - 'no external labels configured for receive'
@@ -2859,6 +3161,8 @@
 
 - id: thanos-no-prometheus
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Is Prometheus running? Retrying'
   en:
@@ -2876,6 +3180,8 @@
 
 - id: thanos-no-stores
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'No StoreAPIs matched for this query'
     - 'No StoreAPIs available'
@@ -2892,6 +3198,8 @@
 
 - id: thanos-prometheus-compacts
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Compaction needs to be disabled (storage.tsdb.min-block-duration = storage.tsdb.max-block-duration)'
   en:
     title: Thanos uploads only if Prometheus does not compact its blocks itself
@@ -2906,6 +3214,8 @@
 
 - id: grpc-message-too-big
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'received message larger than max ({size} vs. {limit})'
     - 'trying to send message larger than max ({size} vs. 4194304)'
@@ -2922,18 +3232,20 @@
 
 - id: alertmanager-config-unusable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'provision alertmanager configuration: {reason...}'
     - 'undefined receiver "{receiver}" used in route'
     - 'no global SMTP smarthost set'
     - 'no global {setting} URL set'
   en:
-    title: the configuration of Alertmanager is invalid
-    why: The old one stays in use, or it does not start.
+    title: the Alertmanager configuration cannot be loaded
+    why: The usual cause is an invalid configuration. Alertmanager keeps the old one, or does not start.
     fix: Correct alertmanager.yaml in its Secret. Each receiver that a route names must be defined, and indentation counts.
   zh:
-    title: Alertmanager 的配置无效
-    why: 它继续使用旧配置，或无法启动。
+    title: 无法加载 Alertmanager 的配置
+    why: 常见原因是配置无效。Alertmanager 继续使用旧配置，或无法启动。
     fix: 修正 Secret 中的 alertmanager.yaml。路由引用的每个 receiver 都必须定义，并注意缩进。
   next:
     - kubectl get alertmanagers,secrets{all}
@@ -2942,6 +3254,8 @@
 
 - id: alertmanager-not-delivered
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'notify retry canceled {when...}: {reason...}'
   en:
     title: 'alerts are not delivered: {reason}'
@@ -2958,6 +3272,8 @@
 
 - id: prometheus-operator-recreates
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'recreating StatefulSet because the update operation wasn''t possible'
     - 'recreating DaemonSet because the update operation wasn''t possible'
@@ -2974,6 +3290,8 @@
 
 - id: grafana-data-not-writable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'GF_PATHS_DATA=''{path}'' is not writable'
     - 'can''t create directory ''/var/lib/grafana/plugins'': Permission denied'
@@ -2992,6 +3310,8 @@
 
 - id: grafana-database-locked
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'migration failed (id = {step...}): database is locked'
     - 'failed to check table existence: database is locked'
@@ -3012,6 +3332,8 @@
 
 - id: grafana-database-busy
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'Database locked, sleeping then retrying'
   en:
@@ -3026,6 +3348,8 @@
 
 - id: grafana-datasource-invalid
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'Datasource provisioning error: {reason...}'
   en:
     title: 'Grafana does not start: {reason}'
@@ -3042,6 +3366,8 @@
 
 - id: grafana-datasource-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Datasource named {source} was not found'
     - 'Datasource {source} was not found'
@@ -3058,6 +3384,8 @@
 
 - id: loki-refuses-logs
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'ingestion rate limit exceeded for user {tenant}'
     - 'maximum active stream limit exceeded'
@@ -3080,6 +3408,8 @@
 
 - id: tempo-refuses-spans
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'TRACE_TOO_LARGE: {reason...}'
     - 'LIVE_TRACES_EXCEEDED: {reason...}'
@@ -3097,6 +3427,8 @@
 
 - id: loki-queries-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'too many outstanding requests'
   en:
     title: Loki is given more queries than it can queue
@@ -3113,6 +3445,8 @@
 
 - id: loki-ring-unhealthy
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'too many unhealthy instances in the ring'
     - 'at least {count} live replicas required, could only find {found}'
@@ -3136,6 +3470,8 @@
 
 - id: loki-not-started
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error running loki: {reason...} error initialising module'
     - 'error running loki: {reason...}'
@@ -3156,6 +3492,8 @@
 
 - id: promtail-no-files
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Unable to find any logs to tail'
@@ -3175,6 +3513,8 @@
 
 - id: log-agent-cannot-deliver
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'error sending batch, will retry'
     - 'Failed to send batch, retrying'
@@ -3218,6 +3558,8 @@
 
 - id: log-agent-no-pod-data
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'could not get meta for POD'
     - 'kube api upstream connection error'
@@ -3234,6 +3576,8 @@
 
 - id: es-mapping-conflict
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'mapper_parsing_exception'
     - 'document_parsing_exception'
@@ -3251,6 +3595,8 @@
 
 - id: beats-config-rights
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'config file ("{file}") must be owned by'
     - 'config file ("{file}") can only be writable by the owner'
@@ -3267,6 +3613,8 @@
 
 - id: datadog-no-kubelet
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unable to detect the kubelet URL automatically'
     - 'connection to kubelet failed: {reason...}'
@@ -3284,6 +3632,8 @@
 
 - id: datadog-key-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'API Key invalid, dropping transaction'
   en:
@@ -3299,6 +3649,8 @@
 
 - id: otel-export-failed
   severity: warning
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns:
     - 'sending queue is full'
@@ -3324,6 +3676,8 @@
 
 - id: otel-config-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'references {part} "{component}" which is not configured'
     - 'unknown type: "{component}" for id'
@@ -3345,6 +3699,8 @@
 
 - id: kubevirt-cannot-migrate
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot migrate VMI: PVC {claim} is not shared'
     - 'DisksNotLiveMigratable'
@@ -3363,6 +3719,8 @@
 
 - id: kubevirt-not-migratable
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot migrate VMI with {reason...}'
     - 'cannot migrate VMI which {reason...}'
@@ -3380,6 +3738,8 @@
 
 - id: kubevirt-migration-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'VirtualMachineInstance migration uid {migration} failed. reason:{reason...}'
     - 'Migration failed because {reason...} during migration'
@@ -3396,6 +3756,8 @@
 
 - id: kubevirt-no-handler
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'virt-handler is not responsive, marking node as unresponsive'
     - 'virt-handler on node {machine} is not responsive, marking VMI as failed'
@@ -3414,6 +3776,8 @@
 
 - id: kubevirt-no-node
   severity: critical
+  role: state
+  speakers: any
   patterns: 'ErrorUnschedulable'
   en:
     title: no node can take the virtual machine
@@ -3430,6 +3794,8 @@
 
 - id: kubevirt-start-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'server error. command SyncVMI failed: {reason...}'
     - 'server error. command Launcher.Sync failed: {reason...}'
@@ -3449,6 +3815,8 @@
 
 - id: cdi-volume-too-small
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'virtual image size {size} is larger than the reported available storage {available}'
     - 'A larger PVC is required'
@@ -3467,6 +3835,8 @@
 
 - id: cdi-import-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'DataVolume {volume_name} failed to import disk image'
     - 'Unable to connect to http data source: {reason...}'
@@ -3489,6 +3859,8 @@
 
 - id: gpu-plugin-finds-none
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No devices found. Waiting indefinitely'
     - 'could not load NVML library'
@@ -3513,6 +3885,8 @@
 
 - id: gpu-operator-waits
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'waiting for nvidia container stack to be setup'
     - 'waiting for nvidia container toolkit to be setup'
@@ -3530,6 +3904,8 @@
 
 - id: gpu-driver-kernel
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not resolve Linux kernel version'
     - 'Unable to locate package linux-headers-'
@@ -3551,6 +3927,8 @@
 
 - id: gpu-driver-not-built
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'GPL-incompatible module nvidia'
     - 'An error occurred while performing the step: "Building kernel modules"'
@@ -3571,6 +3949,8 @@
 
 - id: gpu-driver-not-loaded
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Unable to load the kernel module ''nvidia.ko'''
     - 'Unable to load the ''nvidia-drm'' kernel module'
@@ -3591,6 +3971,8 @@
 
 - id: gpu-driver-in-use
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not unload NVIDIA driver kernel modules, driver is in use'
   en:
@@ -3606,6 +3988,8 @@
 
 - id: kernel-module-unsigned
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not insert ''{module}'': Key was rejected by service'
     - 'could not insert {module}: Required key not available'
@@ -3623,6 +4007,8 @@
 
 - id: gpu-access-lost
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to initialize NVML: Unknown Error'
   en:
@@ -3638,6 +4024,8 @@
 
 - id: cuda-gpu-unsupported
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no kernel image is available for execution on the device'
   en:
@@ -3653,6 +4041,8 @@
 
 - id: gpu-driver-older-than-cuda
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unsatisfied condition: {condition}, please update your driver'
     - 'requirement error: unsatisfied condition: {condition}'
@@ -3669,6 +4059,8 @@
 
 - id: cluster-api-waits
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Waiting for a Node with spec.providerID {machine_id} to exist'
     - 'Waiting for Cluster status.infrastructureReady to be true'
@@ -3689,6 +4081,8 @@
 
 - id: cluster-api-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to create cluster accessor: {reason...}'
     - 'failed to create remote cluster client: {reason...}'
@@ -3710,6 +4104,8 @@
 
 - id: rancher-cluster-disconnected
   severity: critical
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'Cluster agent is not connected'
@@ -3731,6 +4127,8 @@
 
 - id: rancher-api-silent
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to communicate with API server during namespace check: {reason...}'
     - 'Cluster health check failed: Failed to communicate with API server: {reason...}'
@@ -3749,6 +4147,8 @@
 
 - id: rancher-cluster-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to connect to proxy. Response status: 400 - 400 Bad Request. Response body: cluster not found'
     - 'cluster not found or invalid token'
@@ -3765,6 +4165,8 @@
 
 - id: fleet-bundle-not-ready
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'NotReady({count}) [{bundle...}]; {reason...}'
     - 'ErrApplied({count}) [{reason...}]'
@@ -3785,6 +4187,8 @@
 
 - id: crossplane-package-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'cannot unpack package: {reason...}'
     - 'cannot resolve package dependencies: {reason...}'
@@ -3805,6 +4209,8 @@
 
 - id: crossplane-no-composition
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no compatible Compositions found'
     - 'no compatible CompositionRevisions found'
@@ -3824,6 +4230,8 @@
 
 - id: crossplane-resource-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'connect failed: cannot {reason...}'
     - 'observe failed: {reason...}'
@@ -3849,6 +4257,8 @@
 
 - id: crossplane-create-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot determine creation result - remove the'
   en:
@@ -3866,6 +4276,8 @@
 
 - id: crossplane-composition-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'cannot compose resources: {reason...}'
     - 'pipeline step "{step}" returned a fatal result: {reason...}'
@@ -3885,6 +4297,8 @@
 
 - id: crossplane-waits
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Unready resources: {resources...}'
     - 'referenced field was empty (referenced {resources...} may not yet be ready)'
@@ -3903,6 +4317,8 @@
 
 - id: crossplane-config-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'ProviderConfig.{group} "{config}" not found'
   en:
     title: the ProviderConfig {config} does not exist
@@ -3922,6 +4338,8 @@
 
 - id: external-secret-store-unusable
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'could not get SecretStore "{store}"'
     - 'could not get ClusterSecretStore "{store}"'
@@ -3946,6 +4364,8 @@
 
 - id: external-secret-not-read
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'could not get secret data from provider'
     - 'error processing spec.data[{index}] (key: {key}), err: {reason...}'
@@ -3972,6 +4392,8 @@
 
 - id: external-secret-owned
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'target is owned by another ExternalSecret'
   en:
@@ -3987,6 +4409,8 @@
 
 - id: aws-action-denied
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'is not authorized to perform: {action}'
@@ -4004,6 +4428,8 @@
 
 - id: aws-metadata-unreachable
   severity: critical
+  role: cause
+  speakers: [pod, node, controller]
   patterns:
     - 'failed to fetch VPC ID from instance metadata: {reason...}'
     - 'could not retrieve metadata from instance metadata'
@@ -4018,16 +4444,18 @@
   en:
     title: the program cannot read the metadata of its AWS instance (IMDS)
     why: The instance answers only clients on itself, not in pods (hop limit 1), or a network policy blocks 169.254.169.254.
-    fix: Give the program its region, VPC and an IAM role by its own settings, or raise the hop limit of the instances to 2.
+    fix: Set the program's region and VPC in its own settings, and give its service account an IAM role (IRSA or EKS Pod Identity). Raising the hop limit of the instances to 2 also works, but lets every pod use the node's IAM role.
   zh:
     title: 程序无法读取所在 AWS 实例的元数据（IMDS）
     why: 实例只应答本机上的客户端，不应答 Pod（跳数限制为 1），或网络策略阻止访问 169.254.169.254。
-    fix: 在程序的设置中直接提供区域、VPC 和 IAM 角色，或将实例的跳数限制提高到 2。
+    fix: 在程序的设置中直接提供区域和 VPC，并为其 ServiceAccount 配置 IAM 角色（IRSA 或 EKS Pod Identity）。把实例的跳数限制提高到 2 也可行，但这会让每个 Pod 都能使用节点的 IAM 角色。
   samples:
     - 'failed to get VPC ID: failed to fetch VPC ID from instance metadata: error in fetching vpc id through ec2 metadata: get mac metadata: operation error ec2imds: GetMetadata, canceled, context deadline exceeded'
 
 - id: aws-api-silent
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: dns-no-answer
   patterns:
     - 'RequestCanceled: request context canceled'
@@ -4048,6 +4476,8 @@
 
 - id: aws-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'lookup {host}.amazonaws.com … no such host'
   unless: ['.rds.', '.ecr.', '.elb.', '.compute.', '.cache.', '.eks.', '.es.', '.efs.', '.kafka.']
   en:
@@ -4063,6 +4493,8 @@
 
 - id: dns-lookup-timeout
   severity: critical
+  role: generic
+  speakers: [pod, controller]
   superseded_by: dns-no-answer
   patterns:
     - 'dial tcp: lookup {host}: i/o timeout'
@@ -4081,6 +4513,8 @@
 
 - id: aws-role-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'The role with name {role} cannot be found'
   en:
     title: AWS has no IAM role {role}
@@ -4095,6 +4529,8 @@
 
 - id: external-secret-login-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'could not get provider client: {reason...}'
     - 'could not validate provider: {reason...}'
@@ -4117,6 +4553,8 @@
 
 - id: vault-agent-no-login
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'auth.handler: error authenticating: error="{reason...}" backoff'
     - 'auth.handler: error authenticating: {reason...}'
@@ -4136,6 +4574,8 @@
 
 - id: vault-no-unseal
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to unseal core: {reason...}'
     - 'Error parsing Seal configuration: {reason...}'
@@ -4154,6 +4594,8 @@
 
 - id: vault-no-mlock
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to lock memory: cannot allocate memory'
   en:
@@ -4169,6 +4611,8 @@
 
 - id: sealed-secret-other-key
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no key could decrypt secret'
     - 'unable to decrypt sealed secret'
@@ -4188,6 +4632,8 @@
 
 - id: kubeseal-no-controller
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'cannot fetch certificate: services "{service}" not found'
   en:
@@ -4205,6 +4651,8 @@
 
 - id: sealed-secret-not-managed
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'already exists and is not managed by SealedSecret'
   en:
     title: a Secret of that name exists, and the SealedSecret does not overwrite it
@@ -4223,6 +4671,8 @@
 
 - id: olm-not-resolvable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'constraints not satisfiable: {reason...}'
     - 'no operators found in package'
@@ -4242,6 +4692,8 @@
 
 - id: olm-left-over
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'clusterserviceversion {csv} exists and is not referenced by a subscription'
   en:
@@ -4259,6 +4711,8 @@
 
 - id: olm-install-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Bundle unpacking failed. Reason: DeadlineExceeded, and Message: Job was active longer than specified deadline'
     - 'Bundle unpacking failed'
@@ -4283,6 +4737,8 @@
 
 - id: olm-requirements
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'one or more requirements couldn''t be found'
     - 'RequirementsNotMet'
@@ -4301,6 +4757,8 @@
 
 - id: helm-values-type
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'type mismatch on {key}: %!t('
   en:
     title: 'the value {key} of the chart has the wrong type'
@@ -4316,6 +4774,8 @@
     - 'Error: type mismatch on crds: %!t(<nil>)'
 - id: api-object-unreadable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to list *{type}: … expects {reason...}'
     - 'Failed to watch *{type}: … expects {reason...}'
@@ -4332,6 +4792,8 @@
     - 'Failed to list *v1alpha1.Ledger: v1alpha1.LedgerList.Items: []v1alpha1.Ledger: v1alpha1.LedgerSpec.Conf: ReadString: expects " or n, but found {, error found in #10 byte of ...'
 - id: knative-revision-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Revision "{revision}" failed with message: {reason...}'
     - 'Unable to fetch image "{image}": {reason...}'
@@ -4353,6 +4815,8 @@
 
 - id: knative-ingress-waits
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Ingress has not yet been reconciled'
     - 'IngressNotConfigured'
@@ -4374,6 +4838,8 @@
 
 - id: kserve-no-model
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not find base path {folder} for servable {model}'
     - 'No such file or directory: ''/mnt/models'''
@@ -4393,6 +4859,8 @@
 
 - id: ray-no-head
   severity: critical
+  role: outcome
+  speakers: any
   matches_info: true
   patterns:
     - 'have not registered with {store}, so retrying. Have you run ''ray start'''
@@ -4414,6 +4882,8 @@
 
 - id: ray-not-started
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'no raylets have registered yet'
     - 'have not registered within the timeout'
@@ -4432,6 +4902,8 @@
 
 - id: ray-node-ended
   severity: critical
+  role: outcome
+  speakers: any
   matches_info: true
   patterns:
     - 'from raylet because it is dead'
@@ -4451,6 +4923,8 @@
 
 - id: ray-version-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Version mismatch: The cluster was started with'
   en:
@@ -4466,6 +4940,8 @@
 
 - id: ray-nothing-fits
   severity: critical
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'No available node types can fulfill resource request {wanted...}. Add suitable'
@@ -4485,6 +4961,8 @@
 
 - id: spark-no-executors
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Initial job has not accepted any resources'
   en:
@@ -4502,6 +4980,8 @@
 
 - id: spark-not-submitted
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to run spark-submit for SparkApplication {application}: {reason...}'
     - 'failed to run spark-submit: {reason...}'
@@ -4518,17 +4998,19 @@
 
 - id: spark-driver-no-api
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'SparkException: External scheduler cannot be instantiated'
     - 'Executor cannot find driver pod'
     - 'this was supposed to be the driver pod'
   en:
-    title: 'the Spark driver cannot read its own pod through the Kubernetes API'
-    why: 'It reads that pod first, then creates the executors.'
+    title: the Spark driver cannot set up its Kubernetes scheduler backend
+    why: The usual cause is that the driver cannot read its own pod through the Kubernetes API. It reads that pod first, then creates the executors.
     fix: 'Name a service account that may do both (spark.kubernetes.authenticate.driver.serviceAccountName). The last "Caused by" line has the exact reason.'
   zh:
-    title: 'Spark driver 无法通过 Kubernetes API 读取自身的 Pod'
-    why: '它先读取该 Pod，再创建 executor。'
+    title: Spark driver 无法初始化 Kubernetes 调度后端
+    why: 常见原因是 driver 无法通过 Kubernetes API 读取自身的 Pod。它先读取该 Pod，再创建 executor。
     fix: '通过 spark.kubernetes.authenticate.driver.serviceAccountName 指定具有这些权限的服务账号。最后一行 "Caused by" 给出确切原因。'
   next:
     - kubectl get rolebindings -A
@@ -4538,6 +5020,8 @@
 
 - id: spark-executor-lost
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'Lost executor {number} on {host}'
     - 'ExecutorLostFailure'
@@ -4556,6 +5040,8 @@
 
 - id: spark-program-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'SparkApplication {application} failed: {reason...}'
     - 'failed with ExitCode: {code}, Reason:'
@@ -4574,6 +5060,8 @@
 
 - id: flink-taskmanager-missing
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'NoResourceAvailableException'
     - 'Heartbeat of TaskManager with id {id} timed out'
@@ -4593,6 +5081,8 @@
 
 - id: airflow-pod-late
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Pod took longer than {time} seconds to start'
     - 'AirflowException: Pod took too long to start'
@@ -4611,6 +5101,8 @@
 
 - id: airflow-pod-failed
   severity: critical
+  role: outcome
+  speakers: any
   fallback: true
   patterns:
     - 'Pod {pod} returned a failure'
@@ -4627,6 +5119,8 @@
 
 - id: airflow-task-lost
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Executor reports task instance {task...} although the task says'
   en:
@@ -4644,6 +5138,8 @@
 
 - id: strimzi-kafka-version
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unsupported Kafka.spec.kafka.version: {version}. Supported versions are: {supported...}'
     - 'Kafka version {version} is not supported. Supported versions are: {supported...}'
@@ -4662,6 +5158,8 @@
 
 - id: strimzi-not-ready
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Exceeded timeout of {time} while waiting for … resource {part} in namespace {space} to be ready'
     - 'Exceeded timeout of {time} while waiting for {part...} to be ready'

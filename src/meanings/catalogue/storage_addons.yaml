@@ -5,6 +5,8 @@
 
 - id: longhorn-not-ready
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'volume {volume} is not ready for workloads'
     - 'volume {volume} failed to attach to node {machine} with attachmentID'
@@ -31,6 +33,8 @@
 
 - id: longhorn-engine-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'data engine … image {image} is not ready on node {machine}'
     - 'because the engine image {image} is not deployed on'
@@ -53,6 +57,8 @@
 
 - id: longhorn-engine-silent
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'timeout_handler: Timeout request {number} due to disconnection'
     - 'bs_longhorn_request({line}) fail to'
@@ -71,6 +77,8 @@
 
 - id: longhorn-no-space
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'precheck new replica failed: … insufficient storage'
     - 'replica scheduling failed: … insufficient storage'
@@ -93,6 +101,8 @@
 
 - id: longhorn-disk-unused
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Disk {disk} on node {machine} is not ready: {reason...}'
     - 'Disk {disk} ({path}) on the node {machine} is not schedulable for more replica; {reason...}'
@@ -109,6 +119,8 @@
 
 - id: longhorn-node-lacks
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Kernel modules {what...} are not loaded'
     - 'NFS clients {what...} not found. At least one should be enabled'
@@ -125,6 +137,8 @@
 
 - id: longhorn-no-place
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'precheck new replica failed: {reason...}'
     - 'unable to attach volume {volume} to {node}: volume {same} not scheduled'
@@ -133,11 +147,11 @@
     - 'no replica scheduled'
   en:
     title: 'Longhorn finds no place for a copy of the volume: {reason|see its conditions}'
-    why: There are too few ready nodes with the tags that the volume asks for; each copy needs one of its own.
+    why: The usual cause is too few ready nodes or disks with the tags that the volume requires. Each replica needs its own node.
     fix: Bring back the missing nodes or disks, correct the tags, or set fewer replicas for the volume.
   zh:
     title: Longhorn 找不到存放卷副本的位置：{reason|见其状况}
-    why: 就绪且带有卷所需标签的节点不足；每个副本需要单独的节点。
+    why: 常见原因是就绪且带有卷所需标签的节点或磁盘不足。每个副本需要单独的节点。
     fix: 恢复缺失的节点或磁盘，修正标签，或减少该卷的副本数。
   next:
     - kubectl get nodes.longhorn.io -n longhorn-system
@@ -146,6 +160,8 @@
 
 - id: longhorn-object-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to sync Longhorn {kind}: {reason...}'
     - 'Dropping Longhorn {what...} out of the queue: {reason...}'
@@ -165,6 +181,8 @@
 
 - id: longhorn-copy-failed
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'Detected replica {replica} ({address}) in error'
     - 'Detected corrupted replica {replica}'
@@ -184,6 +202,8 @@
 
 - id: longhorn-no-manager
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'invalid Instance Manager {manager}, state'
   en:
@@ -201,6 +221,8 @@
 
 - id: longhorn-webhook-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'webhook service is not accessible on cluster after'
   en:
@@ -218,6 +240,8 @@
 
 - id: longhorn-uninstall-flag
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'deleting-confirmation-flag is set to'
     - 'Deleting confirmation flag is set to'
@@ -234,6 +258,8 @@
 
 - id: longhorn-backup-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to list backup volumes in {target}: … error: {reason...}'
     - 'failed to list backup volumes in {target}: {reason...}'
@@ -258,6 +284,8 @@
 
 - id: longhorn-release-skipped
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upgrading from {old} to {new} for minor version is not supported'
   en:
@@ -273,6 +301,8 @@
 
 - id: longhorn-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Failed to get device type of {path}'
   samples:
@@ -280,6 +310,8 @@
 
 - id: longhorn-no-iscsi
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'please make sure you have iscsiadm/open-iscsi installed on the host'
     - 'nsenter: failed to execute iscsiadm: No such file or directory'
@@ -300,6 +332,8 @@
 
 - id: iscsid-not-running
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'can not connect to iSCSI daemon'
     - 'could not connect to iscsid'
@@ -324,6 +358,8 @@
 
 - id: iscsi-login-failed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: iscsid-not-running
   patterns:
     - 'initiator reported error ({code} - {reason...})'
@@ -350,6 +386,8 @@
 
 - id: iscsi-module-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'iSCSI driver tcp is not loaded'
     - 'could not find module by name=''iscsi_tcp'''
@@ -370,6 +408,8 @@
 
 - id: iscsi-connection-lost
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'connection{number}: ping timeout of {time} secs expired'
     - 'connection{number}: detected conn error ({code})'
@@ -391,6 +431,8 @@
 
 - id: ceph-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rbd: map failed: (110) Connection timed out'
     - 'mount error 110 = Connection timed out'
@@ -418,6 +460,8 @@
 
 - id: ceph-no-monitor
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to fetch mon config'
     - 'unable to get monitor info from DNS SRV with service name'
@@ -438,6 +482,8 @@
 
 - id: ceph-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rbd: map failed: (1) Operation not permitted'
     - 'rbd: map failed: (13) Permission denied'
@@ -463,6 +509,8 @@
 
 - id: ceph-key-unreadable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'connecting failed: rados: ret=-22, Invalid argument'
     - 'auth: failed to decode key'
@@ -481,6 +529,8 @@
 
 - id: ceph-secret-incomplete
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'missing ID field ''{field}'' in secrets'
     - 'missing key field ''{field}'' in secrets'
@@ -499,6 +549,8 @@
 
 - id: ceph-no-subvolume-group
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'subvolume group ''{group}'' does not exist'
   en:
     title: the CephFS file system has no subvolume group {group}
@@ -515,6 +567,8 @@
 
 - id: ceph-protocol-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to get mon address (possible ms_mode mismatch)'
   en:
@@ -534,6 +588,8 @@
 
 - id: ceph-map-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'rbd: map failed: ({code}) {reason...}'
     - 'Volume.… rbd: map failed: ({code}) {reason...}'
@@ -555,6 +611,8 @@
 
 - id: ceph-image-features
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'RBD image feature set mismatch'
   en:
@@ -574,6 +632,8 @@
 
 - id: ceph-image-in-use
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rbd image {image} is still being used'
     - 'rbd {image} is still being used'
@@ -592,6 +652,8 @@
 
 - id: ceph-image-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'image not found (internal RBD image not found'
     - 'RBD image not found'
@@ -612,6 +674,8 @@
 
 - id: ceph-pool-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pool ({pool}) not found in Ceph cluster'
     - 'error opening pool {pool}: (2) No such file or directory'
@@ -630,6 +694,8 @@
 
 - id: csi-volume-id-foreign
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'invalid VolumeID'
   en:
     title: the storage driver did not create this volume, so it cannot delete or resize it
@@ -646,6 +712,8 @@
 
 - id: csi-call-failed
   severity: warning
+  role: wrapper
+  speakers: any
   matches_info: true
   patterns:
     - 'GRPC error: … desc = {reason...}'
@@ -668,6 +736,8 @@
 
 - id: csi-driver-ended
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … code = Unavailable desc = error reading from server: EOF'
     - 'provision volume … code = Unavailable desc = transport is closing'
@@ -689,6 +759,8 @@
 
 - id: csi-socket-silent
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Still connecting to unix://'
@@ -713,6 +785,8 @@
 
 - id: ceph-cluster-id-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'missing configuration for cluster ID "{cluster}"'
   en:
@@ -731,6 +805,8 @@
 
 - id: rook-no-devices
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'skipping OSD configuration as no devices matched the storage settings for this node "{node}"'
     - 'skipping OSD configuration as no devices matched the storage settings'
@@ -751,6 +827,8 @@
 
 - id: rook-osd-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'rookcmd: failed to configure devices: {reason...}'
     - 'failed to provision OSD(s) on node {node}. … Message:{reason...}'
@@ -769,6 +847,8 @@
 
 - id: rook-device-used
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'skipping device "{device}" because it contains a filesystem'
   en:
@@ -784,17 +864,19 @@
 
 - id: ceph-no-quorum
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'exceeded max retry count waiting for monitors to reach quorum'
     - 'failed to start ceph monitors: {reason...}'
   en:
-    title: the Ceph monitors do not find together (no quorum), so Ceph does not start
-    why: Ports 3300 and 6789 are blocked, or /var/lib/rook has data of an earlier cluster.
-    fix: Look at the rook-ceph-mon pods and the pod network. Remove /var/lib/rook only if the earlier cluster is given up for good; its data is lost by that.
+    title: Rook cannot start the Ceph monitors
+    why: Either the mon pods cannot be scheduled or started, or they run but cannot form a quorum. The usual causes of a missing quorum are blocked ports 3300 and 6789, or data of an earlier cluster in /var/lib/rook.
+    fix: 'Check the events and logs of the rook-ceph-mon pods. By default, each needs its own node. If they run, check the pod network. Remove /var/lib/rook only if their logs show data of an earlier cluster that you no longer need: this destroys that cluster.'
   zh:
-    title: Ceph 监视器没有达到法定人数，Ceph 无法启动
-    why: 3300 和 6789 端口不通，或 /var/lib/rook 中有旧集群的数据。
-    fix: 检查 rook-ceph-mon Pod 和 Pod 网络。只有在彻底放弃旧集群时才能删除 /var/lib/rook，其数据会因此丢失。
+    title: Rook 无法启动 Ceph 监视器
+    why: 可能是 mon Pod 无法调度或启动，也可能是它们已运行但达不到法定人数。后者的常见原因是 3300 和 6789 端口不通，或 /var/lib/rook 中有旧集群的数据。
+    fix: 查看 rook-ceph-mon Pod 的事件和日志。默认每个 mon 需要单独的节点。如果它们已运行，请检查 Pod 网络。只有日志表明存在不再需要的旧集群数据时，才能删除 /var/lib/rook，这会销毁该集群。
   next:
     - kubectl get pods -n rook-ceph -l app=rook-ceph-mon -o wide
   samples:
@@ -802,6 +884,8 @@
 
 - id: ceph-too-few-osds
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'OSD count {count} < osd_pool_default_size {copies}'
   en:
     title: 'Ceph has too few disks: {count} OSDs, and it keeps {copies} copies of its data'
@@ -820,6 +904,8 @@
 
 - id: ceph-osd-no-disk
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'BlueFS::_replay'
     - 'unable to open OSD superblock on {path}: {reason...}'
@@ -842,6 +928,8 @@
 
 - id: ceph-data-unavailable
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Reduced data availability: {what...}'
     - 'PGs: [{{StateName:unknown'
@@ -861,6 +949,8 @@
 
 - id: ceph-part-down
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'osds down'
     - 'mons down, quorum'
@@ -887,6 +977,8 @@
 
 - id: ceph-slow
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'slow ops, oldest one blocked for {time} sec'
     - 'slow requests are blocked'
@@ -905,6 +997,8 @@
 
 - id: ceph-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{count} full osd(s)'
     - '{count} pool(s) full'
@@ -923,6 +1017,8 @@
 
 - id: ceph-nearfull
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{count} nearfull osd(s)'
     - '{count} pool(s) nearfull'
@@ -941,6 +1037,8 @@
 
 - id: ceph-warns
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'HEALTH_WARN {reason...}'
     - 'HEALTH_ERR {reason...}'
@@ -960,6 +1058,8 @@
 
 - id: nfs-client-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program'
     - 'you might need a /sbin/mount.{type} helper program'
@@ -985,6 +1085,8 @@
 
 - id: nfs-option-unknown
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: nfs-statd
   patterns:
     - 'an incorrect mount option was specified'
@@ -1004,6 +1106,8 @@
 
 - id: share-refuses-owner
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'preserving times for ''{file}'': Operation not permitted'
     - 'preserving permissions for ''{file}'': Operation not permitted'
@@ -1021,6 +1125,8 @@
 
 - id: nfs-access-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount.nfs: access denied by server while mounting {share}'
     - 'mount.nfs4: access denied by server while mounting {share}'
@@ -1045,6 +1151,8 @@
 
 - id: nfs-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount.nfs: Connection timed out'
     - 'mount.nfs: No route to host'
@@ -1075,6 +1183,8 @@
 
 - id: nfs-path-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount.nfs: mounting {share} failed, reason given by server: No such file or directory'
     - 'mount.nfs4: mounting {share} failed, reason given by server: No such file or directory'
@@ -1095,6 +1205,8 @@
 
 - id: nfs-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount.nfs: Failed to resolve server {server}: {reason...}'
     - 'mount.nfs4: Failed to resolve server {server}: {reason...}'
@@ -1115,6 +1227,8 @@
 
 - id: nfs-statd
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rpc.statd is not running but is required for remote locking'
   en:
@@ -1134,6 +1248,8 @@
 
 - id: nfs-version-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'requested NFS version or transport protocol is not supported'
     - 'mount.nfs: Protocol not supported'
@@ -1152,6 +1268,8 @@
 
 - id: nfs-export-read-only
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to create directory to provision new pv: mkdir {path}: read-only file system'
     - 'failed to make subdirectory: mkdir {path}: read-only file system'
@@ -1170,6 +1288,8 @@
 
 - id: nfs-stale
   severity: critical
+  role: generic
+  speakers: any
   patterns:
     - 'Stale file handle'
     - 'Stale NFS file handle'
@@ -1189,6 +1309,8 @@
 
 - id: nfs-directory-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to make subdirectory: mkdir {path}: permission denied'
     - 'unable to create directory to provision new pv: mkdir {path}: permission denied'
@@ -1207,6 +1329,8 @@
 
 - id: smb-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount error(13): Permission denied'
     - 'mount error(126): Required key not available'
@@ -1228,6 +1352,8 @@
 
 - id: smb-version-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'mount error(95): Operation not supported'
   en:
     title: the file server does not speak the SMB version that the node asks for
@@ -1244,6 +1370,8 @@
 
 - id: smb-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount error(112): Host is down'
     - 'mount error(113): No route to host'
@@ -1268,6 +1396,8 @@
 
 - id: ebs-forbidden
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'could not create volume in EC2: … UnauthorizedOperation'
     - 'could not create volume in EC2: … AccessDenied'
@@ -1291,6 +1421,8 @@
 
 - id: ebs-key-unusable
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'failed to get an available volume in EC2: … InvalidVolume.NotFound'
   en:
     title: AWS dropped the new disk at once, most likely because its encryption key cannot be used
@@ -1307,6 +1439,8 @@
 
 - id: ebs-no-instance-id
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'did not find aws instance ID in node providerID string'
     - 'node providerID empty, cannot parse'
@@ -1325,6 +1459,8 @@
 
 - id: aws-role-not-assumable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to provision volume with StorageClass … Not authorized to perform sts:AssumeRoleWithWebIdentity'
     - 'failed to provision volume with StorageClass … WebIdentityErr: failed to retrieve credentials'
@@ -1347,6 +1483,8 @@
 
 - id: ebs-changed-recently
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'resize volume "{volume}" by resizer "{driver}" failed: … VolumeModificationRateExceeded'
     - 'resize volume {volume} failed: … VolumeModificationRateExceeded'
@@ -1368,6 +1506,8 @@
 
 - id: cloud-disk-limit
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'AttachmentLimitExceeded'
     - 'AttachVolume.… "{volume}" : … Could not attach volume … AttachmentLimitExceeded'
@@ -1391,6 +1531,8 @@
 
 - id: cloud-disk-type-unfit
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{type} disk type cannot be used by {model} machine type'
     - 'AttachVolume.… "{volume}" : … [{type}] features are not compatible for creating instance'
@@ -1411,6 +1553,8 @@
 
 - id: cloud-attach-paused
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [cloud-disk-type-unfit, cloud-disk-limit, cloud-disk-missing, cloud-disk-other-zone, cloud-disk-held]
   patterns: 'ControllerPublish not permitted on node "{machine}" due to backoff condition'
   en:
@@ -1428,6 +1572,8 @@
 
 - id: cloud-disk-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'ControllerPublishVolume could not find volume with ID {disk}'
     - 'InvalidVolume.NotFound'
@@ -1448,6 +1594,8 @@
 
 - id: cloud-disk-other-zone
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'InvalidVolume.ZoneMismatch'
     - 'cannot be attached to the VM because it is not in {where...}'
@@ -1470,6 +1618,8 @@
 
 - id: cloud-disk-held
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'disk({disk}) is still attached to node({holder}) on lun({lun})'
     - 'disk({disk}) already attached to node({holder}), could not be attached to node({wanted})'
@@ -1506,6 +1656,8 @@
 
 - id: cloud-disk-not-seen
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to find disk on lun {place}'
     - 'Failed to find device path {place}'
@@ -1525,6 +1677,8 @@
 
 - id: efs-no-mount-target
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to resolve "{host}" - check that your file system ID is correct'
     - 'Failed to resolve "{host}". The file system mount target ip address cannot be found'
@@ -1544,6 +1698,8 @@
 
 - id: efs-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'provision volume … desc = File System does not exist'
   en:
     title: the EFS file system that the StorageClass names does not exist
@@ -1560,6 +1716,8 @@
 
 - id: s3-bucket-not-mounted
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'initial ListObjectsV2 failed for bucket {bucket} in region {region}'
   en:
     title: the S3 driver cannot read the bucket {bucket}
@@ -1578,6 +1736,8 @@
 
 - id: efs-access-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'access denied by server while mounting 127.0.0.1:'
   en:
     title: Amazon EFS refuses the mount
@@ -1594,6 +1754,8 @@
 
 - id: efs-no-port
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to locate an available port in the range'
   en:
@@ -1611,6 +1773,8 @@
 
 - id: efs-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Access Denied. Please ensure you have the right AWS permissions'
   en:
     title: the EFS driver lacks the IAM permission to manage access points
@@ -1625,6 +1789,8 @@
 
 - id: azure-resource-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'The Resource ''{resource}'' under resource group ''{group}'' was not found'
   en:
     title: 'the Azure resource {resource} does not exist in the resource group {group}'
@@ -1639,6 +1805,8 @@
 
 - id: cinder-zone-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'provision volume … Availability zone ''{zone}'' is invalid'
   en:
     title: 'the disk service of OpenStack has no availability zone {zone}'
@@ -1655,6 +1823,8 @@
 
 - id: cloud-disk-quota
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'VolumeSizeExceedsAvailableQuota'
     - "Quota 'SSD_TOTAL_GB' exceeded"
@@ -1676,6 +1846,8 @@
 
 - id: cloud-disk-type-absent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'InvalidDataDiskCategory.NotSupported'
     - 'InvalidDataDiskCatagory.NotSupported'
@@ -1695,6 +1867,8 @@
 
 - id: azure-pod-identity-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no azure identity found for request clientID'
     - 'BackupStorageLocation … is unavailable: … no azure identity found for request clientID'
@@ -1714,6 +1888,8 @@
 
 - id: azure-action-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'does not have authorization to perform action ''{action}'''
     - 'AuthorizationFailed'
@@ -1732,6 +1908,8 @@
 
 - id: azure-policy-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Resource ''{resource}'' was disallowed by policy'
     - 'RequestDisallowedByPolicy'
@@ -1749,6 +1927,8 @@
 
 - id: azure-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'AADSTS{code}: {reason...}'
     - 'rpc error: code = … desc = … AADSTS{code}: {reason...}'
@@ -1772,6 +1952,8 @@
 
 - id: azure-disk-resize-attached
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'disk resize is only supported on Unattached disk'
   en:
     title: the Azure disk can be enlarged only while no pod uses it
@@ -1788,6 +1970,8 @@
 
 - id: azure-busy
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'failed due to conflict with a concurrent request'
     - 'AnotherOperationInProgress'
@@ -1806,6 +1990,8 @@
 
 - id: google-action-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Required ''{action}'' permission for'
     - 'Request had insufficient authentication scopes'
@@ -1822,6 +2008,8 @@
 
 - id: google-api-off
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'API has not been used in project {project} before or it is disabled'
     - 'API has not been used in project {project} before or it is disabled. Enable it by visiting {link} then retry'
@@ -1838,6 +2026,8 @@
 
 - id: gcsfuse-no-sidecar
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to find the sidecar container in Pod spec'
     - 'the webhook failed to inject the sidecar container into the Pod spec'
@@ -1856,6 +2046,8 @@
 
 - id: vsphere-disk-not-seen
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'disk: {disk} not attached to node'
   en:
     title: the node does not find the vSphere disk that was attached to it
@@ -1875,17 +2067,19 @@
 
 - id: vsphere-no-datastore
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to get shared datastores {reason...}'
     - 'Empty List of Node VMs returned from nodeManager'
     - 'Datastore: {datastore} specified in the storage class is not accessible to all nodes'
   en:
-    title: vSphere has no datastore that all nodes reach
-    why: The same message comes if the driver does not find the VMs, for instance one that was deleted or a node without ProviderID.
+    title: the vSphere driver cannot determine the shared datastores
+    why: Either no datastore is accessible to all nodes, or the driver cannot find the VMs, for instance one that was deleted or a node without ProviderID.
     fix: Connect a datastore to all hosts, and remove Node objects whose VM is gone.
   zh:
-    title: vSphere 中没有所有节点都能访问的数据存储
-    why: 找不到虚拟机（例如已被删除，或节点没有 ProviderID）时也会这样报错。
+    title: vSphere 驱动无法确定共享的数据存储
+    why: 可能是没有所有节点都能访问的数据存储，也可能是驱动找不到虚拟机（例如已被删除，或节点没有 ProviderID）。
     fix: 把数据存储连接到所有主机，并删除虚拟机已不存在的 Node 对象。
   next:
     - run: kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.spec.providerID
@@ -1896,6 +2090,8 @@
 
 - id: vsphere-policy-unmet
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No compatible datastores found for storage policy'
     - 'No compatible datastores found for accessibility requirements'
@@ -1915,6 +2111,8 @@
 
 - id: vsphere-no-provider-id
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Node: "{machine}" with empty providerId found in the cluster'
   en:
     title: the node {machine} has no provider ID, so the vSphere driver creates no volumes
@@ -1931,6 +2129,8 @@
 
 - id: vsphere-login-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'ServerFaultCode: NotAuthenticated'
     - 'ServerFaultCode: Cannot complete login due to an incorrect user name or password'
@@ -1949,6 +2149,8 @@
 
 - id: vsphere-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'ServerFaultCode: Permission to perform this operation was denied'
     - 'ServerFaultCode: NoPermission'
@@ -1965,6 +2167,8 @@
 
 - id: vsphere-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'ServerFaultCode: {reason...}'
     - 'Volume.… ServerFaultCode: {reason...}'
@@ -1989,6 +2193,8 @@
 
 - id: vsphere-no-vm
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to discover with err: virtual machine wasn''t found'
     - 'failed to get VirtualMachine for node'
@@ -2009,6 +2215,8 @@
 
 - id: trident-backend-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Could not initialize storage driver. error="{reason...}"'
     - 'problem initializing storage driver … : {reason...}'
@@ -2028,6 +2236,8 @@
 
 - id: vsphere-datastore-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'ServerFaultCode: createSpecs.datastores is empty'
   en:
     title: the vSphere driver finds no datastore that it may use
@@ -2044,6 +2254,8 @@
 
 - id: vsphere-no-file-service
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'no file service enabled vsan datastore'
   en:
     title: vSphere offers no storage for ReadWriteMany volumes
@@ -2060,6 +2272,8 @@
 
 - id: local-path-helper-stuck
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'create process timeout after {seconds} seconds'
   en:
@@ -2077,6 +2291,8 @@
 
 - id: local-path-no-directory
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'config doesn''t contain node {machine}, and no DEFAULT_PATH_FOR_NON_LISTED_NODES available'
     - 'provision volume … no local path available on node {machine}'
@@ -2099,6 +2315,8 @@
 
 - id: openebs-no-pool
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … Not enough suitable pools available'
     - 'Not enough suitable pools available'
@@ -2119,6 +2337,8 @@
 
 - id: openebs-no-volume-group
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no vg available to serve volume request having regex="{group}"'
   en:
@@ -2136,6 +2356,8 @@
 
 - id: zfs-create-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'zfs: could not create volume … error: cannot create ''{path}'': {reason...}'
   en:
     title: 'ZFS on the node cannot create the volume: {reason}'
@@ -2154,6 +2376,8 @@
 
 - id: linstor-drbd-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'failed to provision volume with StorageClass … (Node: ''{machine}'') Failed to adjust DRBD resource'
     - '(Node: ''{machine}'') Failed to adjust DRBD resource'
@@ -2172,6 +2396,8 @@
 
 - id: linstor-no-node
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Message: ''Not enough available nodes'''
     - 'Not enough nodes fulfilling the following auto-place criteria'
@@ -2190,6 +2416,8 @@
 
 - id: minio-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'XMinioStorageFull: Storage backend has reached its minimum free drive threshold'
     - 'Storage backend has reached its minimum free drive threshold. Please delete a few objects'
@@ -2209,6 +2437,8 @@
 
 - id: minio-drives-missing
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Waiting for a minimum of {count} drives to come online (elapsed'
     - 'Waiting for a minimum of {count} disks to come online (elapsed'
@@ -2236,6 +2466,8 @@
 
 - id: velero-location-unavailable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'BackupStorageLocation "{location}" is unavailable: rpc error: … desc = {reason...}'
     - 'BackupStorageLocation "{location}" is unavailable: {reason...}'
@@ -2265,6 +2497,8 @@
 
 - id: velero-location-read-only
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'backup storage location {location} is currently in read-only mode'
   en:
@@ -2282,6 +2516,8 @@
 
 - id: velero-no-default-location
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'There is no existing BackupStorageLocation set as default'
     - 'an existing backup storage location was not specified at backup creation time and the'
@@ -2300,6 +2536,8 @@
 
 - id: velero-plugin-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to locate {kind} plugin named {plugin}'
   en:
@@ -2319,6 +2557,8 @@
 
 - id: velero-no-snapshots
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error getting volume snapshotter for volume snapshot location: … desc = {reason...}'
     - 'Error getting volume snapshotter for volume snapshot location: {reason...}'
@@ -2338,6 +2578,8 @@
 
 - id: velero-ended-during-backup
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'found a backup with status "{phase}" during the server starting, mark it as'
     - 'found a restore with status "{phase}" during the server starting, mark it as'
@@ -2357,6 +2599,8 @@
 
 - id: velero-files-timeout
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'timed out waiting for all PodVolumeBackups to complete'
     - 'timed out waiting for all PodVolumeRestores to complete'
@@ -2376,6 +2620,8 @@
 
 - id: velero-restore-waits
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Not found: /restores/{volume_name}/.velero/'
     - 'restore done file /restores/{volume_name}/.velero/'
@@ -2394,6 +2640,8 @@
 
 - id: velero-copy-broke-off
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unable to find summary in restic backup command output'
     - 'running backup, … signal: killed'
@@ -2413,6 +2661,8 @@
 
 - id: velero-volume-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'pod volume backup failed: {reason...}'
     - 'pod volume restore failed: {reason...}'
@@ -2432,6 +2682,8 @@
 
 - id: velero-repository-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'repository not initialized in the provided storage'
   en:
     title: Velero does not find its repository for volumes in the storage, so it cannot copy them
@@ -2448,6 +2700,8 @@
 
 - id: velero-host-path
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'expected one matching path: {path}, got 0'
   en:
     title: Velero's node agent does not find the volume on the node
@@ -2464,6 +2718,8 @@
 
 - id: velero-snapshot-late
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Failed to wait for VolumeSnapshot {snapshot} to become ReadyToUse within timeout'
     - 'Timed out awaiting reconciliation of volumesnapshot'
@@ -2483,6 +2739,8 @@
 
 - id: velero-no-node-agent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'daemonset pod not found in running state in node {machine}'
   en:
@@ -2500,6 +2758,8 @@
 
 - id: velero-helper-late
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'timeout on preparing {what...}'
   en:
@@ -2517,6 +2777,8 @@
 
 - id: velero-incomplete
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [velero-item-failed, velero-volume-failed, velero-snapshot-late, velero-files-timeout, velero-no-node-agent, velero-helper-late]
   patterns:
     - 'PartiallyFailed (run `velero {what} logs {backup}`'
@@ -2533,6 +2795,8 @@
 
 - id: velero-item-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error executing custom action (… desc = {reason...}'
     - 'error executing custom action (…): {reason...}'
@@ -2553,6 +2817,8 @@
 
 - id: velero-no-snapshot-class
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to get VolumeSnapshotClass for provisioner {driver}: {reason...}'
     - 'failed to get VolumeSnapshotClass for StorageClass {class}'
@@ -2571,6 +2837,8 @@
 
 - id: velero-object-kept
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'could not restore, {kind} "{kept}" already exists'
     - 'could not restore, {kind}:{kept} already exists'
@@ -2589,6 +2857,8 @@
 
 - id: backup-password-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'wrong password or no key found'
     - 'invalid repository password'
@@ -2607,6 +2877,8 @@
 
 - id: restic-locked
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'repository is already locked by {holder...}'
     - 'repository is already locked exclusively by {holder...}'
@@ -2625,17 +2897,19 @@
 
 - id: cnpg-archive-failing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'unexpected failure invoking barman-cloud-wal-archive: {reason...}'
     - 'unexpected failure invoking barman-cloud-wal-archive'
     - 'Error invoking barman-cloud-wal-archive: {reason...}'
   en:
     title: PostgreSQL cannot archive its log (WAL) to the backup storage
-    why: 'The backup storage refuses it: wrong address or keys, or the path already holds the archive of another cluster. What is not archived stays on the volume until it is full.'
+    why: 'The usual cause is that the backup storage refuses the upload: the address or keys are wrong, or the path already holds the archive of another cluster. WAL that is not archived stays on the volume until it is full.'
     fix: 'Check the address and keys of the backup storage. A new cluster needs an empty path there: give it another name, do not delete the old backups.'
   zh:
     title: PostgreSQL 无法把 WAL 日志归档到备份存储
-    why: 备份存储拒绝写入：地址或密钥错误，或该路径中已有另一个集群的归档。未归档的日志会留在卷中，直到写满。
+    why: 常见原因是备份存储拒绝写入：地址或密钥错误，或该路径中已有另一个集群的归档。未归档的日志会留在卷中，直到写满。
     fix: 检查备份存储的地址和密钥。新集群需要空的路径：请换用其他名称，不要删除旧备份。
   next:
     - kubectl get clusters.postgresql.cnpg.io -A
@@ -2645,6 +2919,8 @@
 
 - id: cnpg-no-backup-found
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'no target backup found'
   en:
     title: CloudNativePG finds no backup to restore from

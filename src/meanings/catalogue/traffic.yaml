@@ -5,6 +5,8 @@
 
 - id: nginx-no-endpoint
   severity: critical
+  role: state
+  speakers: any
   signal: svc-no-endpoints
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns: 'Service "{namespace}/{service}" does not have any active Endpoint'
@@ -27,6 +29,8 @@
 
 - id: service-no-ready-pod
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns:
     - 'no endpoints available for service "{service}"'
@@ -46,6 +50,8 @@
 
 - id: gke-backend-unhealthy
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'backend services are in UNHEALTHY state'
     - 'ingress.kubernetes.io/backends: … "UNHEALTHY"'
@@ -64,6 +70,8 @@
 
 - id: gcp-still-changing
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'is not ready, resourceNotReady'
     - 'Invalid fingerprint., conditionNotMet'
@@ -85,6 +93,8 @@
 
 - id: nginx-placeholder-upstream
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'connect() failed (111: Connection refused) while connecting to upstream … upstream: "http://127.0.0.1:8181'
     - 'upstream: "http://127.0.0.1:8181'
@@ -106,6 +116,8 @@
 
 - id: ingress-default-backend
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'default backend - 404'
@@ -127,6 +139,8 @@
 
 - id: ingress-no-server
   severity: critical
+  role: generic
+  speakers: any
   superseded_by: [svc-no-endpoints, svc-selector-no-pods, svc-scaled-to-zero]
   patterns:
     - 'No server is available to handle this request'
@@ -149,6 +163,8 @@
 
 - id: ingress-bad-gateway
   severity: warning
+  role: generic
+  speakers: any
   patterns:
     - '<h1>502 Bad Gateway'
     - '<h1>504 Gateway Time-out'
@@ -167,6 +183,8 @@
 
 - id: path-not-found-page
   severity: warning
+  role: generic
+  speakers: any
   patterns: '404 page not found'
   unless: [probe, kubectl]
   en:
@@ -184,6 +202,8 @@
 
 - id: ingress-service-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: ingress-backend-missing
   patterns:
     - 'error getting service {namespace}/{service} from the cache'
@@ -217,6 +237,8 @@
 
 - id: ingress-certificate-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [ingress-tls-missing, certmanager-not-ready]
   patterns:
     - 'Error getting SSL certificate "{namespace}/{secret}": local SSL certificate'
@@ -242,6 +264,8 @@
 
 - id: nginx-cert-expired
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: certmanager-not-ready
   patterns: 'SSL certificate for server "{host}" expired'
   en:
@@ -259,6 +283,8 @@
 
 - id: nginx-cert-expires-soon
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'SSL certificate for server "{host}" is about to expire'
   en:
     title: the TLS certificate of {host} expires soon
@@ -275,6 +301,8 @@
 
 - id: nginx-cert-other-name
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'SSL certificate "{namespace}/{secret}" does not contain a Common Name or Subject Alternative Name for server "{host}"'
     - 'SSL certificate "{namespace}/{secret}" does not contain a valid SSL certificate for server "{host}"'
@@ -293,6 +321,8 @@
 
 - id: nginx-upstream-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream timed out (110: Connection timed out) while connecting to upstream'
     - 'upstream timed out (110: Operation timed out) while connecting to upstream'
@@ -317,6 +347,8 @@
 
 - id: dns-kubernetes-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'server can''t find kubernetes: NXDOMAIN'
     - 'server can''t find kubernetes.default: NXDOMAIN'
@@ -342,6 +374,8 @@
 
 - id: dns-answers-failure
   severity: warning
+  role: generic
+  speakers: any
   matches_info: true
   patterns:
     - 'server can''t find {host}: SERVFAIL'
@@ -369,6 +403,8 @@
 
 - id: nginx-backend-protocol
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream sent no valid HTTP/1.0 header while reading response header from upstream'
     - 'SSL_do_handshake() failed … wrong version number … while SSL handshaking to upstream'
@@ -390,6 +426,8 @@
 
 - id: nginx-proxy-protocol
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'while reading PROXY protocol'
   en:
@@ -407,6 +445,8 @@
 
 - id: nginx-auth-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'auth request unexpected status: {code}'
   en:
@@ -424,6 +464,8 @@
 
 - id: nginx-address-forbidden
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'access forbidden by rule'
   en:
     title: 'nginx does not admit this client address: 403'
@@ -438,6 +480,8 @@
 
 - id: nginx-path-defined-twice
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'host "{host}" and path "{path}" is already defined in ingress {ingress}'
   en:
     title: the Ingress {ingress} already serves {host}{path}
@@ -454,6 +498,8 @@
 
 - id: nginx-snippet-forbidden
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '{annotation} annotation cannot be used. Snippet directives are disabled by the Ingress administrator'
     - 'annotation group {annotation} contains risky annotation based on ingress configuration'
@@ -475,6 +521,8 @@
 
 - id: nginx-annotation-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'error reading Ingress annotation" err="{reason...}" name'
     - 'Error parsing annotations: {reason...}'
@@ -501,6 +549,8 @@
 
 - id: nginx-path-type
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'path {path} cannot be used with pathType {type}'
   en:
     title: the path {path} needs the pathType ImplementationSpecific
@@ -517,6 +567,8 @@
 
 - id: nginx-check-killed
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'validate.nginx.ingress.kubernetes.io" denied the request: … Error: signal: killed'
   en:
     title: 'the Ingress itself may be right: its check was killed for lack of memory'
@@ -533,6 +585,8 @@
 
 - id: nginx-host-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'All hosts are taken by other resources'
   en:
     title: another Ingress or VirtualServer already has this host, so this one is not served
@@ -549,6 +603,8 @@
 
 - id: nginx-config-invalid
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unexpected failure reloading the backend'
     - 'exit status 1 … nginx: [emerg] {reason...}'
@@ -557,12 +613,12 @@
     - '{process}#{number}: {reason...} in /tmp/nginx'
   unless: ['[warn]', 'is obsolete', 'is deprecated', 'ignored in', 'duplicate MIME type', 'protocol options redefined']
   en:
-    title: 'nginx refuses its new configuration: {reason|an annotation is wrong}'
-    why: An Ingress refused by the admission webhook changes nothing. Otherwise the controller keeps the last good configuration, and no later change of any Ingress takes effect.
+    title: 'nginx cannot load its new configuration: {reason|see the controller''s log}'
+    why: The usual cause is a wrong annotation. An Ingress refused by the admission webhook changes nothing. Otherwise the controller keeps the last good configuration, and no later change of any Ingress takes effect.
     fix: Undo the last change of an annotation, a snippet or the controller's ConfigMap.
   zh:
-    title: nginx 拒绝新配置：{reason|某个注解有误}
-    why: 如果准入 Webhook 拒绝了该 Ingress，则没有任何改动。否则控制器继续使用上一份有效配置，此后任何 Ingress 的更改都不会生效。
+    title: nginx 无法加载新配置：{reason|见控制器的日志}
+    why: 常见原因是某个注解有误。如果准入 Webhook 拒绝了该 Ingress，则没有任何改动。否则控制器继续使用上一份有效配置，此后任何 Ingress 的更改都不会生效。
     fix: 撤销最近对注解、代码片段或控制器 ConfigMap 的更改。
   next:
     - kubectl get ingress -A
@@ -572,6 +628,8 @@
 
 - id: nginx-class-ignored
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Ignoring ingress because of error while validating ingress class'
     - 'ingress does not contain a valid IngressClass'
@@ -590,6 +648,8 @@
 
 - id: nginx-canary-alone
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'cannot merge alternative backend {backend} into hostname {host} that does not exist'
   en:
     title: the canary Ingress has no main Ingress for {host}, so it gets no traffic
@@ -606,6 +666,8 @@
 
 - id: nginx-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Configuration changes detected, backend reload required'
     - 'Backend successfully reloaded'
@@ -618,6 +680,8 @@
 
 - id: traefik-no-endpoints
   severity: critical
+  role: state
+  speakers: any
   superseded_by: svc-no-endpoints
   patterns:
     - 'Skipping service: no endpoints found'
@@ -644,6 +708,8 @@
 
 - id: traefik-middleware-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'middleware "{middleware}" does not exist'
     - 'invalid middleware "{middleware}" configuration'
@@ -662,6 +728,8 @@
 
 - id: traefik-service-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'the service "{backend}@{provider}" does not exist'
     - 'the service "{backend}@{provider}" does not have any type defined'
@@ -680,6 +748,8 @@
 
 - id: traefik-other-namespace
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{what} not in the parent resource namespace {namespace}'
     - '{what} is not in the IngressRoute namespace {namespace}'
@@ -698,6 +768,8 @@
 
 - id: traefik-service-port
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot create service … service port not found'
     - 'service port not found: {port}'
@@ -724,6 +796,8 @@
 
 - id: traefik-acme-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Unable to obtain ACME certificate for domain'
     - 'Error renewing ACME certificate'
@@ -743,6 +817,8 @@
 
 - id: traefik-name-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "EntryPoint doesn't exist"
     - 'Router uses a nonexistent certificate resolver'
@@ -759,6 +835,8 @@
 
 - id: traefik-rule-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'error while adding rule {matcher}: unexpected number of parameters; {reason...}'
     - 'error while parsing rule {rule...}: {reason...}'
@@ -777,6 +855,8 @@
 
 - id: traefik-acme-file
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'permissions {mode} for {file} are too open, please use 600'
   en:
     title: 'Traefik requests no certificates: others may read its file {file}'
@@ -791,6 +871,8 @@
 
 - id: ingress-external-name
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'externalName services not allowed: {namespace}/{service}'
     - 'Service "{namespace}/{service}" of type ExternalName not allowed due to Ingress configuration'
@@ -807,6 +889,8 @@
 
 - id: haproxy-backend-missing
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: ingress-service-missing
   patterns:
     - 'unable to find required default_backend: ''{backend}'''
@@ -826,6 +910,8 @@
 
 - id: kong-no-route
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'no Route matched with those values'
   en:
     title: 'Kong has no route for this host and path: 404'
@@ -842,6 +928,8 @@
 
 - id: kong-object-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'KongConfigurationApplyFailed … "message": "{reason...}", "error"'
     - 'KongConfigurationTranslationFailed … "message": "{reason...}", "error"'
@@ -863,6 +951,8 @@
 
 - id: apisix-no-etcd
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'has no healthy etcd endpoint available'
   en:
     title: APISIX does not reach its etcd
@@ -879,6 +969,8 @@
 
 - id: contour-reference-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Spec.Routes unresolved service reference: {reason...}'
     - 'Spec.VirtualHost.TLS Secret "{secret}" is invalid: {reason...}'
@@ -898,6 +990,8 @@
 
 - id: contour-host-twice
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'fqdn "{host}" is used in multiple HTTPProxies: {proxies...}'
   en:
     title: 'several HTTPProxies claim {host}, so Contour serves none of them: {proxies}'
@@ -914,6 +1008,8 @@
 
 - id: contour-proxy-orphaned
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'this HTTPProxy is not part of a delegation chain from a root HTTPProxy'
   en:
     title: the HTTPProxy has no host and no other includes it, so it gets no requests
@@ -932,6 +1028,8 @@
 
 - id: envoy-no-route
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'NR route_not_found'
     - 'NR filter_chain_not_found'
@@ -950,6 +1048,8 @@
 
 - id: envoy-no-cluster
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'NC cluster_not_found'
     - '503 NC'
@@ -968,6 +1068,8 @@
 
 - id: envoy-authorization-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - '403 UAEX'
     - '401 UAEX'
@@ -984,6 +1086,8 @@
 
 - id: envoy-rate-limited
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'RL request_rate_limited'
     - '429 RL'
@@ -1000,6 +1104,8 @@
 
 - id: envoy-upstream-closed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{connection_termination'
     - 'upstream_reset_before_response_started{{remote_reset'
@@ -1024,6 +1130,8 @@
 
 - id: envoy-upstream-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{connection_failure'
     - 'upstream_reset_before_response_started{{remote_connection_failure'
@@ -1049,6 +1157,8 @@
 
 - id: envoy-timeout
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'UT response_timeout'
     - 'upstream_response_timeout'
@@ -1070,6 +1180,8 @@
 
 - id: envoy-overflow
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{overflow'
     - 'UO upstream_overflow'
@@ -1090,6 +1202,8 @@
 
 - id: envoy-protocol-differs
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'upstream_reset_before_response_started{{protocol_error'
     - 'reset reason: protocol error'
@@ -1114,6 +1228,8 @@
 
 - id: envoy-client-left
   severity: info
+  role: cause
+  speakers: any
   patterns: 'downstream_remote_disconnect'
   en:
     title: the client closed the connection before it had the answer
@@ -1128,6 +1244,8 @@
 
 - id: envoy-program-answered
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - '500 - via_upstream'
     - '502 - via_upstream'
@@ -1146,6 +1264,8 @@
 
 - id: envoy-tls-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'upstream connect error or disconnect/reset before headers. retried and the latest reset reason: remote connection failure, transport failure reason: TLS_error'
     - 'upstream connect error or disconnect/reset before headers. reset reason: remote connection failure, transport failure reason: TLS_error'
@@ -1171,6 +1291,8 @@
 
 - id: envoy-no-certificate
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: gateway-certificate-missing
   patterns: 'Secret is not supplied by SDS'
   en:
@@ -1190,6 +1312,8 @@
 
 - id: gateway-no-controller
   severity: critical
+  role: state
+  speakers: any
   patterns: 'Waiting for controller'
   unless: [controller to, controller-manager, controller manager, controllers, controller pod]
   event_reasons: [Pending]
@@ -1208,6 +1332,8 @@
 
 - id: gateway-proxy-not-running
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Envoy replicas unavailable'
     - 'Deployment replicas unavailable'
@@ -1229,6 +1355,8 @@
 
 - id: gateway-no-address
   severity: warning
+  role: state
+  speakers: any
   patterns: 'No addresses have been assigned to the Gateway'
   en:
     title: the gateway has no address yet
@@ -1245,6 +1373,8 @@
 
 - id: gateway-backend-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to process route rule … service {namespace}/{service} not found'
     - 'backend({service}) not found'
@@ -1269,6 +1399,8 @@
 
 - id: gateway-route-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to process route rule {rule} backendRef {index}: {reason...}'
     - 'Failed to process route rule {rule}: {reason...}'
@@ -1294,6 +1426,8 @@
 
 - id: gateway-reference-not-permitted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'not permitted by any ReferenceGrant'
     - '(missing a ReferenceGrant?)'
@@ -1314,6 +1448,8 @@
 
 - id: gateway-route-not-allowed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No listeners included by this parent ref allowed this attachment'
     - 'hostnames matched parent hostname {host} but namespace "{namespace}" is not allowed by the parent'
@@ -1335,6 +1471,8 @@
 
 - id: gateway-hostname-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'There were no hostname intersections between'
     - 'no hostnames matched parent hostname "{host}"'
@@ -1356,6 +1494,8 @@
 
 - id: gateway-listener-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'No listeners match this parent ref'
     - 'NoMatchingParent'
@@ -1374,6 +1514,8 @@
 
 - id: gateway-listener-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'All listeners for a given port must use a unique hostname'
     - 'All listeners for a given port must use a compatible protocol'
@@ -1393,6 +1535,8 @@
 
 - id: gateway-certificate-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'invalid certificate reference {reference}, secret {secret} not found'
     - 'certificate refs … Secret {secret} does not exist'
@@ -1421,6 +1565,8 @@
 
 - id: certificate-http-check-status
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'wrong status code ''{code}'', expected ''200'''
   en:
     title: the domain check gets {code} instead of the token
@@ -1438,6 +1584,8 @@
 
 - id: certificate-http-check-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Waiting for HTTP-01 challenge propagation: failed to perform self check GET request'
     - 'failed to perform self check GET request'
@@ -1456,6 +1604,8 @@
 
 - id: certificate-http-check-other-answer
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'did not get expected response … when querying endpoint'
   en:
     title: another program answers the domain check
@@ -1472,6 +1622,8 @@
 
 - id: certificate-self-check
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [certificate-http-check-status, certificate-http-check-unreachable, certificate-http-check-other-answer]
   patterns: 'http-01 self check failed for domain "{domain}"'
   en:
@@ -1489,6 +1641,8 @@
 
 - id: certificate-dns-check-waiting
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'DNS record for "{host}" not yet propagated'
     - 'Could not determine authoritative nameservers for "_acme-challenge.{host}."'
@@ -1512,6 +1666,8 @@
 
 - id: certificate-dns-server-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Waiting for DNS-01 challenge propagation: dial tcp {server}:53: {reason...}'
     - 'Waiting for DNS-01 challenge propagation: read udp {from}->{server}:53: {reason...}'
@@ -1535,6 +1691,8 @@
 
 - id: acme-dns-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'urn:ietf:params:acme:error:dns: … looking up {type} for {host}'
     - 'urn:ietf:params:acme:error:dns'
@@ -1555,6 +1713,8 @@
 
 - id: acme-dns-broken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'networking error looking up {type} for {host}'
     - 'DNS problem: query timed out … looking up {type} for {host}'
@@ -1576,6 +1736,8 @@
 
 - id: acme-connection-failed
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'urn:ietf:params:acme:error:connection: {address}: Fetching {url}: {reason...}'
     - 'urn:ietf:params:acme:error:connection'
@@ -1596,6 +1758,8 @@
 
 - id: acme-wrong-answer
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'urn:ietf:params:acme:error:unauthorized: {address}: Invalid response from {url}: {reason...}'
     - 'urn:ietf:params:acme:error:unauthorized'
@@ -1614,6 +1778,8 @@
 
 - id: acme-rate-limited
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'urn:ietf:params:acme:error:rateLimited: {reason...}'
   en:
     title: 'the certificate authority issues no more for now: a limit is reached'
@@ -1630,6 +1796,8 @@
 
 - id: acme-name-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'urn:ietf:params:acme:error:rejectedIdentifier: {reason...}'
     - 'urn:ietf:params:acme:error:caa'
@@ -1649,6 +1817,8 @@
 
 - id: acme-account-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to register ACME account: {reason...}'
     - 'Failed to verify ACME account: {reason...}'
@@ -1667,17 +1837,19 @@
 
 - id: certificate-order-invalid
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'The certificate request has failed to complete and will be retried: Failed to wait for order resource "{order}" to become ready: order is in'
     - 'order is in "invalid" state'
     - 'order is in "errored" state'
   en:
-    title: the certificate authority refused the order, because the check of the domain failed
-    why: The Challenge of the order has the reason.
+    title: the ACME order for the certificate failed
+    why: The usual cause is that the certificate authority refused the order because the domain check failed. The Order or its Challenge has the reason.
     fix: Read the Challenge, fix what it names, then ask for a new try with `cmctl renew`.
   zh:
-    title: 证书颁发机构拒绝了订单，因为域名验证失败
-    why: 具体原因在该订单的 Challenge 中。
+    title: 证书的 ACME 订单失败
+    why: 常见原因是域名验证失败，证书颁发机构拒绝了订单。具体原因在 Order 或其 Challenge 中。
     fix: 查看 Challenge 并修复其中的问题，再用 `cmctl renew` 重新申请。
   next:
     - kubectl describe challenges -A
@@ -1687,6 +1859,8 @@
 
 - id: certificate-request-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'The certificate request has failed to complete and will be retried: {reason...}'
     - 'Error accepting challenge: {reason...}'
@@ -1708,6 +1882,8 @@
 
 - id: certificate-issuer-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Referenced "{kind}" not found: … "{issuer}" not found'
     - 'Referenced Issuer {issuer} not found'
@@ -1729,6 +1905,8 @@
 
 - id: certificate-issuer-not-ready
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Referenced issuer does not have a Ready status condition'
     - 'does not have a Ready status condition'
@@ -1747,6 +1925,8 @@
 
 - id: certificate-ca-secret-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Referenced secret {secret} not found'
     - 'Error getting keypair for CA issuer: secret "{secret}" not found'
@@ -1767,6 +1947,8 @@
 
 - id: certificate-ca-is-none
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error getting keypair for CA issuer: certificate is not a CA'
     - 'signing certificate is not a CA'
@@ -1785,6 +1967,8 @@
 
 - id: certificate-issuer-broken
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error getting keypair for CA issuer: {reason...}'
     - 'Error initializing issuer: {reason...}'
@@ -1804,6 +1988,8 @@
 
 - id: certificate-no-solver
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no configured challenge solvers can be used for this challenge'
     - 'Failed to determine a valid solver configuration for the set of domains'
@@ -1824,6 +2010,8 @@
 
 - id: cloudflare-token-right
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'requires permission ''com.cloudflare.api.{right}'''
   en:
     title: the Cloudflare token lacks the right {right}
@@ -1838,6 +2026,8 @@
 
 - id: kube-webhook-through-proxy
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Forbidden'
     - 'failed calling webhook "{webhook}": … .svc:443/ … : Service Unavailable'
@@ -1860,6 +2050,8 @@
 
 - id: certificate-present-failed
   severity: critical
+  role: wrapper
+  speakers: any
   unless: [is not authorized to perform, InvalidClientTokenId]
   superseded_by: cloudflare-token-right
   patterns:
@@ -1884,6 +2076,8 @@
 
 - id: certificate-dns-zone-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'zone {zone} not found in Route 53 for domain {host}'
     - 'Zone {zone} not found for domain {host}'
@@ -1905,6 +2099,8 @@
 
 - id: certificate-two-for-one-secret
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Secret was issued for "{certificate_name}". If this message is not transient'
   en:
     title: two Certificates write to the same Secret
@@ -1921,6 +2117,8 @@
 
 - id: certificate-being-issued
   severity: info
+  role: state
+  speakers: any
   superseded_by: certmanager-not-ready
   patterns:
     - 'Issuing certificate as Secret does not exist'
@@ -1944,6 +2142,8 @@
 
 - id: certificate-key-kept
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'User intervention required: existing private key in Secret "{secret}" does not match requirements'
   en:
     title: the old private key does not fit the Certificate, and cert-manager may not replace it
@@ -1960,6 +2160,8 @@
 
 - id: certificate-ingress-annotation
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Could not determine issuer for ingress due to bad annotations: {reason...}'
     - 'Skipped a TLS block: {reason...}'
@@ -1979,6 +2181,8 @@
 
 - id: certificate-vault-unreachable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to initialize Vault client'
     - 'Failed to verify Vault is initialized and unsealed'
@@ -1997,6 +2201,8 @@
 
 - id: certificate-noise
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 're-queuing item due to optimistic locking on resource'
     - 'Not signing CertificateRequest until it is Approved'
@@ -2009,6 +2215,8 @@
 
 - id: external-dns-up-to-date
   severity: harmless
+  role: noise
+  speakers: any
   matches_info: true
   patterns: 'All records are already up to date'
   en:
@@ -2024,6 +2232,8 @@
 
 - id: external-dns-type-skipped
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'Failed to extract targets for ''{record}'' with type ''{type}'''
   en:
     title: 'harmless: external-dns skips the DNS record {record}, because it does not read the type {type} or this form of it'
@@ -2038,6 +2248,8 @@
 
 - id: external-dns-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'is not authorized to perform: route53:{action}'
   en:
     title: 'the AWS role may not change DNS: route53:{action} is refused'
@@ -2056,6 +2268,8 @@
 
 - id: cloudflare-token-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Invalid request headers (6003)'
     - '6003: Invalid request headers'
@@ -2074,6 +2288,8 @@
 
 - id: aws-api-throttled
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Throttling: Rate exceeded'
     - 'ThrottlingException: Rate exceeded'
@@ -2091,6 +2307,8 @@
 
 - id: external-dns-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to do run once: {reason...}'
     - 'records retrieval failed: {reason...}'
@@ -2116,6 +2334,8 @@
 
 - id: external-dns-other-owner
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'because owner id does not match, found: "{found}", required: "{required}"'
   en:
@@ -2133,6 +2353,8 @@
 
 - id: external-dns-record-exists
   severity: warning
+  role: cause
+  speakers: any
   patterns: "Tried to create resource record set [name='{record}', type='{type}'] but it already exists"
   en:
     title: the DNS record {record} exists already, and external-dns did not create it
@@ -2147,6 +2369,8 @@
 
 - id: external-dns-no-zone
   severity: warning
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Skipping record {record} because no hosted zone matching record DNS Name was detected'
@@ -2167,6 +2391,8 @@
 
 - id: external-dns-no-txt
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'unsupported endpoint {record} TXT'
   en:
@@ -2182,6 +2408,8 @@
 
 - id: watch-not-synced
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'failed to sync *v1.{kind}: context deadline exceeded'
     - 'failed to sync *v1.{kind} after'
@@ -2199,6 +2427,8 @@
 
 - id: metallb-no-address
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to allocate IP for "{service}": no available IPs'
     - 'Failed to allocate IP for "{service}": no available IPs in pool {pool}'
@@ -2221,6 +2451,8 @@
 
 - id: metallb-refused
   severity: critical
+  role: wrapper
+  speakers: any
   programs: [metallb, controller, speaker]
   patterns:
     - 'Failed to allocate IP for "{service}": {reason...}'
@@ -2243,6 +2475,8 @@
 
 - id: metallb-starting
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'controller not synced yet, cannot allocate IP'
   en:
@@ -2258,6 +2492,8 @@
 
 - id: metallb-address-not-in-pool
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed to allocate IP for "{service}": ["{address}"] is not allowed in config'
     - '"{address}" is not allowed in config'
@@ -2278,6 +2514,8 @@
 
 - id: metallb-address-shared
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'can''t change sharing key for "{service}", address also in use by {others...}'
   en:
     title: the address is already used by {others}
@@ -2294,6 +2532,8 @@
 
 - id: metallb-no-bgp
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'failed to create BGP session'
     - 'BGP session down'
@@ -2310,6 +2550,8 @@
 
 - id: metallb-pools-overlap
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'CIDR "{range}" in pool "{pool}" overlaps with already defined CIDR "{other}"'
   en:
     title: two address pools of MetalLB overlap in {other}
@@ -2324,6 +2566,8 @@
 
 - id: metallb-nodes-excluded
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'speaker''s node has labeled ''node.kubernetes.io/exclude-from-external-load-balancers'''
     - 'skipping should announce … no available nodes'
@@ -2342,6 +2586,8 @@
 
 - id: aws-lb-no-subnet
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'couldn''t auto-discover subnets: {reason...}'
     - 'unable to resolve at least one subnet'
@@ -2349,12 +2595,12 @@
     - 'could not find any suitable subnets for creating the ELB'
     - 'failed to resolve {count} qualified subnets'
   en:
-    title: the AWS load balancer finds no subnet with the right tag and free addresses
-    why: The tag is kubernetes.io/role/elb (public) or kubernetes.io/role/internal-elb (private), with value 1.
+    title: the controller cannot discover subnets for the AWS load balancer
+    why: The usual cause is that no subnet has the right tag and free addresses. The tag is kubernetes.io/role/elb (public) or kubernetes.io/role/internal-elb (private), with value 1.
     fix: Tag the subnets of at least two availability zones, or name them in the subnets annotation.
   zh:
-    title: AWS 负载均衡器找不到带有所需标签且有空闲地址的子网
-    why: 标签为 kubernetes.io/role/elb（公有）或 kubernetes.io/role/internal-elb（私有），值为 1。
+    title: 控制器无法为 AWS 负载均衡器找到子网
+    why: 常见原因是没有带所需标签且有空闲地址的子网。标签为 kubernetes.io/role/elb（公有）或 kubernetes.io/role/internal-elb（私有），值为 1。
     fix: 为至少两个可用区的子网添加标签，或在 subnets 注解中指定子网。
   next:
     - kubectl describe {object}
@@ -2365,6 +2611,8 @@
 
 - id: aws-lb-too-few-zones
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'subnets count less than minimal required count: {found} < {wanted}'
   en:
     title: the AWS load balancer needs subnets in {wanted} availability zones and has {found}
@@ -2381,6 +2629,8 @@
 
 - id: aws-lb-unknown-part
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed build model due to couldn''t find all security groups: {reason...}'
     - 'Failed build model due to couldn''t find all subnets, {reason...}'
@@ -2399,6 +2649,8 @@
 
 - id: aws-lb-group-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Failed build model due to conflicting {what...}: …'
   unless: 'IngressClassParams'
   en:
@@ -2416,6 +2668,8 @@
 
 - id: aws-lb-name-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'A load balancer with the same name ''{balancer}'' exists, but with different settings'
   en:
     title: the AWS account already has another load balancer named {balancer}
@@ -2432,6 +2686,8 @@
 
 - id: aws-lb-protected
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'deletion_protection is enabled, cannot delete the ingress: {balanced}'
     - 'deletion_protection is enabled, cannot delete the service: {balanced}'
@@ -2450,6 +2706,8 @@
 
 - id: aws-lb-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'invalid ingress class: {resource} "{class}" not found'
   en:
     title: there is no IngressClass {class}, so the Ingress gets no load balancer
@@ -2466,6 +2724,8 @@
 
 - id: aws-controller-no-role
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Failed build model due to NoCredentialProviders: no valid providers in chain'
     - 'Failed build model due to … no EC2 IMDS role found'
@@ -2487,6 +2747,8 @@
 
 - id: aws-lb-no-certificate
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'no certificate found for host: {host}'
     - 'couldn''t find certificate with matching hostnames: {host...}'
@@ -2506,6 +2768,8 @@
 
 - id: aws-lb-security-group
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'expected exactly one securityGroup tagged with {tag} for eni {eni}'
     - 'failed to ensure load balancer: Multiple tagged security groups found for instance {machine}; ensure only the k8s security group is tagged'
@@ -2526,6 +2790,8 @@
 
 - id: aws-lb-target-unhealthy
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'Target.FailedHealthChecks'
     - 'Target.Timeout'
@@ -2543,6 +2809,8 @@
 
 - id: aws-lb-pod-address
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'cannot resolve pod ENI for pods: {pods...}'
   en:
     title: the AWS load balancer cannot reach the pods, because their addresses are not of the VPC
@@ -2557,6 +2825,8 @@
 
 - id: lb-node-of-other-cloud
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'missing prefix hcloud://'
     - 'providerID {id} is invalid for EC2 instances'
@@ -2580,6 +2850,8 @@
 
 - id: aws-lb-no-node-port
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'minimum field value of 1, CreateTargetGroupInput.Port'
     - 'TargetGroup port is empty. When using Instance targets, your service'
@@ -2598,6 +2870,8 @@
 
 - id: eks-webhook-address
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'failed calling webhook "{webhook}": … Address is not allowed'
   en:
     title: the control plane of EKS cannot reach the webhook {webhook}
@@ -2612,6 +2886,8 @@
 
 - id: aws-lb-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'is not authorized to perform: elasticloadbalancing:{action}'
   en:
     title: 'the AWS role may not manage load balancers: {action} is refused'
@@ -2628,6 +2904,8 @@
 
 - id: aws-ec2-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'UnauthorizedOperation: You are not'
   en:
@@ -2643,6 +2921,8 @@
 
 - id: aws-lb-failed
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: aws-lb-no-node-port
   patterns:
     - 'Failed build model due to {reason...}'
@@ -2662,6 +2942,8 @@
 
 - id: google-lb-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Translation failed: invalid ingress spec: {reason...}'
     - 'Error syncing to GCP: error running load balancer syncing routine: {reason...}'
@@ -2683,6 +2965,8 @@
 
 - id: google-lb-service-type
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Translation failed: invalid ingress spec: service "{service}" is type "{type}", expected "NodePort" or "LoadBalancer"'
   en:
     title: Google's load balancer cannot reach the Service {service}, because its type is {type}
@@ -2699,6 +2983,8 @@
 
 - id: google-lb-no-protocol
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'both HTTP and HTTPS are disabled (kubernetes.io/ingress.allow-http is false and there is no valid TLS configuration)'
   en:
     title: the Ingress allows neither HTTP nor HTTPS, so it gets no load balancer
@@ -2715,6 +3001,8 @@
 
 - id: google-lb-no-proxy-subnet
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … An active proxy-only subnetwork is required in the same region and VPC'
     - 'An active proxy-only subnetwork is required in the same region and VPC'
@@ -2731,6 +3019,8 @@
 
 - id: lb-address-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error syncing to GCP: error running load balancer syncing routine: … the given static IP name {address} doesn''t translate to an existing static IP'
     - 'failed to ensure load balancer: requested ip "{address}" is neither static nor assigned to the LB'
@@ -2752,6 +3042,8 @@
 
 - id: lb-address-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Error syncing to GCP: error running load balancer syncing routine: … ''{address}''. Specified IP address is in-use and would result in a conflict'
   en:
     title: another load balancer already has the address {address}
@@ -2768,6 +3060,8 @@
 
 - id: azure-lb-no-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have authorization to perform action ''{action}'''
     - 'failed to ensure load balancer: … AuthorizationFailed … does not have permission to perform action ''{action}'''
@@ -2788,6 +3082,8 @@
 
 - id: istio-no-configuration
   severity: critical
+  role: state
+  speakers: any
   matches_info: true
   patterns:
     - 'config not received from XDS server (is Istiod running?)'
@@ -2809,6 +3105,8 @@
 
 - id: envoy-no-control-plane
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'gRPC config stream closed: 14, {reason...}'
   en:
@@ -2826,6 +3124,8 @@
 
 - id: istio-proxy-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'code = Unauthenticated desc = authentication failure'
     - 'Failed to authenticate client from {address}: {reason...}'
@@ -2844,6 +3144,8 @@
 
 - id: istio-starting
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Envoy proxy is NOT ready: failed to get readiness stats'
     - 'Envoy proxy is NOT ready: failed retrieving Envoy stats'
@@ -2862,6 +3164,8 @@
 
 - id: istio-install-waits
   severity: critical
+  role: outcome
+  speakers: any
   patterns: '✘ {part...} encountered an error: failed to wait for resource: resources not ready after {time}'
   en:
     title: 'a part of Istio did not become ready: {part}'
@@ -2877,6 +3181,8 @@
 
 - id: istio-configuration-rejected
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'config received from XDS server, but was rejected'
     - 'ACK ERROR {proxy}'
@@ -2899,18 +3205,20 @@
 
 - id: istio-no-certificate
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to warm certificate: {reason...}'
     - 'failed to generate workload certificate: {reason...}'
     - 'create certificate: rpc error: {reason...}'
     - 'ca request failed, starting attempt'
   en:
-    title: the sidecar gets no certificate, because istiod cannot be reached or refuses it
-    why: istiod is down or refuses the proxy, or its port 15012 is blocked.
+    title: the sidecar cannot get its certificate from istiod
+    why: Either istiod is down or refuses the proxy, or it cannot be reached because port 15012 is blocked.
     fix: Check the pods of istiod, then whether this pod may reach port 15012.
   zh:
-    title: Sidecar 无法获得证书：istiod 无法访问，或拒绝签发
-    why: istiod 已停止或拒绝该代理，或其 15012 端口被拦截。
+    title: Sidecar 无法从 istiod 获得证书
+    why: 可能是 istiod 已停止或拒绝该代理，也可能是 15012 端口被拦截，无法访问。
     fix: 检查 istiod 的 Pod，再检查该 Pod 能否访问 15012 端口。
   next:
     - kubectl get pods,services -n istio-system
@@ -2919,6 +3227,8 @@
 
 - id: istio-node-not-ready
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'iptables validation failed; workload is not ready for Istio'
   en:
     title: the pod started before Istio's network plugin was ready on its node
@@ -2933,6 +3243,8 @@
 
 - id: istio-access-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'RBAC: access denied'
     - 'rbac_access_denied_matched_policy['
@@ -2951,6 +3263,8 @@
 
 - id: istio-tunnel-blocked
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'maybe a NetworkPolicy is blocking HBONE port 15008'
   en:
     title: a NetworkPolicy or firewall seems to block port 15008, through which ambient pods talk
@@ -2967,6 +3281,8 @@
 
 - id: istio-token-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Jwt is missing'
     - 'Jwt is expired'
@@ -2989,6 +3305,8 @@
 
 - id: istio-analyze-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: '[IST0101] ({what...}) Referenced {kind} not found: "{reference}"'
   en:
     title: the mesh configuration names {reference}, which does not exist
@@ -3005,6 +3323,8 @@
 
 - id: istio-analyze-finding
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Error [IST{code}] ({thing...}) {finding...}'
     - 'Warning [IST{code}] ({thing...}) {finding...}'
@@ -3021,6 +3341,8 @@
 
 - id: linkerd-no-identity
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Failed to obtain identity error='
     - 'linkerd_proxy_identity_client::certify: Failed to obtain identity'
@@ -3028,12 +3350,12 @@
     - 'Waiting for identity to be initialized...'
     - 'Failed to resolve control-plane component'
   en:
-    title: the Linkerd proxy does not reach the control plane, or gets no certificate
-    why: The identity service is down, or the trust anchor or issuer certificate has expired.
+    title: the Linkerd proxy cannot get its identity certificate
+    why: Either the identity service of the control plane is down or unreachable, or the trust anchor or issuer certificate has expired.
     fix: Run `linkerd check`; it names an expired certificate.
   zh:
-    title: Linkerd 代理无法访问控制平面，或无法获得证书
-    why: identity 服务已停止，或信任锚或签发者证书已过期。
+    title: Linkerd 代理无法获得身份证书
+    why: 可能是控制平面的 identity 服务已停止或无法访问，也可能是信任锚或签发者证书已过期。
     fix: 运行 `linkerd check`，它会指出过期的证书。
   next:
     - kubectl get pods -n linkerd
@@ -3043,6 +3365,8 @@
 
 - id: linkerd-certificate-expired
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{certificate} not valid anymore. Expired on {date}'
     - 'issuer certificate is not valid anymore. Expired on {date}'
@@ -3060,6 +3384,8 @@
 
 - id: linkerd-request-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unauthorized request on route'
     - 'linkerd_app_inbound::policy::http: Request denied'
@@ -3079,6 +3405,8 @@
 
 - id: linkerd-fail-fast
   severity: critical
+  role: state
+  speakers: any
   patterns: 'service in fail-fast'
   en:
     title: the Linkerd proxy finds no endpoint that answers, so requests fail at once
@@ -3093,6 +3421,8 @@
 
 - id: linkerd-part-not-ready
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'The "{pod}" pod''s "{container}" container is not ready'
     - 'pod/{pod} container {container} is not ready'
@@ -3115,6 +3445,8 @@
 
 - id: oauth2-proxy-cookie-secret
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'must be 16, 24, or 32 bytes to create an AES cipher, but is {length} bytes'
   en:
     title: the cookie secret of oauth2-proxy has {length} bytes, not 16, 24 or 32
@@ -3131,6 +3463,8 @@
 
 - id: oidc-issuer-differs
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'issuer did not match the issuer returned by provider, expected "{expected}" got "{got}"'
     - 'issuer URL provided to client ("{expected}") did not match the issuer URL returned by provider ("{got}")'
@@ -3149,18 +3483,20 @@
 
 - id: oidc-client-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error redeeming code during OAuth2 callback: {reason...}'
     - '"error":"invalid_client"'
     - '"error":"unauthorized_client"'
     - 'redirect_uri_mismatch'
   en:
-    title: the login server refuses this application
-    why: Its client ID, secret or redirect address is not the one that is registered there, or the secret has expired.
+    title: the application cannot complete the OAuth2 login
+    why: 'The usual cause is that the login server refuses the application: its client ID, secret or redirect address differs from the registered one, or the secret has expired.'
     fix: Compare all three with the registration at the login server.
   zh:
-    title: 登录服务器拒绝该应用
-    why: 客户端 ID、密钥或重定向地址与登记的不一致，或密钥已过期。
+    title: 应用无法完成 OAuth2 登录
+    why: 常见原因是登录服务器拒绝该应用：客户端 ID、密钥或重定向地址与登记的不一致，或密钥已过期。
     fix: 将这三项与登录服务器上的登记信息核对。
   next:
     - kubectl describe {object}
@@ -3169,6 +3505,8 @@
 
 - id: oauth2-proxy-user-refused
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Invalid authentication via OAuth2: unauthorized'
     - 'email in id_token ({email}) isn''t verified'

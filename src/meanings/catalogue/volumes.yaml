@@ -5,6 +5,8 @@
 
 - id: mount-secret-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: mount-missing-secret-cm
   patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … secret "{secret}" not found'
@@ -25,6 +27,8 @@
 
 - id: mount-configmap-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: mount-missing-secret-cm
   patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … configmap "{configmap}" not found'
@@ -45,6 +49,8 @@
 
 - id: mount-key-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'references non-existent secret key: {key}'
     - 'references non-existent config key: {key}'
@@ -65,6 +71,8 @@
 
 - id: mount-object-not-registered
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'object "{namespace}"/"{object_name}" not registered'
   en:
@@ -80,6 +88,8 @@
 
 - id: mount-cache-not-synced
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'failed to sync configmap cache: timed out waiting for the condition'
     - 'failed to sync secret cache: timed out waiting for the condition'
@@ -98,6 +108,8 @@
 
 - id: mount-service-account-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : … failed to fetch token: serviceaccounts "{account}" not found'
     - 'failed to fetch token: serviceaccounts "{account}" not found'
@@ -116,6 +128,8 @@
 
 - id: mount-local-path-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MountVolume.NewMounter initialization failed for volume "{volume}" : path "{path}" does not exist'
   en:
@@ -133,6 +147,8 @@
 
 - id: mount-host-read-only
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'MountVolume.SetUp failed for volume "{volume}" : mkdir {path}: read-only file system'
   en:
     title: the node cannot create {path}, because its own file system is read-only there
@@ -151,6 +167,8 @@
 
 - id: mount-host-socket-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'hostPath type check failed: /var/run/docker.sock is not a {kind...}'
     - 'hostPath type check failed: /run/docker.sock is not a {kind...}'
@@ -171,6 +189,8 @@
 
 - id: mount-host-path-type
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'hostPath type check failed: {path} is not a {kind...}'
   en:
@@ -192,6 +212,8 @@
 
 - id: mount-claim-not-bound
   severity: critical
+  role: state
+  speakers: any
   patterns:
     - 'Unable to attach or mount volumes: … error processing PVC {claim}: PVC is not bound'
     - 'error processing PVC {claim}: PVC is not bound'
@@ -211,6 +233,8 @@
 
 - id: mount-claim-being-deleted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to attach or mount volumes: … error processing PVC {claim}: PVC is being deleted'
     - 'error processing PVC {claim}: PVC is being deleted'
@@ -230,6 +254,8 @@
 
 - id: mount-volume-mode
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'volume {volume} has volumeMode Block, but is specified in volumeMounts'
     - 'volume {volume} has volumeMode Filesystem, but is specified in volumeDevices'
@@ -250,6 +276,8 @@
 
 - id: claim-no-class
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-pending-no-class
   patterns:
     - 'no persistent volumes available for this claim and no storage class is set'
@@ -270,6 +298,8 @@
 
 - id: default-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Default StorageClass was not found'
   en:
     title: the cluster has no default StorageClass, which this installation needs
@@ -288,6 +318,8 @@
 
 - id: claim-class-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-pending-class-missing
   patterns:
     - 'storageclass.storage.k8s.io "{class}" not found'
@@ -308,6 +340,8 @@
 
 - id: claim-waits-for-pod
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'waiting for first consumer to be created before binding'
     - 'waiting for pod {pod} to be scheduled'
@@ -325,6 +359,8 @@
 
 - id: claim-waits-for-provisioner
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [pvc-provisioner-absent, pvc-provisioning-failed]
   patterns:
     - "Waiting for a volume to be created either by the external provisioner '{provisioner}' or manually"
@@ -346,6 +382,8 @@
 
 - id: claim-volume-mismatch
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cannot bind to requested volume "{volume}": {reason...}'
   en:
@@ -363,6 +401,8 @@
 
 - id: claim-volume-taken
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'volume "{volume}" already bound to a different claim'
   en:
@@ -380,6 +420,8 @@
 
 - id: claim-lost-volume
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-lost
   patterns:
     - 'Bound claim has lost its PersistentVolume'
@@ -400,18 +442,20 @@
 
 - id: claim-no-topology
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'no topology key found on CSINode {node}'
     - 'no topology key found for node {node}'
     - 'error generating accessibility requirements: no available topology found'
     - 'error generating accessibility requirements: {reason...}'
   en:
-    title: the storage driver is not registered on the node, so no volume can be created there
-    why: Its node plugin is missing there, crashes, or has only just started.
+    title: the provisioner cannot determine the topology of the new volume
+    why: 'The usual cause is that the storage driver is not registered on the node: its node plugin is missing there, crashes, or has only just started.'
     fix: Check that the driver is installed and its DaemonSet has a ready pod on every node. Taints often keep it away.
   zh:
-    title: 存储驱动没有在节点上注册，无法为其创建卷
-    why: 其节点插件在该节点上缺失、崩溃或刚刚启动。
+    title: 存储驱动无法确定新卷的拓扑
+    why: 常见原因是存储驱动没有在节点上注册：其节点插件在该节点上缺失、崩溃或刚刚启动。
     fix: 确认已安装驱动，且其 DaemonSet 在每个节点上都有就绪的 Pod。污点常会使它无法调度。
   next:
     - run: kubectl get csinodes
@@ -423,6 +467,8 @@
 
 - id: provisioner-too-old
   severity: critical
+  role: cause
+  speakers: any
   patterns: "selfLink was empty, can't make reference"
   en:
     title: the provisioner is too old for this Kubernetes release, so it creates no volumes
@@ -441,6 +487,8 @@
 
 - id: claim-access-mode
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Volume capabilities {mode...} not supported. Only AccessModes'
     - 'only supports ReadWriteOnce and ReadWriteOncePod'
@@ -469,6 +517,8 @@
 
 - id: claim-class-binds-too-early
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … configuration error, no node was specified'
     - 'configuration error, no node was specified'
@@ -489,6 +539,8 @@
 
 - id: claim-node-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'failed to get target node: nodes "{machine}" not found'
   en:
     title: its volume was to be created for the node {machine}, which no longer exists
@@ -505,6 +557,8 @@
 
 - id: claim-parameter-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … desc = {parameter} is a required parameter'
     - 'provision volume … desc = missing required parameter {parameter}'
@@ -526,6 +580,8 @@
 
 - id: claim-parameter-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … invalid parameter {parameter} in storage class'
     - 'provision volume … InvalidParameterCombination: {reason...}'
@@ -546,6 +602,8 @@
 
 - id: claim-selector
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'claim.Spec.Selector is not supported'
     - 'claim Selector is not supported'
@@ -564,6 +622,8 @@
 
 - id: claim-still-creating
   severity: warning
+  role: state
+  speakers: any
   patterns: 'provision volume … Volume {volume} not ready, current state: CREATING'
   en:
     title: the cloud is still creating the volume; the driver asks again
@@ -580,6 +640,8 @@
 
 - id: claim-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'provision volume … "{class}": {reason...}'
     - 'provision volume … ": … desc = {reason...}'
@@ -602,6 +664,8 @@
 
 - id: claim-too-few-zones
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'need {wanted} zones from topology, only got {count} unique zones'
   en:
     title: 'the disk is to be copied to {wanted} zones, but the driver may choose from only {count}'
@@ -620,6 +684,8 @@
 
 - id: storage-class-unchangeable
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'StorageClass "{class}" is invalid: … updates to … are forbidden'
   en:
     title: the StorageClass {class} was not changed, because its settings are fixed when it is created
@@ -636,6 +702,8 @@
 
 - id: claim-storage-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … code = ResourceExhausted desc = {reason...}'
     - 'provision volume … LimitExceeded: {reason...}'
@@ -663,6 +731,8 @@
 
 - id: claim-storage-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … code = PermissionDenied desc = {reason...}'
     - 'provision volume … code = Unauthenticated desc = {reason...}'
@@ -686,6 +756,8 @@
 
 - id: claim-storage-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … "{class}": rpc error: code = DeadlineExceeded desc = context deadline exceeded'
   en:
@@ -705,6 +777,8 @@
 
 - id: volume-storage-unreachable
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'provision volume … dial tcp {address}: i/o timeout'
     - 'provision volume … dial tcp {address}: connect: {reason...}'
@@ -729,6 +803,8 @@
 
 - id: claim-driver-secret-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to provision volume with StorageClass … error getting secret {secret} in namespace {of}: {reason...}'
     - 'resize volume … error getting secret {secret} in namespace {of}: {reason...}'
@@ -753,6 +829,8 @@
 
 - id: attach-still-in-use
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: volume-multi-attach
   patterns:
     - 'Multi-Attach error for volume "{volume}" Volume is already used by pod(s) {pods...}'
@@ -773,6 +851,8 @@
 
 - id: attach-held-by-old-node
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: volume-multi-attach
   patterns:
     - 'Multi-Attach error for volume "{volume}" Volume is already exclusively attached to one node'
@@ -797,6 +877,8 @@
 
 - id: attach-driver-silent
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'timed out waiting for external-attacher of {driver} CSI driver to attach volume {disk}'
     - 'attachment timeout for volume {disk}'
@@ -817,6 +899,8 @@
 
 - id: attach-machine-gone
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'AttachVolume.… "{volume}" : … desc = Instance "{machine}" not found'
     - 'AttachVolume.… failed to get azure instance id for node "{machine}" (instance not found)'
@@ -839,6 +923,8 @@
 
 - id: detach-failed
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'DetachVolume.Detach failed for volume "{volume}" … on node "{machine}" : {reason...}'
     - 'DetachVolume.Detach failed for volume "{volume}" … on node "{machine}" : … desc = {reason...}'
@@ -857,6 +943,8 @@
 
 - id: attach-being-undone
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'volume attachment is being deleted'
     - 'volume attachment has been deleted'
@@ -875,6 +963,8 @@
 
 - id: attach-volume-being-deleted
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'AttachVolume.… PersistentVolume "{volume}" is marked for deletion'
   en:
     title: somebody has deleted the PersistentVolume {volume}, so it is no longer attached
@@ -891,6 +981,8 @@
 
 - id: attach-not-reported-yet
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Volume not attached according to node status for volume "{volume}"'
     - "Volume has not been added to the list of VolumesInUse in the node's volume status for volume \"{volume}\""
@@ -912,6 +1004,8 @@
 
 - id: mount-driver-not-registered
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: csi-node-plugin-missing-on-node
   patterns:
     - 'driver name {driver} not found in the list of registered CSI drivers'
@@ -934,6 +1028,8 @@
 
 - id: csi-lifecycle-mode
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'volume mode "{mode}" not supported by driver {driver}'
   en:
     title: the storage driver {driver} declares no support for volumes of the kind {mode}
@@ -950,6 +1046,8 @@
 
 - id: cloud-provider-not-set
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Cloud Provider. GetCloudProvider returned'
     - 'failed to get GCE GCECloudProvider with error'
@@ -968,6 +1066,8 @@
 
 - id: mount-plugin-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Unable to attach or mount volumes: … failed to get Plugin from volumeSpec … no volume plugin matched'
     - 'no volume plugin matched'
@@ -988,6 +1088,8 @@
 
 - id: claim-made-by-hand
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: pvc-unbound
   patterns:
     - 'no volume plugin matched name: kubernetes.io/no-provisioner'
@@ -1008,6 +1110,8 @@
 
 - id: mount-operation-pending
   severity: warning
+  role: state
+  speakers: any
   superseded_by: claim-storage-silent
   patterns:
     - 'An operation with the given Volume ID {disk} already exists'
@@ -1029,6 +1133,8 @@
 
 - id: mount-storage-silent
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MountVolume.MountDevice failed for volume "{volume}" : rpc error: code = DeadlineExceeded'
     - 'MountVolume.SetUp failed for volume "{volume}" : rpc error: code = DeadlineExceeded'
@@ -1048,6 +1154,8 @@
 
 - id: mount-timed-out
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: [volume-mount-failed, volume-multi-attach, mount-missing-secret-cm, csi-node-plugin-missing-on-node]
   patterns:
     - 'Unable to attach or mount volumes: unmounted volumes=[{volumes...}], unattached volumes … timed out waiting for the condition'
@@ -1058,13 +1166,13 @@
     - 'unmounted volumes=[{volumes...}], unattached volumes'
     - 'Unable to attach or mount volumes'
   en:
-    title: 'volumes are not mounted after two minutes: {volumes|see the message}'
-    why: The reason is in another event of the pod, FailedAttachVolume or FailedMount.
-    fix: Read the other events of the pod. If there is none, look at the attachment of the disk and at the storage driver on this node.
+    title: the kubelet cannot attach or mount {volumes|the pod's volumes}
+    why: The kubelet times out after two minutes. The reason is usually in another event of the pod, FailedAttachVolume or FailedMount. If the message says that the node has reached its volume attachment limit, that is the reason.
+    fix: Read the other events of the pod. If there are none, check the VolumeAttachment and the storage driver on this node. If the node is at its attachment limit, move pods with volumes to other nodes.
   zh:
-    title: 两分钟后仍未挂载的卷：{volumes|见消息}
-    why: 原因在 Pod 的其他事件（FailedAttachVolume 或 FailedMount）中。
-    fix: 查看 Pod 的其他事件。如果没有，请检查磁盘的挂接情况和该节点上的存储驱动。
+    title: kubelet 无法挂接或挂载 {volumes|Pod 的卷}
+    why: kubelet 等待两分钟后超时。原因通常在 Pod 的其他事件（FailedAttachVolume 或 FailedMount）中。如果消息表明节点已达到卷挂接数量上限，那就是原因。
+    fix: 查看 Pod 的其他事件。如果没有，请检查 VolumeAttachment 和该节点上的存储驱动。如果节点已达到挂接上限，请把部分带卷的 Pod 移到其他节点。
   next:
     - kubectl describe {object}
     - kubectl get volumeattachments
@@ -1074,6 +1182,8 @@
 
 - id: flexvolume-no-json
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MountVolume.SetUp failed for volume "{volume}" : invalid character {letter} looking for beginning of value'
     - 'MountVolume.MountDevice failed for volume "{volume}" : invalid character {letter} looking for beginning of value'
@@ -1096,6 +1206,8 @@
 
 - id: mount-program-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'MountVolume.{step} failed for volume "{volume}" … executable file not found in $PATH'
     - 'MountVolume.{step} failed for volume "{volume}" … executable file not found'
@@ -1120,6 +1232,8 @@
 
 - id: mount-command-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'mount failed: exit status {code}'
   unless: ['Output:']
   en:
@@ -1137,6 +1251,8 @@
 
 - id: mount-fuse-ended
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount: transport endpoint is not connected'
     - 'stat {path}: transport endpoint is not connected'
@@ -1158,6 +1274,8 @@
 
 - id: mount-in-other-directory
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'stat {root}/volumes/kubernetes.io~csi/{volume}/mount: no such file or directory'
     - 'special device {root}/globalmount does not exist'
@@ -1178,6 +1296,8 @@
 
 - id: fuse-not-allowed
   severity: critical
+  role: cause
+  speakers: [pod, tool]
   patterns:
     - 'fuse: device not found'
     - 'fuse: mount failed: {reason...}'
@@ -1200,14 +1320,16 @@
 
 - id: mount-on-wrong-node
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'MountVolume.NodeAffinity check failed for volume "{volume}"'
   en:
-    title: the volume {volume} cannot be used on the node where the pod is
-    why: Its node affinity names another node or zone. The pod came here past the scheduler, for instance through `nodeName`.
+    title: the node affinity check failed for the volume {volume}
+    why: The usual cause is that the volume's node affinity names another node or zone, and the pod bypassed the scheduler, for instance through `nodeName`.
     fix: Remove `nodeName` from the workload, so that the scheduler chooses a node that reaches the volume.
   zh:
-    title: 卷 {volume} 无法在 Pod 所在的节点上使用
-    why: 其节点亲和性指定了其他节点或可用区，而 Pod 没有经过调度器就到了这里，例如设置了 `nodeName`。
+    title: 卷 {volume} 未通过节点亲和性检查
+    why: 常见原因是卷的节点亲和性指定了其他节点或可用区，而 Pod 绕过了调度器，例如设置了 `nodeName`。
     fix: 从工作负载中去掉 `nodeName`，由调度器选择能访问该卷的节点。
   next:
     - kubectl describe pv {volume}
@@ -1216,6 +1338,8 @@
 
 - id: mount-other-file-system
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to mount the volume as "{wanted}", it already contains {found...}. Mount error:'
     - 'failed to mount the volume as "{wanted}", it already contains {found...}. Mount error: … wrong fs type, bad option, bad superblock on {device}, missing codepage'
@@ -1234,6 +1358,8 @@
 
 - id: mount-needs-check
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "'fsck' found errors on device {device} but could not correct them"
     - '{device}: UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
@@ -1254,6 +1380,8 @@
 
 - id: mount-refused-by-kernel
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'wrong fs type, bad option, bad superblock on {device}, missing codepage or helper program'
     - 'wrong fs type, bad option, bad superblock on {device}'
@@ -1275,6 +1403,8 @@
 
 - id: mount-type-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "mount … unknown filesystem type '{type}'"
   en:
@@ -1294,6 +1424,8 @@
 
 - id: mount-device-busy
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'mount: {path} {device} already mounted or mount point busy'
     - '{device} already mounted or mount point busy'
@@ -1320,6 +1452,8 @@
 
 - id: unmount-busy
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'umount: {path}: target is busy'
     - 'UnmountVolume.TearDown failed … device or resource busy'
@@ -1343,6 +1477,8 @@
 
 - id: unmount-volume-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'UnmountVolume.TearDown failed … volume not mounted'
     - 'UnmountVolume.TearDown failed … code = NotFound'
@@ -1360,6 +1496,8 @@
 
 - id: unmount-data-file-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'failed to open volume data file [{path}]'
     - 'vol_data.json: no such file or directory'
@@ -1380,6 +1518,8 @@
 
 - id: volume-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'AttachVolume.… "{volume}" : {reason...}'
     - 'AttachVolume.… "{volume}" : … desc = {reason...}'
@@ -1407,6 +1547,8 @@
 
 - id: volume-ownership-slow
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Setting volume ownership for {path} is taking longer than expected'
     - 'If the volume has a lot of files then setting volume ownership could be slow'
@@ -1428,6 +1570,8 @@
 
 - id: volume-ownership-refused
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'applyFSGroup failed for vol {volume}: {reason...}'
   en:
@@ -1447,6 +1591,8 @@
 
 - id: resize-waits-for-driver
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'waiting for an external controller to expand this PVC'
     - "didn't find a plugin capable of expanding the volume; waiting for an external controller"
@@ -1465,6 +1611,8 @@
 
 - id: resize-waits-for-mount
   severity: info
+  role: state
+  speakers: any
   patterns:
     - 'Require file system resize of volume on node'
     - 'Waiting for user to (re-)start a pod to finish file system resize of volume on node'
@@ -1483,6 +1631,8 @@
 
 - id: resize-failed
   severity: warning
+  role: wrapper
+  speakers: any
   superseded_by: pvc-resize-failed
   patterns:
     - 'resize volume "{volume}" by resizer "{driver}" failed: {reason...}'
@@ -1491,11 +1641,11 @@
     - 'NodeExpandVolume failed for volume "{volume}": {reason...}'
   en:
     title: '{driver|the storage driver} cannot enlarge {volume}'
-    why: 'The storage system refused the new size: {reason}. The volume keeps working with its old size.'
+    why: 'The resize failed with this error: {reason}. The volume keeps working with its old size.'
     fix: Remove the reason named there. Quota, the largest size of the disk type and missing permissions are the usual ones.
   zh:
     title: '{driver|存储驱动} 无法扩容 {volume}'
-    why: 存储系统拒绝了新的大小：{reason}。该卷仍以原大小正常工作。
+    why: 扩容失败，错误为：{reason}。该卷仍以原大小正常工作。
     fix: 消除其中给出的原因。常见的是配额、磁盘类型的最大容量和权限不足。
   next:
     - kubectl describe pvc{in}
@@ -1504,6 +1654,8 @@
 
 - id: resize-storage-silent
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'resize volume "{volume}" by resizer "{driver}" failed: … context deadline exceeded'
   en:
     title: the storage has not enlarged the volume in time; {driver} tries again
@@ -1520,6 +1672,8 @@
 
 - id: resize-not-allowed
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'only dynamically provisioned pvc can be resized'
   en:
     title: the StorageClass of the claim does not allow volumes to grow
@@ -1538,6 +1692,8 @@
 
 - id: snapshot-no-default-class
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot find default snapshot class'
     - '{count} default snapshot classes were found'
@@ -1556,6 +1712,8 @@
 
 - id: snapshot-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'volumesnapshotclass.snapshot.storage.k8s.io "{class}" not found'
   en:
     title: the VolumeSnapshotClass {class} does not exist
@@ -1572,6 +1730,8 @@
 
 - id: snapshot-not-csi
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'cannot find CSI PersistentVolumeSource for volume {volume}'
   en:
@@ -1589,6 +1749,8 @@
 
 - id: snapshot-content-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'VolumeSnapshotContent is missing'
     - 'VolumeSnapshotContent is not bound to the VolumeSnapshot correctly'
@@ -1609,6 +1771,8 @@
 
 - id: snapshot-failed
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to take snapshot of the volume {disk}: {reason...}'
     - 'Failed to create snapshot content with error {reason...}'
@@ -1629,6 +1793,8 @@
 
 - id: snapshot-not-ready
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'DataSource Type VolumeSnapshot … snapshot {snapshot} is not Ready'
     - 'DataSource Type VolumeSnapshot … snapshot {snapshot} is being deleted'
@@ -1648,6 +1814,8 @@
 
 - id: clone-too-small
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'requested volume size {size} is less than the size {least} for the source snapshot {source}'
     - 'new PVC request must be greater than or equal in size to the specified PVC data source'
@@ -1666,6 +1834,8 @@
 
 - id: volume-delete-by-hand
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'no deletable volume plugin matched'
     - 'host_path deleter only supports /tmp/.+ but received provided {path}'
@@ -1685,6 +1855,8 @@
 
 - id: volume-delete-still-attached
   severity: warning
+  role: state
+  speakers: any
   patterns:
     - 'persistentvolume {volume} is still attached to node {node}'
   en:
@@ -1705,6 +1877,8 @@
 
 - id: secrets-store-class-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to get secretproviderclass {class}'
     - 'secretproviderclasses.secrets-store.csi.x-k8s.io "{class}" not found'
@@ -1723,6 +1897,8 @@
 
 - id: secrets-store-provider-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'failed to mount secrets store objects for pod … error connecting to provider "{provider}": provider not found'
     - 'error connecting to provider "{provider}": provider not found'
@@ -1742,15 +1918,17 @@
 
 - id: secrets-store-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'failed to mount secrets store objects for pod {who}, err: {reason...}'
   en:
-    title: the vault does not hand out the secrets that the pod mounts
-    why: 'It answered: {reason}. Usually the pod''s identity may not read the vault, or a secret of that name does not exist.'
+    title: the Secrets Store driver cannot mount the pod's secrets
+    why: 'The error is: {reason}. The usual cause is that the pod''s identity may not read the vault, or that a secret of that name does not exist.'
     fix: Check the identity and the names in the SecretProviderClass, and the access rules of the vault.
   zh:
-    title: 密钥库没有提供 Pod 要挂载的密钥
-    why: 返回信息：{reason}。通常是 Pod 的身份无权读取密钥库，或其中没有该名称的密钥。
+    title: Secrets Store 驱动无法挂载 Pod 的密钥
+    why: 错误为：{reason}。常见原因是 Pod 的身份无权读取密钥库，或其中没有该名称的密钥。
     fix: 检查 SecretProviderClass 中的身份和名称，以及密钥库的访问规则。
   next:
     - kubectl get secretproviderclass{in}

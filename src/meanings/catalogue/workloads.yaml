@@ -5,6 +5,8 @@
 
 - id: quota-used-up
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: quota-exceeded
   patterns:
     - 'exceeded quota: {quota}, requested: {requested...}, used: {used...}, limited: {limited...}'
@@ -25,6 +27,8 @@
 
 - id: quota-wants-requests
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: quota-requires-limits
   patterns:
     - 'failed quota: {quota}: must specify {missing...}'
@@ -44,6 +48,8 @@
 
 - id: quota-status-unknown
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'status unknown for quota: {quota}, resources: {resources...}'
   en:
     title: 'the quota {quota} is new, and its use has not been counted yet'
@@ -60,6 +66,8 @@
 
 - id: quota-of-priority-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'insufficient quota to match these scopes: {scopes...}'
     - 'insufficient quota to consume: {resources...}'
@@ -78,6 +86,8 @@
 
 - id: limitrange-maximum
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'maximum {resource} usage per {scope} is {allowed}, but limit is {wanted}'
     - 'maximum {resource} usage per {scope} is {allowed}, but request is {wanted}'
@@ -98,6 +108,8 @@
 
 - id: limitrange-minimum
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'minimum {resource} usage per {scope} is {allowed}, but request is {wanted}'
     - 'minimum {resource} usage per {scope} is {allowed}, but limit is {wanted}'
@@ -117,6 +129,8 @@
 
 - id: limitrange-ratio
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - '{resource} max limit to request ratio per {scope} is {allowed}, but provided ratio is {wanted}'
     - '{resource} max limit to request ratio per {scope} is {allowed}, but no'
@@ -137,6 +151,8 @@
 
 - id: serviceaccount-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'error looking up service account {where}/{account}: serviceaccount "{name}" not found'
   en:
     title: 'the service account {account} does not exist in the namespace {where}'
@@ -153,6 +169,8 @@
 
 - id: priorityclass-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'no PriorityClass with name {class} was found'
   en:
     title: 'the PriorityClass {class} does not exist'
@@ -169,6 +187,8 @@
 
 - id: runtimeclass-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pod rejected: RuntimeClass "{class}" not found'
     - 'RuntimeClass "{class}" not found'
@@ -187,6 +207,8 @@
 
 - id: priority-value-copied
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'the integer value of priority ({value}) must not be provided in pod spec'
   en:
     title: 'the manifest sets `priority` by hand, which only the cluster may do'
@@ -203,6 +225,8 @@
 
 - id: old-pod-still-deleted
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'object is being deleted: pods "{pod}" already exists'
     - 'object is being deleted: {kind} "{pod}" already exists'
@@ -223,6 +247,8 @@
 
 - id: podsecurity-restricted
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error creating: … violates PodSecurity "restricted:{version}": {breaches...}'
     - 'failed error: … violates PodSecurity "restricted:{version}": {breaches...}'
@@ -244,6 +270,8 @@
 
 - id: podsecurity-baseline
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Error creating: … violates PodSecurity "baseline:{version}": {reason...}'
     - 'failed error: … violates PodSecurity "baseline:{version}": {reason...}'
@@ -265,6 +293,8 @@
 
 - id: kyverno-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'admission webhook "validate.kyverno.svc-fail" denied the request: … was blocked due to the following policies {policy}: {reason...}'
     - 'was blocked due to the following policies {policy}: {reason...}'
@@ -285,6 +315,8 @@
 
 - id: kyverno-rule-broken
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'validation error: {reason...} rule {rule_name} failed at path'
     - 'validation failure: validation error: {reason...}'
@@ -303,18 +335,20 @@
 
 - id: kyverno-reports
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'policy {policy}/{rule} fail: {reason...}'
     - "policy '{policy}' (Validation) rule '{rule}' failed. {reason...}"
   event_reasons: [PolicyViolation]
   en:
-    title: 'the object breaks the Kyverno policy {policy}, which only reports'
-    why: 'It says: {reason}.'
-    fix: Nothing urgent. Correct the workload before the policy is enforced.
+    title: the object violates the Kyverno policy {policy}
+    why: 'Kyverno reports: {reason}. Background scans record this event for policies in both Audit and Enforce mode.'
+    fix: Correct the workload, and check the policy's failure action. With Audit, Kyverno only reports. With Enforce, it can refuse the next pod or update.
   zh:
-    title: '该对象违反了 Kyverno 策略 {policy}，目前仅作报告'
-    why: 内容：{reason}。
-    fix: 无需立即处理。请在策略强制执行之前修正工作负载。
+    title: 该对象违反了 Kyverno 策略 {policy}
+    why: Kyverno 报告：{reason}。无论策略处于 Audit 还是 Enforce 模式，后台扫描都会记录该事件。
+    fix: 修正工作负载，并检查策略的失败动作：Audit 只作报告；Enforce 可能拒绝下一个 Pod 或下一次更新。
   next:
     - run: kubectl get policyreports{all}
       en: what else breaks a policy
@@ -324,6 +358,8 @@
 
 - id: gatekeeper-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'admission webhook "validation.gatekeeper.sh" denied the request: [denied by {constraint}] {reason...}'
     - 'admission webhook "validation.gatekeeper.sh" denied the request: [{constraint}] {reason...}'
@@ -344,15 +380,17 @@
 
 - id: gatekeeper-audit
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'Resource Namespace: {place}, Constraint: {constraint}, Message: {reason...}'
   en:
-    title: 'it breaks the Gatekeeper constraint {constraint}, but goes on running'
-    why: 'An audit found it: {reason}. It was created before the constraint, or the constraint only reports.'
-    fix: Change the manifest as the rule asks. Where the constraint denies, the object is refused when it is created the next time.
+    title: the object violates the Gatekeeper constraint {constraint}
+    why: 'Gatekeeper reports: {reason}. If the event is FailedAdmission ("denied request"), the object was refused. After an audit, a warning or a dry run, the object keeps running.'
+    fix: Change the manifest to meet the constraint, then apply it again. A constraint with enforcementAction deny refuses the object until then.
   zh:
-    title: '它违反了 Gatekeeper 约束 {constraint}，但仍在运行'
-    why: 审计发现：{reason}。该对象创建于约束之前，或约束只报告而不拒绝。
-    fix: 按规则的要求修改清单。如果约束会拒绝，该对象下次创建时将被拒绝。
+    title: 该对象违反了 Gatekeeper 约束 {constraint}
+    why: Gatekeeper 报告：{reason}。如果事件是 FailedAdmission（“denied request”），该对象已被拒绝；如果来自审计、警告或试运行，该对象仍在运行。
+    fix: 修改清单使其符合约束，然后重新应用。在此之前，enforcementAction 为 deny 的约束会拒绝该对象。
   next:
     - run: kubectl get constraint
       en: which constraints there are, and how many violations
@@ -362,6 +400,8 @@
 
 - id: gatekeeper-kind-missing
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'no matches for kind "{kind}" in version "constraints.gatekeeper.sh/'
   en:
     title: Gatekeeper has not made the constraint kind {kind}
@@ -379,6 +419,8 @@
 
 - id: rego-code-wrong
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'rego_parse_error: {reason...}'
     - 'rego_type_error: {reason...}'
@@ -397,6 +439,8 @@
 
 - id: podsecuritypolicy-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'PodSecurityPolicy: unable to admit pod: {reason...}'
     - 'unable to validate against any pod security policy: {reason...}'
@@ -415,6 +459,8 @@
 
 - id: gke-autopilot-refuses
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'GKE Warden rejected the request because it violates one or more constraints'
     - 'GKE Policy Controller rejected the request because it violates one or more policies'
@@ -433,6 +479,8 @@
 
 - id: namespace-selector-conflict
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'pod node label selector conflicts with its namespace node label selector'
     - 'pod node label selector labels conflict with its namespace whitelist'
@@ -451,6 +499,8 @@
 
 - id: external-ips-denied
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Use of external IPs is denied by admission control'
   en:
     title: 'the cluster does not allow externalIPs in Services'
@@ -467,6 +517,8 @@
 
 - id: workload-pods-refused
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: [rs-failedcreate, quota-exceeded, quota-requires-limits, limitrange-violation, webhook-backend-down, webhook-ca-mismatch, webhook-timeout-slow, webhook-blocks-own-recovery]
   patterns:
     - 'Error creating: {reason...}'
@@ -474,12 +526,12 @@
   event_reasons: [FailedCreate, ReplicaFailure]
   unless: [calling webhook]
   en:
-    title: 'the workload gets no pods: the API server refuses them'
-    why: 'Its controller tries to create a pod, and the answer is: {reason}.'
+    title: the controller cannot create the workload's pods
+    why: 'The usual cause is that the API server refuses the pod. The error is: {reason}.'
     fix: Correct what the message names in the pod template. The controller tries again by itself, after some minutes at the latest.
   zh:
-    title: '工作负载无法创建 Pod：被 API 服务器拒绝'
-    why: '控制器尝试创建 Pod，但得到的回答是：{reason}。'
+    title: 控制器无法为工作负载创建 Pod
+    why: 常见原因是 API 服务器拒绝了该 Pod。错误为：{reason}。
     fix: 在 Pod 模板中修正消息提到的问题。控制器会自动重试，最迟几分钟之后。
   next:
     - kubectl get events{all} --field-selector reason=FailedCreate
@@ -488,6 +540,8 @@
 
 - id: api-server-asks-to-retry
   severity: warning
+  role: generic
+  speakers: any
   patterns: 'The {verb} operation against {what} could not be completed at this time, please try again'
   en:
     title: the API server could not finish a request in time
@@ -506,6 +560,8 @@
 
 - id: workload-pods-time-out
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [webhook-backend-down, webhook-timeout-slow, webhook-blocks-own-recovery]
   patterns:
     - 'Error creating: Timeout: request did not complete within requested timeout'
@@ -528,6 +584,8 @@
 
 - id: rollout-timed-out
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: deploy-rollout-stuck
   patterns:
     - 'ReplicaSet "{replicaset}" has timed out progressing'
@@ -550,6 +608,8 @@
 
 - id: deployment-below-minimum
   severity: warning
+  role: state
+  speakers: any
   superseded_by: [workload-unavailable, deploy-rollout-stuck]
   patterns: 'Deployment does not have minimum availability'
   en:
@@ -568,6 +628,8 @@
 
 - id: selector-takes-all
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'This deployment is selecting all pods. A non-empty selector is required'
     - 'This daemon set is selecting all pods. A non-empty selector is required'
@@ -586,14 +648,16 @@
 
 - id: replicaset-not-created
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'Failed to create new replica set "{replicaset}": {reason...}'
   en:
-    title: 'the new version cannot begin: its ReplicaSet is refused'
-    why: 'The API server answers: {reason}.'
+    title: the Deployment cannot create its new ReplicaSet
+    why: 'The rollout cannot begin, usually because the API server refused the ReplicaSet. The error is: {reason}.'
     fix: Correct what the message names. Often a quota for replicasets is used up, or a webhook does not answer.
   zh:
-    title: '新版本无法开始发布：ReplicaSet 被拒绝'
-    why: 'API 服务器的回答：{reason}。'
+    title: Deployment 无法创建新的 ReplicaSet
+    why: 发布无法开始，通常是因为 API 服务器拒绝了该 ReplicaSet。错误为：{reason}。
     fix: 修正消息中提到的问题。多半是 ReplicaSet 数量的配额已用尽，或某个 Webhook 没有响应。
   next:
     - kubectl describe deployments{all}
@@ -602,6 +666,8 @@
 
 - id: rollback-without-effect
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'The rollback revision contains the same template as current deployment "{deployment}"'
     - 'Unable to find last revision'
@@ -625,6 +691,8 @@
 
 - id: statefulset-claim-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'create Claim {claim} for Pod {pod} in StatefulSet {set} failed error: {reason...}'
     - 'create Claim {claim} Pod {pod} in StatefulSet {set} failed error: {reason...}'
@@ -644,6 +712,8 @@
 
 - id: statefulset-recreates-pod
   severity: warning
+  role: outcome
+  speakers: any
   patterns:
     - 'StatefulSet {set} is recreating failed Pod {pod}'
     - 'StatefulSet {set} is recreating terminated Pod {pod}'
@@ -662,6 +732,8 @@
 
 - id: daemon-pod-replaced
   severity: warning
+  role: outcome
+  speakers: any
   patterns: 'Found failed daemon pod {pod} on node {node}, will try to kill it'
   en:
     title: 'the pod {pod} failed on {node} and is replaced'
@@ -680,6 +752,8 @@
 
 - id: job-gave-up
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: job-failed
   patterns:
     - 'Job has reached the specified backoff limit'
@@ -702,6 +776,8 @@
 
 - id: job-deadline
   severity: critical
+  role: outcome
+  speakers: any
   superseded_by: job-failed
   patterns: 'Job was active longer than specified deadline'
   en:
@@ -719,6 +795,8 @@
 
 - id: job-ended-by-exit-code
   severity: critical
+  role: outcome
+  speakers: any
   patterns: 'Container {container} for pod {pod} failed with exit code {code} matching {action} rule at index {index}'
   en:
     title: 'container {container} ended with exit code {code}, and the Job does not retry that'
@@ -735,6 +813,8 @@
 
 - id: job-ended-by-condition
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'Pod {pod} has condition {condition} matching {action} rule at index {index}'
   en:
     title: 'a pod of the Job was disrupted ({condition}), and the Job does not retry that'
@@ -751,6 +831,8 @@
 
 - id: job-indexes-failed
   severity: critical
+  role: outcome
+  speakers: any
   patterns:
     - 'Job has failed indexes'
     - 'Job has exceeded the specified maximal number of failed indexes'
@@ -769,6 +851,8 @@
 
 - id: job-too-many-succeeded
   severity: info
+  role: cause
+  speakers: any
   patterns: 'Too many succeeded pods running after completion count reached'
   en:
     title: 'more pods of the Job succeeded than were needed'
@@ -785,6 +869,8 @@
 
 - id: cron-too-many-missed
   severity: warning
+  role: state
+  speakers: any
   superseded_by: cron-missed
   patterns:
     - 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
@@ -806,6 +892,8 @@
 
 - id: cron-missed-run
   severity: warning
+  role: outcome
+  speakers: any
   superseded_by: cron-missed
   patterns: 'Missed scheduled time to start a job: {time...}'
   en:
@@ -823,6 +911,8 @@
 
 - id: cron-still-running
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Not starting job because prior execution is running and concurrency policy is Forbid'
     - 'Not starting job because prior execution is still running and concurrency policy is Forbid'
@@ -841,6 +931,8 @@
 
 - id: cron-job-refused
   severity: critical
+  role: wrapper
+  speakers: any
   patterns: 'Error creating job: {reason...}'
   en:
     title: 'the CronJob could not create its Job'
@@ -857,6 +949,8 @@
 
 - id: cron-foreign-job
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'Saw a job that the controller did not create or forgot: {job}'
     - 'Active job went missing: {job}'
@@ -875,6 +969,8 @@
 
 - id: job-suspended
   severity: info
+  role: state
+  speakers: any
   patterns: 'Job suspended'
   event_reasons: [Suspended, JobSuspended]
   en:
@@ -892,17 +988,19 @@
 
 - id: cron-schedule-invalid
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'unparseable schedule: "{schedule...}" : {reason...}'
     - 'unparseable schedule for cronjob: {schedule...}'
     - 'invalid schedule: {schedule...} : {reason...}'
   en:
-    title: 'the CronJob never runs: its schedule "{schedule}" cannot be read'
-    why: 'It needs five fields: minute, hour, day of month, month, day of week.'
+    title: 'the CronJob never runs: its schedule "{schedule}" is invalid'
+    why: A schedule needs five valid fields (minute, hour, day of month, month, day of week) and a date that exists. For example, 31 February never occurs.
     fix: Correct the schedule, for instance `0 3 * * *` for every night at three.
   zh:
-    title: 'CronJob 不会运行：无法解析计划“{schedule}”'
-    why: 表达式需要五个字段：分、时、日、月、星期。
+    title: CronJob 不会运行：计划“{schedule}”无效
+    why: 表达式需要五个有效的字段（分、时、日、月、星期），且日期必须存在，例如 2 月 31 日永远不会到来。
     fix: 修正调度表达式，例如每天凌晨三点为 `0 3 * * *`。
   next:
     - kubectl describe cronjobs{all}
@@ -911,6 +1009,8 @@
 
 - id: cron-timezone-unknown
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'invalid timeZone: "{zone}": {reason...}'
   en:
     title: 'the CronJob never runs: there is no time zone {zone}'
@@ -927,6 +1027,8 @@
 
 - id: cron-timezone-in-schedule
   severity: info
+  role: cause
+  speakers: any
   patterns: 'CRON_TZ or TZ used in schedule "{schedule...}" is not officially supported'
   en:
     title: 'the schedule contains a time zone in an unsupported form'
@@ -945,6 +1047,8 @@
 
 - id: hpa-metrics-api-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to get metrics for resource {resource}: unable to fetch metrics from resource metrics API: the server could not find the requested resource'
@@ -966,17 +1070,19 @@
 
 - id: hpa-metrics-api-down
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to fetch metrics from resource metrics API: the server is currently unable to handle the request'
     - 'unable to fetch metrics from resource metrics API: {reason...}'
   en:
-    title: 'the autoscaler has no figures: metrics-server does not answer'
-    why: metrics-server is installed, but its pod is not ready or the API server does not reach it.
+    title: the autoscaler cannot fetch metrics from metrics-server
+    why: 'The usual cause is that metrics-server does not answer: it is installed, but its pod is not ready or the API server cannot reach it.'
     fix: Look at the pod of metrics-server in kube-system and at its log.
   zh:
-    title: 'HPA 没有数据：metrics-server 没有响应'
-    why: metrics-server 已安装，但其 Pod 未就绪，或 API 服务器无法访问它。
+    title: HPA 无法从 metrics-server 获取指标
+    why: 常见原因是 metrics-server 没有响应：它已安装，但其 Pod 未就绪，或 API 服务器无法访问它。
     fix: 检查 kube-system 中 metrics-server 的 Pod 及其日志。
   next:
     - run: kubectl get apiservices v1beta1.metrics.k8s.io
@@ -988,6 +1094,8 @@
 
 - id: hpa-no-figures-yet
   severity: warning
+  role: state
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'no metrics returned from resource metrics API'
@@ -1011,6 +1119,8 @@
 
 - id: hpa-request-missing
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'missing request for {resource} in container {container} of Pod {pod}'
@@ -1034,6 +1144,8 @@
 
 - id: hpa-custom-metric-missing
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to fetch metrics from custom metrics API: {reason...}'
@@ -1059,6 +1171,8 @@
 
 - id: hpa-external-metric-missing
   severity: critical
+  role: wrapper
+  speakers: any
   superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to get external metric {metric}/&LabelSelector… {reason...}'
@@ -1082,17 +1196,19 @@
 
 - id: hpa-target-missing
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - "the HPA controller was unable to get the target's current scale: {kind} \"{target}\" not found"
     - "the HPA controller was unable to get the target's current scale: {reason...}"
     - '{kind}/scale.apps "{target}" not found'
   en:
-    title: 'the autoscaler does not find the workload {target|that it is to scale}'
-    why: scaleTargetRef names an object that is not in this namespace, or in an apiVersion that the cluster no longer has.
+    title: the autoscaler cannot read the scale of {target|its target workload}
+    why: 'The usual cause is that the workload is not found: scaleTargetRef names an object that does not exist in this namespace, or an apiVersion that the cluster no longer serves.'
     fix: Correct kind, name and apiVersion in scaleTargetRef. For a Deployment that is apps/v1.
   zh:
-    title: 'HPA 找不到 {target|要伸缩的工作负载}'
-    why: scaleTargetRef 引用的对象不在该命名空间中，或使用了集群已不支持的 apiVersion。
+    title: HPA 无法读取 {target|目标工作负载} 的副本数
+    why: 常见原因是找不到该工作负载：scaleTargetRef 引用的对象不在该命名空间中，或使用了集群已不支持的 apiVersion。
     fix: 修正 scaleTargetRef 中的 kind、name 和 apiVersion。Deployment 应为 apps/v1。
   next:
     - kubectl get deployments{all}
@@ -1102,6 +1218,8 @@
 
 - id: hpa-several
   severity: critical
+  role: cause
+  speakers: any
   patterns: 'pods by selector {selector} are controlled by multiple HPAs: [{autoscalers...}]'
   en:
     title: 'two autoscalers want to scale the same pods, so neither acts'
@@ -1118,6 +1236,8 @@
 
 - id: hpa-selector-missing
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "the HPA target's scale is missing a selector"
     - 'couldn''t convert selector into a corresponding internal selector object'
@@ -1136,6 +1256,8 @@
 
 - id: hpa-target-at-zero
   severity: info
+  role: state
+  speakers: any
   patterns: 'scaling is disabled since the replica count of the target is zero'
   en:
     title: 'the autoscaler rests, because its workload is scaled to zero'
@@ -1152,6 +1274,8 @@
 
 - id: hpa-wants-more
   severity: warning
+  role: state
+  speakers: any
   superseded_by: hpa-at-max
   patterns: 'the desired replica count is more than the maximum replica count'
   en:
@@ -1169,6 +1293,8 @@
 
 - id: hpa-works
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'the desired replica count is less than the minimum replica count'
     - 'the desired count is within the acceptable range'
@@ -1188,6 +1314,8 @@
 
 - id: vpa-no-pods
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'No pods match this VPA object'
   en:
     title: 'the vertical autoscaler finds no pods, so it recommends nothing'
@@ -1204,6 +1332,8 @@
 
 - id: vpa-target-unusable
   severity: critical
+  role: wrapper
+  speakers: any
   patterns:
     - 'Cannot read targetRef. Reason: {reason...}'
     - 'The targetRef controller has a parent but it should point to a topmost well-known or scalable controller'
@@ -1222,15 +1352,17 @@
 
 - id: vpa-no-admission
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Admission Controller status … Skipping'
   en:
-    title: 'the vertical autoscaler changes no pod: its admission controller does not run'
-    why: Without it a new pod would not get the recommended values.
+    title: the VPA updater cannot check its admission controller and skips evictions
+    why: The usual cause is that the admission controller is not running. Without it, a new pod would not get the recommended values.
     fix: Look at the pod and log of vpa-admission-controller. It often lacks the Secret vpa-tls-certs.
   zh:
-    title: VPA 不会调整任何 Pod：其准入控制器没有运行
-    why: 没有它，新的 Pod 不会使用建议值。
+    title: VPA updater 无法确认其准入控制器的状态，跳过了驱逐
+    why: 常见原因是准入控制器没有运行。没有它，新的 Pod 不会使用建议值。
     fix: 查看 vpa-admission-controller 的 Pod 和日志，它常因缺少 Secret vpa-tls-certs 而无法启动。
   next:
     - kubectl get pods,leases -A
@@ -1239,6 +1371,8 @@
 
 - id: vpa-not-for-pod
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns: 'No matching VPA found for pod'
   en:
@@ -1256,6 +1390,8 @@
 
 - id: vpa-too-few-replicas
   severity: info
+  role: cause
+  speakers: any
   matches_info: true
   patterns:
     - 'Too few replicas … livePods= … requiredPods='
@@ -1273,6 +1409,8 @@
 
 - id: vpa-evicts
   severity: info
+  role: cause
+  speakers: any
   patterns: 'Pod was evicted by VPA Updater to apply resource recommendation'
   en:
     title: 'the vertical autoscaler replaced the pod to give it other resources'
@@ -1291,6 +1429,8 @@
 
 - id: pdb-without-pods
   severity: info
+  role: cause
+  speakers: any
   patterns: 'No matching pods found'
   event_reasons: [NoPods]
   en:
@@ -1310,6 +1450,8 @@
 
 - id: pdb-unmanaged-pods
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'Pods selected by this PodDisruptionBudget (selector: {selector...}) were found to be unmanaged'
     - 'Failed to calculate the number of expected pods: {reason...}'
@@ -1330,6 +1472,8 @@
 
 - id: pdb-needs-its-pods
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: pdb-blocks-drain
   patterns:
     - 'The disruption budget {budget} needs {needed} healthy pods and has {healthy} currently'
@@ -1349,6 +1493,8 @@
 
 - id: pdb-several
   severity: warning
+  role: cause
+  speakers: any
   patterns:
     - 'matches multiple PodDisruptionBudgets. Chose "{budget}" arbitrarily'
   en:
@@ -1368,6 +1514,8 @@
 
 - id: namespace-has-finalizers
   severity: warning
+  role: cause
+  speakers: any
   superseded_by: namespace-terminating-stuck
   patterns: 'Some content in the namespace has finalizers remaining: {finalizers...}'
   en:
@@ -1385,6 +1533,8 @@
 
 - id: namespace-has-content
   severity: info
+  role: state
+  speakers: any
   superseded_by: namespace-terminating-stuck
   patterns: 'Some resources are remaining: {resources...}'
   en:
@@ -1402,6 +1552,8 @@
 
 - id: namespace-discovery-failed
   severity: critical
+  role: cause
+  speakers: any
   superseded_by: [namespace-terminating-stuck, apiservice-unavailable]
   patterns:
     - 'Discovery failed for some groups, {count} failing: unable to retrieve the complete list of server APIs: {group}: {reason...}'
@@ -1421,6 +1573,8 @@
 
 - id: owner-in-other-namespace
   severity: warning
+  role: cause
+  speakers: any
   patterns: 'ownerRef [{owner...}] does not exist in namespace "{where}"'
   en:
     title: 'the object names an owner that is not in its namespace, so it will be deleted'
@@ -1439,6 +1593,8 @@
 
 - id: owner-finalizer-right
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - "cannot set blockOwnerDeletion if an ownerReference refers to a resource you can't set finalizers on"
   en:
@@ -1456,6 +1612,8 @@
 
 - id: owner-kind-unknown
   severity: warning
+  role: cause
+  speakers: any
   programs: [kube-controller-manager, garbage]
   patterns: 'If {kind} is an invalid resource, then you should manually remove ownerReferences that refer'
   en:
@@ -1475,6 +1633,8 @@
 
 - id: node-lost-pod-deleted
   severity: info
+  role: outcome
+  speakers: any
   patterns:
     - 'Marking for deletion Pod {pod}'
     - 'Taint manager: deleting due to NoExecute taint'
@@ -1493,6 +1653,8 @@
 
 - id: node-back-pod-kept
   severity: harmless
+  role: noise
+  speakers: any
   patterns: 'Cancelling deletion of Pod {pod}'
   en:
     title: 'harmless: the node came back in time, and the pod stays'
@@ -1507,6 +1669,8 @@
 
 - id: pod-of-lost-node
   severity: info
+  role: cause
+  speakers: any
   patterns: 'PodGC: node no longer exists'
   en:
     title: 'the pod was removed, because its node no longer exists'
@@ -1525,6 +1689,8 @@
 
 - id: endpoints-conflict
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'EndpointSlice informer cache is out of date'
   en:
@@ -1540,6 +1706,8 @@
 
 - id: endpoints-not-updated
   severity: warning
+  role: wrapper
+  speakers: any
   patterns:
     - 'Error updating Endpoint Slices for Service {service}: {reason...}'
     - 'Failed to create endpoint for service {service}: {reason...}'
@@ -1559,6 +1727,8 @@
 
 - id: topology-hints-off
   severity: harmless
+  role: noise
+  speakers: any
   patterns:
     - 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
     - 'Unable to allocate minimum required endpoints to each zone without exceeding overload threshold'
@@ -1579,6 +1749,8 @@
 
 - id: service-range-full
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'Service CIDR {range} is full; you must widen the CIDR in order to create new services'
     - 'the service CIDR {range} is full'
@@ -1597,6 +1769,8 @@
 
 - id: service-ip-twice
   severity: critical
+  role: cause
+  speakers: any
   patterns:
     - 'was assigned to multiple services; please recreate service'
     - 'is not within the service CIDR {range}; please recreate service'
@@ -1618,6 +1792,8 @@
 
 - id: endpoints-over-capacity
   severity: info
+  role: cause
+  speakers: any
   patterns:
     - 'can be mirrored to EndpointSlices per Endpoints subset'
     - 'Endpoints over capacity'
