@@ -1,3 +1,4 @@
 //! Released items that the product no longer uses. Each is re-exported at its released path, and nothing else calls it.
 
 pub(crate) mod catalogue;
+pub(crate) mod statements;

@@ -4,11 +4,13 @@
 //! languages. Nothing here knows where a sentence stood: an event, a log, a chat.
 
 pub mod catalogue;
+pub(crate) mod chain;
 pub mod complaint;
 pub mod entry;
 mod finder;
 pub mod level;
-mod schema;
+pub(crate) mod schema;
+pub(crate) mod target;
 mod wording;
 
 use std::sync::OnceLock;
@@ -65,8 +67,12 @@ pub fn find(text: &str, circumstances: Circumstances<'_>) -> Option<Meaning> {
 
 /// What a sentence means, and what rules call it.
 pub fn look_up(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
+    finder().find(text, circumstances)
+}
+
+fn finder() -> &'static Finder {
     static FINDER: OnceLock<Finder> = OnceLock::new();
-    FINDER.get_or_init(|| Finder::new(catalogue::entries())).find(text, circumstances)
+    FINDER.get_or_init(|| Finder::new(catalogue::entries()))
 }
 
 /// The slots of a wording, by name.

@@ -132,7 +132,9 @@ impl Session {
         let (builder, sources) = self.read();
         // By number: those before the first are of no text here.
         let digests: Vec<u64> = (0..self.first).map(|_| 0).chain(self.sources.iter().map(|it| it.digest)).collect();
-        let mut clusters = builder.clusters(&digests).into_iter().map(|cluster| {
+        let unread_lines = unread_lines(&sources);
+        let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
+            cluster.provenance.unread_lines = unread_lines;
             let diagnosis = diagnose::diagnose(&cluster, &self.dismissals);
             (cluster, diagnosis)
         });
@@ -265,6 +267,12 @@ impl Session {
         };
         (source.name.clone(), span.line, text)
     }
+}
+
+/// Number of lines inside objects and tables that could not be read.
+fn unread_lines(sources: &[SourceReport]) -> usize {
+    let blocks = sources.iter().flat_map(|source| &source.blocks).filter(|block| matches!(&*block.format, "describe" | "objects" | "table"));
+    blocks.flat_map(|block| &block.issues).filter(|issue| !issue.is_read()).count()
 }
 
 /// The text around a span in a line that is too long to be shown.

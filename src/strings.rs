@@ -28,6 +28,12 @@ pub fn contains_word(text: &str, word: &str) -> bool {
     text.windows(word.len()).any(|it| it.first().is_some_and(|byte| byte.eq_ignore_ascii_case(first)) && it.eq_ignore_ascii_case(word))
 }
 
+/// Whether two messages differ only in their numbers.
+pub(crate) fn same_but_for_digits(one: &str, other: &str) -> bool {
+    let is_text = |byte: &u8| !byte.is_ascii_digit();
+    one.bytes().filter(is_text).eq(other.bytes().filter(is_text))
+}
+
 /// `text`, cut to `chars` characters including the ellipsis.
 pub fn truncate(text: &str, chars: usize) -> String {
     if text.chars().count() <= chars {

@@ -1,5 +1,9 @@
 //! Instants and durations as kubectl prints them. A leaf: no clock is read anywhere.
 
+mod clock;
+
+pub use clock::Clock;
+
 use crate::wire;
 
 /// Seconds since 1970-01-01T00:00:00Z.

@@ -22,10 +22,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("ingest", &["link_codec", "redact"]),
     // Released paths re-export what has moved to `compat`.
     ("meanings", &["compat"]),
-    ("compat", &["meanings"]),
+    ("compat", &["meanings", "model", "diagnose"]),
     ("parse", &["ingest", "meanings"]),
     ("model", &["parse", "redact", "meanings"]),
-    ("diagnose", &["model", "meanings"]),
+    ("diagnose", &["model", "meanings", "compat"]),
     ("report", &["parse", "model", "diagnose"]),
     ("explain", &["meanings", "model", "diagnose", "report"]),
     ("fault", &["model", "diagnose", "report", "explain"]),

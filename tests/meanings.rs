@@ -13,7 +13,7 @@ use crate::support::catalogue::{FOLDER, areas, definitions, parse};
 const OF_OBJECT: &[&str] = &["object", "pod", "in", "all", "name", "namespace", "node"];
 
 /// Entries for what no wording knows: the code names them.
-const WITHOUT_WORDING: &[&str] = &["own-state", "program-gives-up"];
+const WITHOUT_WORDING: &[&str] = &["own-state", "program-gives-up", "log-keeps-repeating"];
 
 /// Fails with every breach at once, a line each.
 fn none(breaches: Vec<String>) {
@@ -35,6 +35,11 @@ fn every_entry_has_a_pattern_and_a_sample() {
     // The samples of entries that only rules read are in `tests/logs/signatures.txt`.
     let bare = definitions().filter(|it| it.patterns.is_empty() || it.samples.is_empty() && !it.id.is_empty());
     none(bare.map(|it| it.id).filter(|id| !WITHOUT_WORDING.contains(&id.as_str())).collect());
+}
+
+#[test]
+fn every_entry_declares_its_role_and_speakers() {
+    none(definitions().filter(|it| !it.id.is_empty() && (it.role.is_none() || it.speakers.is_none())).map(|it| it.id).collect());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! What is told first: six lines for the incident channel, whom an incident hits, and what is called a cause.
 
-use porthole::diagnose::glance::{impact, is_cause, next_steps};
+use porthole::diagnose::glance::{impact, next_steps};
 use porthole::i18n::Lang;
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
@@ -67,7 +67,7 @@ fn a_state_is_no_cause_and_an_answered_command_is_not_next() {
     desk.add("paste", Box::new(CRASHING.as_bytes().to_vec()));
     let (brief, _) = desk.analyze(AnalysisOptions::default());
     let incident = &brief.diagnosis.incidents[0];
-    assert!(!is_cause(&brief.diagnosis.findings[incident.root]));
+    assert!(!brief.diagnosis.causes.contains(&incident.root));
     assert_eq!(impact(&brief.diagnosis, incident)[0].en, "Pod shop/cart-5d8f7c6b9-2x4kz");
     let first = next_steps(&brief.diagnosis, incident, &|_| false)[0].command.clone();
     let then = next_steps(&brief.diagnosis, incident, &|command| command == first);

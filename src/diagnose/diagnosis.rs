@@ -1,7 +1,7 @@
 //! The result of all rules for one cluster.
 
 use crate::diagnose::dismissal::Dismissed;
-use crate::diagnose::finding::{Finding, Severity, Step};
+use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::unexplained::Unexplained;
 use crate::i18n::Phrase;
@@ -29,9 +29,46 @@ pub struct Diagnosis {
     pub unexplained: Vec<Unexplained>,
     /// Whether the author reports a problem that the text does not show.
     pub troubled: bool,
+    /// The findings that say why something is wrong, and not only what: indices.
+    pub causes: Vec<usize>,
+    /// Errors in the text that are over, the most frequent first.
+    pub history: Vec<Resolved>,
+    /// Why the first incident comes first, and why other candidates were merged or set aside.
+    pub reasoning: Vec<Phrase>,
+    /// Why the absence of findings proves nothing, if so.
+    pub limit: Option<Limit>,
 }
 
-wire! { struct Diagnosis { findings, incidents, posture, dismissed, rules_run, looked_at, not_judged, unexplained, troubled } }
+/// A message in the text that is no present fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Resolved {
+    /// What it is about; the cluster if unknown.
+    pub subject: ObjectRef,
+    /// How often it was reported.
+    pub count: u64,
+    /// The line, with the reason why it is over.
+    pub evidence: Evidence,
+}
+
+wire! { struct Resolved { subject, count, evidence } }
+
+/// Why a text without findings is not known to be healthy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Limit {
+    /// It shows no live state that a check applies to.
+    NoState,
+    /// Lines of its objects could not be read.
+    PartlyRead,
+}
+
+wire! { enum Limit { NoState, PartlyRead } }
+
+wire! {
+    struct Diagnosis {
+        findings, incidents, posture, dismissed, rules_run, looked_at, not_judged, unexplained, troubled, causes, history, reasoning, limit
+    }
+}
 
 /// Something that the text does not cover.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! Findings that the user has set aside, so that a known oddity does not hide the next fault.
 
 use crate::diagnose::finding::Finding;
+use crate::meanings::catalogue::entry;
 use crate::model::object_ref::ObjectRef;
 use crate::wire;
 
@@ -20,7 +21,8 @@ wire! { struct Dismissal { rule, subject, reason } }
 impl Dismissal {
     /// Whether it is about that finding.
     pub fn covers(&self, finding: &Finding) -> bool {
-        self.rule == finding.rule && self.subject.as_ref().is_none_or(|it| *it == finding.subject)
+        let is_alias = || entry(&finding.rule).is_some_and(|it| it.aliases().contains(&self.rule));
+        (self.rule == finding.rule || is_alias()) && self.subject.as_ref().is_none_or(|it| *it == finding.subject)
     }
 }
 

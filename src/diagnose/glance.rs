@@ -1,8 +1,10 @@
-//! What is told of an incident before anything else: who is hit, since when, what to run next, and whether its cause is known.
+//! What is told of an incident before anything else: who is hit, since when, and what to run next.
 
-use crate::diagnose::catalogue_links;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::statements::is_cause;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Confidence, Finding, Severity, Step};
+use crate::diagnose::finding::{Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -12,36 +14,10 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::time::{Stamp, age};
 
-/// Rules that tell what is seen, besides those of [`catalogue_links`]: something else is the cause.
-const SEEN: &[&str] = &[
-    "apiserver-crashloop",
-    "apiserver-down",
-    "apiserver-unavailable",
-    "cni-agent-crashloop-blast",
-    "deleted-still-there",
-    "etcd-crashloop",
-    "etcd-endpoint-unhealthy",
-    "kcm-crashloop",
-    "leader-election-churn",
-    "pod-terminating-stuck",
-    "pods-fail-on-one-node",
-    "pods-hang-together",
-    "restarts-synchronised",
-    "sandbox-again-and-again",
-    "scheduler-crashloop",
-];
-
 /// Objects that are named one by one.
 const NAMED: usize = 2;
 /// Objects of an incident whose past is looked at.
 const LOOKED_AT: usize = 8;
-
-/// Whether a finding tells why, not only what became of something.
-pub fn is_cause(finding: &Finding) -> bool {
-    // What people call by its name is a state: `my pod is in ImagePullBackOff`.
-    let seen = finding.rule.starts_with("named-") || SEEN.contains(&finding.rule.as_str());
-    finding.confidence > Confidence::Possible && !catalogue_links::is_state(finding) && !seen
-}
 
 /// Who is hit: what was counted, else what the incident is about; nothing where the text does not tell.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {

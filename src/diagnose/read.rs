@@ -1,3 +1,154 @@
-//! The first stage: what each message means.
+//! The first stage: every message in the text gets its speaker, its meaning and its standing, once.
 
 pub(crate) mod innermost_error;
+pub(crate) mod speaker;
+pub(crate) mod standing;
+
+use crate::diagnose::finding::Finding;
+use crate::diagnose::read::standing::{Standing, Timeline};
+use crate::kind::Kind;
+use crate::meanings::chain::{self, Chain};
+use crate::meanings::level::Level;
+use crate::meanings::schema::Speaker;
+use crate::meanings::Circumstances;
+use crate::model::cluster::Cluster;
+use crate::model::event::Event;
+use crate::model::log_fact::LogFact;
+use crate::model::object_ref::ObjectRef;
+use crate::model::provenance::Origin;
+use crate::model::statement::{Carrier, Statement, statements};
+use crate::span::Span;
+
+/// Cells of one table row are at most this many bytes apart.
+const ROW_BYTES: u32 = 400;
+
+/// A statement of a program, with everything that the later stages need to know about it.
+pub(crate) struct Message<'a> {
+    pub statement: Statement<'a>,
+    pub record: Record<'a>,
+    pub origin: Option<&'a Origin>,
+    /// `None` if the text does not show who wrote it.
+    pub speaker: Option<Speaker>,
+    /// `None` if no entry of the catalogue matches.
+    pub chain: Option<Chain>,
+    pub standing: Standing,
+}
+
+/// The part of the model that a statement was made from.
+#[derive(Clone, Copy)]
+pub(crate) enum Record<'a> {
+    Event(&'a Event),
+    Log(&'a LogFact),
+    Other,
+}
+
+/// All messages of a cluster.
+pub(crate) struct Messages<'a> {
+    pub cluster: &'a Cluster,
+    /// Sorted by their place in the text.
+    pub all: Vec<Message<'a>>,
+}
+
+impl<'a> Messages<'a> {
+    pub(crate) fn read(cluster: &'a Cluster) -> Self {
+        let timeline = Timeline::new(cluster);
+        // `statements` lists events and log facts in the order of the model.
+        let (mut events, mut logs) = (cluster.events.iter(), cluster.logs.iter());
+        let message = |mut statement: Statement<'a>| {
+            let record = match statement.carrier {
+                Carrier::Event => events.next().map_or(Record::Other, Record::Event),
+                Carrier::Log => logs.next().map_or(Record::Other, Record::Log),
+                Carrier::Status | Carrier::Answer => Record::Other,
+            };
+            let origin = cluster.provenance.origin(statement.span);
+            let speaker = speaker::infer(cluster, &statement, record, origin);
+            if let Record::Log(fact) = record {
+                statement.object = standing::object_of_log(cluster, fact).or(statement.object);
+            }
+            let chain = chain_of(cluster, &statement, speaker);
+            let standing = timeline.standing(&statement, record);
+            Message { statement, record, origin, speaker, chain, standing }
+        };
+        let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();
+        all.sort_by_key(|it| (it.statement.span.source, it.statement.span.start));
+        standing::resolve_earlier_attempts(cluster, &mut all);
+        Self { cluster, all }
+    }
+
+    pub(crate) fn get(&self, at: usize) -> Option<&Message<'a>> {
+        self.all.get(at)
+    }
+
+    /// The indices of the messages that a finding quotes, in the order of its evidence.
+    pub(crate) fn quoted_by(&self, finding: &Finding) -> Vec<usize> {
+        let mut quoted: Vec<usize> = Vec::new();
+        for at in finding.evidence.iter().flat_map(|evidence| self.on_line(evidence.span, finding)) {
+            if !quoted.contains(&at) {
+                quoted.push(at);
+            }
+        }
+        quoted
+    }
+
+    /// The messages at a quoted place. Bytes count, not lines, because a whole list of objects can be one line of JSON.
+    pub(crate) fn on_line(&self, line: Span, finding: &Finding) -> Vec<usize> {
+        let span = |it: &Message<'_>| it.statement.span;
+        let end = self.all.partition_point(|it| (span(it).source, span(it).start) <= (line.source, line.end.saturating_add(ROW_BYTES)));
+        let before = self.all.iter().enumerate().take(end).rev();
+        let near = before.take_while(|(_, it)| span(it).source == line.source && span(it).end.saturating_add(ROW_BYTES) >= line.start);
+        let is_quoted = |it: &Message<'_>| {
+            let is_own = it.statement.object.as_ref().is_none_or(|object| finding.objects().any(|id| id == object));
+            span(it).start < line.end && line.start < span(it).end || span(it).line == line.line && is_own
+        };
+        near.filter(|(_, it)| is_quoted(it)).map(|(at, _)| at).collect()
+    }
+}
+
+impl Message<'_> {
+    /// Whether it may describe a present fault.
+    pub(crate) fn is_open(&self) -> bool {
+        !matches!(self.standing, Standing::Resolved(_))
+    }
+
+    /// Whether a collector gathered it, so that nobody chose it.
+    pub(crate) fn is_collected(&self) -> bool {
+        self.origin.is_some_and(|it| it.collected)
+    }
+
+    /// For how many seconds it has been repeated, if the text shows that and it has not stopped.
+    pub(crate) fn lasted_secs(&self, cluster: &Cluster) -> Option<i64> {
+        match self.record {
+            Record::Event(event) => standing::lasted_secs(event).filter(|_| standing::is_recent(event)),
+            Record::Log(fact) => cluster.provenance.series(fact.span).filter(|it| standing::ends_log(it))?.lasted_secs,
+            Record::Other => None,
+        }
+    }
+}
+
+fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speaker>) -> Option<Chain> {
+    // Normal events may well matter, but log lines at level info seldom do.
+    let level = if statement.carrier == Carrier::Log { statement.level } else { Level::Unknown };
+    let circumstances = Circumstances { program: statement.program, reason: statement.reason, level };
+    let holds = |fact: &str| match fact.split_once('=') {
+        Some((name, wanted)) => fact_about(cluster, statement.object.as_ref(), name).is_some_and(|value| value == wanted),
+        None => fact_about(cluster, statement.object.as_ref(), fact).is_some(),
+    };
+    chain::read(statement.text, chain::Context { circumstances, speaker, holds: &holds })
+}
+
+/// What the rest of the text shows about a message's object. Variants of entries ask for these facts, and use them as slots.
+pub(crate) fn fact_about(cluster: &Cluster, object: Option<&ObjectRef>, name: &str) -> Option<String> {
+    match name {
+        "distribution" => cluster.distribution.as_ref().map(|it| it.value.clone()),
+        "pull_secret" => {
+            let object = object?;
+            let named = cluster.pods.get(object).and_then(|pod| pod.fields.get("imagePullSecrets.0.name"));
+            named.map(|it| it.value.clone()).or_else(|| {
+                let mut secrets = cluster.others_of(&Kind::Secret).filter(|it| it.id.namespace == object.namespace);
+                let asked_for = cluster.scope.covering(&Kind::Secret, object.namespace.as_deref()).is_none();
+                secrets.find(|it| asked_for && it.field_text(&["TYPE", "Type", "type"]).contains("/docker")).map(|it| it.id.name.clone())
+            })
+        }
+        _ => None,
+    }
+}

@@ -1,9 +1,142 @@
-//! The last stage: words and commands.
+//! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its words and commands. It decides nothing.
 
-pub(crate) mod coverage;
+mod advice;
+mod coverage;
+pub(crate) mod entry;
+mod errors;
 pub(crate) mod impact;
-pub(crate) mod missing_input;
+mod incident;
+mod mentioned;
+mod missing_input;
 pub(crate) mod node_service;
-pub(crate) mod placeholders;
+mod placeholders;
+mod reasoning;
 pub(crate) mod shell;
 pub(crate) mod shell_quote;
+pub(crate) mod title;
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::commands;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::dismissal::{Dismissal, Dismissed};
+use crate::diagnose::finding::{Confidence, Finding};
+use crate::diagnose::link::node_groups::{NodeGroup, Shared};
+use crate::diagnose::link::{Cascade, Causes};
+use crate::diagnose::merge::{is_possible_fault, shows_objects};
+use crate::diagnose::rank::Rank;
+use crate::diagnose::read::Messages;
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::replicas::Replicas;
+use crate::diagnose::rules::RULES;
+use crate::diagnose::trace::Trace;
+use crate::diagnose::unexplained::Unexplained;
+use crate::i18n::Phrase;
+use crate::meanings::schema::{Speaker, Tag};
+use crate::phrase;
+use crate::strings::truncate;
+
+/// Longest answer to a probe in a title.
+const MAX_ANSWER_CHARS: usize = 120;
+
+/// The results of all earlier stages.
+pub(super) struct Reasoned<'a> {
+    pub messages: Messages<'a>,
+    pub replicas: Replicas<'a>,
+    pub candidates: Vec<Candidate>,
+    pub dismissed: Vec<(Candidate, Dismissal)>,
+    pub causes: Causes,
+    /// The first incident first.
+    pub incidents: Vec<(Cascade, Rank)>,
+    pub trace: Trace,
+}
+
+pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
+    let Reasoned { messages, candidates, causes, .. } = reasoned;
+    let cluster = messages.cluster;
+    let unexplained = errors::unexplained(reasoned);
+    let mut findings: Vec<Finding> = candidates.iter().map(|it| finding(messages, it)).collect();
+    add_exit_reasons(&mut findings, candidates, &unexplained);
+    for group in &causes.node_groups {
+        if let Some(first) = group.members.first().and_then(|at| findings.get_mut(*at)) {
+            first.title = title_of_group(&first.title, group);
+        }
+    }
+    let incidents = reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, cascade, rank)).collect();
+    defer_to_causes(&mut findings, candidates, causes);
+    let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
+    let reports_trouble = messages.all.iter().any(|it| it.speaker == Some(Speaker::Person) && it.is_open());
+    let mut diagnosis = Diagnosis {
+        reasoning: reasoning::reasoning(reasoned, &findings),
+        findings,
+        incidents,
+        posture: indices(|it| it.rule.is_some_and(|rule| rule.posture)),
+        causes: indices(|it| it.depth >= Depth::Failure && it.finding.confidence > Confidence::Possible),
+        dismissed: reasoned.dismissed.iter().map(|(it, by)| Dismissed { finding: finding(messages, it), by: by.clone() }).collect(),
+        rules_run: u32::try_from(RULES.len()).unwrap_or(u32::MAX),
+        looked_at: coverage::coverage(cluster),
+        limit: coverage::limit(messages),
+        not_judged: missing_input::gaps(cluster),
+        unexplained,
+        history: errors::history(reasoned),
+        troubled: reports_trouble || !shows_objects(cluster) && candidates.iter().any(is_possible_fault),
+    };
+    commands::complete_all(cluster, &mut diagnosis);
+    placeholders::spell_out(&mut diagnosis);
+    diagnosis
+}
+
+fn finding(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
+    if let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) {
+        return entry::finding(messages, candidate, reading, message);
+    }
+    let mut finding = candidate.finding.clone();
+    if let Some(reason) = quoted_reason(messages, candidate).filter(|_| candidate.depth == Depth::Failure && candidate.is_alarm()) {
+        finding.title = title::with_reason(finding.title, &Phrase::untranslated(reason));
+    }
+    finding
+}
+
+/// The innermost words of the most telling message of a failure that no entry explains.
+fn quoted_reason(messages: &Messages<'_>, candidate: &Candidate) -> Option<String> {
+    let quoted = candidate.messages.iter().filter_map(|at| messages.get(*at)).filter(|it| it.statement.is_loud());
+    // A message about a state or an outcome, such as a timeout, has no reason.
+    let with_reason = quoted.filter(|it| it.chain.as_ref().is_none_or(|chain| Depth::from(chain.cause().entry.role()) >= Depth::Failure));
+    let text = with_short_paths(with_reason.map(|it| it.statement.text).max_by_key(|text| text.len())?);
+    match text.split_once("probe failed: ") {
+        Some((_, answer)) => Some(innermost(answer).map_or_else(|| truncate(answer.trim(), MAX_ANSWER_CHARS), str::to_owned)),
+        None => innermost(&text).map(str::to_owned),
+    }
+}
+
+/// If all that is known is that a program exited, its unexplained error is the reason.
+fn add_exit_reasons(findings: &mut [Finding], candidates: &[Candidate], unexplained: &[Unexplained]) {
+    let Some(error) = unexplained.first().filter(|_| candidates.iter().all(|it| it.has_tag(Tag::Exit) || !it.is_alarm())) else { return };
+    for (finding, _) in findings.iter_mut().zip(candidates).filter(|(_, it)| it.has_tag(Tag::Exit)) {
+        finding.title = title::with_reason(finding.title.clone(), &Phrase::untranslated(error.message.as_str()));
+    }
+}
+
+fn title_of_group(title: &Phrase, group: &NodeGroup) -> Phrase {
+    let n = group.members.len();
+    let nodes = match &group.shared {
+        Shared::AllNodes => phrase!("All {n} nodes", "全部 {n} 个节点", n = n),
+        Shared::Zone(zone) => phrase!("{n} nodes in zone {zone}", "可用区 {zone} 的 {n} 个节点", n = n, zone = zone),
+        Shared::Pool(pool) => phrase!("{n} nodes of pool {pool}", "节点池 {pool} 的 {n} 个节点", n = n, pool = pool),
+        Shared::Nothing => phrase!("{n} nodes", "{n} 个节点", n = n),
+    };
+    phrase!("{title}. {nodes} have this fault", "{title}。{nodes}都有此故障", title = title, nodes = nodes)
+}
+
+/// Once a message has given the cause of a state, the state's own guesses and commands are replaced by a reference to it.
+fn defer_to_causes(findings: &mut [Finding], candidates: &[Candidate], causes: &Causes) {
+    for edge in causes.of.values() {
+        let is_explained = candidates.get(edge.cause).is_some_and(|it| it.reading.is_some() && it.depth > Depth::Failure)
+            && candidates.get(edge.effect).is_some_and(|it| it.rule.is_some() && it.depth <= Depth::Failure);
+        let cause = findings.get(edge.cause).filter(|_| is_explained).map(|it| it.title.clone());
+        if let Some((cause, effect)) = cause.zip(findings.get_mut(edge.effect)) {
+            effect.why = edge.because.clone();
+            effect.fix = phrase!("Fix the cause: {cause}.", "先解决原因：{cause}。", cause = cause);
+            effect.next = Vec::new();
+        }
+    }
+}

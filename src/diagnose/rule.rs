@@ -6,6 +6,7 @@ use crate::model::cluster::Cluster;
 
 /// Imports for nearly every rule.
 pub mod prelude {
+    pub(crate) use crate::diagnose::candidate::Depth;
     pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
     pub use crate::diagnose::queries::{in_namespace, kubectl, on_node};
     pub use crate::diagnose::rule::{Because, Link, Rule, Story};

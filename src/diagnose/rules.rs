@@ -1,5 +1,6 @@
 //! The list of rules: one file each, the control plane first.
 
+use crate::diagnose::candidate::Depth;
 use crate::diagnose::rule::Rule;
 
 macro_rules! rules {
@@ -17,6 +18,9 @@ macro_rules! rules {
             },
             ..$name::RULE
         }),*];
+
+        /// How much the findings of each rule explain, in the same order.
+        pub(crate) static DEPTHS: &[Depth] = &[$($name::DEPTH),*];
     };
 }
 

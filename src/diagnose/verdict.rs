@@ -1,6 +1,7 @@
 //! The verdict that sums up a diagnosis.
 
 use crate::diagnose::diagnosis::Diagnosis;
+use crate::i18n::Phrase;
 
 /// The overall result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +23,7 @@ impl Verdict {
             Self::Fault
         } else if !diagnosis.unexplained.is_empty() {
             Self::Unexplained
-        } else if diagnosis.looked_at.en.is_empty() || diagnosis.troubled {
+        } else if diagnosis.limit.is_some() || diagnosis.troubled || diagnosis.looked_at == Phrase::default() {
             Self::NothingJudged
         } else {
             Self::Healthy

@@ -5,7 +5,7 @@ pub mod terms;
 
 use std::sync::OnceLock;
 
-use crate::diagnose::catalogue_findings::texts;
+use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;
 use crate::explain::articles::{ARTICLES, article, other_names, plain};

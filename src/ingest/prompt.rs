@@ -65,6 +65,12 @@ pub fn prompted(line: &str) -> Option<Prompted<'_>> {
     Some(Prompted { typed: edge.and_then(|at| typed.get(..at)).map_or(typed, str::trim_end) })
 }
 
+/// The host in a prompt such as `root@node-1:~#` or `[root@node-1 ~]#`. `typed` is the command on that line.
+pub(crate) fn host_of_prompt<'a>(line: &'a str, typed: &str) -> Option<&'a str> {
+    let (_, rest) = line.get(..line.rfind(typed)?)?.split_once('@')?;
+    rest.split(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '.')).next().filter(|host| !host.is_empty())
+}
+
 /// `10:22`, `10:22:31`.
 fn is_clock(word: &str) -> bool {
     let parts = word.split(':');

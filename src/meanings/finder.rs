@@ -8,7 +8,7 @@ use aho_corasick::nfa::contiguous::NFA;
 
 use crate::meanings::entry::Entry;
 use crate::meanings::level::Level;
-use crate::meanings::wording::{Wording, folded};
+use crate::meanings::wording::{Matched, Wording, folded};
 use crate::meanings::{Circumstances, KnownSentence, Meaning, PEOPLE};
 
 /// So many bytes of a wording are looked for first: more makes the automaton larger and hardly rarer in its hits.
@@ -39,7 +39,37 @@ impl Finder {
     /// What a text means: of several entries the one that fixes most of its words.
     pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
         let mut known = KnownSentence::default();
-        let Some(automaton) = &self.automaton else { return known };
+        let Some(search) = self.search(text) else { return known };
+        let (mut most, mut most_of_sign) = (0, 0);
+        for (entry, wording) in &search.wordings {
+            let weight = weight(entry, wording);
+            let means = !entry.id.is_empty() && weight > most;
+            let signs = !entry.sign.is_empty() && weight > most_of_sign;
+            if (means || signs)
+                && !search.excludes(entry)
+                && let Some(found) = search.matches(entry, wording, circumstances)
+            {
+                if signs {
+                    (most_of_sign, known.sign) = (weight, entry.sign);
+                }
+                if means {
+                    (most, known.meaning) = (weight, Some(found.meaning));
+                }
+            }
+        }
+        known
+    }
+
+    /// Every match of an entry with an id, in the order of the catalogue, and the normalised text that their ranges refer to.
+    pub fn find_all(&self, text: &str, circumstances: Circumstances<'_>) -> (Vec<Match>, String) {
+        let Some(search) = self.search(text) else { return Default::default() };
+        let with_id = search.wordings.iter().filter(|(entry, _)| !entry.id.is_empty());
+        (with_id.filter_map(|(entry, wording)| search.matches(entry, wording, circumstances)).collect(), search.text)
+    }
+
+    /// The wordings whose anchor is in a text; `None` if there are none.
+    fn search(&self, text: &str) -> Option<Search<'_>> {
+        let automaton = self.automaton.as_ref()?;
         let (input, mut state) = (Input::new(text), OverlappingState::start());
         let mut places: Vec<usize> = Vec::new();
         while automaton.try_find_overlapping(&input, &mut state).is_ok()
@@ -48,43 +78,74 @@ impl Finder {
             places.push(hit.pattern().as_usize());
         }
         if places.is_empty() {
-            return known;
+            return None;
         }
         places.sort_unstable();
         places.dedup();
-        // Where a post cuts off the reason, it cuts off the colon before it as well.
-        let text = with_quoted_urls(plain(text).into_owned() + ": ");
-        let small = folded(&text);
-        let (mut most, mut most_of_sign) = (0, 0);
-        for (entry, wording) in places.iter().filter_map(|at| self.wordings.get(*at)) {
-            // What one program says in its own sense counts before longer words of any; of several such the first.
-            let weight = match entry {
-                Entry { general: true, .. } => 1,
-                Entry { known: true, .. } => OF_ONE,
-                _ => wording.weight(),
-            };
-            let means = !entry.id.is_empty() && weight > most;
-            let signs = !entry.sign.is_empty() && weight > most_of_sign;
-            if (means || signs)
-                && fits(entry, &small, circumstances)
-                && let Some(mut slots) = wording.read(&text, &small)
-                && slots.iter().all(|(name, value)| !value.is_empty() || entry.can_do_without(name))
-            {
-                slots.retain(|(_, value)| !value.is_empty());
-                if signs {
-                    (most_of_sign, known.sign) = (weight, entry.sign);
-                }
-                if means {
-                    (most, known.meaning) = (weight, Some(Meaning { entry, slots }));
-                }
+        let wordings: Vec<_> = places.iter().filter_map(|at| self.wordings.get(*at)).collect();
+        let mut text = plain(text).into_owned();
+        // A pager cuts a line at the edge of the terminal and marks it with `>`.
+        if let Some(kept) = text.strip_suffix(['>', '…']) {
+            let small = folded(kept);
+            if let Some(rest) = wordings.iter().filter_map(|(_, wording)| wording.completion(&small)).min_by_key(|rest| rest.len()) {
+                text = [kept, rest].concat();
             }
         }
-        known
+        // Where a post cuts off the reason, it cuts off the colon before it as well.
+        let text = with_quoted_urls(text + ": ");
+        Some(Search { small: folded(&text), text, wordings })
+    }
+}
+
+/// An entry that a text matches.
+#[derive(Clone, Debug)]
+pub struct Match {
+    pub meaning: Meaning,
+    /// Of several matches, the heaviest is the most specific.
+    pub weight: usize,
+    /// The byte range of each piece of fixed words.
+    pub literals: Vec<(usize, usize)>,
+    /// Whether the text has one of the entry's `unless` words.
+    pub is_excluded: bool,
+}
+
+/// A normalised text and the wordings that may match it.
+struct Search<'a> {
+    text: String,
+    /// The text, folded.
+    small: String,
+    wordings: Vec<&'a (&'static Entry, Wording)>,
+}
+
+impl Search<'_> {
+    fn excludes(&self, entry: &Entry) -> bool {
+        entry.not.iter().any(|word| self.small.contains(&folded(word)))
+    }
+
+    fn matches(&self, entry: &'static Entry, wording: &Wording, circumstances: Circumstances<'_>) -> Option<Match> {
+        if !fits(entry, circumstances) {
+            return None;
+        }
+        let Matched { mut slots, literals } = wording.read(&self.text, &self.small)?;
+        if slots.iter().any(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {
+            return None;
+        }
+        slots.retain(|(_, value)| !value.is_empty());
+        Some(Match { meaning: Meaning { entry, slots }, weight: weight(entry, wording), literals, is_excluded: self.excludes(entry) })
+    }
+}
+
+/// What one program says in its own sense counts before longer words of any.
+fn weight(entry: &Entry, wording: &Wording) -> usize {
+    match entry {
+        Entry { general: true, .. } => 1,
+        Entry { known: true, .. } => OF_ONE,
+        _ => wording.weight(),
     }
 }
 
 /// Whether an entry can be meant where a sentence stood.
-fn fits(entry: &Entry, small: &str, circumstances: Circumstances<'_>) -> bool {
+fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
     let Circumstances { program, reason, level } = circumstances;
     // What runs all parts in one process says what they say.
     let all = |it: &str| ["k3s", "rke2", "k0s", "kubelite", "microk8s"].iter().any(|name| it.starts_with(name));
@@ -93,7 +154,6 @@ fn fits(entry: &Entry, small: &str, circumstances: Circumstances<'_>) -> bool {
         && (level != Level::Info || entry.info)
         && (entry.by.is_empty() || program.map_or(!entry.known, said_by))
         && (entry.reason.is_empty() || reason.is_none_or(|it| entry.reason.contains(&it)))
-        && !entry.not.iter().any(|word| small.contains(&folded(word)))
 }
 
 /// A text as its program meant it: without the quoting of its carrier, with single blanks between its words.

@@ -14,6 +14,14 @@ pub(crate) struct Definition {
     #[serde(alias = "sign")]
     pub signal: String,
     pub severity: Option<Severity>,
+    pub role: Option<Role>,
+    pub speakers: Option<Speakers>,
+    pub tags: Vec<Tag>,
+    #[serde(deserialize_with = "one_or_many")]
+    pub covers: Vec<String>,
+    pub variants: Vec<Variant>,
+    #[serde(deserialize_with = "one_or_many")]
+    pub aliases: Vec<String>,
     #[serde(alias = "rule", deserialize_with = "one_or_many")]
     pub superseded_by: Vec<String>,
     pub fatal: bool,
@@ -47,6 +55,97 @@ pub(crate) enum Severity {
     Warning,
     Info,
     Harmless,
+}
+
+/// What the matched words say about a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Role {
+    /// Why, specifically.
+    Cause,
+    /// Why, in words that many programs share.
+    Generic,
+    /// What failed. Any reason can follow.
+    Wrapper,
+    /// That a run failed. The reason is in other lines.
+    Outcome,
+    /// A condition, without its reason.
+    State,
+    /// Normal chatter.
+    Noise,
+    /// A person's own words.
+    Hearsay,
+}
+
+/// Who wrote a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Speaker {
+    /// A program in a container.
+    Pod,
+    /// A service on a node, including the kubelet in its events.
+    Node,
+    /// A controller, in an event or a condition.
+    Controller,
+    /// A command at a prompt.
+    Tool,
+    /// kubeadm, Ansible and similar programs.
+    Installer,
+    Person,
+}
+
+/// The speakers for which an entry's texts are true.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(untagged, expecting = "`any`, or a list of pod, node, controller, tool, installer and person")]
+pub(crate) enum Speakers {
+    Any(Any),
+    Only(Vec<Speaker>),
+}
+
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Any {
+    Any,
+}
+
+/// A property of an entry that the diagnosis acts on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Tag {
+    /// The target was not reached at all.
+    Unreachable,
+    /// A program exited, and its own last error is the reason.
+    Exit,
+    /// No pod on the node can get a sandbox.
+    BlocksSandboxes,
+    /// A node has no pod network.
+    NoPodNetwork,
+    /// A pod waits for a claim, and the claim has the reason.
+    WaitsForClaim,
+}
+
+/// Other texts for an entry, which replace its own when all conditions hold.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Variant {
+    pub when: When,
+    pub en: Texts,
+    pub zh: Texts,
+    #[serde(default)]
+    pub next: Vec<Next>,
+}
+
+/// The conditions of a variant. Each list that is not empty needs one match.
+#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct When {
+    pub speakers: Vec<Speaker>,
+    /// Prefixes of the speaker's program.
+    pub programs: Vec<String>,
+    /// Words in the message.
+    pub contains: Vec<String>,
+    /// Facts from the rest of the text, such as `distribution=eks` or `pull_secret`.
+    pub facts: Vec<String>,
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]

@@ -26,6 +26,17 @@ pub struct Wording {
     alone: bool,
 }
 
+/// Where a text matches a wording.
+#[derive(Clone, Debug)]
+pub struct Matched {
+    pub slots: Vec<(&'static str, String)>,
+    /// The byte range of each piece of fixed words.
+    pub literals: Vec<(usize, usize)>,
+}
+
+/// Fewer bytes of fixed words do not identify a line that was cut.
+const MIN_CUT_LITERAL: usize = 24;
+
 /// Stand for braces while a wording is read.
 const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
 /// What a text puts around a quotation.
@@ -94,18 +105,24 @@ impl Wording {
 
     /// The slots with what stands in them, if a text says it. `small` is `text` folded, of the same length. The last words may be cut off:
     /// then their slot is empty.
-    pub fn read(&self, text: &str, small: &str) -> Option<Vec<(&'static str, String)>> {
+    pub fn read(&self, text: &str, small: &str) -> Option<Matched> {
         let first = self.literals.first()?;
         if self.alone {
-            return is_alone(small, first).then(Vec::new);
+            return is_alone(small, first).then(|| Matched { slots: Vec::new(), literals: vec![(0, small.len())] });
         }
         for (at, _) in small.match_indices(first.as_str()) {
             let mut places = vec![(at, at + first.len())];
             if self.rest(small, 1, &mut places) {
-                return self.slots(text, &places);
+                return Some(Matched { slots: self.slots(text, &places)?, literals: places });
             }
         }
         None
+    }
+
+    /// The rest of its last fixed words, if a text ends in the middle of them. `small` is folded.
+    pub fn completion(&self, small: &str) -> Option<&str> {
+        let last = self.literals.last()?;
+        (MIN_CUT_LITERAL..last.len()).rev().filter_map(|at| last.split_at_checked(at)).find(|(kept, _)| small.ends_with(kept)).map(|it| it.1)
     }
 
     /// Finds the fixed words from the one at `next` on, behind those that are found.
@@ -227,7 +244,7 @@ mod tests {
     use super::*;
 
     fn read(wording: &'static str, text: &str) -> Option<Vec<(&'static str, String)>> {
-        Wording::new(wording).read(text, &folded(text))
+        Wording::new(wording).read(text, &folded(text)).map(|it| it.slots)
     }
 
     #[test]

@@ -23,6 +23,7 @@ mod node_described;
 mod node_object;
 mod node_row;
 mod observed;
+mod origins;
 mod other;
 mod part;
 mod partition;
@@ -48,6 +49,7 @@ use crate::parse::format::{Context, Sink};
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Record, Row};
 use crate::span::{Seen, Span};
+use crate::time::Clock;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
 #[derive(Default)]
@@ -215,6 +217,10 @@ impl Sink for Builder {
             self.program.clone_from(program);
             self.see(Observation::Program(Box::new(Seen::new(program.clone(), at))));
         }
+    }
+
+    fn log_time(&mut self, clock: Option<Clock>, from_journal: bool) {
+        self.logs.next_line = (clock, from_journal);
     }
 
     fn record(&mut self, record: Record<'_>) {

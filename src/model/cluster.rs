@@ -10,6 +10,7 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::pods::Pods;
+use crate::model::provenance::Provenance;
 use crate::model::scope::Scope;
 use crate::model::topology::Topology;
 use crate::order::{self, Map};
@@ -72,6 +73,8 @@ pub struct Cluster {
     /// Names that a shell would not take as a single word, longest first; commands quote them. Kubernetes allows them for hardly any kind,
     /// so usually the text was tampered with.
     pub odd_names: Vec<String>,
+    /// Where its lines came from.
+    pub provenance: Provenance,
 }
 
 /// The sort key of a node: its first bytes as a number decide nearly every comparison.

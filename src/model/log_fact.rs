@@ -7,6 +7,10 @@ pub use crate::parse::record::Level;
 use crate::span::Span;
 use crate::time::Stamp;
 
+/// Services of a node, whose journal names the host.
+const OF_NODE: &[&str] =
+    &["kubelet", "containerd", "crio", "dockerd", "cri-dockerd", "k3s", "rke2", "k0s", "kernel", "systemd", "kubelite"];
+
 /// Lines of one log with the same meaning.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LogFact {
@@ -65,6 +69,11 @@ impl LogFact {
     /// Whether its lines are logged as errors.
     pub fn is_error(&self) -> bool {
         matches!(self.level, Level::Error | Level::Fatal)
+    }
+
+    /// Whether a service of a node wrote it.
+    pub(crate) fn is_of_node_service(&self) -> bool {
+        self.namespace.is_none() && self.program.as_deref().is_some_and(|program| OF_NODE.iter().any(|own| program.starts_with(own)))
     }
 
     /// The node of the service that wrote it: by host name, else the only node; the cluster if neither is known.

@@ -236,10 +236,6 @@ fn log<'a>(cluster: &Cluster, it: &'a LogFact) -> Statement<'a> {
     }
 }
 
-/// Services of a node, whose journal names the host.
-const OF_NODE: &[&str] =
-    &["kubelet", "containerd", "crio", "dockerd", "cri-dockerd", "k3s", "rke2", "k0s", "kernel", "systemd", "kubelite"];
-
 /// The pod in the cluster, for outputs that lack its namespace.
 fn shown(cluster: &Cluster, id: ObjectRef) -> ObjectRef {
     let bare = ObjectRef::pod(None, id.name.as_str());
@@ -248,8 +244,7 @@ fn shown(cluster: &Cluster, id: ObjectRef) -> ObjectRef {
 
 /// The object of a log: a node, or the pod in the cluster.
 fn owner(cluster: &Cluster, it: &LogFact) -> Option<ObjectRef> {
-    let of_node = it.program.as_deref().is_some_and(|program| OF_NODE.iter().any(|own| program.starts_with(own)));
-    if it.namespace.is_none() && (of_node || it.name.as_ref().is_some_and(|name| cluster.nodes.contains_key(name))) {
+    if it.namespace.is_none() && (it.is_of_node_service() || it.name.as_ref().is_some_and(|name| cluster.nodes.contains_key(name))) {
         return Some(it.node(cluster)).filter(|it| it.kind == Kind::Node);
     }
     let name = it.name.as_deref()?;

@@ -9,6 +9,7 @@ use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
 use crate::span::Span;
+use crate::time::Clock;
 use crate::wire;
 
 /// What is known before a block is read.
@@ -22,6 +23,17 @@ pub struct Context {
     pub path: Rc<str>,
     /// The user's correction of this block.
     pub told: Option<Rc<CorrectedFields>>,
+    /// The command as it was typed; default if none is visible.
+    pub typed: Rc<Typed>,
+}
+
+/// A command at a prompt.
+#[derive(Clone, Debug, Default)]
+pub struct Typed {
+    pub(crate) text: String,
+    pub(crate) line: u32,
+    /// The host in the prompt.
+    pub(crate) host: Option<String>,
 }
 
 impl Context {
@@ -43,6 +55,9 @@ pub trait Sink {
 
     /// Something was read.
     fn record(&mut self, record: Record<'_>);
+
+    /// The time of the log line in the next record, or of the last line of a log that ends, and whether the line names a host.
+    fn log_time(&mut self, _clock: Option<Clock>, _from_journal: bool) {}
 }
 
 /// How certain the recognition of a block is.

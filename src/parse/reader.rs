@@ -5,12 +5,12 @@ use std::rc::Rc;
 use crate::i18n::Phrase;
 use crate::ingest::clean::indent;
 use crate::ingest::command::Command;
-use crate::ingest::prompt::prompted;
+use crate::ingest::prompt::{host_of_prompt, prompted};
 use crate::ingest::window::{AHEAD, Lookahead, Window};
 use crate::meanings::complaint::speaks_of_trouble;
 use crate::parse::boundary::Boundaries;
 use crate::parse::correction::Correction;
-use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading};
+use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading, Typed};
 use crate::parse::formats::{FORMATS, log, sentence, yaml};
 use crate::parse::issue::Issue;
 use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
@@ -51,6 +51,7 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
         just_typed: false,
         apart: false,
         home: KubeContext::default(),
+        host: None,
         whole: None,
         corrections,
         boundaries: Boundaries::default(),
@@ -71,6 +72,8 @@ struct Reader<'a> {
     /// Whether a blank line came last.
     apart: bool,
     home: KubeContext,
+    /// The host in the prompt that is being read.
+    host: Option<String>,
     whole: Option<Rc<str>>,
     corrections: &'a [Correction],
     boundaries: Boundaries,
@@ -167,6 +170,7 @@ impl Reader<'_> {
         self.end_left_over();
         if let Some(prompt) = prompted(text) {
             self.home.read_prompt(text);
+            self.host = host_of_prompt(text, prompt.typed).map(str::to_owned);
             return self.prompt(prompt.typed, look);
         }
         if let Some(typed) = command_of_k9s_screen(text) {
@@ -268,6 +272,8 @@ impl Reader<'_> {
         self.whole = command.as_ref().and_then(|command| self.home.add_selection(&mut asked, command)).map(Rc::from);
         self.context.command_seen = command.is_some() && asked.foreign.is_none();
         self.context.asked = Rc::new(asked);
+        let typed = command.as_ref().map(|it| Typed { text: it.text.clone(), line: it.span.line, host: self.host.take() });
+        self.context.typed = Rc::new(typed.unwrap_or_default());
         self.command = command.map(|it| it.text.into());
     }
 

@@ -1,6 +1,7 @@
 //! [`Report`] → [`Block`]s in one language: incidents first, then notes, then what was read and what it does not cover.
 //! Decides on order and length; does not know how a block looks.
 
+mod background;
 pub mod summary;
 
 use std::collections::BTreeSet;
@@ -106,29 +107,27 @@ impl Composer<'_> {
             self.incident(incident, &diagnosis.findings);
         }
         let (posture, notes) = diagnosis.of_no_incident();
-        self.verdict(diagnosis, notes.is_empty());
+        self.verdict(diagnosis);
         self.unexplained(&diagnosis.unexplained);
         self.notes(words::NOTES, &notes, &diagnosis.findings);
         self.notes(words::POSTURE, &posture, &diagnosis.findings);
         self.dismissed(&diagnosis.dismissed);
+        self.history(&diagnosis.history);
+        self.reasoning(&diagnosis.reasoning);
     }
 
     /// Sums up a diagnosis without incidents.
-    fn verdict(&mut self, diagnosis: &Diagnosis, no_notes: bool) {
-        let verdict = match (Verdict::from_diagnosis(diagnosis), diagnosis.unexplained.first()) {
-            (Verdict::Fault, _) => None,
-            (_, Some(first)) => Some(first.title()),
-            // The note is the answer.
-            (_, None) if !no_notes && diagnosis.troubled => None,
-            (_, None) if !no_notes => Some(words::NO_FAULT.into()),
-            (Verdict::NothingJudged, None) if diagnosis.troubled && !diagnosis.looked_at.en.is_empty() => Some(words::NOT_SHOWN.into()),
-            (Verdict::NothingJudged, None) => Some(words::NOTHING_JUDGED.into()),
-            (_, None) => Some(words::NO_FAULT.into()),
-        };
-        if let Some(verdict) = verdict {
-            let text = self.translate(&verdict);
-            self.blocks.push(Block::Heading { severity: None, text });
-            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
+    fn verdict(&mut self, diagnosis: &Diagnosis) {
+        let headline = diagnosis.headline();
+        // A note that is the answer follows under its own heading.
+        if headline.verdict == Verdict::Fault || headline.verdict == Verdict::NothingJudged && headline.severity.is_some() {
+            return;
+        }
+        let text = self.translate(&headline.title);
+        self.blocks.push(Block::Heading { severity: None, text });
+        match headline.why.filter(|_| headline.verdict == Verdict::NothingJudged) {
+            Some(why) => self.paragraph(&why.into()),
+            None => self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at)),
         }
     }
 

@@ -5,7 +5,6 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Place;
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::unexplained::Unexplained;
 use crate::i18n::{Lang, Phrase, Text};
 use crate::report::{Report, answered};
 use crate::share::clean::printable;
@@ -29,7 +28,7 @@ pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     let diagnosis = &report.diagnosis;
     let lines = match diagnosis.incidents.get(incident) {
         Some(it) => of_incident(report, it, lang),
-        None => vec![plain(verdict(diagnosis).get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))],
+        None => vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))],
     };
     lines.join("\n")
 }
@@ -60,15 +59,6 @@ fn of_incident(report: &Report, incident: &Incident, lang: Lang) -> Vec<String> 
         line(words::STILL_WORKS, &told(&incident.still_works)),
         line(NEXT, &next),
     ]
-}
-
-/// What is said of a text without incidents.
-fn verdict(diagnosis: &Diagnosis) -> Phrase {
-    let note = diagnosis.first_note().filter(|_| diagnosis.troubled || diagnosis.looked_at.en.is_empty());
-    let unexplained = diagnosis.unexplained.first().map(Unexplained::title);
-    unexplained
-        .or_else(|| note.map(|it| it.title.clone()))
-        .unwrap_or_else(|| if diagnosis.looked_at.en.is_empty() { words::NOTHING_JUDGED.phrase() } else { words::NO_FAULT.phrase() })
 }
 
 /// Text of a paste that calls nobody and steers nothing.

@@ -1,5 +1,6 @@
 //! Words for ranks and headings. The page and the terminal report share them.
 
+pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 use crate::diagnose::finding::{Confidence, Severity};
 use crate::i18n::{Phrase, Text};
 use crate::{phrase, text};
@@ -70,12 +71,10 @@ pub const DISMISSED: Text = text!("Set aside by you", "你已忽略的发现");
 pub const READ: Text = text!("What was read", "已读取的内容");
 /// Heading: gaps.
 pub const NOT_JUDGED: Text = text!("Not covered by this input", "仅凭这些文本无法判断");
-/// Said where no incident was found.
-pub const NO_FAULT: Text = text!("No fault found in this text", "这些文本中没有发现故障");
-/// Said where the text is not enough for a diagnosis.
-pub const NOTHING_JUDGED: Text = text!("This text is not enough for a diagnosis", "这些文本不足以作出诊断");
-/// Said where somebody reports trouble and the output shows none.
-pub const NOT_SHOWN: Text = text!("The pasted output does not show the problem", "粘贴的输出没有显示出这个问题");
+/// Heading: errors that are over.
+pub(crate) const HISTORY: Text = text!("History: errors that are not a present fault", "历史记录：不属于当前故障的报错");
+/// Heading: the decisions behind the order and the findings.
+pub(crate) const REASONING: Text = text!("How this verdict was reached", "得出此结论的过程");
 /// Heading: errors that nothing explains.
 pub const UNEXPLAINED: Text = text!("Reported in the text, cause unknown", "文本中报告的问题，原因未知");
 /// Said where nothing was understood.
@@ -116,4 +115,12 @@ pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
     }
     let said = phrase!("Checked with {rules} rules", "已用 {rules} 条规则检查", rules = rules);
     Phrase { en: format!("{}: {}", said.en, what.en), zh: format!("{}：{}", said.zh, what.zh) }
+}
+
+/// The folded history.
+pub(crate) fn history(n: usize) -> Phrase {
+    match n {
+        1 => phrase!("History: 1 error in the text is not a present fault.", "历史记录：文本中有 1 种报错不属于当前故障。"),
+        _ => phrase!("History: {n} errors in the text are not a present fault.", "历史记录：文本中有 {n} 种报错不属于当前故障。", n = n),
+    }
 }

@@ -2,64 +2,25 @@
 
 use crate::diagnose::finding::{Draft, Finding, Proof};
 use crate::diagnose::queries::list_names;
+use crate::diagnose::read::standing::{self, Resolution, Standing};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::meanings::entry::Harm;
 use crate::model::cluster::Cluster;
-use crate::model::log_fact::{Level, LogFact, LogText};
+use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
 use crate::order::Set;
 use crate::phrase;
 use crate::strings::truncate;
-
-/// A line older than this is not a current fault.
-const PAST_SECS: i64 = 3600;
 
 /// The log facts with one meaning that are still current.
 pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFact> {
     cluster.logs.iter().filter(|it| it.signature == signature && !is_past(cluster, it)).collect()
 }
 
-/// This many lines after a complaint show that the program went on.
-const ON: u32 = 3;
-
-/// Whether the logs show that a complaint is over.
-pub fn is_over(cluster: &Cluster, fact: &LogFact) -> bool {
-    if is_gone(cluster, &fact.message) {
-        return true;
-    }
-    let Some(own) = cluster.log_texts.iter().find(|it| it.contains_line(fact.last_span)) else { return false };
-    // It complained only while it started, and its pod is ready now.
-    let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
-    let waited = fact.span.line < own.span.line + ON && fact.count >= u64::from(lines) && own.span.last >= fact.last_span.last + ON;
-    if waited && cluster.pods.get(&log_object(cluster, fact)).and_then(Pod::is_ready) == Some(true) {
-        return true;
-    }
-    // The next container does not complain.
-    let well = |next: &LogText| !cluster.logs.iter().any(|it| it.is_error() && next.contains_line(it.last_span));
-    let same =
-        |it: &&LogText| it.program.is_some() && it.program == own.program && it.name == own.name && it.span.source == own.span.source;
-    cluster.log_texts.iter().filter(same).any(|next| next.span != own.span && next.follows(own) && well(next))
-}
-
-/// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.
-fn is_gone(cluster: &Cluster, message: &str) -> bool {
-    let call = message.split_once("calling webhook").and_then(|(_, call)| call.split_once(".svc"));
-    let namespace = call.and_then(|(service, _)| Some(service.rsplit_once('.')?.1));
-    let listed = cluster.scope.covering(&Kind::Namespace, None).is_some();
-    namespace.is_some_and(|name| listed && !cluster.others.contains_key(&ObjectRef::cluster_scoped(Kind::Namespace, name)))
-}
-
-/// Whether the last line is much older than the newest time in the text, or a later line shows that the fault is over.
+/// Whether the lines are history, and no evidence of a present fault.
 pub fn is_past(cluster: &Cluster, fact: &LogFact) -> bool {
-    if is_over(cluster, fact) {
-        return true;
-    }
-    match (&cluster.now, fact.last) {
-        (Some(now), Some(last)) => now.value.0.saturating_sub(last.0) > PAST_SECS,
-        _ => false,
-    }
+    matches!(standing::of_log(cluster, fact), Standing::Resolved(resolution) if resolution != Resolution::Isolated)
 }
 
 /// How many lines.

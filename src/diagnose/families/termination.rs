@@ -1,6 +1,6 @@
 //! How containers exited: the meaning of an exit code, how long ago it was, and the last log lines.
 
-use crate::diagnose::catalogue_findings::fix;
+use crate::diagnose::render::entry::fix;
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::pod_reason;

@@ -3,6 +3,8 @@
 
 use std::borrow::Cow;
 
+use crate::meanings::complaint::tells_of_failure;
+
 /// Shortest reason: `not found` alone says nothing.
 const SHORTEST: usize = 24;
 /// Longest reason: more does not fit a title.
@@ -61,6 +63,15 @@ pub fn innermost(message: &str) -> Option<&str> {
         whole => whole,
     };
     (reason.len() < message.trim().len() && reason.contains(' ')).then_some(reason)
+}
+
+/// The first clause of an error that has several: what the program tried to do.
+pub fn outermost(message: &str) -> Option<&str> {
+    let (first, _) = message.split_once(": ")?;
+    // klog writes `"Sync failed" err="…"`.
+    let first = first.split_once("\" err=").map_or(first, |(action, _)| action).trim_matches('"');
+    let is_action = first.split(' ').count() > 2 && first.len() <= LONGEST && !first.contains(['"', '`']) && tells_of_failure(first);
+    is_action.then_some(first)
 }
 
 /// `open /run/containerd/io.containerd.runtime.v2.task/k8s.io/4f2a…/rootfs/etc/hosts` → `open …/etc/hosts`, where the text is long.

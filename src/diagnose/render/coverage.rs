@@ -1,16 +1,20 @@
-//! What the rules checked, in words.
+//! What was checked, and what keeps the checks from proving that nothing is wrong.
 
+use crate::diagnose::diagnosis::Limit;
+use crate::diagnose::read::Messages;
+use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::i18n::{Phrase, thousands};
 use crate::kind::Kind;
 use crate::meanings::PEOPLE;
-use crate::model::cluster::Cluster;
+use crate::model::cluster::{Cluster, Other};
+use crate::model::health::Health;
 use crate::order::Map;
 use crate::phrase;
 
 /// How many kinds are counted by name; the others are counted together.
 const MOST: usize = 6;
 
-/// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 relevant log lines`; empty if there is nothing.
+/// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 log messages`; empty if there is nothing.
 pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     let mut kinds: Map<&str, usize> = Map::new();
     for other in cluster.others.values() {
@@ -25,9 +29,29 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
         all.push(phrase!("{n} others", "其他 {n} 个", n = rest));
     }
     let logs = cluster.logs.iter().filter(|it| it.program.as_deref() != Some(PEOPLE)).count();
-    if logs > 0 {
-        all.push(phrase!("{n} relevant log lines", "{n} 行可作依据的日志", n = logs));
+    match logs {
+        0 => {}
+        1 => all.push(phrase!("1 log message", "1 条日志消息")),
+        n => all.push(phrase!("{n} log messages", "{n} 条日志消息", n = n)),
     }
     let join = |say: fn(&Phrase) -> &String| all.iter().map(|it| say(it).as_str()).collect::<Vec<_>>().join(" · ");
     Phrase { en: join(|it| &it.en), zh: join(|it| &it.zh) }
+}
+
+/// "No fault found" needs objects that were read completely, and a live state that some check applies to.
+pub(crate) fn limit(messages: &Messages<'_>) -> Option<Limit> {
+    let cluster = messages.cluster;
+    let shows_state = cluster.shows_state()
+        || cluster.others.values().any(|it| has_live_state(cluster, it))
+        || !cluster.events.is_empty()
+        || !cluster.checks.is_empty()
+        || messages.all.iter().any(|it| it.standing == Standing::Resolved(Resolution::Succeeded));
+    if cluster.provenance.unread_lines > 0 { Some(Limit::PartlyRead) } else { (!shows_state).then_some(Limit::NoState) }
+}
+
+fn has_live_state(cluster: &Cluster, it: &Other) -> bool {
+    let only_holds_data = matches!(it.id.kind, Kind::ConfigMap | Kind::Secret | Kind::ServiceAccount);
+    let is_state = |key: &str| matches!(key, "AGE" | "STATUS" | "Status" | "Events") || key.starts_with("status.");
+    let shows_state = it.fields.keys().any(|key| is_state(key));
+    !only_holds_data && (shows_state || it.id.kind != Kind::Endpoints && cluster.health(&it.id) != Health::Unknown)
 }

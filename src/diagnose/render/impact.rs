@@ -41,7 +41,7 @@ pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Findin
 }
 
 /// The pods that these findings take down: those they name that are not ready, and all pods of a lost node.
-fn down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
+pub(crate) fn down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
     let grave = members.iter().filter(|it| it.severity >= Severity::Warning);
     let objects = grave.flat_map(|it| it.objects());
     let mut down: Vec<&ObjectRef> = Vec::new();

@@ -3,7 +3,7 @@
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::queries::{in_namespace, kubectl, pods_of};
 use crate::kind::Kind;
-use crate::model::cluster::Cluster;
+use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::phrase;
 
@@ -16,7 +16,12 @@ pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
     let listed = |kind: &Kind| cluster.scope.listings.iter().any(|it| it.kind == *kind);
     let mut add = |what, command: String, purpose| gaps.push(Gap { what, step: kubectl(command, purpose) });
     let pods_purpose = || phrase!("every pod with its node", "所有 Pod 及其所在节点");
-    if !cluster.scope.covers_all(&Kind::Pod) {
+    if cluster.pods.is_empty() && cluster.nodes.is_empty() && !cluster.others.is_empty() {
+        return for_other_kinds(cluster);
+    }
+    if cluster.pods.is_empty() && !listed(&Kind::Pod) {
+        add(phrase!("The pods.", "Pod 的状态。"), "kubectl get pods -A -o wide".to_owned(), pods_purpose());
+    } else if !cluster.scope.covers_all(&Kind::Pod) {
         add(phrase!("Pods in other namespaces.", "其他命名空间的 Pod。"), "kubectl get pods -A -o wide".to_owned(), pods_purpose());
     } else if cluster.pods.values().all(|pod| pod.node.is_none()) {
         add(
@@ -32,7 +37,7 @@ pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
             phrase!("every node with version, address and runtime", "所有节点及其版本、地址与运行时"),
         );
     }
-    if cluster.endpoints.is_empty() {
+    if cluster.endpoints.is_empty() && !cluster.topology.control_plane.is_empty() {
         add(
             phrase!("Whether kubectl reaches the API servers through a load balancer.", "kubectl 是否通过负载均衡器访问 API 服务器。"),
             "kubectl cluster-info".to_owned(),
@@ -73,4 +78,30 @@ pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
         );
     }
     gaps
+}
+
+/// How many objects are asked for by name.
+const MAX_DESCRIBED: usize = 2;
+
+/// For a text without pods and nodes: the live state of the objects in it, and of the pods in their namespace.
+fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
+    let can_be_described = |it: &&Other| !it.id.kind.name().is_empty() && !it.id.kind.name().contains(' ') && !it.id.is_stand_in();
+    let lacks_events = |it: &&Other| !it.fields.contains_key("Events") && !matches!(it.id.kind, Kind::ConfigMap | Kind::Secret);
+    let mut objects: Vec<&Other> = cluster.others.values().filter(can_be_described).filter(lacks_events).collect();
+    objects.dedup_by_key(|it| &it.id.kind);
+    // These show their own faults; those of a workload show in its pods.
+    objects.sort_by_key(|it| !matches!(it.id.kind, Kind::PersistentVolumeClaim | Kind::Service | Kind::Ingress | Kind::Other(_)));
+    let describe = |it: &Other| Gap {
+        what: phrase!("The live state of {kind} {name}.", "{kind} {name} 的实时状态。", kind = it.id.kind.name(), name = it.id.name),
+        step: kubectl(
+            format!("kubectl describe {} {}{}", it.id.kind.plural(), it.id.name, in_namespace(&it.id)),
+            phrase!("its state and its events", "它的状态和事件"),
+        ),
+    };
+    let scope = cluster.others.keys().map(in_namespace).find(|flag| !flag.is_empty()).unwrap_or_else(|| " -A".to_owned());
+    let pods = Gap {
+        what: phrase!("The pods.", "Pod 的状态。"),
+        step: kubectl(format!("kubectl get pods{scope} -o wide"), phrase!("every pod with its node", "所有 Pod 及其所在节点")),
+    };
+    objects.into_iter().take(MAX_DESCRIBED).map(describe).chain([pods]).collect()
 }

@@ -6,6 +6,8 @@ use crate::model::component::Role;
 use crate::order::Map;
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Two API servers advertise the same address.", "两个 API 服务器通告同一地址。"),
     needs: "kubectl describe pod kube-apiserver-…",

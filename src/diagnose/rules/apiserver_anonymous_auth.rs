@@ -4,6 +4,8 @@ use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("--anonymous-auth=true is set.", "设置了 --anonymous-auth=true。"),
     needs: "kubectl describe pod kube-apiserver-…",

@@ -5,6 +5,8 @@ use crate::diagnose::queries::{describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Audit logs are never deleted.", "审计日志从不删除。"),
     needs: "kubectl describe pod kube-apiserver-…",

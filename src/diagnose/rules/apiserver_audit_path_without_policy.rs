@@ -4,6 +4,8 @@ use crate::diagnose::queries::{describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("--audit-log-path is set, --audit-policy-file is not.", "设置了 --audit-log-path，却没有 --audit-policy-file。"),
     needs: "kubectl describe pod kube-apiserver-…",

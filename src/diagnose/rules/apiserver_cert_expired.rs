@@ -10,6 +10,8 @@ use crate::model::cluster::MessageClass;
 use crate::model::log_fact::LogFact;
 use crate::time::Stamp;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The certificate of the API server has expired.", "API 服务器的证书已过期。"),
     needs: "any kubectl command; kubeadm certs check-expiration",

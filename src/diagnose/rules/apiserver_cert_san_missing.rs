@@ -5,6 +5,8 @@ use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API server's certificate does not include the address in use.", "API 服务器的证书不包含所用的地址。"),
     needs: "any kubectl command",

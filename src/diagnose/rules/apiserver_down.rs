@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubectl cannot reach the API server.", "kubectl 连不上 API 服务器。"),
     needs: "any kubectl command",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::{command_line, describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("--encryption-provider-config is not set.", "没有设置 --encryption-provider-config。"),
     needs: "kubectl describe pod kube-apiserver-…",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::topology::Presence;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An API server fails because its node has no etcd.", "API 服务器失败，因为所在节点没有 etcd。"),
     needs: "kubectl get pods -n kube-system; kubectl describe pod kube-apiserver-…",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An API server cannot connect to its etcd.", "API 服务器连不上它的 etcd。"),
     needs: "kubectl logs -n kube-system kube-apiserver-…",

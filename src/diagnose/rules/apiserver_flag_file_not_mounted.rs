@@ -4,6 +4,8 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API server exits because a file that a flag names is missing.", "API 服务器因参数所指的文件不存在而退出。"),
     needs: "kubectl logs -n kube-system kube-apiserver-… --previous",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::{describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "Without priority and fairness, --max-mutating-requests-inflight is above --max-requests-inflight.",

@@ -4,6 +4,8 @@ use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The address in the kubeconfig does not speak TLS.", "kubeconfig 中的地址没有使用 TLS。"),
     needs: "any kubectl command",

@@ -4,6 +4,8 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("API requests time out because etcd does not answer in time.", "etcd 应答超时，导致 API 请求失败。"),
     needs: "kubectl logs, or the error of kubectl",

@@ -4,6 +4,8 @@ use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API answers 503: nothing behind it is ready.", "API 返回 503：后端没有就绪的实例。"),
     needs: "any kubectl command",

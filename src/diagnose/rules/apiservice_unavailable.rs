@@ -8,6 +8,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An aggregated API is not available.", "聚合 API 不可用。"),
     needs: "kubectl get apiservices",

@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Argo CD syncs the same commit again and again.", "Argo CD 反复同步同一个提交。"),
     needs: "kubectl describe application",

@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Calico nodes do not exchange routes.", "Calico 节点之间没有交换路由。"),
     needs: "kubectl describe pods of calico-node; its log",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::model::quantity::format_quantity;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("If one node fails, its pods do not fit on the others.", "一个节点故障后，其余节点容不下它的 Pod。"),
     needs: "kubectl get nodes,pods -A -o yaml, kubectl cluster-info dump",

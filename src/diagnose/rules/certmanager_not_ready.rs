@@ -5,6 +5,8 @@ use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::i18n::Text;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Certificate of cert-manager is not ready.", "cert-manager 的 Certificate 未就绪。"),
     needs: "kubectl get certificates -A",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::time::Stamp;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A client of the API presents a certificate that has expired.", "某个客户端用已过期的证书访问 API。"),
     needs: "kubectl logs -n kube-system kube-apiserver-…",

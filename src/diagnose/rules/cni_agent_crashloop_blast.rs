@@ -5,6 +5,8 @@ use crate::diagnose::queries::{list_names, pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node's network agent fails, and pods there cannot start.", "节点的网络代理失败，其上的 Pod 无法启动。"),
     needs: "kubectl get pods -A -o wide",

@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::component::Certainty;
 use crate::model::products;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The pod network is inferred from its operator.", "由 operator 推断出 Pod 网络插件。"),
     needs: "kubectl get pods",

@@ -5,6 +5,8 @@ use crate::diagnose::families::pod_network::is_absent;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("No network plugin is installed.", "没有安装网络插件。"),
     needs: "kubectl describe nodes; kubectl get pods -A",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::products;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Two network plugins are installed.", "安装了两个网络插件。"),
     needs: "kubectl get pods -A",

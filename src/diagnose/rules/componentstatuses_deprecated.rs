@@ -2,6 +2,8 @@
 
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubectl get cs shows running components as Unhealthy.", "kubectl get cs 把正常的组件显示为 Unhealthy。"),
     needs: "kubectl get cs",

@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A container cannot be created from its configuration.", "无法按配置创建容器。"),
     needs: "kubectl get pods",

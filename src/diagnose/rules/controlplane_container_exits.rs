@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A control-plane container exits again and again.", "控制平面的某个容器反复退出。"),
     needs: "crictl ps -a; journalctl -u kubelet",

@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Control-plane components run versions that do not work together.", "控制平面组件的版本不匹配。"),
     needs: "kubectl describe pod -n kube-system",

@@ -2,6 +2,8 @@
 
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "kubectl uses the address of one of several control-plane nodes.",

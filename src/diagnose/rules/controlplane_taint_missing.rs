@@ -3,6 +3,8 @@
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Workloads run on control-plane nodes.", "业务负载运行在控制平面节点上。"),
     needs: "kubectl get nodes; kubectl get pods -A",

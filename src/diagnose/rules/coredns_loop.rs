@@ -5,6 +5,8 @@ use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("CoreDNS forwards queries to itself.", "CoreDNS 把查询转发给了自己。"),
     needs: "kubectl logs -n kube-system -l k8s-app=kube-dns",

@@ -6,6 +6,8 @@ use crate::diagnose::queries::{pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::products;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("No DNS pod of the cluster is ready.", "集群 DNS 的 Pod 全部未就绪。"),
     needs: "kubectl get pods -n kube-system",

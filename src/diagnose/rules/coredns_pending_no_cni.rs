@@ -6,6 +6,8 @@ use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("DNS waits for a pod network, and none is installed.", "DNS 在等待 Pod 网络，而网络插件尚未安装。"),
     needs: "kubectl get pods -A",

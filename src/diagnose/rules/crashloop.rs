@@ -16,6 +16,8 @@ use crate::model::component::Role;
 use crate::model::pod::Container;
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A container exits again and again, or exited with an error.", "容器反复退出，或出错退出。"),
     needs: "kubectl get pods",

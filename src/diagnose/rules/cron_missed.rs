@@ -4,6 +4,8 @@ use crate::diagnose::families::termination::{join_sentences, newest_event, short
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A CronJob does not start its Jobs.", "CronJob 没有启动 Job。"),
     needs: "kubectl get events -A; kubectl describe cronjob …",

@@ -2,6 +2,8 @@
 
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A backup or clean-up job is suspended.", "备份或清理任务被暂停。"),
     needs: "kubectl get cronjobs -A",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The driver of a volume is not registered on the pod's node.", "Pod 所在节点没有注册卷的 CSI 驱动。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::signing::Signing;
 use crate::order::Set;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Certificate requests wait for approval.", "证书签名请求在等待批准。"),
     needs: "kubectl get csr",

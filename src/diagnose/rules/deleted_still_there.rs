@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An object was deleted and is still listed.", "对象已删除，却仍在列表中。"),
     needs: "kubectl delete …, then kubectl get …",

@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::time::Stamp;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An object is being deleted, and a finalizer keeps it.", "对象正在删除，但被 finalizer 保留。"),
     needs: "kubectl get … -o yaml",

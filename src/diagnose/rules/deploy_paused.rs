@@ -2,6 +2,8 @@
 
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Deployment is paused.", "Deployment 已暂停。"),
     needs: "kubectl describe deployment …; kubectl get deployments -A -o yaml",

@@ -8,6 +8,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
+pub(super) const DEPTH: Depth = Depth::Outcome;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Deployment exceeded its progress deadline.", "Deployment 超过了进度期限。"),
     needs: "kubectl describe deployment …; kubectl rollout status",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A certificate between etcd and its peers or clients is rejected.", "etcd 与其他成员或客户端之间的证书被拒绝。"),
     needs: "kubectl logs -n kube-system etcd-…",

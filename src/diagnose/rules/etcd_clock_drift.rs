@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The clocks of etcd members differ.", "etcd 成员之间的时钟不一致。"),
     needs: "kubectl logs -n kube-system etcd-…",

@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::topology::Quorum;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An etcd pod is not ready.", "某个 etcd Pod 未就绪。"),
     needs: "kubectl get pods -n kube-system",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The data of an etcd member is damaged.", "某个 etcd 成员的数据已损坏。"),
     needs: "kubectl logs -n kube-system etcd-…",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcdctl reports an unhealthy etcd member.", "etcdctl 显示某个 etcd 成员不健康。"),
     needs: "etcdctl endpoint health --cluster",

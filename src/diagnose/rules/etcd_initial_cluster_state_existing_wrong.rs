@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An etcd member cannot join the others.", "某个 etcd 成员无法加入集群。"),
     needs: "kubectl logs -n kube-system etcd-…",

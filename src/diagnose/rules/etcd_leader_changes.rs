@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd changes its leader again and again.", "etcd 反复更换领导者。"),
     needs: "kubectl logs -n kube-system etcd-…",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A control-plane node has no etcd pod while the others have one.",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::{describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd can be read without a certificate.", "无需证书即可读取 etcd。"),
     needs: "kubectl describe pod etcd-…",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd has reached its size limit and refuses writes.", "etcd 数据库达到大小上限，不再接受写入。"),
     needs: "kubectl logs -n kube-system etcd-…, or any write",

@@ -4,6 +4,8 @@ use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::rule::prelude::*;
 use crate::model::topology::Quorum;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd members are down, and no other may fail.", "已有 etcd 成员失效，且不能再失去任何一个。"),
     needs: "kubectl get pods -n kube-system",

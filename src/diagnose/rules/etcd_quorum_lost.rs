@@ -4,6 +4,8 @@ use crate::diagnose::families::etcd_members::members;
 use crate::diagnose::rule::prelude::*;
 use crate::model::topology::Quorum;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Fewer etcd members are alive than a majority needs.", "存活的 etcd 成员少于多数派所需的数量。"),
     needs: "kubectl get pods -n kube-system",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd is too slow: its log warns of slow writes and answers.", "etcd 过慢：其日志警告写入和应答缓慢。"),
     needs: "kubectl logs -n kube-system etcd-…",

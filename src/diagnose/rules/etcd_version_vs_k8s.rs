@@ -4,6 +4,8 @@ use crate::diagnose::queries::{describe, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("etcd runs a version with a known bug that corrupts data.", "etcd 的版本存在会损坏数据的已知缺陷。"),
     needs: "kubectl describe pod etcd-…",

@@ -7,6 +7,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A program cannot run on its node's CPU (exec format error).", "程序无法在该节点的 CPU 上运行（exec format error）。"),
     needs: "kubectl logs … --previous; kubectl describe pod …",

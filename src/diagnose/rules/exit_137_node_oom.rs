@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::pod::Container;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node ran out of memory and killed containers.", "节点内存耗尽，终止了容器。"),
     needs: "kubectl get events -A; kubectl describe pod …",

@@ -5,6 +5,8 @@ use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A container ran out of memory (OOMKilled).", "容器因内存不足被终止（OOMKilled）。"),
     needs: "kubectl describe pod …",

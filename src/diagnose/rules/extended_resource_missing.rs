@@ -4,6 +4,8 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod requests a device that no node offers.", "Pod 请求的设备没有任何节点提供。"),
     needs: "kubectl describe pod …, kubectl describe nodes",

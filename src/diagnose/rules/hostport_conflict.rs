@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 use crate::order::{self, Set};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod cannot be scheduled: its host port is in use.", "Pod 需要的主机端口已被占用，无法调度。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -2,6 +2,8 @@
 
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An HPA is at its maximum and needs more replicas.", "HPA 已达最大副本数，仍需更多副本。"),
     needs: "kubectl get hpa",

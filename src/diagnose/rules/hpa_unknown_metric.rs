@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An HPA cannot read its metric.", "HPA 读不到指标。"),
     needs: "kubectl get hpa, kubectl describe hpa …",

@@ -5,6 +5,8 @@ use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod has a Windows image but selects no Windows node.", "Pod 使用 Windows 镜像，但没有选择 Windows 节点。"),
     needs: "kubectl describe pod …",

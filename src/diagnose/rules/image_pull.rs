@@ -6,6 +6,8 @@ use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by};
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An image cannot be pulled.", "镜像拉取失败。"),
     needs: "kubectl get pods",

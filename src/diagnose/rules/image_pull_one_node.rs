@@ -7,6 +7,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::replica_set;
 use crate::order;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("One node cannot pull images that run on other nodes.", "某个节点拉取不到其他节点上正在运行的镜像。"),
     needs: "kubectl get pods -A -o wide; kubectl describe pod …",

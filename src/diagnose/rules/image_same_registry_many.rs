@@ -9,6 +9,8 @@ use crate::order;
 use crate::order::Map;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Several images from one registry cannot be pulled for the same reason.", "同一镜像仓库的多个镜像因相同原因拉取失败。"),
     needs: "kubectl get events -A; kubectl describe pod …",

@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress points to a Service that does not exist.", "Ingress 指向不存在的 Service。"),
     needs: "kubectl describe ingress …",

@@ -3,6 +3,8 @@
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress names a class that does not exist.", "Ingress 引用了不存在的 IngressClass。"),
     needs: "kubectl get ingress,ingressclass -A",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Ingresses exist, but no ingress controller is running.", "存在 Ingress，但没有 Ingress 控制器在运行。"),
     needs: "kubectl get ingress -A; kubectl get pods -A",

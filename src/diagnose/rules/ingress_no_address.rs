@@ -6,6 +6,8 @@ use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress gets no address from a controller.", "Ingress 没有得到控制器分配的地址。"),
     needs: "kubectl get ingress -A; kubectl describe ingress …",

@@ -4,6 +4,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress names a TLS Secret that does not exist.", "Ingress 引用的 TLS Secret 不存在。"),
     needs: "kubectl get ingress,secrets -o yaml; kubectl describe ingress …",

@@ -7,6 +7,8 @@ use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::pod::Container;
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod has long been waiting for an init container.", "Pod 长时间等待 Init 容器。"),
     needs: "kubectl get pods",

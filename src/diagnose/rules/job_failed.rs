@@ -5,6 +5,8 @@ use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Outcome;
+
 pub(super) const RULE: Rule =
     Rule {
         summary: text!("A Job has failed.", "Job 已失败。"), needs: "kubectl get jobs; kubectl describe job …", check, ..Rule::DEFAULT

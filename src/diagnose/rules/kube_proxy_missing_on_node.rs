@@ -4,6 +4,8 @@ use crate::diagnose::families::per_node::missing_agents;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node has no kube-proxy.", "节点上没有 kube-proxy。"),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",

@@ -5,6 +5,8 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::Outcome;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubeadm stopped with an error.", "kubeadm 因错误而中止。"),
     needs: "kubeadm init, join, upgrade",

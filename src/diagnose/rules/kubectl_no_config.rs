@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubectl has no kubeconfig, cannot use it, or fails at a proxy.", "kubectl 没有 kubeconfig、无法使用它，或被代理阻断。"),
     needs: "any kubectl command",

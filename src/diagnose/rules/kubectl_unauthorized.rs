@@ -4,6 +4,8 @@ use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "The API server rejects kubectl's credentials, or kubectl got none.",

@@ -5,6 +5,8 @@ use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A kubelet cannot reach the API server.", "kubelet 连不上 API 服务器。"),
     needs: "journalctl -u kubelet",

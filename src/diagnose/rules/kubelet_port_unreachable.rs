@@ -3,6 +3,8 @@
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API server cannot reach a kubelet: logs and exec fail.", "API 服务器连不上某个 kubelet：logs 和 exec 失败。"),
     needs: "the error of kubectl logs or exec",

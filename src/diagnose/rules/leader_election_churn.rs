@@ -7,6 +7,8 @@ use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::order;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Controller manager and scheduler keep restarting.", "控制器管理器和调度器反复重启。"),
     needs: "kubectl get pods -n kube-system",

@@ -5,6 +5,8 @@ use crate::order;
 use crate::span::Span;
 use crate::time::Stamp;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Scheduler or controller manager has no leader: its lease has expired.", "调度器或控制器管理器没有领导者：租约已过期。"),
     needs: "kubectl get lease -n kube-system -o yaml",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::refused_pods::{Refused, between, refused};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A LimitRange rejects the pods of a workload.", "LimitRange 拒绝了工作负载的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",

@@ -8,6 +8,8 @@ use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::event::Event;
 use crate::model::pod::Container;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A container is killed because its liveness or startup probe fails.", "容器因存活探针或启动探针失败而被终止。"),
     needs: "kubectl describe pod …",

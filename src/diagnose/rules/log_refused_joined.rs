@@ -7,6 +7,8 @@ use crate::diagnose::services::{matches, pods_beside, selector};
 use crate::diagnose::workload::workload_of;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A program calls a Service that has no ready pod.", "程序访问的 Service 没有就绪的 Pod。"),
     needs: "kubectl logs …; kubectl get svc,pods -A -o wide",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The metrics API does not answer: kubectl top and HPAs fail.", "指标 API 没有应答：kubectl top 和 HPA 无法工作。"),
     needs: "kubectl top",

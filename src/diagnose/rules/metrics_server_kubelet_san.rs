@@ -3,6 +3,8 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("metrics-server rejects the kubelets' certificates.", "metrics-server 不接受 kubelet 的证书。"),
     needs: "kubectl logs -n kube-system deploy/metrics-server",

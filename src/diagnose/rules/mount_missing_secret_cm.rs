@@ -3,6 +3,8 @@
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, missing_object, mount_problems};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod mounts a ConfigMap or Secret that does not exist.", "Pod 挂载的 ConfigMap 或 Secret 不存在。"),
     needs: "kubectl describe pod …, kubectl get events",

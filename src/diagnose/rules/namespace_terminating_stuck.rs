@@ -5,6 +5,8 @@ use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::time::Stamp;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A namespace stays Terminating.", "命名空间一直处于 Terminating。"),
     needs: "kubectl get namespaces; kubectl describe namespace …",

@@ -4,6 +4,8 @@ use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A NetworkPolicy blocks DNS.", "NetworkPolicy 阻断了 DNS。"),
     needs: "kubectl describe networkpolicies; the error of the program",

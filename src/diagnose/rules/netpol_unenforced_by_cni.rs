@@ -4,6 +4,8 @@ use crate::diagnose::queries::{list_names, pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("NetworkPolicies exist, but the pod network does not enforce them.", "存在 NetworkPolicy，但网络插件不执行它们。"),
     needs: "kubectl get networkpolicies -A; kubectl get pods -A",

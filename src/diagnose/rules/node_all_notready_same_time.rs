@@ -5,6 +5,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Most nodes stopped reporting at the same time.", "多数节点同时失联。"),
     needs: "kubectl describe nodes",

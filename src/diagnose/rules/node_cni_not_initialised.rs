@@ -7,6 +7,8 @@ use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node is not Ready because it has no pod network.", "节点没有 Pod 网络，因此未就绪。"),
     needs: "kubectl describe nodes; kubectl get pods -A -o wide; journalctl -u kubelet",

@@ -5,6 +5,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A release of containerd is no longer supported.", "containerd 的某个版本已停止维护。"),
     needs: "kubectl get nodes -o wide",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node is cordoned.", "节点已标记为不可调度（cordon）。"),
     needs: "kubectl get nodes",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::pressure::{Words, check};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node is short of disk space.", "节点磁盘空间不足。"),
     needs: "kubectl describe nodes",

@@ -4,6 +4,8 @@ use crate::diagnose::families::evictions::{Wave, waves};
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A node evicted pods of several workloads at once: it is short of disk, memory or process IDs.",

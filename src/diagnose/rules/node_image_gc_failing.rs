@@ -5,6 +5,8 @@ use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node's disk is filling up, and removing images does not help.", "节点磁盘将满，清理镜像也无法缓解。"),
     needs: "kubectl get events -A; kubectl describe node …",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::duplicate_values::{DuplicateValue, addresses, duplicate_values};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Two nodes have the same address.", "两个节点的地址相同。"),
     needs: "kubectl get nodes -o wide; kubectl describe nodes",

@@ -4,6 +4,8 @@ use crate::diagnose::families::duplicate_values::addresses;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node registered with the address of the wrong interface.", "节点注册了错误网卡的地址。"),
     needs: "kubectl get nodes -o wide",

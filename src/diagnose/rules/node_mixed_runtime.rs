@@ -4,6 +4,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Nodes run different container runtimes.", "节点使用不同的容器运行时。"),
     needs: "kubectl get nodes -o wide",

@@ -6,6 +6,8 @@ use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node has no pod CIDR.", "节点没有分配 Pod 网段。"),
     needs: "kubectl describe nodes",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::duplicate_values::{DuplicateValue, duplicate_values};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Two nodes have the same pod CIDR.", "两个节点的 Pod 网段相同。"),
     needs: "kubectl get nodes -o wide; kubectl describe nodes",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node's container runtime does not answer its kubelet.", "节点的容器运行时没有响应 kubelet。"),
     needs: "kubectl describe nodes; journalctl -u kubelet",

@@ -5,6 +5,8 @@ use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::{Level, LogFact};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The kubelet or another service of a node keeps exiting.", "节点上的 kubelet 或其他服务反复退出。"),
     needs: "systemctl status kubelet; journalctl -u kubelet",

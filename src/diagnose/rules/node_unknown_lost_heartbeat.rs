@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node's kubelet has stopped reporting.", "节点的 kubelet 已停止上报状态。"),
     needs: "kubectl describe nodes",

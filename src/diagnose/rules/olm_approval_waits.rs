@@ -4,6 +4,8 @@ use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An operator's installation or update waits for approval.", "Operator 的安装或更新在等待批准。"),
     needs: "oc get installplans -A",

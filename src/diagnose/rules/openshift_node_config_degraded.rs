@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node of OpenShift cannot apply its machine configuration.", "OpenShift 节点无法应用其机器配置。"),
     needs: "oc describe nodes",

@@ -5,6 +5,8 @@ use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::rule::prelude::*;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A cluster operator or machine config pool of OpenShift is unavailable or degraded.",

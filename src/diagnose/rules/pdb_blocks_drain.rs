@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::storage_field;
 use crate::model::cluster::KubectlMessage;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A PodDisruptionBudget allows no eviction.", "PodDisruptionBudget 不允许驱逐任何 Pod。"),
     needs: "kubectl get pdb -A",

@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A program in a pod cannot reach the API server.", "Pod 中的程序无法访问 API 服务器。"),
     needs: "kubectl logs …",

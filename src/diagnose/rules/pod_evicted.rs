@@ -1,12 +1,14 @@
 //! Pods were evicted by the kubelet.
 
-use crate::diagnose::catalogue_links::append_reason;
+use crate::diagnose::render::title::with_reason;
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::{RECENT_SECS, newest_event, shorten_message};
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
 use crate::span::Seen;
+
+pub(super) const DEPTH: Depth = Depth::Cause;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods were evicted by the kubelet.", "Pod 被 kubelet 驱逐。"),
@@ -145,7 +147,7 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
         })
     };
     if let Some(short) = ran_short(&message) {
-        append_reason(&mut title, &short);
+        title = with_reason(title, &short);
     }
     Finding::with_severity(if recent { Severity::Warning } else { Severity::Info }, title)
         .about(&pod.id)

@@ -7,6 +7,8 @@ use crate::diagnose::workload::{Group, groups_by, youngest_sibling};
 use crate::i18n::Text;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod is stuck in some state, neither running nor finished.", "Pod 停滞在某个状态，既没有运行，也没有结束。"),
     needs: "kubectl get pods; kubectl describe pod …",

@@ -8,6 +8,8 @@ use crate::model::event::Event;
 use crate::order::Map;
 use crate::span::Seen;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod's sandbox cannot be created.", "无法创建 Pod 的沙箱。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -7,6 +7,8 @@ use crate::diagnose::queries::{on_lost_node, pod_names, pod_status};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::status_line;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods of a node that does not report stay Terminating.", "失联节点上的 Pod 一直处于 Terminating。"),
     needs: "kubectl get nodes; kubectl get pods -A -o wide",

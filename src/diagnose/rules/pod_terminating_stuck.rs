@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod stays Terminating.", "Pod 一直处于 Terminating。"),
     needs: "kubectl get pods -o wide; kubectl describe pod …",

@@ -9,6 +9,8 @@ use crate::diagnose::workload::{replica_set, status_line, workload_name};
 use crate::model::component::Role;
 use crate::order;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods of several workloads fail on one node only.", "多个工作负载的 Pod 只在同一个节点上出现故障。"),
     needs: "kubectl get pods -A -o wide",

@@ -4,6 +4,8 @@ use crate::diagnose::hanging::{holds, together};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{status_line, youngest_sibling};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods of several workloads have been stuck since the same minute.", "多个工作负载的 Pod 从同一分钟起停滞。"),
     needs: "kubectl get pods -A",

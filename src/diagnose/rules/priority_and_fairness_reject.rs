@@ -4,6 +4,8 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The API server rejects requests: too many (429).", "API 服务器拒绝请求：过多（429）。"),
     needs: "kubectl logs, or the error of kubectl",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{state_line, storage_field, volume_status};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Volumes remain after their claims were deleted.", "PVC 已删除，但卷仍然存在。"),
     needs: "kubectl get pv",

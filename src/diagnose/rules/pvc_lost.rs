@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{state_line, storage_field, volume_status};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim has lost its volume.", "PVC 绑定的卷已不存在。"),
     needs: "kubectl get pvc -A, kubectl get pv",

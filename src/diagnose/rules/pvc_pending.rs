@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, same_claim, state_line, storage_class, storage_field, volume_status};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim waits for its volume, and no event says why.", "PVC 一直在等待卷，而没有事件说明原因。"),
     needs: "kubectl get pvc,pv,sc -A",

@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim names a StorageClass that does not exist.", "PVC 指定的 StorageClass 不存在。"),
     needs: "kubectl describe pvc …, kubectl get pvc,sc",

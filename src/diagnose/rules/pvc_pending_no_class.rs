@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim without a class finds no volume.", "未指定存储类的 PVC 找不到可用的卷。"),
     needs: "kubectl describe pvc …, kubectl get pvc,pv",

@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim waits for a provisioner that does not respond.", "PVC 等待的制备器没有响应。"),
     needs: "kubectl describe pvc …, kubectl get pods -A",

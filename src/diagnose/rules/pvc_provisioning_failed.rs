@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line};
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A provisioner failed to create a volume.", "制备器创建卷失败。"),
     needs: "kubectl describe pvc …, kubectl get events",

@@ -5,6 +5,8 @@ use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume cannot be enlarged.", "卷扩容失败。"),
     needs: "kubectl get events, kubectl describe pvc …",

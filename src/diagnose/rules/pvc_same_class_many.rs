@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 use crate::order::{self, Map};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Several claims wait for volumes of one storage class.", "多个 PVC 在等待同一存储类的卷。"),
     needs: "kubectl get pvc -A",

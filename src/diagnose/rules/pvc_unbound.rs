@@ -4,6 +4,8 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdi
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{claims_of, pending_claims};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod waits for a claim that has no volume.", "Pod 在等待尚未绑定卷的 PVC。"),
     needs: "kubectl describe pod …, kubectl get pvc",

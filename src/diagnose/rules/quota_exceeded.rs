@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::milli;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is used up, so new pods are refused.", "配额已用尽，无法创建新的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",

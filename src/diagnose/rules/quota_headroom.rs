@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::milli;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is nearly used up.", "配额即将用尽。"),
     needs: "kubectl get quota -A, kubectl describe quota …",

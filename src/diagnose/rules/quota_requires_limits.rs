@@ -4,6 +4,8 @@ use crate::diagnose::families::refused_pods::{Refused, between, refused};
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota requires requests or limits that the pods do not set.", "配额要求 Pod 设置请求或限制，而 Pod 没有设置。"),
     needs: "kubectl get events, kubectl describe rs …",

@@ -7,6 +7,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A service account lacks a right that its program needs.", "ServiceAccount 缺少程序所需的权限。"),
     needs: "kubectl logs …",

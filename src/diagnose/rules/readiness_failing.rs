@@ -6,6 +6,8 @@ use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by};
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A readiness probe failed.", "就绪探针失败。"),
     needs: "kubectl describe pod …",

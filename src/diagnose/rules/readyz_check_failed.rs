@@ -4,6 +4,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::Check;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A health check of the API server failed.", "API 服务器的某项健康检查失败。"),
     needs: "kubectl get --raw '/readyz?verbose'",

@@ -7,6 +7,8 @@ use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
 use crate::model::pod::Container;
 use crate::order;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pods keep restarting, the last time within the hour.", "Pod 反复重启，最近一次在一小时内。"),
     needs: "kubectl get pods",

@@ -5,6 +5,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 use crate::order;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Many pods of one node restarted together.", "同一节点上的许多 Pod 同时重启。"),
     needs: "kubectl get pods -A -o wide",

@@ -5,6 +5,8 @@ use crate::diagnose::families::refused_pods::{Refused, refused, workload};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::families::termination::shorten_message;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A workload's pods are refused: Pod Security, service account, webhook.",

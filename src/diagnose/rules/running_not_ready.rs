@@ -7,6 +7,8 @@ use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod has been running for a long time, but is not ready.", "Pod 在运行，却长时间没有就绪。"),
     needs: "kubectl get pods",

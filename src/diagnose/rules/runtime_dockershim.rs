@@ -5,6 +5,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A node uses Docker although its release has no dockershim.", "版本已移除 dockershim，运行时却仍是 Docker。"),
     needs: "kubectl get nodes -o wide",

@@ -8,6 +8,8 @@ use crate::diagnose::workload::workload_of;
 use crate::model::event::Event;
 use crate::order::{self, Map};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The pod sandboxes of a node are recreated again and again.", "节点上 Pod 的沙箱反复重建。"),
     needs: "kubectl describe pod …, kubectl get pods -A -o wide",

@@ -4,6 +4,8 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Required anti-affinity leaves no node for a pod.", "强制的 Pod 反亲和性使 Pod 没有可用节点。"),
     needs: "kubectl describe pod …, kubectl get events",

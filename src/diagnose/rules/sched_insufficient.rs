@@ -7,6 +7,8 @@ use crate::diagnose::node_fit::{allocatable, request, requested_on_node, takes_p
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The nodes have too little room for a pod.", "节点的剩余资源容不下 Pod。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -8,6 +8,8 @@ use crate::diagnose::workload::workload_of;
 use crate::model::scope::Listing;
 use crate::order::{Map, Set};
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod waits for a node, and the text does not say why.", "Pod 在等待节点，而文本没有说明原因。"),
     needs: "kubectl get pods",

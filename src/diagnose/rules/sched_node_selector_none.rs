@@ -5,6 +5,8 @@ use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::node_fit::{affinity, selected, selector};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("No node has the labels that a pod asks for.", "没有节点带有 Pod 要求的标签。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -6,6 +6,8 @@ use crate::diagnose::node_fit::{allocatable, request};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod requests more than any node can allocate.", "Pod 请求的资源超过任何一个节点。"),
     needs: "kubectl describe pod …, kubectl describe nodes",

@@ -4,6 +4,8 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Pod affinity or topology spread constraints exclude every node.", "Pod 亲和性或拓扑分布约束排除了所有节点。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -8,6 +8,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::i18n::Text;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Taints that a pod does not tolerate keep it off the nodes.", "污点使 Pod 无法调度到节点上。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -5,6 +5,8 @@ use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume can only be used on nodes that cannot take the pod.", "卷只能在某些节点使用，而这些节点无法接收该 Pod。"),
     needs: "kubectl describe pod …, kubectl get events",

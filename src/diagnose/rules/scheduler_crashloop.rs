@@ -4,6 +4,8 @@ use crate::diagnose::families::static_pod;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A kube-scheduler pod is not ready.", "某个 kube-scheduler Pod 未就绪。"),
     needs: "kubectl get pods -n kube-system",

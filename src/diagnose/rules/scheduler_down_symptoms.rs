@@ -4,6 +4,8 @@ use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A pod is Pending, and no scheduler has handled it.", "Pod 处于 Pending，却没有调度器处理过它。"),
     needs: "kubectl describe pod …",

@@ -5,6 +5,8 @@ use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The user lacks the right for a request (403).", "当前用户没有该请求所需的权限（403）。"),
     needs: "any kubectl command",

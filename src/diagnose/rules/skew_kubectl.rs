@@ -4,6 +4,8 @@ use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::version_skew::server;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("kubectl and the API server are too far apart.", "kubectl 与 API 服务器的版本相差过大。"),
     needs: "kubectl version",

@@ -4,6 +4,8 @@ use crate::diagnose::families::version_skew::{kubelets, server};
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A kubelet is newer than the API server.", "kubelet 的版本高于 API 服务器。"),
     needs: "kubectl version; kubectl get nodes",

@@ -5,6 +5,8 @@ use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("Nodes run different minor releases.", "节点运行着不同的次要版本。"),
     needs: "kubectl get nodes",

@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume snapshot waits for a driver that does not create it.", "卷快照一直等待驱动创建。"),
     needs: "kubectl describe volumesnapshot …",

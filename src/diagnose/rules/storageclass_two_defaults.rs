@@ -3,6 +3,8 @@
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("More than one StorageClass is the default.", "有多个默认的 StorageClass。"),
     needs: "kubectl get storageclass",

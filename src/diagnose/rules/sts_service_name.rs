@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{selector, selects_workload};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A StatefulSet does not name the headless Service of its pods.",

@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A load balancer has no address yet.", "负载均衡器还没有地址。"),
     needs: "kubectl get svc",

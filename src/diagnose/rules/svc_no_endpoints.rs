@@ -6,6 +6,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{is_external_name, pods_beside, scaled_to_zero, selector};
 use crate::order::Map;
 
+pub(super) const DEPTH: Depth = Depth::State;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service has no endpoints.", "Service 没有端点。"),
     needs: "kubectl get svc,endpoints -A; kubectl describe svc …",

@@ -4,6 +4,8 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{is_external_name, is_zero, matches, pods_beside, selector, selects_workload, workloads_beside};
 use crate::diagnose::workload::workload_of;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service selects a workload that is scaled to zero.", "Service 指向的工作负载被缩容到了 0。"),
     needs: "kubectl get svc,deploy,sts -o wide",

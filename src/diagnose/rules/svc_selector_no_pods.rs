@@ -3,6 +3,8 @@
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{is_external_name, matches, pods_beside, scaled_to_zero, selector};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service selects no pod.", "Service 的选择算符没有匹配到任何 Pod。"),
     needs: "kubectl get svc,pods -o yaml; kubectl get pods --show-labels",

@@ -7,6 +7,8 @@ use crate::model::pod::Container;
 use crate::order::{self, Map, Set};
 use crate::span::{Seen, Span};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service targets a port that its pods do not have.", "Service 的目标端口在 Pod 中不存在。"),
     needs: "kubectl get svc,pods -o yaml; kubectl describe svc,pods",

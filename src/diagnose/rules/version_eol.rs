@@ -3,6 +3,8 @@
 use crate::diagnose::facts::releases::{AS_OF, day, end_of_life};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The Kubernetes release is past its end of life.", "该 Kubernetes 版本已停止维护。"),
     needs: "kubectl get nodes; kubectl version",

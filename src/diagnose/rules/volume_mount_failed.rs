@@ -3,6 +3,8 @@
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Failure;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume cannot be attached or mounted.", "卷无法挂接或挂载。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -7,6 +7,8 @@ use crate::diagnose::queries::{pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A volume is still attached to another node.", "卷仍挂接在另一个节点上。"),
     needs: "kubectl describe pod …, kubectl get events",

@@ -4,6 +4,8 @@ use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{claims_of, state_line, storage_field, volume_status};
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A claim or volume stays Terminating.", "PVC 或 PV 一直处于 Terminating。"),
     needs: "kubectl get pvc -A, kubectl get pv",

@@ -3,6 +3,8 @@
 use crate::diagnose::families::webhook::{self, Failing, Failure};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("An admission webhook cannot be reached.", "准入 Webhook 无法访问。"),
     needs: "kubectl get events -A, or the error of kubectl apply",

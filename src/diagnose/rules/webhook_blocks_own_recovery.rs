@@ -4,6 +4,8 @@ use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("A webhook blocks its own pods.", "Webhook 阻止了它自己的 Pod 启动。"),
     needs: "kubectl get events -A",

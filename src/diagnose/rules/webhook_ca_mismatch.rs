@@ -3,6 +3,8 @@
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
 
+pub(super) const DEPTH: Depth = Depth::Cause;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!("The certificate of an admission webhook is not trusted.", "准入 Webhook 的证书不受信任。"),
     needs: "kubectl get events -A, or the error of kubectl apply",

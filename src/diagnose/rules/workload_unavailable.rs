@@ -9,6 +9,8 @@ use crate::model::workload::Replicas;
 use crate::order::Map;
 use crate::span::Span;
 
+pub(super) const DEPTH: Depth = Depth::Outcome;
+
 pub(super) const RULE: Rule = Rule {
     summary: text!(
         "A Deployment, StatefulSet or DaemonSet has fewer ready pods than it wants.",

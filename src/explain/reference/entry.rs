@@ -1,6 +1,6 @@
 //! All that is said of one name; the page and the terminal show the same.
 
-use crate::diagnose::catalogue_findings::texts;
+use crate::diagnose::render::entry::texts;
 use crate::diagnose::rule::Rule;
 use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;

@@ -2191,6 +2191,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [exit]
   superseded_by: [crashloop, exit-137-oom, liveness-failing, exec-format-error, init-blocking, restarts-recent, config-error, cni-agent-crashloop-blast, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Back-off restarting failed container {container} in pod {place}'

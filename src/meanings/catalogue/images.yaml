@@ -1379,6 +1379,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-sandboxes]
   patterns:
     - 'failed to get sandbox image "{image}": {reason...}'
     - 'Failed to create pod sandbox: … failed pulling image "{image}": Error response from daemon: Get'
@@ -1405,6 +1406,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-sandboxes]
   matches_info: true
   patterns:
     - 'trying next host … Head "{registry}/pause/manifests/{tag}": dial tcp {address}: … no route to host'

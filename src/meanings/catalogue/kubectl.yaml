@@ -3687,6 +3687,7 @@
   severity: critical
   role: generic
   speakers: any
+  tags: [unreachable]
   superseded_by: [pod-api-unreachable, apiserver-down, kubelet-api-unreachable]
   patterns:
     - 'Failed to watch … connect: connection refused'

@@ -905,6 +905,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [no-pod-network]
   signal: node-cni-not-initialised
   superseded_by: [node-cni-not-initialised, cni-none-detected, coredns-pending-no-cni, cni-agent-missing-on-node, cni-agent-crashloop-blast]
   patterns:
@@ -1859,6 +1860,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-sandboxes]
   patterns: 'nsenter: failed to execute {program}: No such file or directory'
   en:
     title: 'the program {program} is missing on the node, and pods there get no network'
@@ -2804,6 +2806,7 @@
   severity: critical
   role: outcome
   speakers: any
+  tags: [exit]
   fatal: true
   signal: systemd-unit-failed
   superseded_by: [node-service-ends, kubelet-config-missing, kubelet-swap-on, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]

@@ -35,6 +35,21 @@
 
 # Names and connections: every runtime says it in its own words.
 
+- id: log-keeps-repeating
+  severity: warning
+  role: state
+  speakers: any
+  en:
+    title: 'the log has repeated “{said}” for {duration}'
+    why: The log ends in this message, so the program still waits. The fault is in what it waits for.
+    fix: Check the program or service that the message names.
+  zh:
+    title: 日志中的“{said}”已重复了 {duration}
+    why: 日志以这条消息结束，说明程序仍在等待。故障在它所等待的对象上。
+    fix: 检查消息中提到的程序或服务。
+  next:
+    - kubectl describe {object}
+
 - id: host-unknown
   severity: warning
   role: generic
@@ -176,6 +191,7 @@
   severity: warning
   role: generic
   speakers: any
+  tags: [unreachable]
   superseded_by: [log-refused-joined, pod-api-unreachable]
   patterns:
     - 'Error condition on socket for SYNC: Connection refused'
@@ -403,6 +419,7 @@
   severity: warning
   role: generic
   speakers: any
+  tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
     - 'to tcp://{address} timed out after'
@@ -474,6 +491,7 @@
   severity: warning
   role: generic
   speakers: any
+  tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
     - '"{address}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
@@ -853,6 +871,7 @@
   severity: warning
   role: generic
   speakers: any
+  tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
     - 'dial tcp {address}: connect: no route to host'
@@ -3032,6 +3051,7 @@
   severity: info
   role: outcome
   speakers: any
+  tags: [exit]
   patterns:
     - 'npm ERR! code ELIFECYCLE'
     - 'npm error Lifecycle script `{script}` failed with error'

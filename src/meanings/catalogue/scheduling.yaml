@@ -515,6 +515,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [waits-for-claim]
   superseded_by: [pvc-unbound, pvc-pending-class-missing, pvc-pending-no-class, pvc-provisioner-absent, pvc-provisioning-failed]
   patterns:
     - 'pod has unbound immediate PersistentVolumeClaims'

@@ -1049,7 +1049,6 @@
   severity: critical
   role: cause
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to get metrics for resource {resource}: unable to fetch metrics from resource metrics API: the server could not find the requested resource'
     - 'unable to fetch metrics from resource metrics API: the server could not find the requested resource'
@@ -1072,7 +1071,6 @@
   severity: critical
   role: wrapper
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to fetch metrics from resource metrics API: the server is currently unable to handle the request'
     - 'unable to fetch metrics from resource metrics API: {reason...}'
@@ -1096,7 +1094,6 @@
   severity: warning
   role: state
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'no metrics returned from resource metrics API'
     - 'did not receive metrics for any ready pods'
@@ -1121,7 +1118,6 @@
   severity: critical
   role: cause
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'missing request for {resource} in container {container} of Pod {pod}'
     - 'missing pod-level request for {resource} in Pod {pod}'
@@ -1146,7 +1142,6 @@
   severity: critical
   role: wrapper
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to fetch metrics from custom metrics API: {reason...}'
     - 'no custom metrics API (custom.metrics.k8s.io) registered'
@@ -1173,7 +1168,6 @@
   severity: critical
   role: wrapper
   speakers: any
-  superseded_by: hpa-unknown-metric
   patterns:
     - 'unable to get external metric {metric}/&LabelSelector… {reason...}'
     - 'unable to fetch metrics from external metrics API: {reason...}'

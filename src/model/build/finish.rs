@@ -5,11 +5,13 @@ use crate::model::build::Builder;
 use crate::model::build::hide::hide;
 use crate::model::build::namespace::{Namespaces, fill_namespace};
 use crate::model::build::observed::{Observation, Observed, merge};
+use crate::model::build::origins::origins;
 use crate::model::build::part::Parts;
 use crate::model::build::partition::partition;
 use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
+use crate::model::provenance::{Provenance, Series};
 use crate::model::recognise::recognise;
 use crate::order;
 use crate::order::{Map, Set};
@@ -22,6 +24,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut seen = builder.seen;
     let mut logs = builder.logs;
     let texts = std::mem::take(&mut logs.texts);
+    let series = logs.series();
     seen.extend(logs.facts().map(|mut it| {
         hide(&mut it.what);
         it
@@ -47,7 +50,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             if builder.successive {
                 gone::forget(&mut seen, &parts);
             }
-            gather(name, seen, &parts, at)
+            gather(name, seen, &parts, at, &series)
         })
         .collect();
     for (part, text) in texts {
@@ -109,7 +112,7 @@ fn name_spaces(seen: &mut [Observed]) -> bool {
 }
 
 /// Builds one cluster from its observations.
-fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize) -> Cluster {
+fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, series: &[Series]) -> Cluster {
     let mut cluster = Cluster { name, ..Cluster::default() };
     let mut changes = Vec::new();
     for what in merge(seen, parts, &mut changes) {
@@ -130,6 +133,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize) -
     }
     cluster.changes = changes;
     cluster.access = access(parts, at);
+    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), unread_lines: 0 };
     cluster.scope.dumps = dumps(parts, at);
     scope::whole_dump(&mut cluster.scope);
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());

@@ -1,8 +1,14 @@
 //! Groups log lines: lines with the same meaning in one log become one fact.
 
+use crate::meanings::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::log_fact::{LogFact, LogText};
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod_in::pod_in;
+use crate::model::provenance::Series;
 use crate::parse::record::{Level, LogLine, LogRead};
+use crate::strings::{contains_word, same_but_for_digits};
+use crate::time::Clock;
 
 /// Maximum number of facts in a text; further meanings are dropped.
 const MOST: usize = 5_000;
@@ -12,40 +18,79 @@ const RECENT: usize = 64;
 /// Grouped log lines.
 #[derive(Default)]
 pub(super) struct Logs {
-    facts: Vec<(u32, LogFact)>,
+    facts: Vec<Group>,
     /// The fact of the previous line.
     last: usize,
     /// Every log with its part.
     pub texts: Vec<(u32, LogText)>,
+    /// The time of the next line, and whether it is from a journal.
+    pub next_line: (Option<Clock>, bool),
+}
+
+/// A fact that is being collected.
+struct Group {
+    part: u32,
+    fact: LogFact,
+    /// The pod that the kubelet's lines name: the same message about another pod is another fact.
+    pod: Option<ObjectRef>,
+    series: Series,
+    /// When the last message was first logged, and its last line.
+    since: Option<Clock>,
+    last_line: u32,
+}
+
+impl Group {
+    fn takes(&self, line: &LogLine<'_>, part: u32, pod: Option<&ObjectRef>) -> bool {
+        let fact = &self.fact;
+        self.part == part
+            // Keep a program's last error apart, so that it does not disappear among earlier ones.
+            && (!line.signature.is_empty() || (fact.level == Level::Fatal) == (line.level == Level::Fatal))
+            && fact.signature == line.signature
+            && fact.namespace.as_deref() == line.of.namespace
+            && fact.name.as_deref() == line.of.name
+            && fact.program.as_deref() == line.of.program
+            && self.pod.as_ref().map(ObjectRef::workload) == pod.map(ObjectRef::workload)
+    }
+
+    fn add(&mut self, line: &LogLine<'_>, clock: Option<Clock>) {
+        let fact = &mut self.fact;
+        fact.count += 1;
+        fact.first = fact.first.or(line.at);
+        fact.last = line.at.or(fact.last);
+        let repeated = !line.signature.is_empty() || same_but_for_digits(&fact.message, line.message);
+        // Details printed below an error, such as its code or the statistics of a crash report, say less than the error.
+        let is_cut = line.message.len() < fact.message.len() && fact.message.starts_with(line.message);
+        let in_burst = line.level == fact.level && line.span.line == self.last_line + 1 && clock == self.series.last;
+        let is_detail = is_cut || !repeated && in_burst && names_a_failure(&fact.message) && !names_a_failure(line.message);
+        if line.level >= fact.level && !is_detail {
+            fact.level = line.level;
+            line.message.clone_into(&mut fact.message);
+            fact.last_span = line.span;
+            if !repeated {
+                (self.series.repeats, self.since) = (0, clock);
+            }
+        } else if !repeated && !is_detail {
+            return;
+        }
+        self.series.repeats += u64::from(!is_detail);
+        self.series.last = clock.or(self.series.last);
+        self.last_line = line.span.last.max(line.span.line);
+    }
+}
+
+fn names_a_failure(message: &str) -> bool {
+    tells_of_failure(message) || ["exception", "error", "panic"].iter().any(|word| contains_word(message, word))
 }
 
 impl Logs {
     /// Adds a line.
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
-        let same = |(of, fact): &&mut (u32, LogFact)| {
-            *of == part
-                // Keep a program's last error apart, so that it does not disappear among earlier ones.
-                && (!line.signature.is_empty() || (fact.level == Level::Fatal) == (line.level == Level::Fatal))
-                && fact.signature == line.signature
-                && fact.namespace.as_deref() == line.of.namespace
-                && fact.name.as_deref() == line.of.name
-                && fact.program.as_deref() == line.of.program
-        };
-        let count = self.facts.len();
-        if let Some((back, (_, fact))) = self.facts.iter_mut().rev().take(RECENT).enumerate().find(|(_, it)| same(it)) {
-            self.last = count - 1 - back;
-            fact.count += 1;
-            fact.first = fact.first.or(line.at);
-            fact.last = line.at.or(fact.last);
-            // Details printed below an error, such as its code, say less than its first line.
-            let cut = line.message.len() < fact.message.len() && fact.message.starts_with(line.message);
-            if line.level >= fact.level && !cut {
-                fact.level = line.level;
-                fact.message.clear();
-                fact.message.push_str(line.message);
-                fact.last_span = line.span;
-            }
-            return;
+        let (clock, from_journal) = std::mem::take(&mut self.next_line);
+        let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
+        let mut recent = self.facts.iter_mut().enumerate().rev().take(RECENT);
+        if let Some((at, group)) = recent.find(|(_, group)| group.takes(&line, part, pod.as_ref())) {
+            self.last = at;
+            return group.add(&line, clock);
         }
         if self.facts.len() >= MOST {
             return;
@@ -65,11 +110,17 @@ impl Logs {
             last_span: line.span,
         };
         self.last = self.facts.len();
-        self.facts.push((part, fact));
+        let series = Series { first: line.span, from_journal, repeats: 1, last: clock, ..Series::default() };
+        self.facts.push(Group { part, fact, pod, series, since: clock, last_line: line.span.last.max(line.span.line) });
     }
 
     /// Ends a log.
     pub fn read(&mut self, log: LogRead<'_>, part: u32) {
+        let (end, _) = std::mem::take(&mut self.next_line);
+        for group in self.facts.iter_mut().rev().take_while(|group| group.part == part) {
+            group.series.lines_after = log.span.last.saturating_sub(group.last_line);
+            group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));
+        }
         if self.texts.len() < MOST {
             let own = |it: Option<&str>| it.map(str::to_owned);
             self.texts.push((
@@ -86,13 +137,26 @@ impl Logs {
 
     /// The previous line was repeated that many times.
     pub fn repeat_last(&mut self, times: u64) {
-        if let Some((_, fact)) = self.facts.get_mut(self.last) {
+        if let Some(Group { fact, series, .. }) = self.facts.get_mut(self.last) {
             fact.count = fact.count.saturating_add(times);
+            series.repeats = series.repeats.saturating_add(times);
         }
+    }
+
+    /// How each fact is spread over its log, sorted by first line.
+    pub fn series(&self) -> Vec<Series> {
+        let lasted = |group: &Group| match group.series.last? {
+            // A program that still says it has been saying it since it started.
+            Clock::Uptime(secs) => Some(secs),
+            last => last.since(group.since?),
+        };
+        let mut all: Vec<Series> = self.facts.iter().map(|group| Series { lasted_secs: lasted(group), ..group.series.clone() }).collect();
+        all.sort_by_key(|series| series.first);
+        all
     }
 
     /// The facts as observations.
     pub fn facts(self) -> impl Iterator<Item = Observed> {
-        self.facts.into_iter().zip(0..).map(|((part, fact), at)| Observed { part, at, what: Observation::Log(Box::new(fact)) })
+        self.facts.into_iter().zip(0..).map(|(Group { part, fact, .. }, at)| Observed { part, at, what: Observation::Log(Box::new(fact)) })
     }
 }

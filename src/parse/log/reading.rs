@@ -14,6 +14,7 @@ use crate::parse::log::line::{Body, Line, line};
 use crate::parse::log::owner::Owner;
 use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::section::{heading, is_section_end, section_start};
+use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
 use crate::parse::log::wrapped::{Edge, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
@@ -57,6 +58,11 @@ const FEW: u32 = 12;
 /// The same limit if the pod or program is known, because then the log was requested.
 const FEW_ASKED: u32 = 60;
 
+/// Longer logs are not searched for a message that repeats at their end.
+const MAX_LINES_FOR_RUNS: u32 = 500;
+/// Fewer repetitions are no pattern.
+const MIN_REPEATS: u64 = 3;
+
 /// What the previous line was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Last {
@@ -90,6 +96,10 @@ pub struct LogReading {
     told: bool,
     /// The last line that reports a failure without being logged as one.
     quiet: Option<(String, Span)>,
+    /// The last lines without a meaning, while they repeat one message.
+    run: Run,
+    /// The last line that has a log format.
+    last_line: String,
 }
 
 impl LogReading {
@@ -110,6 +120,8 @@ impl LogReading {
             span: None,
             told: false,
             quiet: None,
+            run: Run::default(),
+            last_line: String::new(),
         }
     }
 
@@ -198,6 +210,9 @@ impl LogReading {
         let of = self.owner.owner_of(line);
         let signature = signature(text, level, &of);
         if signature.is_none() && level < Level::Warning {
+            if !self.told && self.rows <= MAX_LINES_FOR_RUNS && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
+                self.run.push(message_of_line(line, &mut self.buffer), span, clock_of(text, line));
+            }
             if !self.told
                 && self.rows <= self.few()
                 && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked)
@@ -210,6 +225,7 @@ impl LogReading {
         self.last = Last::Told;
         self.told = true;
         let at = time_of_line(line);
+        sink.log_time(clock_of(text, line), !line.host.is_empty());
         let message = message_of_line(line, &mut self.buffer);
         sink.record(Record::Log(LogLine { of, signature: signature.unwrap_or_default(), level, at, message, span }));
     }
@@ -254,6 +270,7 @@ impl Reading for LogReading {
                 }
                 time.clone_into(&mut self.times.1);
             }
+            text.clone_into(&mut self.last_line);
             self.owner.note(&line);
             self.level = line.level;
             self.tell(text, &line, look.span(0).to(look.span(lines - 1)), sink);
@@ -276,7 +293,15 @@ impl Reading for LogReading {
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         let (quiet, few) = (self.quiet.take(), self.few());
         let Owner { namespace, name, program, .. } = self.owner;
-        if let Some((message, span)) = quiet.filter(|_| !self.told && self.rows <= few) {
+        let Run { message, count, first, last } = &self.run;
+        if !self.told && self.rows <= MAX_LINES_FOR_RUNS && *count >= MIN_REPEATS && tells_of_failure(message) {
+            let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
+            for (span, clock) in [*first, *last] {
+                sink.log_time(clock, false);
+                sink.record(Record::Log(LogLine { of, signature: "", level: Level::Warning, at: None, message, span }));
+            }
+            sink.record(Record::LogAgain(count - 2));
+        } else if let Some((message, span)) = quiet.filter(|_| !self.told && self.rows <= few) {
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
             let signature = signature(&message, Level::Unknown, &of);
             let level = if signature.is_some() { Level::Unknown } else { Level::Warning };
@@ -284,6 +309,7 @@ impl Reading for LogReading {
         }
         if let Some(span) = self.span {
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
+            sink.log_time(clock_of_text(&self.last_line), false);
             sink.record(Record::LogRead(LogRead { of, times: (&self.times.0, &self.times.1), span }));
         }
         let taken_for = describe_log(namespace.as_deref(), name.as_deref(), program.as_deref(), self.rows);

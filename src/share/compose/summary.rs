@@ -15,6 +15,8 @@ use crate::{order, phrase};
 
 /// Incidents that are told; of further ones only the headline follows.
 const MOST_INCIDENTS: usize = 3;
+/// Incidents that are listed at all; the rest are counted.
+const MAX_LISTED_INCIDENTS: usize = 10;
 /// Effects that are named.
 const MOST_EFFECTS: usize = 3;
 /// Quoted lines and commands of an incident.
@@ -44,11 +46,11 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     let shown = if fault { 0 } else { MOST_OTHERS };
     page.gaps(&clusters, shown);
     left.gaps = gaps.saturating_sub(shown);
-    for source in &report.sources {
-        if let Some(problem) = &source.problem {
-            page.pair(0, &source.name, problem.get(lang));
-        }
+    let resolved: usize = clusters.iter().map(|(_, it)| it.history.len()).sum();
+    if resolved > 0 {
+        page.paragraph(&words::history(resolved));
     }
+    page.unread_files(&report.sources);
     let issues: Vec<_> = report.sources.iter().flat_map(|it| &it.blocks).flat_map(|it| &it.issues).collect();
     if issues.len() <= MOST_ISSUES {
         for issue in issues {
@@ -95,7 +97,7 @@ impl Composer<'_> {
         let (posture, notes) = diagnosis.of_no_incident();
         left.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
         if incidents.is_empty() {
-            self.verdict(diagnosis, notes.is_empty());
+            self.verdict(diagnosis);
             self.unexplained(unexplained.get(..unexplained.len().min(MOST_OTHERS)).unwrap_or_default());
             self.notes(words::NOTES, notes.get(..notes.len().min(MOST_OTHERS)).unwrap_or_default(), findings);
             left.errors += unexplained.len().saturating_sub(MOST_OTHERS);
@@ -109,11 +111,14 @@ impl Composer<'_> {
             self.root(incident, findings, MOST_LINES, MOST_LINES);
             self.effects(incident, findings);
         }
-        for (at, incident) in incidents.iter().skip(MOST_INCIDENTS).enumerate() {
+        for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MOST_INCIDENTS).enumerate() {
             if at == 0 {
                 self.heading(words::FURTHER);
             }
             self.pair(0, words::severity(incident.severity).get(self.lang), incident.headline.get(self.lang));
+        }
+        if incidents.len() > MAX_LISTED_INCIDENTS {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = incidents.len() - MAX_LISTED_INCIDENTS));
         }
         if named && !notes.is_empty() {
             self.heading(words::NOTES);

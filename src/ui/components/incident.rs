@@ -3,7 +3,6 @@
 use yew::prelude::*;
 
 use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::glance::is_cause;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::i18n::Phrase;
 use crate::ui::components::command::steps;
@@ -129,9 +128,11 @@ fn link(app: &App, number: usize, finding: &Finding, because: Option<&Phrase>, h
     let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();
     let part = app.state.analysis.as_ref().and_then(|analysis| analysis.explainable_part(finding));
     let selected = part.as_ref().is_some_and(|(part, _)| Some(part) == app.state.selected.as_ref());
+    let diagnosis = app.state.analysis.as_ref().map(|analysis| &analysis.brief.diagnosis);
+    let is_cause = diagnosis.is_some_and(|it| it.causes.iter().any(|at| it.findings.get(*at) == Some(finding)));
     let (label, class) = match because {
         Some(_) => (incidents::EFFECT, "chain-effect"),
-        None if is_cause(finding) => (incidents::CAUSE, "chain-cause"),
+        None if is_cause => (incidents::CAUSE, "chain-cause"),
         None => (headline::SEEN, "chain-seen"),
     };
     html! {

@@ -3,13 +3,11 @@
 use crate::diagnose::finding::{Severity, Step};
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::unexplained::Unexplained;
 use crate::diagnose::verdict::Verdict;
 use crate::i18n::{Phrase, Text};
 use crate::report::{ANSWER, SourceReport, answered};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
-use crate::ui::strings::verdict as words;
 
 /// The verdict on what is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,27 +44,9 @@ impl AppState {
     /// The headline; `None` until something was read and understood.
     pub fn headline(&self) -> Option<Headline> {
         let diagnosis = &self.analysis.as_ref().filter(|it| it.brief.understood())?.brief.diagnosis;
-        let verdict = Verdict::from_diagnosis(diagnosis);
-        let said = |severity, title, why| Some(Headline { verdict, severity, title, why });
-        if let Some((_, incident)) = self.shown_incident() {
-            return said(Some(incident.severity), incident.headline.clone(), None);
-        }
-        match verdict {
-            Verdict::Healthy if diagnosis.dismissed.is_empty() => said(None, words::HEALTHY.into(), Some(words::HEALTHY_WHY)),
-            Verdict::Fault | Verdict::Healthy => said(None, words::HEALTHY_ELSE.into(), Some(words::HEALTHY_WHY)),
-            Verdict::Unexplained => {
-                let title = diagnosis.unexplained.first().map(Unexplained::title).unwrap_or_default();
-                said(Some(Severity::Warning), title, Some(words::UNEXPLAINED_WHY))
-            }
-            // What the text means is the answer.
-            Verdict::NothingJudged => match diagnosis.first_note() {
-                Some(note) => said(Some(note.severity), note.title.clone(), None),
-                None if diagnosis.troubled && !diagnosis.looked_at.en.is_empty() => {
-                    said(None, words::NOT_SHOWN.into(), Some(words::NOT_SHOWN_WHY))
-                }
-                None => said(None, words::NOTHING_JUDGED.into(), Some(words::NOTHING_JUDGED_WHY)),
-            },
-        }
+        let first = diagnosis.headline();
+        let (severity, title) = self.shown_incident().map_or((first.severity, first.title), |(_, it)| (Some(it.severity), it.headline.clone()));
+        Some(Headline { verdict: first.verdict, severity, title, why: first.why })
     }
 
     /// Whether a paste that does not show its command looks like what that one prints.

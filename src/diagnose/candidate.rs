@@ -1,0 +1,99 @@
+//! A possible finding. Rules, catalogue entries and self-reported states all produce this one type.
+
+use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::rule::Rule;
+use crate::diagnose::workload::workload_name;
+use crate::kind::Kind;
+use crate::meanings::chain::Chain;
+use crate::meanings::schema::{Role, Tag};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::strings::without_generated;
+
+/// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Depth {
+    /// A person says so.
+    Hearsay,
+    /// A run or rollout failed.
+    Outcome,
+    /// An object is in a bad state.
+    State,
+    /// A named operation fails, for a reason that is only quoted.
+    Failure,
+    /// The reason is known in general terms, such as a refused connection.
+    GenericCause,
+    Cause,
+}
+
+impl From<Role> for Depth {
+    fn from(role: Role) -> Self {
+        match role {
+            Role::Hearsay => Self::Hearsay,
+            Role::Outcome => Self::Outcome,
+            Role::State | Role::Noise => Self::State,
+            Role::Wrapper => Self::Failure,
+            Role::Generic => Self::GenericCause,
+            Role::Cause => Self::Cause,
+        }
+    }
+}
+
+/// A possible finding.
+#[derive(Clone)]
+pub(crate) struct Candidate {
+    /// Its id, severity, confidence, objects and evidence. No stage reads its words: a rule's pass through, an entry's are rendered last.
+    pub finding: Finding,
+    pub depth: Depth,
+    /// The rule that found it.
+    pub rule: Option<&'static Rule>,
+    /// The catalogue's reading of its clearest message.
+    pub reading: Option<Reading>,
+    /// The indices of the messages that it quotes.
+    pub messages: Vec<usize>,
+}
+
+/// What the catalogue makes of a message.
+#[derive(Clone)]
+pub(crate) struct Reading {
+    /// The index of the message.
+    pub message: usize,
+    pub chain: Chain,
+    /// Whether it supplies all words of the finding, or only the reason for what a rule found.
+    pub is_only_reason: bool,
+    /// For how many seconds a message that is normal at first has been repeated.
+    pub overdue_secs: Option<i64>,
+}
+
+/// The workload of an object, or the object itself: findings with the same key are about the same thing.
+pub(crate) type WorkloadKey = (Option<String>, String, bool);
+
+impl Candidate {
+    pub(crate) fn is_alarm(&self) -> bool {
+        self.finding.severity >= Severity::Warning
+    }
+
+    /// The chain that supplies its words.
+    pub(crate) fn chain(&self) -> Option<&Chain> {
+        self.reading.as_ref().filter(|it| !it.is_only_reason).map(|it| &it.chain)
+    }
+
+    /// Whether it rests only on words that many programs use in many senses.
+    pub(crate) fn is_vague(&self) -> bool {
+        self.chain().is_some_and(Chain::is_vague)
+    }
+
+    pub(crate) fn has_tag(&self, tag: Tag) -> bool {
+        self.chain().is_some_and(|chain| chain.has_tag(tag))
+    }
+
+    /// The workloads of its objects.
+    pub(crate) fn workloads<'a>(&'a self, cluster: &'a Cluster) -> impl Iterator<Item = WorkloadKey> + 'a {
+        self.finding.objects().map(|id| workload_key(cluster, id))
+    }
+}
+
+pub(crate) fn workload_key(cluster: &Cluster, id: &ObjectRef) -> WorkloadKey {
+    let name = cluster.pods.get(id).map_or_else(|| without_generated(&id.name, id.kind == Kind::Pod), workload_name);
+    (id.namespace.clone(), name.to_owned(), id.kind == Kind::Cluster)
+}

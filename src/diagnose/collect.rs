@@ -1,0 +1,50 @@
+//! The second stage: rules and messages → candidates. Whatever rests only on resolved messages is set aside here.
+
+mod from_messages;
+mod self_reported;
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::rule::Rule;
+use crate::diagnose::rules::{DEPTHS, RULES};
+use crate::diagnose::trace::{Decision, Trace};
+use crate::model::health::Health;
+
+/// The candidates of all rules, then one for each open message that has a meaning.
+pub(super) fn collect(messages: &Messages<'_>, trace: &mut Trace) -> Vec<Candidate> {
+    let mut candidates = Vec::new();
+    for (rule, depth) in RULES.iter().zip(DEPTHS) {
+        for finding in rule.findings(messages.cluster) {
+            let candidate = of_rule(messages, rule, *depth, finding);
+            match resolution(messages, &candidate) {
+                Some(resolution) => trace.note(&candidate, Decision::Resolved(resolution)),
+                None => candidates.push(candidate),
+            }
+        }
+    }
+    candidates.extend(from_messages::candidates(messages));
+    candidates
+}
+
+fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, finding: Finding) -> Candidate {
+    Candidate { messages: messages.quoted_by(&finding), finding, depth, rule: Some(rule), reading: None }
+}
+
+/// Why a rule's alarm is history: its strongest evidence is a message, and every message that it quotes is resolved.
+fn resolution(messages: &Messages<'_>, candidate: &Candidate) -> Option<Resolution> {
+    let finding = &candidate.finding;
+    let lead = finding.evidence.iter().next().filter(|_| finding.severity > Severity::Info)?;
+    let lead = messages.get(*messages.on_line(lead.span, finding).first()?)?;
+    let is_harmed = finding.objects().any(|id| messages.cluster.health(id) == Health::Harmed);
+    let resolution = |message: &Message<'_>| match message.standing {
+        Standing::Resolved(Resolution::Isolated) => None,
+        // Evicted pods are gone, but the pressure on their node may not be.
+        Standing::Resolved(Resolution::Old | Resolution::Gone | Resolution::Healthy | Resolution::Unchosen) if is_harmed => None,
+        Standing::Resolved(resolution) => Some(resolution),
+        _ => None,
+    };
+    let all_resolved = candidate.messages.iter().filter_map(|at| messages.get(*at)).all(|message| resolution(message).is_some());
+    resolution(lead).filter(|_| all_resolved)
+}

@@ -1,0 +1,105 @@
+//! An open message with a meaning → a candidate, with the severity and confidence that the text supports.
+
+use crate::diagnose::candidate::{Candidate, Depth, Reading};
+use crate::diagnose::collect::self_reported;
+use crate::diagnose::finding::{Confidence, Finding, Proof, Severity};
+use crate::diagnose::read::standing::{RECENT_SECS, Standing};
+use crate::diagnose::read::{Message, Messages};
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::meanings::chain::Chain;
+use crate::meanings::entry::Harm;
+use crate::meanings::level::Level;
+use crate::meanings::schema::{Role, Speaker};
+use crate::model::object_ref::ObjectRef;
+use crate::model::statement::Carrier;
+use crate::phrase;
+
+/// One candidate for each message. Noise without texts needs none.
+pub(super) fn candidates<'a>(messages: &'a Messages<'_>) -> impl Iterator<Item = Candidate> + 'a {
+    messages.all.iter().enumerate().filter(|(_, message)| message.is_open()).filter_map(|(at, message)| {
+        let chain = message.chain.clone().or_else(|| self_reported::chain(messages.cluster, message))?;
+        (!chain.outer.entry.en.title.is_empty()).then(|| candidate(messages, at, message, chain))
+    })
+}
+
+fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: Chain) -> Candidate {
+    // "Normal for a minute" stops being normal when the text shows twenty.
+    let is_wait = chain.harm() == Harm::Info && chain.outer.entry.role() == Role::State && message.standing != Standing::Recurring;
+    let overdue_secs = message.lasted_secs(messages.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);
+    let severity = if overdue_secs.is_some() { Severity::Warning } else { severity(messages, at, message, &chain) };
+    let subject = subject(message, &chain).unwrap_or_else(ObjectRef::cluster);
+    let draft = Finding::with_severity(severity, Phrase::default()).confidence(confidence(message, &chain)).about(&subject);
+    let mut finding = draft.proof(Proof::new(message.statement.span, note(message.statement.carrier)));
+    chain.outer.entry.id.clone_into(&mut finding.rule);
+    Candidate {
+        finding,
+        depth: chain.cause().entry.role().into(),
+        rule: None,
+        reading: Some(Reading { message: at, chain, is_only_reason: false, overdue_secs }),
+        messages: vec![at],
+    }
+}
+
+fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &Chain) -> Severity {
+    let of_entry = match chain.harm() {
+        Harm::Critical => Severity::Critical,
+        Harm::Warning => Severity::Warning,
+        Harm::Info | Harm::None => Severity::Info,
+    };
+    let most = match message.standing {
+        // An object that is healthy loses nothing yet. In a bundle, its recurring warnings are ordinary.
+        Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Info,
+        Standing::Recurring => Severity::Warning,
+        _ if installer_went_on(messages, at, message) => Severity::Info,
+        _ => Severity::Critical,
+    };
+    of_entry.min(most)
+}
+
+/// A line that an installer logs as a warning, and after which it goes on, is not why the run failed.
+fn installer_went_on(messages: &Messages<'_>, at: usize, message: &Message<'_>) -> bool {
+    let span = message.statement.span;
+    let mut later = messages.all.iter().skip(at + 1).take_while(|it| it.statement.span.source == span.source);
+    let is_warning = message.statement.carrier == Carrier::Log && message.statement.level == Level::Warning;
+    is_warning
+        && matches!(message.speaker, None | Some(Speaker::Installer))
+        && later.any(|it| it.speaker == Some(Speaker::Installer) && it.statement.level != Level::Warning)
+}
+
+/// Certain only if a specific cause is stated by a known speaker, and its object shows the harm or the user chose the message.
+fn confidence(message: &Message<'_>, chain: &Chain) -> Confidence {
+    let statement = &message.statement;
+    let is_bare_line = statement.carrier == Carrier::Log && statement.level == Level::Unknown && statement.program.is_none();
+    match Depth::from(chain.cause().entry.role()) {
+        _ if chain.is_for_other_speaker => Confidence::Possible,
+        Depth::Hearsay => Confidence::Possible,
+        _ if is_bare_line || message.speaker == Some(Speaker::Person) || message.standing == Standing::Recurring => Confidence::Likely,
+        Depth::Cause if !chain.is_vague() => Confidence::Certain,
+        _ => Confidence::Likely,
+    }
+}
+
+/// The object that the carrier names, else one in a slot with the name of a kind.
+fn subject(message: &Message<'_>, chain: &Chain) -> Option<ObjectRef> {
+    let statement = &message.statement;
+    let in_slot = || {
+        let slots = || chain.outer.slots.iter().chain(chain.inner.iter().flat_map(|it| &it.slots));
+        let is_one = |kind: &Kind, value: &str| !matches!(kind, Kind::Other(_) | Kind::Namespace) && !value.contains(", ");
+        let (kind, name) = slots().map(|(slot, value)| (Kind::parse(slot), value)).find(|(kind, value)| is_one(kind, value))?;
+        let namespace = slots().find(|(slot, _)| *slot == "namespace").map(|(_, value)| value.as_str());
+        let (namespace, name) = name.split_once('/').map_or((namespace, name.as_str()), |(namespace, name)| (Some(namespace), name));
+        let namespace = namespace.or(statement.namespace).filter(|_| kind.namespaced() != Some(false)).map(str::to_owned);
+        Some(ObjectRef { kind, namespace, name: name.to_owned() })
+    };
+    statement.object.clone().filter(|it| !it.is_stand_in()).or_else(in_slot).or_else(|| statement.object.clone())
+}
+
+fn note(carrier: Carrier) -> Phrase {
+    match carrier {
+        Carrier::Event => phrase!("event", "事件原文"),
+        Carrier::Status => phrase!("its status", "状态原文"),
+        Carrier::Log => phrase!("log line", "日志原文"),
+        Carrier::Answer => phrase!("kubectl error", "kubectl 的报错"),
+    }
+}

@@ -1,0 +1,60 @@
+//! Faults whose words no entry knows, but whose form shows them: a bad state, a fatal line, a message that does not stop.
+//! Their entries in the catalogue have no pattern.
+
+use crate::diagnose::read::standing::{RECENT_SECS, Standing};
+use crate::diagnose::read::{Message, Record};
+use crate::kind::Kind;
+use crate::meanings::catalogue::entry;
+use crate::meanings::chain::Chain;
+use crate::meanings::level::Level;
+use crate::meanings::{Circumstances, Meaning, find};
+use crate::model::cluster::Cluster;
+use crate::model::statement::{Carrier, Statement};
+use crate::strings::truncate;
+use crate::time::age;
+
+/// A younger object may still be starting.
+const YOUNG_SECS: i64 = 300;
+/// Longest message in a title.
+const MAX_TITLE_CHARS: usize = 200;
+
+/// Conditions about an object as a whole.
+const SUMMARY: &[&str] =
+    &["Ready", "Available", "Healthy", "Synced", "Established", "Programmed", "Degraded", "Stalled", "Failed", "NotReady"];
+
+/// The meaning that the form of a message gives it.
+pub(super) fn chain(cluster: &Cluster, message: &Message<'_>) -> Option<Chain> {
+    let statement = Some(&message.statement).filter(|it| it.is_loud())?;
+    let quote = |text: &str| ("said", truncate(text.trim_end_matches('.'), MAX_TITLE_CHARS));
+    let (id, slots) = match statement.state {
+        Some((name, value)) if is_overall_state(cluster, statement, name) => {
+            // `STATUS: pending-upgrade`
+            if let Some(known) = find(&[name, ": ", value].concat(), Circumstances::default()) {
+                return Some(Chain::of(known));
+            }
+            let why = if statement.text == value { String::new() } else { [": ", statement.text].concat() };
+            ("own-state", vec![quote(&[name, " is ", value, &why].concat())])
+        }
+        None if statement.carrier == Carrier::Log && statement.level == Level::Fatal => ("program-gives-up", vec![quote(statement.text)]),
+        None if matches!(message.record, Record::Log(_)) && message.standing != Standing::Recurring => {
+            let lasted = message.lasted_secs(cluster).filter(|secs| *secs >= RECENT_SECS / 2 && statement.count > 2)?;
+            ("log-keeps-repeating", vec![quote(statement.text), ("duration", age(lasted))])
+        }
+        _ => return None,
+    };
+    Some(Chain::of(Meaning { entry: entry(id)?, slots }))
+}
+
+/// Whether a condition or column is the overall state of a node, or of an object of an unknown kind that is old enough.
+fn is_overall_state(cluster: &Cluster, it: &Statement<'_>, name: &str) -> bool {
+    let Some(object) = &it.object else { return false };
+    let young = cluster.others.get(object).and_then(|it| cluster.age_of(it)).is_some_and(|age| age < YOUNG_SECS);
+    match object.kind {
+        Kind::Node => name != "Ready",
+        // Names of columns and fields look different from those of conditions.
+        Kind::Other(_) => {
+            !young && (SUMMARY.contains(&name) || !name.starts_with(char::is_uppercase) || !name.contains(char::is_lowercase))
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,79 @@
+//! The first line of the answer. The page, the terminal, the summary and the JSON report all take it from here.
+
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::finding::Severity;
+use crate::diagnose::verdict::Verdict;
+use crate::i18n::{Phrase, Text};
+use crate::text;
+
+/// Said where checks apply and none finds a fault.
+pub const NO_FAULT: Text = text!("No fault found in this text", "这些文本中没有发现故障");
+/// The same, apart from what was dismissed.
+pub const NO_OTHER_FAULT: Text = text!("No other fault found in this text", "除已忽略的之外，没有发现其他故障");
+/// Said where the text is not enough for a diagnosis.
+pub const NOTHING_JUDGED: Text = text!("This text is not enough for a diagnosis", "这些文本不足以作出诊断");
+/// Said where somebody reports trouble and the output shows none.
+pub const NOT_SHOWN: Text = text!("The pasted output does not show the problem", "粘贴的输出没有显示出这个问题");
+/// Below [`NO_FAULT`].
+pub const NO_FAULT_WHY: Text = text!("This covers only what was pasted.", "此结论仅限于已粘贴的内容。");
+/// Below a message that nothing explains.
+pub const UNEXPLAINED_WHY: Text = text!(
+    "No rule explains these messages. Run the command below each one and add its output.",
+    "没有规则能解释这些消息。请执行每条消息下方的命令，并添加其输出。"
+);
+/// Below [`NOTHING_JUDGED`].
+pub const NOTHING_JUDGED_WHY: Text = text!(
+    "Add the output of `kubectl get pods -A -o wide`, or the error message itself.",
+    "请添加 `kubectl get pods -A -o wide` 的输出，或错误消息本身。"
+);
+/// Below [`NOT_SHOWN`].
+pub const NOT_SHOWN_WHY: Text =
+    text!("You report a problem. Run the commands below and add their output.", "你提到有问题。请执行下面的命令，并添加其输出。");
+
+const NO_STATE: Text = text!("This text does not show whether anything works", "从这些文本看不出运行是否正常");
+const NO_STATE_WHY: Text = text!(
+    "It has no live state of pods, nodes or workloads. Add the output of the commands below.",
+    "其中没有 Pod、节点或工作负载的实时状态。请添加下面命令的输出。"
+);
+const PARTLY_READ: Text = text!("Part of this text could not be read; the rest shows no fault", "部分文本无法读取；其余部分没有显示故障");
+const PARTLY_READ_WHY: Text = text!(
+    "A fault may be in the unread lines. Save the output to a file and open that, so that no line is wrapped or cut.",
+    "故障可能就在未能读取的行中。请把输出保存为文件后再打开，避免折行或截断。"
+);
+
+/// The answer in one line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Headline {
+    /// The overall result.
+    pub verdict: Verdict,
+    /// The severity of the fault or note that it names.
+    pub severity: Option<Severity>,
+    /// The line.
+    pub title: Phrase,
+    /// What it means, where the line leaves that open.
+    pub why: Option<Text>,
+}
+
+impl Diagnosis {
+    /// The first incident, else the first unexplained error, else a note that is the answer, else what the checks allow to say.
+    pub fn headline(&self) -> Headline {
+        let verdict = Verdict::from_diagnosis(self);
+        let quote = |severity, title, why| Headline { verdict, severity: Some(severity), title, why };
+        let state = |title: Text, why| Headline { verdict, severity: None, title: title.into(), why: Some(why) };
+        if let Some(incident) = self.incidents.first() {
+            return quote(incident.severity, incident.headline.clone(), None);
+        }
+        if let Some(error) = self.unexplained.first() {
+            return quote(Severity::Warning, error.title(), Some(UNEXPLAINED_WHY));
+        }
+        match (verdict, self.first_note(), self.limit) {
+            (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
+            (_, _, Some(Limit::PartlyRead)) => state(PARTLY_READ, PARTLY_READ_WHY),
+            (_, Some(note), _) => quote(note.severity, note.title.clone(), None),
+            _ if self.looked_at == Phrase::default() => state(NOTHING_JUDGED, NOTHING_JUDGED_WHY),
+            _ if self.troubled => state(NOT_SHOWN, NOT_SHOWN_WHY),
+            _ => state(NO_STATE, NO_STATE_WHY),
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
+
+mod implicit;
+pub(super) mod node_groups;
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::link::node_groups::NodeGroup;
+use crate::diagnose::merge::index::Index;
+use crate::diagnose::read::Messages;
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+
+/// A cause and its effect, by their indices among the candidates.
+pub(super) struct Edge {
+    pub cause: usize,
+    pub effect: usize,
+    pub because: Phrase,
+}
+
+/// The causes of all candidates.
+#[derive(Default)]
+pub(super) struct Causes {
+    /// The chosen edge of each effect.
+    pub of: BTreeMap<usize, Edge>,
+    /// Edges from other incidents that would also explain an effect.
+    pub rivals: Vec<Edge>,
+    /// Nodes with the same fault.
+    pub node_groups: Vec<NodeGroup>,
+}
+
+/// A root cause with everything that follows from it.
+pub(super) struct Cascade {
+    pub root: usize,
+    /// Depth first, so that each effect comes right after its cause.
+    pub effects: Vec<usize>,
+}
+
+impl Cascade {
+    pub(super) fn members(&self) -> impl Iterator<Item = usize> + Clone + '_ {
+        std::iter::once(self.root).chain(self.effects.iter().copied())
+    }
+}
+
+/// Chooses the cause of each candidate: the most certain, severe and deep one that closes no cycle.
+pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes {
+    let cluster = messages.cluster;
+    let index = Index::new(cluster, candidates);
+    let mut edges = declared(cluster, &index, candidates);
+    edges.extend(implicit::edges(messages, &index, candidates));
+    let strength = |at: usize| candidates.get(at).map(|it| (it.finding.confidence, it.finding.severity, it.depth));
+    edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
+    let mut causes = Causes::default();
+    let mut rivals: Vec<Edge> = edges.into_iter().filter_map(|edge| causes.choose(edge)).collect();
+    let roots: Vec<usize> = (0..candidates.len()).filter(|at| !causes.of.contains_key(at)).collect();
+    causes.node_groups = node_groups::groups(cluster, candidates, &roots);
+    let peers: Vec<Edge> = causes.node_groups.iter().flat_map(NodeGroup::edges).chain(waits_for_both(messages, candidates)).collect();
+    for edge in peers {
+        causes.choose(edge);
+    }
+    rivals.retain(|rival| {
+        let finding = |at: usize| candidates.get(at).map(|it| &it.finding);
+        let chosen = causes.of.get(&rival.effect).and_then(|edge| finding(edge.cause));
+        let (Some(effect), Some(chosen), Some(other)) = (finding(rival.effect), chosen, candidates.get(rival.cause)) else { return false };
+        other.is_alarm() && causes.root(rival.effect) != causes.root(rival.cause) && !add_up(cluster, effect, chosen, &other.finding)
+    });
+    Causes { rivals, ..causes }
+}
+
+impl Causes {
+    /// Takes an edge unless it would close a cycle. Returns it if its effect already has a cause.
+    fn choose(&mut self, edge: Edge) -> Option<Edge> {
+        if self.of.contains_key(&edge.effect) {
+            return Some(edge);
+        }
+        if self.root(edge.cause) != edge.effect {
+            self.of.insert(edge.effect, edge);
+        }
+        None
+    }
+
+    fn root(&self, mut at: usize) -> usize {
+        while let Some(edge) = self.of.get(&at) {
+            at = edge.cause;
+        }
+        at
+    }
+
+    /// The cascades that contain an alarm.
+    pub(super) fn cascades(&self, candidates: &[Candidate]) -> Vec<Cascade> {
+        let mut effects_of: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        for edge in self.of.values() {
+            effects_of.entry(edge.cause).or_default().push(edge.effect);
+        }
+        let cascade = |root: usize| {
+            let (mut members, mut open) = (Vec::new(), vec![root]);
+            while let Some(at) = open.pop() {
+                members.push(at);
+                open.extend(effects_of.get(&at).into_iter().flatten().rev());
+            }
+            Cascade { root, effects: members.split_off(1) }
+        };
+        let all = (0..candidates.len()).filter(|at| !self.of.contains_key(at)).map(cascade);
+        all.filter(|it| it.members().filter_map(|at| candidates.get(at)).any(Candidate::is_alarm)).collect()
+    }
+}
+
+/// The links that rules declare.
+fn declared(cluster: &Cluster, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
+    let mut edges = Vec::new();
+    for (cause, candidate) in candidates.iter().enumerate() {
+        for link in candidate.rule.iter().flat_map(|rule| rule.explains) {
+            for &effect in index.with_id(link.effect).iter().filter(|effect| **effect != cause) {
+                let because = candidates.get(effect).and_then(|it| (link.because)(cluster, &candidate.finding, &it.finding));
+                edges.extend(because.map(|because| Edge { cause, effect, because }));
+            }
+        }
+    }
+    edges
+}
+
+/// Events of a pod that waits for something before it starts. Fixing one reason reveals the next.
+const BEFORE_START: &[&str] = &["FailedMount", "FailedMapVolume", "FailedAttachVolume", "Failed"];
+
+/// A pod that waits for two things is one incident, and starts only when both are fixed.
+fn waits_for_both(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
+    let blocks_start = |it: &Candidate| {
+        let mut quoted = it.messages.iter().filter_map(|at| messages.get(*at)).map(|message| &message.statement);
+        it.is_alarm()
+            && it.finding.subject.kind == Kind::Pod
+            && quoted.any(|own| own.object.as_ref() == Some(&it.finding.subject) && own.reason.is_some_and(|it| BEFORE_START.contains(&it)))
+    };
+    let mut first_of: BTreeMap<&ObjectRef, usize> = BTreeMap::new();
+    let mut edges = Vec::new();
+    for (effect, candidate) in candidates.iter().enumerate().filter(|(_, it)| blocks_start(it)) {
+        let cause = *first_of.entry(&candidate.finding.subject).or_insert(effect);
+        let because = phrase!("the pod also waits for this and starts once both are fixed", "Pod 同时在等待这一项，两者都解决后才会启动");
+        edges.extend((cause != effect).then_some(Edge { cause, effect, because }));
+    }
+    edges
+}
+
+/// Whether two causes explain different parts of an effect: one etcd member crashes and the node of another is silent, or one report
+/// lists two failed checks.
+fn add_up(cluster: &Cluster, effect: &Finding, one: &Finding, other: &Finding) -> bool {
+    let line_of = |cause: &Finding| effect.evidence.iter().position(|own| cause.evidence.iter().any(|it| it.span == own.span));
+    if line_of(one).zip(line_of(other)).is_some_and(|(one, other)| one != other) && effect.subject.kind == Kind::Cluster {
+        return true;
+    }
+    let hits = |cause: &Finding, object: &ObjectRef| {
+        let node = cluster.pods.get(object).and_then(|pod| pod.node.as_ref());
+        cause.objects().any(|it| it == object || it.kind == Kind::Node && node.is_some_and(|node| node.value == it.name))
+    };
+    let of_both: Vec<(bool, bool)> = effect.objects().map(|object| (hits(one, object), hits(other, object))).collect();
+    of_both.contains(&(true, false)) && of_both.contains(&(false, true)) && !of_both.contains(&(true, true))
+}

@@ -1,0 +1,121 @@
+//! Links that no rule declares: a deeper candidate explains a shallower one about the same line or workload.
+
+use std::collections::BTreeSet;
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::link::Edge;
+use crate::diagnose::merge::index::Index;
+use crate::diagnose::queries::pod_status;
+use crate::diagnose::read::Messages;
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::meanings::level::Level;
+use crate::meanings::schema::{Speaker, Tag};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+use crate::span::Seen;
+
+pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
+    let cluster = messages.cluster;
+    // These can be explained by something about another object.
+    let reaches_out = |it: &Candidate| it.has_tag(Tag::WaitsForClaim) || is_unnamed_outcome(it) || is_state_in_log(messages, it);
+    let open: Vec<usize> = candidates.iter().enumerate().filter(|(_, it)| reaches_out(it)).map(|(at, _)| at).collect();
+    let mut edges = Vec::new();
+    for (cause_at, cause) in candidates.iter().enumerate().filter(|(_, it)| it.is_alarm()) {
+        let on_line = cause.messages.iter().flat_map(|message| index.quoting(*message));
+        let on_workload = cause.finding.objects().flat_map(|id| index.about(cluster, id));
+        let shares_workload: BTreeSet<usize> = on_workload.copied().collect();
+        let mut near: BTreeSet<usize> = on_line.chain(&open).chain(&shares_workload).copied().collect();
+        if cause.chain().is_some() && (cause.finding.subject.kind == Kind::Node || cause.has_tag(Tag::BlocksSandboxes)) {
+            near.extend(0..candidates.len());
+        }
+        for (effect_at, effect) in near.into_iter().filter(|at| *at != cause_at).filter_map(|at| Some((at, candidates.get(at)?))) {
+            let because = because(messages, cause, effect, shares_workload.contains(&effect_at));
+            edges.extend(because.map(|because| Edge { cause: cause_at, effect: effect_at, because }));
+        }
+    }
+    edges
+}
+
+fn because(messages: &Messages<'_>, cause: &Candidate, effect: &Candidate, shares_workload: bool) -> Option<Phrase> {
+    let cluster = messages.cluster;
+    if cause.has_tag(Tag::WaitsForClaim) || effect.has_tag(Tag::WaitsForClaim) {
+        let is_near = cause.finding.subject.namespace == effect.finding.subject.namespace || effect.finding.subject.kind == Kind::Cluster;
+        let of_claim = cause.finding.objects().any(|id| id.kind == Kind::PersistentVolumeClaim);
+        return (effect.has_tag(Tag::WaitsForClaim) && of_claim && is_near)
+            .then(|| phrase!("the pod waits for a claim without a volume", "Pod 在等待尚未绑定卷的 PVC"));
+    }
+    if is_state_in_log(messages, effect) && peers_are_down(cluster, &cause.finding, &effect.finding) {
+        return Some(phrase!("the other members of its workload do not run", "同一工作负载的其他成员没有运行"));
+    }
+    // A rule that only compares objects declares its effects itself.
+    if cause.reading.is_none() && cause.depth != Depth::Failure {
+        return None;
+    }
+    if effect.reading.is_none() && cause.messages.iter().any(|at| effect.messages.contains(at)) {
+        return Some(phrase!("the same line has the reason", "同一行说明了原因"));
+    }
+    if cause.has_tag(Tag::BlocksSandboxes) && lacks_sandbox(cluster, &cause.finding, effect) {
+        return Some(phrase!("no pod there gets a network", "那里的 Pod 都无法获得网络"));
+    }
+    if taints_every_node(cluster, &cause.finding, &effect.finding) {
+        return Some(phrase!("every node has this taint", "所有节点都带有该污点"));
+    }
+    let is_deeper = cause.depth > effect.depth && effect.depth <= Depth::Failure;
+    let explains = match effect.depth {
+        Depth::Outcome if is_unnamed_outcome(effect) && !shares_workload => {
+            cause.finding.severity == Severity::Critical && cause.finding.subject.kind == Kind::Node
+        }
+        Depth::Outcome => shares_workload && !cause.is_vague(),
+        // A warning explains a critical state only if its program logged it as an error.
+        Depth::State => shares_workload && (cause.finding.severity >= effect.finding.severity || is_logged_error(messages, cause)),
+        _ => shares_workload && !cause.is_vague() && cause.finding.severity >= effect.finding.severity,
+    };
+    (is_deeper && explains).then(|| phrase!("its own messages give the reason", "它自己的消息说明了原因"))
+}
+
+/// An installer's failure names no object, and a fault of the node explains it.
+fn is_unnamed_outcome(it: &Candidate) -> bool {
+    it.depth == Depth::Outcome && it.finding.subject.kind == Kind::Cluster
+}
+
+fn is_state_in_log(messages: &Messages<'_>, it: &Candidate) -> bool {
+    it.depth == Depth::State && it.reading.as_ref().and_then(|it| messages.get(it.message)).is_some_and(|it| it.speaker == Some(Speaker::Pod))
+}
+
+fn is_logged_error(messages: &Messages<'_>, it: &Candidate) -> bool {
+    !it.is_vague() && it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.level >= Level::Error)
+}
+
+/// Whether the cause is about other members of the effect's `StatefulSet`, which do not run: `db-1` and `db-2` for `db-0`.
+fn peers_are_down(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+    fn set_of(id: &ObjectRef) -> Option<(Option<&str>, &str)> {
+        let (set, ordinal) = id.name.rsplit_once('-')?;
+        ordinal.parse::<u16>().is_ok().then_some((id.namespace.as_deref(), set))
+    }
+    let is_down = |id: &ObjectRef| cluster.pods.get(id).is_some_and(|pod| pod_status(pod) != "Running");
+    set_of(&effect.subject).is_some() && cause.objects().all(|id| *id != effect.subject && set_of(id) == set_of(&effect.subject) && is_down(id))
+}
+
+/// Whether the effect is about pods without an address on the cause's node, or about the network of that node.
+fn lacks_sandbox(cluster: &Cluster, cause: &Finding, effect: &Candidate) -> bool {
+    // The message may name just the first pod.
+    let node_of = |id: &ObjectRef| match id.kind {
+        Kind::Node => Some(id.name.clone()),
+        _ => cluster.pods.get(id)?.node.as_ref().map(|it| it.value.clone()),
+    };
+    let is_there = |id: &ObjectRef| node_of(id).is_some() && cause.objects().any(|own| node_of(own) == node_of(id));
+    let lacks_network = |id: &ObjectRef| cluster.pods.get(id).map_or(effect.has_tag(Tag::NoPodNetwork), |pod| pod.ip.is_none());
+    effect.finding.objects().all(|id| is_there(id) && lacks_network(id))
+}
+
+/// Whether every listed node has the taint that the cause quotes, and the effect's pods wait for a node.
+fn taints_every_node(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+    let is_quoted = |taint: &Seen<String>| cause.evidence.iter().any(|proof| proof.span == taint.span);
+    cause.subject.kind == Kind::Node
+        && effect.objects().any(|id| cluster.pods.get(id).is_some_and(|pod| pod_status(pod) == "Pending"))
+        && !cluster.nodes.is_empty()
+        && cluster.nodes.values().all(|node| node.taints.iter().flatten().any(is_quoted))
+}

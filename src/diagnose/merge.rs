@@ -1,0 +1,220 @@
+//! The third stage: candidates about the same line or object become one. The deepest supplies the words, and the evidence is joined.
+
+mod duplicates;
+pub(super) mod index;
+
+use std::cmp::Reverse;
+
+use crate::diagnose::candidate::{Candidate, Depth, Reading};
+use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::merge::index::Index;
+use crate::diagnose::read::standing::RECENT_SECS;
+use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::trace::{Decision, Trace};
+use crate::kind::Kind;
+use crate::meanings::entry::Harm;
+use crate::meanings::level::Level;
+use crate::meanings::schema::Speaker;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+
+/// A message that is normal for a short time is a fault once it has been repeated this often.
+const MAX_PASSING_COUNT: u64 = 20;
+
+/// The candidates that remain, the most severe first.
+pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let (mut of_rules, of_entries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| it.rule.is_some());
+    of_rules.retain(|it| {
+        let is_passing = it.depth == Depth::Failure && is_passing(messages, it);
+        is_passing.then(|| trace.note(it, Decision::Passing)).is_none()
+    });
+    let of_entries = yield_to_rules(messages, &mut of_rules, of_entries, trace);
+    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries), trace);
+    let mut all = explain_failures(messages, of_rules, of_entries, trace);
+    weigh_lone_messages(messages, &mut all, trace);
+    all.sort_by(|a, b| order(&a.finding).cmp(&order(&b.finding)));
+    duplicates::join_same_words(all)
+}
+
+/// The order of the findings in a report. It does not depend on the order of the inputs.
+fn order(it: &Finding) -> impl Ord + '_ {
+    (Reverse(it.severity), Reverse(it.confidence), &it.rule, &it.subject)
+}
+
+/// Whether a failure rests only on messages that are normal for a short time, and has not lasted longer.
+fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
+    let has_lasted = |id: &ObjectRef| {
+        let pod = messages.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false));
+        pod.and_then(|pod| pod.age_secs.as_ref()).is_some_and(|age| age.value > RECENT_SECS)
+    };
+    let is_calm = |it: &Message<'_>| {
+        it.statement.count < MAX_PASSING_COUNT && it.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info))
+    };
+    !candidate.messages.is_empty()
+        && candidate.messages.iter().filter_map(|at| messages.get(*at)).all(is_calm)
+        && !candidate.finding.objects().any(has_lasted)
+}
+
+/// Drops the entries about which a rule says more. An entry about the rule's own line stays with the rule as its reason.
+fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let index = Index::new(messages.cluster, of_rules);
+    let mut kept = Vec::new();
+    for mut candidate in of_entries {
+        let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) else { continue };
+        let Some(at) = better_rule(messages, &index, of_rules, &candidate, reading, message) else {
+            // A rule about the same line may know the object that the line does not name.
+            let subjects = index.quoting(reading.message).iter().filter_map(|at| of_rules.get(*at)).map(|it| &it.finding.subject);
+            let is_unnamed = candidate.finding.subject.kind == Kind::Cluster || candidate.finding.subject.is_stand_in();
+            if let Some(subject) = subjects.into_iter().find(|id| is_unnamed && id.kind != Kind::Cluster) {
+                candidate.finding.subject = subject.clone();
+            }
+            kept.push(candidate);
+            continue;
+        };
+        let Some(rule) = of_rules.get_mut(at) else { continue };
+        trace.note(&candidate, Decision::MergedInto(rule.finding.rule.clone()));
+        let is_reason = rule.depth == Depth::Failure && rule.messages.contains(&reading.message) && !reading.chain.is_vague();
+        if is_reason && rule.reading.is_none() && candidate.depth > Depth::Failure && rule.is_alarm() {
+            rule.reading = Some(Reading { is_only_reason: true, ..reading.clone() });
+        }
+    }
+    kept
+}
+
+fn better_rule(
+    messages: &Messages<'_>,
+    index: &Index,
+    of_rules: &[Candidate],
+    candidate: &Candidate,
+    reading: &Reading,
+    message: &Message<'_>,
+) -> Option<usize> {
+    let on_line = index.quoting(reading.message);
+    let on_workload = message.statement.object.as_ref().map_or(&[][..], |id| index.about(messages.cluster, id));
+    let rules = |indices: &[usize]| indices.iter().filter_map(|at| Some((*at, of_rules.get(*at)?))).collect::<Vec<_>>();
+    // A message that no entry knows yields to any alarm about its workload.
+    if message.chain.is_none() {
+        return on_line.first().copied().or_else(|| rules(on_workload).into_iter().find(|(_, it)| it.is_alarm()).map(|(at, _)| at));
+    }
+    if candidate.is_vague() {
+        // A finding about several pods quotes the log of one.
+        let quotes_same = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.text == message.statement.text);
+        let same = || rules(on_workload).into_iter().find(|(_, it)| quotes_same(it)).map(|(at, _)| at);
+        if let Some(at) = on_line.first().copied().or_else(same) {
+            return Some(at);
+        }
+    }
+    // A rule about the wrapper does not know a specific cause inside it.
+    let chain = &reading.chain;
+    let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
+    let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
+    let is_named = |it: &Candidate| it.finding.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
+    let mut declared = ids.iter().flat_map(|id| rules(index.with_id(id)));
+    let applies = |(at, it): &(usize, &Candidate)| {
+        on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it)
+    };
+    declared.find(applies).map(|(at, _)| at)
+}
+
+/// Drops the entries that another entry about the same object supersedes.
+fn yield_to_entries(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let index = Index::new(cluster, &candidates);
+    let better = |candidate: &Candidate| {
+        let chain = candidate.chain()?;
+        let finding = &candidate.finding;
+        // The last line of a program names no object.
+        let is_same = |other: &&Candidate| finding.subject.kind == Kind::Cluster || other.finding.objects().any(|id| finding.objects().any(|own| own == id));
+        let declared = chain.outer.entry.rule.split_whitespace().flat_map(|id| index.with_id(id)).filter_map(|at| candidates.get(*at));
+        // An entry without a pattern only says that something is wrong.
+        let known = index.about(cluster, &finding.subject).iter().filter_map(|at| candidates.get(*at));
+        let known = known.filter(|it| finding.subject.kind != Kind::Cluster && !has_pattern(candidate) && has_pattern(it) && it.is_alarm());
+        declared.filter(is_same).chain(known).next().map(|it| it.finding.rule.clone())
+    };
+    let verdicts: Vec<Option<String>> = candidates.iter().map(better).collect();
+    let keep = |(candidate, better): (Candidate, Option<String>)| match better {
+        Some(id) => {
+            trace.note(&candidate, Decision::MergedInto(id));
+            None
+        }
+        None => Some(candidate),
+    };
+    candidates.into_iter().zip(verdicts).filter_map(keep).collect()
+}
+
+fn has_pattern(candidate: &Candidate) -> bool {
+    candidate.chain().is_some_and(|chain| !chain.outer.entry.says.is_empty())
+}
+
+/// A rule that names a failed operation takes the words of the entry that explains it. It keeps its id, which dismissals and links store.
+fn explain_failures(messages: &Messages<'_>, of_rules: Vec<Candidate>, mut of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let index = Index::new(messages.cluster, &of_entries);
+    let mut kept = Vec::new();
+    for mut rule in of_rules {
+        let found = Some(&rule).filter(|it| it.depth == Depth::Failure).and_then(|it| explanation(messages, &index, &of_entries, it));
+        let Some(entry) = found.and_then(|at| of_entries.get_mut(at)) else {
+            if rule.depth == Depth::Failure {
+                let reason = rule.reading.as_ref().map(|it| it.chain.cause().entry.role().into());
+                // Without a message, only a status is known.
+                rule.depth = reason.unwrap_or(if rule.messages.is_empty() { Depth::State } else { Depth::Failure });
+            }
+            kept.push(rule);
+            continue;
+        };
+        trace.note(entry, Decision::MergedInto(rule.finding.rule.clone()));
+        duplicates::absorb(entry, &rule);
+        entry.finding.severity = if entry.rule.is_some() { entry.finding.severity.max(rule.finding.severity) } else { rule.finding.severity };
+        // A generic cause does not say what failed, but the rule does.
+        if let Some(reading) = entry.reading.as_mut().filter(|it| it.chain.inner.is_none() && entry.depth == Depth::GenericCause) {
+            reading.is_only_reason = true;
+            let Finding { title, why, fix, next, .. } = rule.finding.clone();
+            entry.finding = Finding { title, why, fix, next, ..entry.finding.clone() };
+        }
+        (entry.finding.rule, entry.rule) = (rule.finding.rule, rule.rule);
+    }
+    kept.extend(of_entries);
+    kept
+}
+
+/// The entry that explains a rule's failure: about the same line, else about the same sort of message of the same workload.
+fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate], rule: &Candidate) -> Option<usize> {
+    let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).collect::<Vec<_>>();
+    let reasons: Vec<Option<&str>> = quoted(rule).iter().map(|it| it.statement.reason).collect();
+    let is_same_sort = |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
+    let on_line = rule.messages.iter().flat_map(|at| index.quoting(*at));
+    let on_workload = rule.finding.objects().flat_map(|id| index.about(messages.cluster, id));
+    let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_sort)));
+    let deepest = |indices: &mut dyn Iterator<Item = &usize>| {
+        let usable = indices.filter_map(|at| Some((*at, of_entries.get(*at)?))).filter(|(_, it)| it.is_alarm() || rule.is_alarm());
+        usable.min_by_key(|(_, it)| (!it.is_alarm(), Reverse(it.depth))).map(|(at, _)| at)
+    };
+    deepest(&mut { on_line }).or_else(|| deepest(&mut { on_workload }))
+}
+
+/// The author's own words count only if the output shows nothing, and a lone note counts for more if its program logs it as an error.
+fn weigh_lone_messages(messages: &Messages<'_>, candidates: &mut Vec<Candidate>, trace: &mut Trace) {
+    let is_hearsay = |it: &Candidate| it.depth == Depth::Hearsay;
+    let has_unknown_error = messages.all.iter().any(|it| it.is_open() && it.chain.is_none() && it.statement.is_loud());
+    let shows_objects = shows_objects(messages.cluster);
+    if has_unknown_error || candidates.iter().any(|it| it.is_alarm() && !is_hearsay(it)) {
+        candidates.retain(|it| is_hearsay(it).then(|| trace.note(it, Decision::Hearsay)).is_none());
+    } else if shows_objects {
+        candidates.iter_mut().filter(|it| is_hearsay(it)).for_each(|it| it.finding.severity = Severity::Info);
+    }
+    if shows_objects || candidates.iter().any(Candidate::is_alarm) {
+        return;
+    }
+    let is_error = |at: &usize| messages.get(*at).is_some_and(|it| it.statement.level >= Level::Error);
+    for candidate in candidates.iter_mut().filter(|it| is_possible_fault(it) && it.messages.iter().any(is_error)) {
+        candidate.finding.severity = Severity::Warning;
+    }
+}
+
+/// Whether the text shows the state of objects, and not only messages.
+pub(super) fn shows_objects(cluster: &Cluster) -> bool {
+    !cluster.nodes.is_empty() || !cluster.others.is_empty() || cluster.pods.values().any(|pod| pod.is_well() == Some(true))
+}
+
+/// Whether a note may be about a fault, and not about normal noise.
+pub(super) fn is_possible_fault(candidate: &Candidate) -> bool {
+    candidate.chain().map_or(!candidate.messages.is_empty(), |chain| chain.harm() == Harm::Info)
+}

@@ -1,0 +1,115 @@
+//! The fifth stage: orders incidents by what users lose. Nothing else decides what comes first.
+
+use std::cmp::Reverse;
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::finding::{Confidence, Finding, Severity};
+use crate::diagnose::link::Cascade;
+use crate::diagnose::render::impact;
+use crate::diagnose::replicas::Replicas;
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::component::Role;
+use crate::model::health::Health;
+use crate::model::node::Node;
+use crate::model::object_ref::ObjectRef;
+use crate::model::topology::Presence;
+
+/// An object that has been like this for a week is not what the user is asking about.
+const LEFTOVER_SECS: i64 = 7 * 86_400;
+/// Losing one node of this many costs little, if every workload still has a ready pod.
+const MANY_NODES: usize = 10;
+
+/// What users lose, the least first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Loss {
+    /// Nothing that the text shows.
+    Unknown,
+    /// Some replicas, or one node of many.
+    Capacity,
+    /// A workload has no ready pod.
+    Workload,
+    /// Nodes, DNS or the pod network.
+    Platform,
+    /// The control plane, or the access to it.
+    ControlPlane,
+}
+
+/// The weight of an incident. The fields are compared in this order, and the greatest comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Rank {
+    pub severity: Severity,
+    pub loss: Loss,
+    pub is_fresh: bool,
+    pub effects: usize,
+    pub is_specific: bool,
+    pub depth: Depth,
+    pub pods_down: usize,
+    pub confidence: Confidence,
+}
+
+/// The cascades with their ranks, the first incident first. Ties keep the order of the findings.
+pub(super) fn rank(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascades: Vec<Cascade>) -> Vec<(Cascade, Rank)> {
+    let ranked = cascades.into_iter().filter_map(|cascade| {
+        let rank = rank_of(cluster, replicas, candidates, &cascade)?;
+        Some((cascade, rank))
+    });
+    let mut ranked: Vec<(Cascade, Rank)> = ranked.collect();
+    ranked.sort_by_key(|(_, rank)| Reverse(*rank));
+    ranked
+}
+
+fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate], cascade: &Cascade) -> Option<Rank> {
+    let root = candidates.get(cascade.root)?;
+    let members: Vec<&Finding> = cascade.members().filter_map(|at| candidates.get(at)).map(|it| &it.finding).collect();
+    let objects = || members.iter().flat_map(|it| it.objects());
+    let down = impact::down(cluster, &members);
+    let is_outage = replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty())
+        || objects().any(|id| has_no_ready_pod(cluster, id));
+    let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
+    let is_spare = !is_outage && !down.is_empty() && nodes * MANY_NODES < cluster.nodes.len();
+    let of_platform = members.iter().map(|it| platform_loss(cluster, &it.subject, is_spare)).max()?;
+    let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
+    let of_workloads = if is_outage { Loss::Workload } else if is_degraded { Loss::Capacity } else { Loss::Unknown };
+    let is_leftover = |id: &ObjectRef| cluster.others.get(id).and_then(|it| cluster.age_of(it)).is_some_and(|age| age > LEFTOVER_SECS);
+    Some(Rank {
+        severity: members.iter().map(|it| it.severity).max()?,
+        loss: of_platform.max(of_workloads),
+        is_fresh: !root.messages.is_empty() || !objects().all(is_leftover),
+        effects: cascade.effects.len(),
+        is_specific: !root.is_vague(),
+        depth: root.depth,
+        pods_down: down.len(),
+        confidence: root.finding.confidence,
+    })
+}
+
+/// Whether the object is a workload or a Service that serves nothing.
+fn has_no_ready_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
+    cluster.others.get(id).is_some_and(|it| match id.kind {
+        Kind::Service => cluster.no_endpoints(it).is_some(),
+        Kind::Deployment | Kind::StatefulSet => it.replicas().is_some_and(|replicas| replicas.ready == 0),
+        _ => false,
+    })
+}
+
+/// What a fault of this object takes from everything that runs on the cluster.
+fn platform_loss(cluster: &Cluster, object: &ObjectRef, is_spare_node: bool) -> Loss {
+    match &object.kind {
+        Kind::Cluster => Loss::ControlPlane,
+        Kind::Node if cluster.nodes.get(&object.name).is_some_and(Node::is_control_plane) => Loss::ControlPlane,
+        Kind::Node if is_spare_node => Loss::Capacity,
+        Kind::Node => Loss::Platform,
+        Kind::Pod => match cluster.pods.get(object).and_then(|pod| pod.component.as_ref()).map(|it| it.role) {
+            Some(Role::ApiServer | Role::Etcd | Role::ControllerManager | Role::Scheduler) => Loss::ControlPlane,
+            Some(Role::Dns | Role::Cni) if !is_spare_node => Loss::Platform,
+            None if is_missing_etcd(cluster, object) => Loss::ControlPlane,
+            _ => Loss::Unknown,
+        },
+        _ => Loss::Unknown,
+    }
+}
+
+fn is_missing_etcd(cluster: &Cluster, object: &ObjectRef) -> bool {
+    cluster.topology.control_plane.iter().any(|it| matches!(&it.etcd, Presence::Absent { expected, .. } if expected == object))
+}

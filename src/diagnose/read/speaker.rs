@@ -1,0 +1,71 @@
+//! Who wrote a message, inferred from its carrier.
+
+use crate::diagnose::read::Record;
+use crate::diagnose::read::standing::object_of_log;
+use crate::kind::Kind;
+use crate::meanings::PEOPLE;
+use crate::meanings::schema::Speaker;
+use crate::model::cluster::Cluster;
+use crate::model::log_fact::LogFact;
+use crate::model::provenance::Origin;
+use crate::model::statement::{Carrier, Statement};
+
+/// Programs that build a cluster, so that there may be none to ask yet.
+const INSTALLERS: [&str; 12] =
+    ["kubeadm", "minikube", "kind", "k3d", "ansible", "ansible-playbook", "sealos", "kk", "rke", "k0sctl", "kops", "openshift-install"];
+/// Programs that print what another program wrote.
+const RELAYS: [&str; 15] =
+    ["cat", "tail", "head", "less", "more", "grep", "zcat", "ssh", "watch", "bash", "sh", "jq", "type", "get-content", "dmesg"];
+/// Verbs of kubectl whose output is that of other programs.
+const RELAYING_VERBS: [&str; 8] = ["get", "describe", "events", "cluster-info", "logs", "exec", "run", "debug"];
+
+/// The speaker of a statement; `None` if the text does not show it.
+pub(super) fn infer(cluster: &Cluster, statement: &Statement<'_>, record: Record<'_>, origin: Option<&Origin>) -> Option<Speaker> {
+    let kind = statement.object.as_ref().map(|it| &it.kind);
+    match (statement.carrier, record) {
+        (Carrier::Event, _) => match (statement.program, kind) {
+            (Some("kubelet"), _) => Some(Speaker::Node),
+            (Some(_), _) => Some(Speaker::Controller),
+            (None, None | Some(Kind::Pod | Kind::Node)) => None,
+            (None, Some(_)) => Some(Speaker::Controller),
+        },
+        // A container that exits with an error can leave a message of its own.
+        (Carrier::Status, _) if kind == Some(&Kind::Pod) => Some(Speaker::Node).filter(|_| statement.reason != Some("Error")),
+        (Carrier::Status, _) => Some(if kind == Some(&Kind::Node) { Speaker::Node } else { Speaker::Controller }),
+        (Carrier::Log, Record::Log(fact)) => of_log(cluster, fact, origin),
+        // Any program can start a line with `error:`.
+        (Carrier::Answer | Carrier::Log, _) => origin.and_then(of_command),
+    }
+}
+
+fn of_log(cluster: &Cluster, fact: &LogFact, origin: Option<&Origin>) -> Option<Speaker> {
+    let program = fact.program.as_deref().unwrap_or_default();
+    if program == PEOPLE {
+        return Some(Speaker::Person);
+    }
+    if INSTALLERS.contains(&program) {
+        return Some(Speaker::Installer);
+    }
+    let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
+    if from_journal || fact.is_of_node_service() || origin.is_some_and(|it| matches!(&*it.program, "journalctl" | "systemctl")) {
+        return Some(Speaker::Node);
+    }
+    match object_of_log(cluster, fact).map(|it| it.kind) {
+        Some(Kind::Node) => Some(Speaker::Node),
+        _ if fact.name.is_some() => Some(Speaker::Pod),
+        _ => origin.and_then(of_command),
+    }
+}
+
+fn of_command(origin: &Origin) -> Option<Speaker> {
+    let program = origin.program.to_ascii_lowercase();
+    if origin.verb == "logs" && program != "minikube" {
+        Some(Speaker::Pod)
+    } else if program.is_empty() || RELAYS.contains(&&*program) || RELAYING_VERBS.contains(&&*origin.verb) {
+        None
+    } else if INSTALLERS.contains(&&*program) {
+        Some(Speaker::Installer)
+    } else {
+        Some(Speaker::Tool)
+    }
+}

@@ -1,0 +1,150 @@
+//! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
+
+mod events;
+mod logs;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(crate) use events::{is_recent, lasted_secs};
+pub(crate) use logs::{ends_log, object_of_log, of_log};
+
+use crate::diagnose::families::termination::ended_ago;
+use crate::diagnose::read::{Message, Record};
+use crate::diagnose::workload::workload_name;
+use crate::meanings::schema::Speaker;
+use crate::model::cluster::Cluster;
+use crate::model::event::Event;
+use crate::model::health::Health;
+use crate::model::object_ref::ObjectRef;
+use crate::model::provenance::Origin;
+use crate::model::statement::{Carrier, Statement};
+use crate::strings::same_but_for_digits;
+
+/// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
+pub(crate) const RECENT_SECS: i64 = 600;
+/// A message that has not been repeated for this long is history, unless the state of its object says otherwise.
+const OLD_SECS: i64 = 3_600;
+/// A message recurs if it appears this often.
+const MIN_REPEATS: u64 = 3;
+
+/// Whether a message describes the present.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Standing {
+    /// Its object is harmed.
+    Current,
+    /// Its object is healthy, but the message keeps recurring.
+    Recurring,
+    /// The text shows no state for its object, and nothing contradicts it.
+    Unknown,
+    Resolved(Resolution),
+}
+
+/// Why a message is no present fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Resolution {
+    /// A later line reports success.
+    Succeeded,
+    /// A newer message or attempt has replaced it.
+    Superseded,
+    /// Its object is healthy now.
+    Healthy,
+    /// Its object no longer exists.
+    Gone,
+    /// It has not been repeated for a long time.
+    Old,
+    /// It is recent, but its object is healthy and it does not recur. It still counts as evidence for a rule.
+    Isolated,
+    /// It is in one of a bundle's files, and about nothing whose state the bundle shows.
+    Unchosen,
+}
+
+/// What happened to each object, for looking up what followed a message.
+pub(super) struct Timeline<'a> {
+    cluster: &'a Cluster,
+    events: BTreeMap<Option<&'a ObjectRef>, Vec<&'a Event>>,
+    /// The age of the newest event.
+    newest_secs: Option<i64>,
+}
+
+impl<'a> Timeline<'a> {
+    pub(super) fn new(cluster: &'a Cluster) -> Self {
+        let mut events: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for event in &cluster.events {
+            events.entry(event.object.as_ref()).or_default().push(event);
+        }
+        Self { cluster, events, newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min() }
+    }
+
+    /// The standing of any statement.
+    pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>) -> Standing {
+        match (record, &statement.object) {
+            (Record::Event(event), _) => self.of_event(event),
+            (Record::Log(fact), _) => of_log(self.cluster, fact),
+            // How a container last exited is history once its pod has recovered.
+            (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {
+                State::Healthy => Standing::Resolved(Resolution::Healthy),
+                State::Restarting => Standing::Recurring,
+                _ => Standing::Current,
+            },
+            (Record::Other, Some(_)) => Standing::Current,
+            (Record::Other, None) => Standing::Unknown,
+        }
+    }
+}
+
+/// The health of a message's object, as far as it matters for the message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum State {
+    Healthy,
+    /// Ready at the moment, but it has just restarted again: a restart is not a recovery.
+    Restarting,
+    Harmed,
+    Gone,
+    Unknown,
+}
+
+fn state_of(cluster: &Cluster, id: &ObjectRef) -> State {
+    match cluster.health(id) {
+        Health::Healthy if keeps_restarting(cluster, id) => State::Restarting,
+        Health::Healthy => State::Healthy,
+        Health::Harmed => State::Harmed,
+        // The pod that replaced it fails, too.
+        Health::Gone if successor_fails(cluster, id) => State::Harmed,
+        Health::Gone => State::Gone,
+        Health::Unknown => State::Unknown,
+    }
+}
+
+fn keeps_restarting(cluster: &Cluster, id: &ObjectRef) -> bool {
+    let Some(pod) = cluster.pods.get(id).filter(|pod| !pod.has_finished()) else { return false };
+    let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count);
+    // Without the time of the last restart, more than one an hour shows that it is recent.
+    let hours = pod.age_secs.as_ref().map_or(0, |age| u64::try_from(age.value / OLD_SECS).unwrap_or_default());
+    restarts >= MIN_REPEATS && ended_ago(cluster, pod).map_or(restarts > hours, |ago| ago <= RECENT_SECS)
+}
+
+fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
+    let (namespace, workload) = gone.workload();
+    let is_successor = |id: &ObjectRef, name: &str| id.kind == gone.kind && id.namespace.as_deref() == namespace && name == workload;
+    cluster.noteworthy_pods().any(|pod| is_successor(&pod.id, workload_name(pod)) && pod.is_well() == Some(false))
+}
+
+/// Of several runs of a command, the last one counts. `messages` is sorted by place.
+pub(super) fn resolve_earlier_attempts(cluster: &Cluster, messages: &mut [Message<'_>]) {
+    let is_error = |it: &Message<'_>| matches!(it.speaker, Some(Speaker::Tool | Speaker::Installer)) && it.is_open();
+    let run_of = |origin: &Origin| (origin.start.source, origin.command_line);
+    let errors: BTreeMap<_, &str> =
+        messages.iter().filter(|it| is_error(it)).filter_map(|it| Some((run_of(it.origin?), it.statement.text))).collect();
+    for message in messages.iter_mut().filter(|it| is_error(it) && it.statement.carrier != Carrier::Event) {
+        let Some(own) = message.origin.filter(|it| !it.command.is_empty()) else { continue };
+        let is_retry = |later: &&Origin| {
+            let words: BTreeSet<&str> = later.command.split_whitespace().collect();
+            later.program == own.program && own.command.split_whitespace().all(|word| words.contains(word))
+        };
+        let Some(retry) = cluster.provenance.origins_after(message.statement.span).find(is_retry) else { continue };
+        // If only a run with other options succeeds, the first error is still the question.
+        if errors.get(&run_of(retry)).is_some_and(|error| !same_but_for_digits(error, message.statement.text)) {
+            message.standing = Standing::Resolved(Resolution::Superseded);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+//! Whether an event is still true, by later events of its object and by the object's state.
+
+use crate::diagnose::queries::pod_reason;
+use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
+use crate::kind::Kind;
+use crate::model::cluster::{Cluster, Other};
+use crate::model::event::Event;
+
+/// Failures on the way to a first success, each with the events that show that the object got past them.
+/// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.
+const START_FAILURES: &[(&[&str], &[&str])] = &[
+    (&["FailedScheduling", "NotTriggerScaleUp"], &["Scheduled", "Pulling", "Pulled", "Created", "Started"]),
+    (&["FailedAttachVolume"], &["SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started"]),
+    (&["FailedMount", "FailedMapVolume", "FailedCreatePodSandBox", "NetworkNotReady"], &["Pulling", "Pulled", "Created", "Started"]),
+    (&["Failed", "ErrImageNeverPull", "InspectFailed"], &["Started"]),
+    (&["FailedCreate"], &["SuccessfulCreate"]),
+    (
+        &["FailedBinding", "ExternalProvisioning", "ProvisioningFailed", "VolumeMismatch", "WaitForFirstConsumer", "WaitForPodScheduled"],
+        &["ProvisioningSucceeded"],
+    ),
+    (&["SyncLoadBalancerFailed", "AllocationFailed"], &["EnsuredLoadBalancer", "IPAllocated"]),
+    (&["FailedToCreateEndpoint"], &[]),
+];
+
+/// A controller repeats its current complaint. One that it has not repeated for this long, beside a newer one, was replaced.
+const REPLACED_SECS: i64 = 1_800;
+
+impl Timeline<'_> {
+    pub(super) fn of_event(&self, event: &Event) -> Standing {
+        let state = event.object.as_ref().map_or(State::Unknown, |id| state_of(self.cluster, id));
+        let siblings = self.events.get(&event.object.as_ref()).map_or(&[][..], Vec::as_slice);
+        let later: Vec<&Event> = siblings.iter().copied().filter(|other| is_later(other, event)).collect();
+        if let Some(resolution) = self.by_later_events(event, &later, state) {
+            return Standing::Resolved(resolution);
+        }
+        let is_old = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > OLD_SECS);
+        match state {
+            State::Gone => Standing::Resolved(Resolution::Gone),
+            State::Healthy | State::Restarting if success_reasons(event).is_some() && state == State::Healthy || !is_recent(event) => {
+                Standing::Resolved(Resolution::Healthy)
+            }
+            State::Restarting => Standing::Recurring,
+            // Readiness shows the faults of a pod or node. Other kinds have faults that their state does not show.
+            State::Healthy if !matches!(event.object.as_ref().map(|id| &id.kind), Some(Kind::Pod | Kind::Node)) => Standing::Current,
+            State::Healthy if event.count >= Some(MIN_REPEATS) && lasted_secs(event) >= Some(RECENT_SECS) => Standing::Recurring,
+            State::Healthy => Standing::Resolved(Resolution::Isolated),
+            // The first reason holds while a pod still waits for its volumes, and so does the last complaint of a harmed object.
+            State::Harmed | State::Unknown if is_old && !still_mounts(event, &later) => {
+                let is_last = state == State::Harmed && later.iter().all(|other| other.kind == "Normal");
+                if is_last { Standing::Current } else { Standing::Resolved(Resolution::Old) }
+            }
+            State::Harmed | State::Unknown if is_passing_probe(event) => Standing::Resolved(Resolution::Isolated),
+            State::Harmed => Standing::Current,
+            State::Unknown => Standing::Unknown,
+        }
+    }
+
+    fn by_later_events(&self, event: &Event, later: &[&Event], state: State) -> Option<Resolution> {
+        let object = event.object.as_ref();
+        if event.reason == "FailedCreate"
+            && let Some(lacks_pods) = object.and_then(|id| self.cluster.others.get(id)).and_then(lacks_pods)
+        {
+            return (!lacks_pods).then_some(Resolution::Healthy);
+        }
+        let succeeded = success_reasons(event).is_some_and(|reasons| later.iter().any(|other| reasons.contains(&other.reason.as_str())));
+        if succeeded && !still_waits(self.cluster, event) {
+            return Some(Resolution::Succeeded);
+        }
+        // The scheduler checks all nodes again each time.
+        if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && other.age_secs != event.age_secs) {
+            return Some(Resolution::Superseded);
+        }
+        // The events of a pod are about several containers and steps, so one does not replace another.
+        if object.is_none_or(|id| matches!(id.kind, Kind::Pod | Kind::Node)) || event.kind == "Normal" {
+            return None;
+        }
+        let newer_by = |other: &Event| event.age_secs.zip(other.age_secs).map_or(0, |(age, other)| age - other);
+        let is_success = |other: &Event| other.kind == "Normal" && other.reason.contains("Succe") && !other.reason.contains("Delete");
+        if state != State::Harmed && later.iter().any(|other| is_success(other) && newer_by(other) > 0) {
+            return Some(Resolution::Succeeded);
+        }
+        later.iter().any(|other| other.kind != "Normal" && newer_by(other) > REPLACED_SECS).then_some(Resolution::Superseded)
+    }
+}
+
+/// Whether an event was last seen within the time in which an ongoing fault is repeated, or has no age.
+pub(crate) fn is_recent(event: &Event) -> bool {
+    event.age_secs.is_none_or(|age| age <= RECENT_SECS)
+}
+
+/// Seconds between the first and the last time that an event was seen.
+pub(crate) fn lasted_secs(event: &Event) -> Option<i64> {
+    Some(event.first_age_secs? - event.age_secs?)
+}
+
+/// Of events with the same age or none, the order in the text counts: `kubectl describe` prints the newest last.
+fn is_later(other: &Event, event: &Event) -> bool {
+    match (other.age_secs, event.age_secs) {
+        (Some(other), Some(own)) if other != own => other < own,
+        (Some(_), Some(_)) | (None, None) => other.span.source == event.span.source && other.span.start > event.span.start,
+        _ => false,
+    }
+}
+
+fn success_reasons(event: &Event) -> Option<&'static [&'static str]> {
+    // The kubelet backs off from pulls and from restarts with the same reason.
+    let reason = if event.reason == "BackOff" && event.message.contains("pulling") { "Failed" } else { &event.reason };
+    START_FAILURES.iter().find(|(failures, _)| failures.contains(&reason)).map(|(_, successes)| *successes)
+}
+
+/// Whether the pod's state shows that another of its containers was the one that started.
+fn still_waits(cluster: &Cluster, event: &Event) -> bool {
+    let pod = event.object.as_ref().and_then(|id| cluster.pods.get(id));
+    let has_failed_to_start = |reason: &str| !matches!(reason, "Running" | "Completed" | "CrashLoopBackOff" | "Error" | "OOMKilled" | "");
+    matches!(event.reason.as_str(), "Failed" | "BackOff" | "ErrImageNeverPull" | "InspectFailed")
+        && pod.is_some_and(|pod| has_failed_to_start(pod_reason(pod)))
+}
+
+/// Whether a controller has created fewer pods than it wants; `None` if the text does not show it.
+fn lacks_pods(workload: &Other) -> Option<bool> {
+    let replicas = workload.replicas()?;
+    if replicas.ready >= replicas.wanted { Some(false) } else { Some(replicas.created? < replicas.wanted) }
+}
+
+fn still_mounts(event: &Event, later: &[&Event]) -> bool {
+    matches!(event.reason.as_str(), "FailedAttachVolume" | "FailedMount") && later.iter().any(|other| other.reason == "FailedMount")
+}
+
+/// A probe that failed once or twice, minutes ago, as is usual while a program starts or is busy.
+fn is_passing_probe(event: &Event) -> bool {
+    event.reason == "Unhealthy" && event.count < Some(MIN_REPEATS) && event.age_secs.is_some_and(|age| age > 120)
+}

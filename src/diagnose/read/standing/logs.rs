@@ -1,0 +1,126 @@
+//! Whether the lines of a log fact are still true, by what follows them in the log and by the state of their object.
+
+use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
+use crate::diagnose::workload::workload_name;
+use crate::kind::Kind;
+use crate::meanings::catalogue::entry;
+use crate::meanings::level::Level;
+use crate::model::cluster::Cluster;
+use crate::model::log_fact::{LogFact, LogText};
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod_in::pod_in;
+use crate::model::provenance::Series;
+use crate::time::Clock;
+
+/// Signals of lines with which a program reports that it has got past its earlier errors.
+const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
+/// A line without a time is at the end of its log if at most this many follow.
+const TAIL_LINES: u32 = 30;
+/// This many lines after a complaint show that the program went on.
+const MIN_LINES_AFTER: u32 = 3;
+/// In a log that nobody chose, a message of a healthy object counts only if it appears this often.
+const MIN_REPEATS_IN_BUNDLE: u64 = 10;
+
+/// The standing of a log fact.
+pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
+    if let Some(resolution) = by_later_lines(cluster, fact) {
+        return Standing::Resolved(resolution);
+    }
+    let object = object_of_log(cluster, fact);
+    let origin = cluster.provenance.origin(fact.last_span);
+    let is_collected = origin.is_some_and(|it| it.collected);
+    let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
+    let exact_age = cluster.now.as_ref().zip(fact.last).map(|(now, last)| now.value.0.saturating_sub(last.0));
+    let is_old = series.silent_secs.is_some_and(|secs| secs > if is_collected { RECENT_SECS } else { OLD_SECS });
+    match object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id)) {
+        State::Gone => Standing::Resolved(Resolution::Gone),
+        State::Harmed if object.as_ref().is_some_and(|id| was_replaced(cluster, id)) => Standing::Resolved(Resolution::Superseded),
+        // The last lines of a container that has exited are its reason, however old.
+        State::Harmed if is_old || exact_age > Some(OLD_SECS) && !ends_log(&series) => Standing::Resolved(Resolution::Old),
+        State::Harmed => Standing::Current,
+        State::Unknown if is_collected && cluster.shows_state() => Standing::Resolved(Resolution::Unchosen),
+        State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
+        State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
+        State::Unknown => Standing::Unknown,
+        State::Restarting => Standing::Recurring,
+        State::Healthy => {
+            let stops_program = fact.level == Level::Fatal || entry(&fact.signature).is_some_and(|it| it.fatal);
+            let age = cluster.now.as_ref().zip(series.last).and_then(|(now, last)| Clock::Exact(now.value).since(last));
+            let is_present = ends_log(&series) && age <= Some(RECENT_SECS) && !stops_program && !origin.is_some_and(|it| it.previous_run);
+            // Without times, nothing shows that the end of a collected log is recent.
+            let recurs = match is_collected {
+                true => series.repeats >= MIN_REPEATS_IN_BUNDLE && age.is_some() && series.lasted_secs >= Some(RECENT_SECS),
+                false => series.repeats >= MIN_REPEATS,
+            };
+            match (is_present && !is_startup_noise(cluster, fact, &series), recurs) {
+                (true, true) => Standing::Recurring,
+                (true, false) if !is_collected => Standing::Resolved(Resolution::Isolated),
+                _ => Standing::Resolved(Resolution::Healthy),
+            }
+        }
+    }
+}
+
+/// Whether a log ends in the lines of a series.
+pub(crate) fn ends_log(series: &Series) -> bool {
+    series.silent_secs.map_or(series.lines_after <= TAIL_LINES, |secs| secs <= RECENT_SECS / 2)
+}
+
+/// What a log fact is about: the pod that its message names, else the pod or node that wrote it.
+pub(crate) fn object_of_log(cluster: &Cluster, fact: &LogFact) -> Option<ObjectRef> {
+    if let Some(named) = pod_in(&fact.message) {
+        let bare = ObjectRef::pod(None, named.name.as_str());
+        return Some(if !cluster.pods.contains_key(&named) && cluster.pods.contains_key(&bare) { bare } else { named });
+    }
+    let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
+    let names_node = fact.name.as_ref().is_some_and(|name| cluster.nodes.contains_key(name));
+    if fact.namespace.is_none() && (from_journal || names_node || fact.is_of_node_service()) {
+        let host = || Some(ObjectRef::node(cluster.provenance.origin(fact.span)?.host.as_deref()?));
+        return Some(fact.node(cluster)).filter(|it| it.kind == Kind::Node).or_else(host);
+    }
+    let pod = ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref()?);
+    let in_any_namespace = || cluster.pods.keys().find(|id| id.name == pod.name).filter(|_| pod.namespace.is_none()).cloned();
+    Some(in_any_namespace().unwrap_or(pod))
+}
+
+fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
+    let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
+    let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
+    if cluster.logs.iter().any(|it| follows(it) && SUCCESS_SIGNALS.contains(&it.signature.as_str()) && is_same_host(it)) {
+        return Some(Resolution::Succeeded);
+    }
+    if calls_deleted_webhook(cluster, &fact.message) {
+        return Some(Resolution::Gone);
+    }
+    // The next container does not complain.
+    let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
+    let is_same = |it: &&LogText| it.span.source == own.span.source && it.program == own.program && it.name == own.name;
+    let is_quiet = |next: &LogText| !cluster.logs.iter().any(|it| it.is_error() && next.contains_line(it.last_span));
+    let mut runs = cluster.log_texts.iter().filter(is_same);
+    runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
+}
+
+fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {
+    cluster.log_texts.iter().find(|it| it.contains_line(fact.last_span))
+}
+
+/// Whether a program logged nothing else for a while, and then went on.
+fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
+    let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
+    let starts_log = || log_of(cluster, fact).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);
+    series.lines_after >= MIN_LINES_AFTER && fact.count >= u64::from(lines) && starts_log()
+}
+
+/// Whether a pod has failed for good, and another pod of its workload is healthy or has completed.
+fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
+    let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
+    cluster.pods_in(id.namespace.as_deref()).any(|other| other.is_well() == Some(true) && workload_name(other) == workload_name(pod))
+}
+
+/// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.
+fn calls_deleted_webhook(cluster: &Cluster, message: &str) -> bool {
+    let call = message.split_once("calling webhook").and_then(|(_, call)| call.split_once(".svc"));
+    let namespace = call.and_then(|(service, _)| Some(service.rsplit_once('.')?.1));
+    let listed = || cluster.scope.covering(&Kind::Namespace, None).is_some();
+    namespace.is_some_and(|name| listed() && !cluster.others.contains_key(&ObjectRef::cluster_scoped(Kind::Namespace, name)))
+}

@@ -1,0 +1,163 @@
+//! The commands of a finding from the catalogue, fitted to its speaker: none that cannot work for it, or cannot work now.
+
+use crate::diagnose::finding::{Place, Step};
+use crate::diagnose::queries::{kubectl, on_node};
+use crate::diagnose::read::Message;
+use crate::diagnose::render::shell_quote::quote_word;
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::meanings::chain::Chain;
+use crate::meanings::entry::{Command, Entry, fill_slots, slots};
+use crate::meanings::schema::{Speaker, Tag};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::statement::Carrier;
+use crate::phrase;
+
+/// What the commands of a finding are about.
+pub(super) struct Advice<'a> {
+    pub cluster: &'a Cluster,
+    pub message: &'a Message<'a>,
+    pub subject: &'a ObjectRef,
+    /// The value of a slot.
+    pub value: &'a dyn Fn(&str) -> Option<String>,
+}
+
+impl Advice<'_> {
+    /// The commands of the wrapper, which knows the context, then those of the cause.
+    pub(super) fn steps(&self, chain: &Chain) -> Vec<Step> {
+        let entries = std::iter::once(&chain.outer).chain(&chain.inner).map(|meaning| meaning.entry);
+        let commands = entries.flat_map(|entry| entry.next.iter().filter(move |command| self.fits(chain, entry, command)));
+        let mut steps: Vec<Step> = Vec::new();
+        for step in commands.filter_map(|command| self.step(command)).chain(self.for_silent_api_server(chain)) {
+            if steps.iter().all(|have| have.command != step.command) {
+                steps.push(step);
+            }
+        }
+        if steps.is_empty() && chain.cause().entry.is_generic() {
+            steps.extend(ask_speaker(self.message, self.subject));
+        }
+        steps
+    }
+
+    fn fits(&self, chain: &Chain, entry: &Entry, command: &Command) -> bool {
+        let is_outside_pods = self.subject.kind != Kind::Pod
+            && match self.message.speaker {
+                Some(Speaker::Node) => self.message.statement.carrier == Carrier::Log,
+                Some(Speaker::Installer | Speaker::Tool) => true,
+                _ => false,
+            };
+        let needs_pod = slots(command.run).any(|(name, _)| name == "pod" || name == "object" && self.subject.kind == Kind::Cluster);
+        let calls_api = !command.on_node && command.run.starts_with("kubectl ") && !command.run.starts_with("kubectl config");
+        // The commands of a generic cause are written for a program in a pod.
+        let is_for_pods = needs_pod || calls_api && entry.is_generic() && self.message.statement.carrier == Carrier::Log;
+        !(is_outside_pods && is_for_pods || calls_api && self.is_api_server_silent(chain))
+    }
+
+    /// Whether the message shows that the API server does not answer, and nothing in the text shows that kubectl works.
+    fn is_api_server_silent(&self, chain: &Chain) -> bool {
+        chain.has_tag(Tag::Unreachable)
+            && chain.target.is_api_server
+            && !matches!(self.message.speaker, Some(Speaker::Pod | Speaker::Controller))
+            && self.message.statement.carrier != Carrier::Event
+            && self.cluster.scope.listings.is_empty()
+    }
+
+    fn for_silent_api_server(&self, chain: &Chain) -> Vec<Step> {
+        let on_host = self.is_api_server_silent(chain) && self.message.speaker == Some(Speaker::Node);
+        let Some(address) = chain.target.address.as_ref().filter(|_| on_host) else { return Vec::new() };
+        let (node, url) = (self.node(), quote_word(&format!("https://{address}/livez")));
+        let containers = phrase!("on a control-plane node: which of the two has exited", "在控制平面节点上：两者中哪个已退出");
+        vec![
+            on_node(&node, format!("curl -k --max-time 5 {url}"), phrase!("whether anything answers at that address", "该地址是否有应答")),
+            on_node(&node, "crictl ps -a --name 'kube-apiserver|etcd'", containers),
+        ]
+    }
+
+    /// A command with its values filled in, each quoted as one shell word; `None` if a value is unknown.
+    fn step(&self, command: &Command) -> Option<Step> {
+        let subject = self.subject;
+        let known = subject.kind != Kind::Cluster && !subject.kind.name().is_empty();
+        let is_missing = |(slot, has_default): (&str, bool)| match slot {
+            // Lists of other programs have no API kind, and a description may be cut off above its name.
+            "object" => subject.kind.name().contains(' ') || subject.name.is_empty(),
+            "pod" | "in" | "all" => false,
+            _ => !has_default && (self.value)(slot).is_none(),
+        };
+        if slots(command.run).any(is_missing) {
+            return None;
+        }
+        let word = |name: &str| match name {
+            // `pod web-1 -n shop`
+            "object" if known => Some(format!("{} {}{}", subject.kind.name().to_lowercase(), quote_word(&subject.name), namespace_flag(subject))),
+            "object" => Some("pod POD".to_owned()),
+            // `web-1 -n shop`
+            "pod" if subject.kind == Kind::Pod => Some(format!("{}{}", quote_word(&subject.name), namespace_flag(subject))),
+            "pod" => Some("POD".to_owned()),
+            "in" => Some(namespace_flag(subject)),
+            "all" => Some(if subject.namespace.is_some() { namespace_flag(subject) } else { " -A".to_owned() }),
+            _ => (self.value)(name).map(|it| quote_word(&it)),
+        };
+        let run = fill_slots(command.run, &word);
+        let purpose = if command.en.is_empty() { purpose(&run) } else { Phrase { en: command.en.to_owned(), zh: command.zh.to_owned() } };
+        let place = if command.on_node { Place::Node((self.value)("node").unwrap_or_else(|| self.node())) } else { Place::Kubectl };
+        Some(Step { command: run, place, purpose, safe: true })
+    }
+
+    fn node(&self) -> String {
+        let of_pod = || Some(self.cluster.pods.get(self.subject)?.node.as_ref()?.value.clone());
+        let of_prompt = || self.message.origin?.host.clone();
+        let own = Some(self.subject.name.clone()).filter(|_| self.subject.kind == Kind::Node);
+        own.or_else(of_pod).or_else(of_prompt).unwrap_or_else(|| "NODE".to_owned())
+    }
+}
+
+/// The command that shows more of what a message's speaker has to say; `None` if the text already has all of it.
+pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Step> {
+    let state = || phrase!("its state and its events", "它的状态和事件");
+    let describe = |kind: &str| kubectl(format!("kubectl describe {kind} {}{}", subject.name, namespace_flag(subject)), state());
+    let unit = message.statement.program.filter(|it| !matches!(*it, "kernel" | "systemd"));
+    match (&subject.kind, message.speaker, message.statement.carrier) {
+        (Kind::Node | Kind::Cluster, Some(Speaker::Node), Carrier::Log) => {
+            let filter = unit.map_or_else(|| "-p warning".to_owned(), |unit| format!("-u {}", quote_word(unit)));
+            let node = if subject.kind == Kind::Node { &subject.name } else { "NODE" };
+            Some(on_node(node, format!("journalctl {filter} -n 100 --no-pager"), phrase!("the errors before this one", "在它之前的错误")))
+        }
+        (Kind::Cluster, Some(Speaker::Tool | Speaker::Installer), _) | (Kind::Cluster, _, Carrier::Answer) => None,
+        (Kind::Cluster, ..) => Some(kubectl("kubectl get pods -A -o wide", phrase!("which pods fail", "哪些 Pod 有问题"))),
+        (Kind::Pod, ..) => Some(describe("pod")),
+        // Lists of other programs have no API kind.
+        (kind, ..) if kind.name().is_empty() || kind.name().contains(' ') => None,
+        (kind, ..) => Some(describe(kind.plural())),
+    }
+}
+
+fn namespace_flag(subject: &ObjectRef) -> String {
+    subject.namespace.as_ref().map_or_else(String::new, |it| format!(" -n {}", quote_word(it)))
+}
+
+/// The purpose of a command, if the entry does not give one.
+fn purpose(command: &str) -> Phrase {
+    let has = |part: &str| command.contains(part);
+    let named = command.split_once(" get ").is_some_and(|(_, rest)| {
+        rest.split(' ').nth(1).is_some_and(|word| !word.starts_with(['-', '|']))
+            || rest.split(' ').next().is_some_and(|it| it.contains('/'))
+    });
+    if has(" logs ") && has("--previous") {
+        phrase!("the last lines before it exited", "它退出前的最后几行日志")
+    } else if has(" logs ") {
+        phrase!("its log", "它的日志")
+    } else if has(" describe ") {
+        phrase!("its state and events", "它的状态和事件")
+    } else if has(" get events") {
+        phrase!("other events there", "那里的其他事件")
+    } else if has(" -o yaml") || has(" -o json") {
+        phrase!("its full definition and status", "它的完整定义和状态")
+    } else if has(" get ") && named {
+        phrase!("whether it exists and its state", "它是否存在，以及它的状态")
+    } else if has(" get ") {
+        phrase!("what is there, and its state", "现有对象及其状态")
+    } else {
+        phrase!("more details", "更多信息")
+    }
+}

@@ -1,0 +1,119 @@
+//! The words of a finding that the catalogue explains.
+
+use crate::diagnose::candidate::{Candidate, Reading, workload_key};
+use crate::diagnose::commands::quote_in;
+use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::queries::list_names;
+use crate::diagnose::read::innermost_error::outermost;
+use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::render::advice::Advice;
+use crate::diagnose::render::{mentioned, title};
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::meanings::Meaning;
+use crate::meanings::catalogue::entry;
+use crate::meanings::chain::Chain;
+use crate::meanings::entry::EntryText;
+use crate::meanings::schema::Speaker;
+use crate::model::cluster::is_plain;
+use crate::model::statement::Carrier;
+use crate::phrase;
+use crate::time::age;
+
+/// The finding of a candidate with the words of its reading.
+pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &Reading, message: &Message<'_>) -> Finding {
+    let (cluster, chain) = (messages.cluster, &reading.chain);
+    let mut finding = candidate.finding.clone();
+    let subject = &candidate.finding.subject;
+    // The wrapper's own advice is better than a generic one if it was written for this cause.
+    let advisor = if chain.outer.entry.covers(chain.cause().entry) { &chain.outer } else { chain.cause() };
+    let value = |name: &str| {
+        let of_subject = || match name {
+            "name" => Some(subject.name.clone()).filter(|_| subject.kind != Kind::Cluster),
+            "namespace" => subject.namespace.clone(),
+            _ => None,
+        };
+        title::slot(messages, message, chain, advisor, name).or_else(|| chain.outer.slot(name)).or_else(of_subject)
+    };
+    let core = title::without_subject(messages, message, chain);
+    if reading.is_only_reason {
+        finding.title = title::with_reason(finding.title, &core);
+        // A rule that supersedes an entry has read more than the line.
+        if !chain.cause().entry.rule.split_whitespace().any(|id| id == finding.rule) {
+            (finding.why, finding.fix) = (advisor.entry.phrase(|text| text.why, &value), fix(advisor, &value));
+        }
+        return finding;
+    }
+    finding.title = title::with_subject(core, &who(messages, candidate, message, chain), chain);
+    finding.why = advisor.entry.phrase(|text| text.why, &value);
+    finding.fix = fix(advisor, &value);
+    finding.next = Advice { cluster, message, subject, value: &value }.steps(chain);
+    if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic()) {
+        finding.why = join_sentences(&finding.why, &phrase!("The error begins: “{action}”.", "报错的开头是：“{action}”。", action = action));
+    }
+    if let Some(secs) = reading.overdue_secs {
+        finding.title = phrase!("{title}, for {n} minutes now", "{title}，已持续 {n} 分钟", title = finding.title, n = secs / 60);
+        finding.why = phrase!(
+            "This message is normal for a short time, but it has been repeated for {age}. What it waits for is stuck.",
+            "该消息短时间内出现属于正常，但它已重复了 {age}，说明所等待的对象卡住了。",
+            age = age(secs)
+        );
+        finding.fix = phrase!("Find the first error of what it waits for.", "查找它所等待的对象的第一条错误。");
+    }
+    if let Some((sentence, span)) = value("address").and_then(|it| mentioned::holder(cluster, &it)) {
+        finding.why = join_sentences(&finding.why, &sentence);
+        finding.evidence = finding.evidence.and(span, phrase!("has this address", "该地址属于它"));
+    }
+    if let Some((sentence, span)) = mentioned::namesake(cluster, chain.cause(), subject) {
+        finding.why = join_sentences(&finding.why, &sentence);
+        finding.evidence = finding.evidence.and(span, phrase!("has this name", "该名称属于它"));
+    }
+    finding
+}
+
+/// The fix, with unusual values quoted for a shell.
+pub fn fix(meaning: &Meaning, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
+    let mut fix = meaning.entry.phrase(|words| words.fix, value);
+    let odd: Vec<String> = meaning.slots.iter().map(|(_, value)| value.clone()).filter(|it| !is_plain(it)).collect();
+    quote_in(&mut fix, &odd);
+    fix
+}
+
+/// The name for the beginning of a title; empty if unknown. An entry that is true for many programs is preceded by the one that spoke.
+fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Phrase {
+    let finding = &candidate.finding;
+    let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
+    let program = match message.speaker {
+        Some(Speaker::Tool | Speaker::Installer) => message.origin.map(|it| it.program.as_str()).filter(|it| !it.is_empty()),
+        Some(Speaker::Person) => None,
+        _ => message.statement.program.filter(|_| message.statement.carrier == Carrier::Log),
+    };
+    let program = program.filter(|_| is_for_any_program);
+    if finding.subject.kind == Kind::Cluster || finding.subject.is_stand_in() {
+        return Phrase::untranslated(program.unwrap_or_default());
+    }
+    // The objects that a rule has added are affected, but did not speak.
+    let spoke = candidate.messages.iter().filter_map(|at| messages.get(*at)?.statement.object.as_ref()).filter(|id| finding.also.contains(id));
+    let mut objects = vec![&finding.subject];
+    for id in spoke {
+        objects.extend(Some(id).filter(|id| !objects.contains(id)));
+    }
+    let (_, workload, _) = workload_key(messages.cluster, &finding.subject);
+    let names = match objects.as_slice() {
+        [one] => one.name.clone(),
+        all if all.iter().all(|id| workload_key(messages.cluster, id).1 == workload) => workload,
+        all => list_names(all.iter().map(|id| id.name.as_str())),
+    };
+    match program.filter(|_| finding.subject.kind == Kind::Node) {
+        Some(program) => phrase!("{program} on {node}", "{node} 上的 {program}", program = program, node = names),
+        None => Phrase::untranslated(names),
+    }
+}
+
+/// Title, reason and fix of a catalogue entry.
+pub fn texts(id: &str) -> Option<[Phrase; 3]> {
+    let entry = entry(id).filter(|it| !it.en.title.is_empty())?;
+    let text = |part: fn(&EntryText) -> &'static str| entry.phrase(part, &|_| Some("…".to_owned()));
+    Some([text(|it| it.title), text(|it| it.why), text(|it| it.fix)])
+}

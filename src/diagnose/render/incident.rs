@@ -1,0 +1,48 @@
+//! A cascade of findings → an incident with its impact and its other possible causes.
+
+use crate::diagnose::finding::Finding;
+use crate::diagnose::incident::{Effect, Incident};
+use crate::diagnose::link::Cascade;
+use crate::diagnose::rank::Rank;
+use crate::diagnose::render::{Reasoned, impact};
+use crate::i18n::Phrase;
+use crate::phrase;
+
+pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {
+    let cluster = reasoned.messages.cluster;
+    let root = findings.get(cascade.root)?;
+    let story_of = |at: usize| Some((reasoned.candidates.get(at)?.rule?.story)(cluster, findings.get(at)?));
+    let mut story = story_of(cascade.root).unwrap_or_default();
+    let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
+    impact::add(cluster, &reasoned.replicas, &members, &mut story);
+    // Use the risk of an effect if the root has none.
+    if story.at_risk.is_empty() {
+        story.at_risk = cascade.members().filter_map(story_of).map(|it| it.at_risk).find(|it| !it.is_empty()).unwrap_or_default();
+    }
+    for rival in reasoned.causes.rivals.iter().filter(|rival| cascade.effects.contains(&rival.effect)) {
+        let sentence = findings.get(rival.effect).zip(findings.get(rival.cause)).map(|(effect, rival)| other_cause(effect, rival));
+        story.alternatives.extend(sentence.filter(|it| !story.alternatives.contains(it)));
+    }
+    let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
+    Some(Incident {
+        root: cascade.root,
+        effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.clone() }).collect(),
+        severity: rank.severity,
+        confidence: root.confidence,
+        headline: root.title.clone(),
+        hit: story.hit,
+        still_works: story.still_works,
+        at_risk: story.at_risk,
+        alternatives: story.alternatives,
+        settle: if story.settle.is_empty() { root.next.clone() } else { story.settle },
+    })
+}
+
+/// Another possible cause of an effect, and the command to find out.
+fn other_cause(effect: &Finding, rival: &Finding) -> Phrase {
+    let also = phrase!("{effect}: {rival} would also explain it.", "{effect}：{rival} 同样可以解释。", effect = effect.title, rival = rival.title);
+    match rival.next.first().or(effect.next.first()) {
+        Some(step) => phrase!("{also} To find out, run `{command}`.", "{also}执行 `{command}` 来确认。", also = also, command = step.command),
+        None => also,
+    }
+}

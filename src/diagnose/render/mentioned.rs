@@ -1,0 +1,52 @@
+//! Objects in the text that a message refers to by address or name.
+
+use crate::diagnose::queries;
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::meanings::Meaning;
+use crate::model::cluster::{Cluster, Other};
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+use crate::span::Span;
+
+/// The pod or Service with an address, if the text shows one: `10.244.2.11:80`, `10.244.2.11 port 80`.
+pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)> {
+    let host = address.split([':', ' ', ',']).next().filter(|it| it.contains('.'))?;
+    let mut pods = cluster.pods.values().filter(|pod| pod.ip.as_ref().is_some_and(|it| it.value == host));
+    // Pods on the network of their node share its address.
+    if let Some(pod) = pods.next().filter(|_| pods.next().is_none()) {
+        let node = pod.node.as_ref().map_or("?", |it| it.value.as_str());
+        let said = phrase!(
+            "{host} is pod {pod} on node {node}.",
+            "{host} 是节点 {node} 上的 Pod {pod}。",
+            host = host,
+            pod = pod.id.name,
+            node = node
+        );
+        return Some((said, queries::pod_line(pod)));
+    }
+    let own = |it: &&Other| it.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|it| it.value == host);
+    let service = cluster.others_of(&Kind::Service).find(own)?;
+    let said = phrase!("{host} is Service {service}.", "{host} 是 Service {service}。", host = host, service = service.id.name);
+    Some((said, *service.sightings.first()?))
+}
+
+/// An object with the name of a missing ConfigMap or Secret: of the other kind, or in another namespace.
+pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef) -> Option<(Phrase, Span)> {
+    let kind = |slot: &str| Some(Kind::parse(slot)).filter(|it| matches!(it, Kind::ConfigMap | Kind::Secret));
+    let (kind, name) = meaning.slots.iter().find_map(|(slot, value)| Some((kind(slot)?, value)))?;
+    let namespace = subject.namespace.as_ref()?;
+    let own = |it: &&Other| it.id.namespace.as_ref() == Some(namespace);
+    let named = || [Kind::ConfigMap, Kind::Secret].into_iter().flat_map(|it| cluster.others_of(&it)).filter(|it| it.id.name == *name);
+    if named().any(|it| own(&it) && it.id.kind == kind) {
+        return None;
+    }
+    let other = named().find(own).or_else(|| named().find(|it| it.id.kind == kind))?;
+    let said = phrase!(
+        "There is a {kind} of that name in namespace {namespace}.",
+        "命名空间 {namespace} 中有同名的 {kind}。",
+        kind = other.id.kind,
+        namespace = other.id.namespace.as_deref()?
+    );
+    Some((said, *other.sightings.first()?))
+}

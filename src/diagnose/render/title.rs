@@ -1,0 +1,99 @@
+//! The title of a finding from the catalogue: who, what failed, and why.
+
+use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::read::{Message, Messages, fact_about};
+use crate::i18n::Phrase;
+use crate::meanings::Meaning;
+use crate::meanings::chain::Chain;
+use crate::meanings::complaint::is_of_people;
+use crate::meanings::entry::{Harm, slots};
+use crate::meanings::schema::Speaker;
+use crate::phrase;
+use crate::strings::truncate;
+
+/// Longest quote in a title.
+const MAX_QUOTE_CHARS: usize = 140;
+/// Slots that hold the rest of an error chain.
+const REASON_SLOTS: [&str; 3] = ["reason", "error", "message"];
+/// Stands for the reason slot of a wrapper until the cause takes its place.
+const REASON_MARK: &str = "\u{1}";
+
+/// What is wrong, without the name of the object.
+pub(crate) fn without_subject(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain) -> Phrase {
+    let Some(inner) = &chain.inner else { return of_one(messages, message, chain, &chain.outer) };
+    // The program's own words say more than a fallback entry.
+    let cause = if inner.entry.general { quote(message) } else { of_one(messages, message, chain, inner) };
+    let value = |name: &str| if REASON_SLOTS.contains(&name) { Some(REASON_MARK.to_owned()) } else { slot(messages, message, chain, &chain.outer, name) };
+    let action = chain.outer.entry.phrase(|text| text.title, &value);
+    if action.en.contains(REASON_MARK) {
+        Phrase { en: action.en.replace(REASON_MARK, &cause.en), zh: action.zh.replace(REASON_MARK, &cause.zh) }
+    } else {
+        with_reason(action, &cause)
+    }
+}
+
+/// The value of a slot: from the pattern, else from the rest of the message, else from the rest of the text.
+pub(super) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning, name: &str) -> Option<String> {
+    // A pattern takes the word before an error for its address, but that can be the class of an exception.
+    let is_class = |value: &String| name == "address" && (value.ends_with("Error") || value.ends_with("Exception"));
+    let of_pattern = meaning.slot(name).filter(|value| !is_class(value));
+    let of_target = || chain.target.slot(name).filter(|_| std::ptr::eq(meaning, chain.cause()) && meaning.entry.is_generic());
+    of_pattern.or_else(of_target).or_else(|| fact_about(messages.cluster, message.statement.object.as_ref(), name))
+}
+
+fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Phrase {
+    // Only the last link of a chain of errors fits a title.
+    let value = |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { brief(&it) } else { it });
+    let title = meaning.entry.phrase(|text| text.title, &value);
+    let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
+    let text = &meaning.entry.en;
+    let passed_on = meaning.slots.iter().find(|(name, _)| REASON_SLOTS.contains(name) && uses(text.why, name) && !uses(text.title, name));
+    let is_by_person = message.speaker == Some(Speaker::Person) || is_of_people(message.statement.text);
+    match passed_on {
+        Some((_, reason)) => with_reason(title, &Phrase::untranslated(brief(reason))),
+        None if meaning.entry.general && !is_by_person => with_reason(title, &quote(message)),
+        None => title,
+    }
+}
+
+/// The title with the name of whom it is about; `who` is empty if that is unknown.
+pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase {
+    // The titles of harmless entries begin with that word.
+    let calm = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
+    match calm {
+        _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => Phrase { en: capital(title.en), zh: title.zh },
+        Some((en, zh)) => phrase!("{who}: {it} (harmless)", "{who}：{it}（无害）", who = who, it = Phrase { en: en.to_owned(), zh: zh.to_owned() }),
+        None => phrase!("{who}: {title}", "{who}：{title}", who = who, title = title),
+    }
+}
+
+/// A title with a reason, unless it has it already.
+pub(crate) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
+    if title.en.contains(&reason.en) { title } else { phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason) }
+}
+
+/// The innermost words of a message.
+fn quote(message: &Message<'_>) -> Phrase {
+    Phrase::untranslated(truncate(brief(message.statement.text).trim(), MAX_QUOTE_CHARS))
+}
+
+/// An error as it fits a title.
+fn brief(error: &str) -> String {
+    let error = with_short_paths(error);
+    innermost(&error).map_or_else(|| error.to_string(), str::to_owned)
+}
+
+fn capital(text: String) -> String {
+    // Names at the beginning keep their lower case.
+    const NAMES: [&str; 13] =
+        ["etcd", "kubectl", "kubeadm", "containerd", "runc", "crictl", "nginx", "helm", "systemd", "flannel", "npm", "cert-manager", "talosctl"];
+    let mut chars = text.chars();
+    match chars.next() {
+        Some(first)
+            if text.split(' ').next().is_some_and(|word| word.bytes().all(|byte| byte.is_ascii_lowercase()) && !NAMES.contains(&word)) =>
+        {
+            first.to_uppercase().chain(chars).collect()
+        }
+        _ => text,
+    }
+}

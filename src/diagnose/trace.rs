@@ -1,0 +1,27 @@
+//! The decisions of the stages, which `--verbose` prints.
+
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::read::standing::Resolution;
+use crate::model::object_ref::ObjectRef;
+
+/// Why a candidate did not become a finding of its own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Decision {
+    Resolved(Resolution),
+    /// The candidate with this id says the same, and more.
+    MergedInto(String),
+    /// Its messages are normal for a short time.
+    Passing,
+    /// The output shows more than the author's own words.
+    Hearsay,
+}
+
+/// The candidates that were merged or set aside: id, subject and reason.
+#[derive(Debug, Default)]
+pub(crate) struct Trace(pub Vec<(String, ObjectRef, Decision)>);
+
+impl Trace {
+    pub(crate) fn note(&mut self, candidate: &Candidate, decision: Decision) {
+        self.0.push((candidate.finding.rule.clone(), candidate.finding.subject.clone(), decision));
+    }
+}

@@ -1,0 +1,70 @@
+//! The address or path that a failed operation was aimed at, from the words of its error.
+
+/// Paths that only the Kubernetes API has.
+const API_PATHS: [&str; 5] = ["/api/v1/namespaces", "/api/v1/nodes", "/apis/", "/api?timeout", "/api/v1?timeout"];
+/// `main.go:120` looks like a host with a port.
+const SOURCE_FILES: [&str; 10] = ["go", "py", "java", "js", "ts", "rb", "rs", "cc", "yaml", "conf"];
+
+/// The target of an operation. The last one in the message counts, because it belongs to the innermost error.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Target {
+    /// `host` or `host:port`, without credentials.
+    pub address: Option<String>,
+    pub path: Option<String>,
+    pub is_api_server: bool,
+}
+
+impl Target {
+    pub(crate) fn in_message(message: &str) -> Self {
+        let words = || message.rsplit([' ', '"', '\'', '(', ')', ',', '=']).map(|word| word.trim_end_matches([':', '.', ';']));
+        // A URL has the name that was asked for, while `dial tcp` has only what it resolved to.
+        let address = words().find_map(authority).or_else(|| words().find(|word| is_host_and_port(word)));
+        let is_api_url = words().any(|word| word.starts_with("https://") && API_PATHS.iter().any(|path| word.contains(path)));
+        Self {
+            is_api_server: is_api_url || address.is_some_and(|it| it.ends_with(":6443")),
+            address: address.map(str::to_owned),
+            path: words().find(|word| word.len() > 1 && word.starts_with('/')).map(str::to_owned),
+        }
+    }
+
+    /// The value for a slot that the pattern did not fill.
+    pub(crate) fn slot(&self, name: &str) -> Option<String> {
+        match name {
+            "address" => self.address.clone(),
+            "path" => self.path.clone(),
+            _ => None,
+        }
+    }
+}
+
+fn authority(word: &str) -> Option<&str> {
+    let authority = word.split_once("://")?.1.split(['/', '?']).next()?.rsplit('@').next()?;
+    Some(authority).filter(|it| !it.is_empty())
+}
+
+fn is_host_and_port(word: &str) -> bool {
+    let Some((host, port)) = word.rsplit_once(':') else { return false };
+    let is_name = host.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'))
+        && (host.contains('.') || host.starts_with(|c: char| c.is_ascii_lowercase()))
+        && !host.rsplit_once('.').is_some_and(|(_, ending)| SOURCE_FILES.contains(&ending));
+    port.parse::<u16>().is_ok() && (is_name || host.starts_with('[') && host.ends_with(']'))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Target;
+
+    #[test]
+    fn addresses_and_paths() {
+        for (message, address, path, is_api_server) in [
+            (r#"Get "https://bob:pw@db.shop:8443/x": dial tcp 10.0.0.4:8443: refused"#, "db.shop:8443", "", false),
+            (r#"Get "https://api.example.net/apis/apps/v1": EOF"#, "api.example.net", "", true),
+            ("main.go:120 at 10:20:31 dial tcp [::1]:6443: refused", "[::1]:6443", "", true),
+            ("server.go:88 open /etc/app/site.yaml: no such file", "", "/etc/app/site.yaml", false),
+        ] {
+            let it = Target::in_message(message);
+            let found = (it.address.unwrap_or_default(), it.path.unwrap_or_default(), it.is_api_server);
+            assert_eq!(found, (address.to_owned(), path.to_owned(), is_api_server), "{message}");
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! Whether an object is healthy now, from its own state and in whatever form it was pasted.
+
+use crate::kind::Kind;
+use crate::model::cluster::{Cluster, Other};
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::workload::Outcome;
+
+/// What the text shows of an object's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Health {
+    Healthy,
+    Harmed,
+    /// A complete list does not contain it.
+    Gone,
+    Unknown,
+}
+
+impl From<Option<bool>> for Health {
+    fn from(healthy: Option<bool>) -> Self {
+        healthy.map_or(Self::Unknown, |it| if it { Self::Healthy } else { Self::Harmed })
+    }
+}
+
+impl Cluster {
+    /// The health of any object.
+    pub(crate) fn health(&self, id: &ObjectRef) -> Health {
+        let shown = match id.kind {
+            Kind::Cluster => return Health::Unknown,
+            // A host name in a journal can differ from its node's name.
+            Kind::Node => return self.nodes.get(&id.name).and_then(|node| node.is_ready()).into(),
+            Kind::Pod => self.pods.get(id).map(pod_is_healthy),
+            _ => self.others.get(id).map(|other| self.other_is_healthy(other)),
+        };
+        match shown {
+            Some(healthy) => healthy.into(),
+            None if !id.is_stand_in() && self.scope.covering(&id.kind, id.namespace.as_deref()).is_some() => Health::Gone,
+            None => Health::Unknown,
+        }
+    }
+
+    /// Whether the text shows the state of any pod or node.
+    pub(crate) fn shows_state(&self) -> bool {
+        self.nodes.values().any(|node| node.is_ready().is_some()) || self.pods.values().any(|pod| pod_is_healthy(pod).is_some())
+    }
+
+    fn other_is_healthy(&self, it: &Other) -> Option<bool> {
+        let has_address = |names: &[&str]| it.field(names).map(|cell| !matches!(cell.value.as_str(), "" | "<pending>" | "<none>"));
+        match it.id.kind {
+            Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::ReplicationController => {
+                it.replicas().map(|replicas| replicas.ready >= replicas.wanted)
+            }
+            Kind::Job => it.outcome().map(|outcome| outcome == Outcome::Complete),
+            Kind::PersistentVolumeClaim => it.field(&["STATUS", "Status", "status.phase"]).map(|phase| phase.value == "Bound"),
+            Kind::Endpoints | Kind::EndpointSlice => Some(it.no_address().is_none()),
+            Kind::Service if self.no_endpoints(it).is_some() => Some(false),
+            Kind::Service if it.field_text(&["TYPE", "Type", "spec.type"]) == "LoadBalancer" => has_address(&[
+                "EXTERNAL-IP",
+                "LoadBalancer Ingress",
+                "status.loadBalancer.ingress.0.ip",
+                "status.loadBalancer.ingress.0.hostname",
+            ]),
+            Kind::Service => has_address(&["Endpoints"]),
+            Kind::Ingress => {
+                has_address(&["ADDRESS", "Address", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"])
+            }
+            Kind::HorizontalPodAutoscaler => {
+                let by_column = it.field(&["TARGETS"]).map(|cell| !cell.value.contains("<unknown>"));
+                by_column.or_else(|| truth(it.condition("ScalingActive")?.status))
+            }
+            _ => {
+                let by_column = it.field(&["READY", "AVAILABLE"]).and_then(|cell| truth(&cell.value));
+                by_column.or_else(|| ["Ready", "Available"].iter().find_map(|name| truth(it.condition(name)?.status)))
+            }
+        }
+    }
+}
+
+/// `None` if only events show the pod's state, since those cannot contradict themselves.
+fn pod_is_healthy(pod: &Pod) -> Option<bool> {
+    let from_event = pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span));
+    pod.is_well().filter(|_| !from_event)
+}
+
+fn truth(text: &str) -> Option<bool> {
+    text.to_ascii_lowercase().parse().ok()
+}

@@ -1,0 +1,77 @@
+//! Where the lines of a text came from: the command above them, the file around them, and their place in their log.
+
+use crate::span::Span;
+use crate::time::Clock;
+
+/// The circumstances of everything that was read about a cluster.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Provenance {
+    /// Sorted by start.
+    pub(crate) origins: Vec<Origin>,
+    /// Sorted by first line.
+    pub(crate) series: Vec<Series>,
+    /// Number of lines inside objects and tables that could not be read.
+    pub(crate) unread_lines: usize,
+}
+
+/// The command or file that produced the lines from `start` up to the next origin.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Origin {
+    pub start: Span,
+    /// The typed program, such as `helm`; empty if no command is visible.
+    pub program: String,
+    /// The verb of kubectl, or `logs` for any program that shows logs.
+    pub verb: String,
+    /// The typed command, with secrets masked.
+    pub command: String,
+    /// The line of the command, which distinguishes two runs of it.
+    pub command_line: u32,
+    /// The host in the prompt.
+    pub host: Option<String>,
+    /// Whether it is the log of a container's previous run.
+    pub previous_run: bool,
+    /// Whether a collector gathered it, so that nobody chose its lines.
+    pub collected: bool,
+}
+
+/// How the lines of one log fact are spread over their log.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Series {
+    /// The first line of the fact.
+    pub first: Span,
+    /// Whether the lines carry a host name, as in a journal.
+    pub from_journal: bool,
+    /// How often the last message was repeated.
+    pub repeats: u64,
+    /// Seconds between its first and last repetition.
+    pub lasted_secs: Option<i64>,
+    /// The time of its last repetition.
+    pub last: Option<Clock>,
+    /// Seconds that the log continues without it.
+    pub silent_secs: Option<i64>,
+    /// Number of lines that follow it.
+    pub lines_after: u32,
+}
+
+impl Provenance {
+    /// The origin of a line.
+    pub(crate) fn origin(&self, line: Span) -> Option<&Origin> {
+        self.origins.get(self.origin_index(line)?)
+    }
+
+    /// The origins that follow that of a line in the same source.
+    pub(crate) fn origins_after(&self, line: Span) -> impl Iterator<Item = &Origin> {
+        let from = self.origin_index(line).map_or(self.origins.len(), |at| at + 1);
+        self.origins.iter().skip(from).take_while(move |it| it.start.source == line.source)
+    }
+
+    fn origin_index(&self, line: Span) -> Option<usize> {
+        let at = self.origins.partition_point(|it| (it.start.source, it.start.line) <= (line.source, line.line)).checked_sub(1)?;
+        (self.origins.get(at)?.start.source == line.source).then_some(at)
+    }
+
+    /// The series of the log fact that begins at this line.
+    pub(crate) fn series(&self, first: Span) -> Option<&Series> {
+        self.series.get(self.series.binary_search_by_key(&first, |it| it.first).ok()?)
+    }
+}

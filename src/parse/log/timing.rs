@@ -1,0 +1,48 @@
+//! The clock of a log line, and the message that a log keeps repeating at its end.
+
+use crate::parse::log::clock::matches_pattern;
+use crate::parse::log::line::{Body, Line, line};
+use crate::parse::log::said::time_of_line;
+use crate::span::Span;
+use crate::strings::same_but_for_digits;
+use crate::time::Clock;
+
+/// The time of a line, as far as the line shows it. `text` is the whole line.
+pub(crate) fn clock_of(text: &str, line: &Line<'_>) -> Option<Clock> {
+    if let Some(stamp) = time_of_line(line) {
+        return Some(Clock::Exact(stamp));
+    }
+    // klog writes month, day and time after a single letter.
+    let klog = line.rest.get(1..).filter(|_| line.body == Body::Klog);
+    klog.and_then(Clock::parse).or_else(|| Clock::parse(line.time)).or_else(|| {
+        // logrus on a terminal counts the seconds since the program started: `INFO[1260]`.
+        let seconds = text.get(5..9).filter(|_| matches_pattern(text, "AAAA[9999]"))?;
+        Some(Clock::Uptime(seconds.parse().ok()?))
+    })
+}
+
+/// The same for a line that has not been parsed yet.
+pub(crate) fn clock_of_text(text: &str) -> Option<Clock> {
+    clock_of(text, &line(text)?)
+}
+
+/// Consecutive lines with the same message.
+#[derive(Debug, Default)]
+pub(crate) struct Run {
+    pub message: String,
+    pub count: u64,
+    pub first: (Span, Option<Clock>),
+    pub last: (Span, Option<Clock>),
+}
+
+impl Run {
+    /// Continues the run with a line, or starts a new run.
+    pub(crate) fn push(&mut self, message: &str, span: Span, clock: Option<Clock>) {
+        if self.count == 0 || !same_but_for_digits(&self.message, message) {
+            (self.count, self.first) = (0, (span, clock));
+        }
+        message.clone_into(&mut self.message);
+        self.count += 1;
+        self.last = (span, clock);
+    }
+}
