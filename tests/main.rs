@@ -50,6 +50,7 @@ mod gallery;
 mod impact;
 mod incidents;
 mod kubectl;
+mod laws;
 mod lesson;
 mod licences;
 mod logs;

@@ -1,7 +1,6 @@
 //! An incident in six lines, for the channel where others wait: what is wrong, since when, who is hit, what still works, what is
 //! run next, and the link to all of it.
 
-use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Place;
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;

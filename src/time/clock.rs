@@ -24,7 +24,7 @@ impl Clock {
     /// Reads the start of a text: `2026-09-08 07:12:03`, `Sep  8 07:12:03`, `0908 07:12:03` or `07:12:03`.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let (date, time) = text.split_at_checked(text.find(':')?.checked_sub(2)?)?;
-        let number = |part: &str, range| part.get(range)?.trim().parse::<u8>().ok();
+        let number = |part: &str, range: std::ops::Range<usize>| part.get(range)?.trim().parse::<u8>().ok();
         let two = |at: usize| number(time, at..at + 2).map(i64::from);
         let secs = two(0)? * 3_600 + two(3)? * 60 + two(6)?;
         let (month, day) = match date.len() {

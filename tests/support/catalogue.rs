@@ -5,7 +5,7 @@ mod schema;
 #[path = "../../src/meanings/source.rs"]
 mod source;
 
-pub(crate) use schema::Definition;
+pub(crate) use schema::{Definition, Role, Severity};
 pub(crate) use source::parse;
 
 pub const FOLDER: &str = "src/meanings/catalogue";

@@ -1353,6 +1353,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [value-refused]
   patterns:
     - 'failed to mount rootfs component: {reason...}'
   en:
@@ -1412,6 +1413,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [kernel-disk-full-node, disk-full]
   patterns:
     - 'error making pod data directories: {reason...}'
   en:
@@ -2146,6 +2148,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   event_reasons: [FailedPostStartHook]
   patterns: 'HTTP lifecycle hook ({path}) for Container "{container}" in Pod "{name}" failed - error: {reason...}'
   en:
@@ -2288,6 +2291,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'error killing pod: {reason...}'
     - 'failed to "KillContainer" for "{container}" with KillContainerError: {reason...}'

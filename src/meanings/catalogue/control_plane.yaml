@@ -199,6 +199,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   superseded_by: etcd-cert-expired
   patterns:
     - 'prober detected unhealthy status'
@@ -477,6 +478,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
   patterns:
@@ -636,6 +638,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   superseded_by: apiservice-unavailable
   patterns:
     - '{service} failed with: failing or missing response from {url}: {reason...}'
@@ -935,6 +938,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   patterns:
     - 'Unable to perform initial IP allocation check: {reason...}'
     - 'Unable to perform initial Kubernetes service initialization: {reason...}'
@@ -1030,6 +1034,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [answer-too-late, time-limit-passed]
   superseded_by: leader-election-churn
   patterns:
     - 'endpoints/kube-controller-manager: {reason...}'
@@ -1427,6 +1432,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused, file-not-permitted]
   patterns:
     - 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
     - 'could not set conntrack parameters from kube-proxy configuration: {reason...}'
@@ -2100,6 +2106,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - '[ERROR CRI]: container runtime is not running: {reason...}'
     - '[ERROR CRI]: could not connect to the container runtime: {reason...}'
@@ -2158,6 +2165,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   patterns:
     - '[ERROR ImagePull]: failed to pull image {image}: output: {reason...}'
     - '[ERROR ImagePull]: failed to pull image {image}: rpc error: {reason...}'
@@ -2348,6 +2356,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'failed to create etcd client for external etcd: open {file}'
     - 'failed to create etcd client for external etcd'
@@ -2451,6 +2460,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'error execution phase check-etcd: {reason...}'
     - 'etcd cluster is not healthy: {reason...}'
@@ -2784,6 +2794,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   fatal: true
   matches_info: true
   patterns:
@@ -2979,6 +2990,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'Failed to test data store connection: {reason...}'
     - 'Failed to get member list from etcd cluster. Will assume this member is already added'
@@ -3280,6 +3292,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'Exiting due to GUEST_START: {reason...}'
     - 'Exiting due to GUEST_PROVISION: {reason...}'
@@ -3331,6 +3344,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused, file-not-permitted]
   patterns: 'Exiting due to {code}: … Failed kubeconfig update: {reason...}'
   en:
     title: minikube cannot read or write the kubeconfig
@@ -3753,6 +3767,7 @@
   severity: critical
   role: state
   speakers: any
+  covers: [time-limit-passed]
   superseded_by: [openshift-operator-degraded, openshift-node-config-degraded]
   patterns:
     - 'MachineConfigPool {pool} is not ready, retrying. Status: {reason...}'
@@ -3958,6 +3973,7 @@
   severity: critical
   role: wrapper
   speakers: [node, tool, installer]
+  covers: [time-limit-passed]
   signal: etcd-endpoint-unhealthy
   superseded_by: etcd-endpoint-unhealthy
   patterns:
@@ -3985,6 +4001,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused, file-not-permitted]
   programs: [etcd]
   patterns:
     - 'cannot access data directory: {reason...}'
@@ -4071,6 +4088,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'Failed to make webhook authenticator request: {reason...}'
     - 'Failed to make webhook authorizer request: {reason...}'
@@ -4091,6 +4109,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   patterns: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
   en:
     title: the API server cannot write audit events
@@ -4366,6 +4385,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'Failed to bring up Control Plane: {reason...}'
     - 'Failed to bring up Worker Plane: {reason...}'
@@ -4575,6 +4595,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused, file-not-permitted]
   patterns: 'fatal: [{host}]: UNREACHABLE! => … "msg": "{reason...}"'
   en:
     title: Ansible cannot log in to {host}

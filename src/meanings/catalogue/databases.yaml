@@ -612,6 +612,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [not-supported]
   patterns:
     - 'Failed to start up WiredTiger under any compatibility version'
     - 'Terminating.: {reason...}'
@@ -1603,6 +1604,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [no-route-to-host]
   patterns:
     - 'Error condition on socket for SYNC: {reason...}'
     - 'MASTERDOWN Link with MASTER is down'
@@ -2259,6 +2261,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused]
   patterns:
     - 'Unable to initialize backend: {reason...}'
     - 'Expected number of all hosts … to be remote'

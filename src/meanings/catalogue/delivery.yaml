@@ -245,6 +245,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [login-refused]
   patterns:
     - 'Manifest generation error (cached): failed to list refs: {reason...}'
     - 'failed to list refs: {reason...}'
@@ -878,6 +879,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'kustomize build failed: {reason...}'
     - 'error decrypting sources: {reason...}'
@@ -1685,6 +1687,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [login-refused, access-refused]
   patterns:
     - 'could not download oci://{chart}: {reason...}'
     - 'INSTALLATION FAILED: failed to authorize: {reason...}'
@@ -3163,6 +3166,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'Is Prometheus running? Retrying'
   en:
@@ -3256,6 +3260,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [thing-missing, download-refused]
   patterns: 'notify retry canceled {when...}: {reason...}'
   en:
     title: 'alerts are not delivered: {reason}'
@@ -3472,6 +3477,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'error running loki: {reason...} error initialising module'
     - 'error running loki: {reason...}'
@@ -3837,6 +3843,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [thing-missing, download-refused]
   patterns:
     - 'DataVolume {volume_name} failed to import disk image'
     - 'Unable to connect to http data source: {reason...}'
@@ -4083,6 +4090,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'failed to create cluster accessor: {reason...}'
     - 'failed to create remote cluster client: {reason...}'
@@ -4129,6 +4137,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [answer-too-late, time-limit-passed]
   patterns:
     - 'Failed to communicate with API server during namespace check: {reason...}'
     - 'Cluster health check failed: Failed to communicate with API server: {reason...}'
@@ -4366,6 +4375,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [named-object-missing]
   patterns:
     - 'could not get secret data from provider'
     - 'error processing spec.data[{index}] (key: {key}), err: {reason...}'
@@ -4555,6 +4565,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'auth.handler: error authenticating: error="{reason...}" backoff'
     - 'auth.handler: error authenticating: {reason...}'
@@ -5022,6 +5033,7 @@
   severity: warning
   role: outcome
   speakers: any
+  covers: [process-killed]
   patterns:
     - 'Lost executor {number} on {host}'
     - 'ExecutorLostFailure'
@@ -5121,6 +5133,7 @@
   severity: critical
   role: outcome
   speakers: any
+  covers: [worker-killed]
   patterns:
     - 'Executor reports task instance {task...} although the task says'
   en:

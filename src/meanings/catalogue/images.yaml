@@ -1194,6 +1194,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'Failed to inspect image "{image}": {reason...}'
   unless: [invalid reference format]
@@ -1379,6 +1380,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   tags: [blocks-sandboxes]
   patterns:
     - 'failed to get sandbox image "{image}": {reason...}'

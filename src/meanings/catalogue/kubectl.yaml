@@ -1501,6 +1501,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [kube-service-unavailable]
   superseded_by: [apiservice-unavailable, metrics-api-missing-cascade]
   patterns:
     - 'unable to retrieve the complete list of server APIs: {group}:'
@@ -1568,6 +1569,7 @@
   severity: warning
   role: outcome
   speakers: any
+  covers: [time-limit-passed]
   patterns:
     - 'client rate limiter Wait returned an error: {reason...}'
     - 'client rate limiter: context deadline exceeded'
@@ -1673,6 +1675,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [download-refused]
   patterns:
     - 'an error on the server ("{reason...}") has prevented the request from succeeding'
     - 'an error on the server ("") has prevented the request from succeeding'
@@ -2676,6 +2679,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'error: accumulating resources: {reason...}'
     - 'accumulation err=''{reason...}'''
@@ -3199,6 +3203,7 @@
   severity: warning
   role: wrapper
   speakers: [tool]
+  covers: [port-in-use]
   patterns:
     - 'Unable to listen on port {port}: {reason...}'
     - 'unable to listen on any of the requested ports: {reason...}'
@@ -3234,6 +3239,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'error forwarding port {port} to pod {id}, uid : {reason...}'
     - 'error forwarding port {port} to pod {id}: {reason...}'
@@ -3812,6 +3818,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  covers: [thing-missing]
   patterns:
     - 'unable to read URL "{url}", server reported {code}, status code={number}'
     - 'unable to read URL "{url}"'
@@ -3830,6 +3837,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   superseded_by: [apiserver-down, kubectl-no-config]
   patterns: 'failed to download openapi: {reason...}'
   en:

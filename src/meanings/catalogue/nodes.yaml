@@ -521,6 +521,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   fatal: true
   signal: kubelet-api-unreachable
   superseded_by: kubelet-api-unreachable
@@ -574,6 +575,7 @@
   severity: critical
   role: wrapper
   speakers: [node, tool, installer]
+  covers: [connection-refused]
   fatal: true
   signal: kubelet-api-unreachable
   superseded_by: kubelet-api-unreachable
@@ -1620,6 +1622,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'layer not known'
     - 'failed to get reader from content store: content digest {digest}: not found'
@@ -1649,6 +1652,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'invalid conmon path: {reason...}'
     - 'conmon validation: {reason...}'
@@ -1675,6 +1679,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'creating read-write layer with ID "{layer}": {reason...}'
     - 'Errors found while checking storage directory {directory} for errors'

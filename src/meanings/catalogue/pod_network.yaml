@@ -795,6 +795,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [file-missing]
   patterns:
     - 'sock: database connection failed ({reason...})'
     - 'unix:{socket}: database connection failed ({reason...})'
@@ -1158,6 +1159,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   patterns:
     - 'Unable to contact k8s api-server … /api/v1/namespaces/kube-system": dial tcp {server}:{port}: {reason...}'
     - 'Unable to contact k8s api-server'
@@ -1823,6 +1825,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [answer-too-late, time-limit-passed]
   patterns:
     - 'Failed to check API server connectivity: {reason...}'
     - 'Unable to reach API Server, Get "{url}": {reason...}'

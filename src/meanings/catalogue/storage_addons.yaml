@@ -590,6 +590,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [kernel-disk-error]
   patterns:
     - 'rbd: map failed: ({code}) {reason...}'
     - 'Volume.… rbd: map failed: ({code}) {reason...}'
@@ -1718,6 +1719,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused, download-refused]
   patterns: 'initial ListObjectsV2 failed for bucket {bucket} in region {region}'
   en:
     title: the S3 driver cannot read the bucket {bucket}
@@ -2169,6 +2171,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [download-refused]
   patterns:
     - 'ServerFaultCode: {reason...}'
     - 'Volume.… ServerFaultCode: {reason...}'
@@ -2468,6 +2471,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out, time-limit-passed]
   patterns:
     - 'BackupStorageLocation "{location}" is unavailable: rpc error: … desc = {reason...}'
     - 'BackupStorageLocation "{location}" is unavailable: {reason...}'

@@ -1586,6 +1586,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-timed-out]
   patterns:
     - 'Waiting for HTTP-01 challenge propagation: failed to perform self check GET request'
     - 'failed to perform self check GET request'
@@ -2923,6 +2924,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [not-supported]
   superseded_by: aws-lb-no-node-port
   patterns:
     - 'Failed build model due to {reason...}'
@@ -3207,6 +3209,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [connection-refused]
   patterns:
     - 'failed to warm certificate: {reason...}'
     - 'failed to generate workload certificate: {reason...}'

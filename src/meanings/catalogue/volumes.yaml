@@ -805,6 +805,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [named-object-missing]
   patterns:
     - 'failed to provision volume with StorageClass … error getting secret {secret} in namespace {of}: {reason...}'
     - 'resize volume … error getting secret {secret} in namespace {of}: {reason...}'
@@ -1920,6 +1921,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  covers: [access-refused]
   patterns:
     - 'failed to mount secrets store objects for pod {who}, err: {reason...}'
   en:

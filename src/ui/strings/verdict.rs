@@ -1,8 +1,5 @@
 //! Words of the card that sums up a text without incidents.
 
-use crate::i18n::Text;
-use crate::text;
-
 pub use crate::diagnose::headline::{
     NO_FAULT_WHY as HEALTHY_WHY, NO_OTHER_FAULT as HEALTHY_ELSE, NOT_SHOWN_WHY, NOTHING_JUDGED_WHY, UNEXPLAINED_WHY,
 };
