@@ -33,4 +33,5 @@ pub mod service;
 pub mod signing;
 pub mod statement;
 pub mod topology;
+pub(crate) mod unit;
 pub mod workload;

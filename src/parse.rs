@@ -23,4 +23,5 @@ pub mod outline;
 pub mod reader;
 pub mod record;
 pub mod table;
+pub(crate) mod unit;
 pub mod unrecognised;

@@ -59,6 +59,7 @@ static PROGRAMS: &[(&[&str], Reads)] = &[
     (&["helm"], With(&["get", "history", "list", "ls", "show", "status", "template", "version"])),
     (&["calicoctl"], With(&["get", "node status", "ipam show", "version"])),
     (&["cilium"], With(&["status", "version"])),
+    (&["argocd"], With(&["app diff", "app get", "app list", "version"])),
     (&["cmctl"], With(&["status", "version"])),
     (&["talosctl"], With(&["containers", "dmesg", "get", "health", "logs", "service", "version"])),
     (&["minikube"], With(&["ip", "logs", "profile list", "status", "version"])),

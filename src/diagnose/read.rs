@@ -140,6 +140,8 @@ fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speake
 pub(crate) fn fact_about(cluster: &Cluster, object: Option<&ObjectRef>, name: &str) -> Option<String> {
     match name {
         "distribution" => cluster.distribution.as_ref().map(|it| it.value.clone()),
+        "aws_host" => object.filter(|it| [".compute.internal", ".ec2.internal"].iter().any(|end| it.name.ends_with(end))).map(|it| it.name.clone()),
+        "workload_or_resource" => object.filter(|it| !matches!(it.kind, Kind::Pod | Kind::Node)).map(|it| it.name.clone()),
         "pull_secret" => {
             let object = object?;
             let named = cluster.pods.get(object).and_then(|pod| pod.fields.get("imagePullSecrets.0.name"));

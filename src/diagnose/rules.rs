@@ -144,6 +144,7 @@ rules! {
     ingress_tls_missing,
     certmanager_not_ready,
     node_service_ends,
+    service_stopped,
     kubelet_api_unreachable,
     kubeadm_failed,
     kubelet_port_unreachable,

@@ -39,8 +39,12 @@ const COMPLAINTS: &[&str] = &[
     "still updating",
     "likely due to",
 ];
-/// What people write about it, and programs do not.
-const OF_PEOPLE: &[&str] = &["i ", "my ", "we ", "our ", "i'm ", "please ", "how ", "why ", "when ", "anyone ", "hi ", "hello ", "thanks "];
+/// Words that people write, and programs do not.
+const OF_PEOPLE: &[&str] = &["i ", "my ", "we ", "our ", "i'm ", "anyone ", "hi ", "hello ", "thanks "];
+/// Words that programs also write, in the hints after an error.
+const OF_QUESTIONS: &[&str] = &["please ", "how ", "why "];
+/// The same as `OF_PEOPLE`, in Chinese.
+const OF_PEOPLE_ZH: &[&str] = &["我", "请问", "怎么", "为什么", "求助", "大佬", "吗", "？"];
 /// How people say that something does not work, besides the words of programs.
 const TROUBLE: &[&str] = &[
     "error",
@@ -102,7 +106,16 @@ pub fn is_sentence(text: &str) -> bool {
 /// Whether a line is what a person says.
 pub fn is_of_people(text: &str) -> bool {
     let small = text.to_ascii_lowercase();
-    small.split_inclusive(' ').any(|word| OF_PEOPLE.contains(&word)) || small.ends_with('?') || !text.is_ascii()
+    let has = |text: &str, words: &[&str]| text.split_inclusive(' ').any(|word| words.contains(&word));
+    // A program's message begins with a time or a tag, and its hints and translated reasons follow a colon.
+    let head = small.split(": ").next().unwrap_or_default();
+    let is_logged =
+        head.trim_start_matches('[').split(' ').next().is_some_and(|it| it.starts_with(char::is_numeric) && it.contains([':', '-', '/']));
+    let is_other_script = |c: char| c.is_alphabetic() && c >= '\u{370}';
+    has(&small, OF_PEOPLE)
+        || small.ends_with('?')
+        || OF_PEOPLE_ZH.iter().any(|word| small.contains(word))
+        || !is_logged && (has(head, OF_QUESTIONS) || head.contains(is_other_script))
 }
 
 /// Words with which people introduce what a program said.

@@ -48,6 +48,7 @@ use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Sink};
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Record, Row};
+use crate::parse::unit::UnitReport;
 use crate::span::{Seen, Span};
 use crate::time::Clock;
 
@@ -57,6 +58,8 @@ pub struct Builder {
     parts: Vec<Part>,
     seen: Vec<Observed>,
     logs: Logs,
+    /// The reports about systemd units, each with its part.
+    units: Vec<(u32, UnitReport)>,
     /// The program of the last command.
     program: String,
     /// Whether the texts tell of one moment after the other.
@@ -221,6 +224,12 @@ impl Sink for Builder {
 
     fn log_time(&mut self, clock: Option<Clock>, from_journal: bool) {
         self.logs.next_line = (clock, from_journal);
+    }
+
+    fn unit(&mut self, report: UnitReport) {
+        if !self.ignored() {
+            self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));
+        }
     }
 
     fn record(&mut self, record: Record<'_>) {

@@ -8,8 +8,24 @@ use crate::span::Span;
 use crate::time::Stamp;
 
 /// Services of a node, whose journal names the host.
-const OF_NODE: &[&str] =
-    &["kubelet", "containerd", "crio", "dockerd", "cri-dockerd", "k3s", "rke2", "k0s", "kernel", "systemd", "kubelite"];
+const OF_NODE: &[&str] = &[
+    "kubelet",
+    "containerd",
+    "crio",
+    "dockerd",
+    "cri-dockerd",
+    "k3s",
+    "rke2",
+    "k0s",
+    "kernel",
+    "systemd",
+    "kubelite",
+    "microk8s.",
+    "snap.microk8s.",
+];
+
+/// Programs that show a log of the host on which they run.
+const LOCAL_READERS: &[&str] = &["journalctl", "systemctl", "tail", "head", "cat", "less", "grep", "dmesg"];
 
 /// Lines of one log with the same meaning.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,16 +87,24 @@ impl LogFact {
         matches!(self.level, Level::Error | Level::Fatal)
     }
 
+    /// Whether a program gives the reason for its exit. Source: kubernetes, `component-base/cli/run.go`: `"command failed" err="…"`.
+    pub(crate) fn is_last_word(&self) -> bool {
+        self.level == Level::Fatal || ["failed to run Kubelet", "\"command failed\""].iter().any(|words| self.message.contains(words))
+    }
+
     /// Whether a service of a node wrote it.
     pub(crate) fn is_of_node_service(&self) -> bool {
         self.namespace.is_none() && self.program.as_deref().is_some_and(|program| OF_NODE.iter().any(|own| program.starts_with(own)))
     }
 
-    /// The node of the service that wrote it: by host name, else the only node; the cluster if neither is known.
+    /// The node of the service that wrote it: by host name, else the only node, else the host on which its log was read; the cluster if
+    /// none is known.
     pub fn node(&self, cluster: &Cluster) -> ObjectRef {
         let Some(name) = &self.name else {
             let only = cluster.nodes.keys().next().filter(|_| cluster.nodes.len() == 1);
-            return only.map_or_else(ObjectRef::cluster, |node| ObjectRef::node(node.as_str()));
+            let origin =
+                cluster.provenance.origin(self.span).filter(|it| self.is_of_node_service() && LOCAL_READERS.contains(&&*it.program));
+            return only.or_else(|| origin?.host.as_ref()).map_or_else(ObjectRef::cluster, |node| ObjectRef::node(node.as_str()));
         };
         let known = cluster.nodes.keys().find(|node| *node == name || node.split('.').next() == name.split('.').next());
         ObjectRef::node(known.unwrap_or(name).as_str())

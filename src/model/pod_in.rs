@@ -1,5 +1,6 @@
 //! Finds the pod named in a message, as written by the kubelet, the runtimes and the controllers.
 
+use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 
 /// The first pod that a text names with its namespace.
@@ -10,6 +11,15 @@ pub fn pod_in(text: &str) -> Option<ObjectRef> {
     let (namespace, name) =
         of_klog(text).or_else(|| of_drain(text)).or_else(|| of_runtime(text)).or_else(|| of_kubelet(text)).or_else(|| of_struct(text))?;
     (is_name(namespace) && is_name(name)).then(|| ObjectRef::pod(Some(namespace), name))
+}
+
+/// The object from the fields of a controller's log line, which the parser puts before the message: `[Backup shop/nightly] …`.
+pub(crate) fn reconciled_in(message: &str) -> Option<ObjectRef> {
+    let (kind, path) = message.strip_prefix('[')?.split_once("] ")?.0.split_once(' ')?;
+    let (namespace, name) = path.split_once('/')?;
+    let is_kind = kind.starts_with(|c: char| c.is_ascii_uppercase()) && kind.bytes().all(|it| it.is_ascii_alphanumeric());
+    (is_kind && is_name(namespace) && is_name(name) && name.contains(char::is_alphabetic))
+        .then(|| ObjectRef::namespaced(Kind::parse(kind), namespace, name))
 }
 
 fn of_klog(text: &str) -> Option<(&str, &str)> {

@@ -1,5 +1,6 @@
 //! Where the lines of a text came from: the command above them, the file around them, and their place in their log.
 
+use crate::model::unit::Unit;
 use crate::span::Span;
 use crate::time::Clock;
 
@@ -10,6 +11,8 @@ pub struct Provenance {
     pub(crate) origins: Vec<Origin>,
     /// Sorted by first line.
     pub(crate) series: Vec<Series>,
+    /// The systemd units whose state the text shows.
+    pub(crate) units: Vec<Unit>,
     /// Number of lines inside objects and tables that could not be read.
     pub(crate) unread_lines: usize,
 }

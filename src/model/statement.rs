@@ -297,7 +297,7 @@ const STATES: &[&str] = &["PHASE", "STATUS", "STATE", "HEALTH", "HEALTH STATUS",
 const REASONS: &[&str] = &["MESSAGE", "ERROR", "REASON", "STATUS", "status.message", "status.reason", "status.error"];
 /// Parts of words that report a problem.
 const WRONG: &[&str] =
-    &["fail", "error", "_err", "_warn", "unavailable", "unhealthy", "degraded", "faulted", "stalled", "notready", "invalid", "pending-"];
+    &["fail", "error", "_err", "_warn", "unavailable", "unhealthy", "degraded", "faulted", "stalled", "notready", "invalid", "pending-", "uninstalling"];
 
 /// The messages in an object without a type of its own.
 fn of_other(it: &Other) -> Vec<Statement<'_>> {

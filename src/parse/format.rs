@@ -8,6 +8,7 @@ use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
+use crate::parse::unit::UnitReport;
 use crate::span::Span;
 use crate::time::Clock;
 use crate::wire;
@@ -36,6 +37,17 @@ pub struct Typed {
     pub(crate) host: Option<String>,
 }
 
+impl Typed {
+    /// The host on which the command ran: the one after `ssh`, else the one in the prompt.
+    pub(crate) fn target_host(&self) -> Option<&str> {
+        let Some((_, arguments)) = self.text.split_once("ssh ") else { return self.host.as_deref() };
+        let mut words = arguments.split_whitespace();
+        let destination =
+            words.clone().find(|word| word.contains('@')).or_else(|| words.next().filter(|word| !word.starts_with(['-', '"', '\''])));
+        destination?.rsplit('@').next()
+    }
+}
+
 impl Context {
     /// The resource, from the user's correction or the command.
     pub fn resource(&self) -> Option<&str> {
@@ -58,6 +70,9 @@ pub trait Sink {
 
     /// The time of the log line in the next record, or of the last line of a log that ends, and whether the line names a host.
     fn log_time(&mut self, _clock: Option<Clock>, _from_journal: bool) {}
+
+    /// systemd reports a state of a unit.
+    fn unit(&mut self, _report: UnitReport) {}
 }
 
 /// How certain the recognition of a block is.

@@ -4,8 +4,8 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format};
 
 macro_rules! formats {
-    ($($name:ident),* $(,)?) => {
-        $(pub mod $name;)*
+    ($($visibility:vis $name:ident),* $(,)?) => {
+        $($visibility mod $name;)*
 
         /// Every format, in the order in which they are tried at a line.
         pub static FORMATS: &[&dyn Format] = &[$(&$name::FORMAT),*];
@@ -15,22 +15,25 @@ macro_rules! formats {
 pub mod sentence;
 
 formats! {
-    answer,
-    log,
-    json,
-    foreign,
-    version,
-    health,
-    can_i,
-    rollout,
-    names,
-    table,
-    describe,
-    yaml,
-    server_message,
-    cluster_info,
-    event_rows,
-    headless,
+    pub answer,
+    pub(crate) unit_states,
+    pub(crate) installer,
+    pub(crate) unfinished,
+    pub log,
+    pub json,
+    pub foreign,
+    pub version,
+    pub health,
+    pub can_i,
+    pub rollout,
+    pub names,
+    pub table,
+    pub describe,
+    pub yaml,
+    pub server_message,
+    pub cluster_info,
+    pub event_rows,
+    pub headless,
 }
 
 /// Whether some format begins at the first line ahead.

@@ -1,26 +1,162 @@
-//! The log of a node service: whether the service has recovered, and what follows if not.
+//! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
+use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::finding::Finding;
+use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::Link;
 use crate::i18n::Phrase;
+use crate::kind::Kind;
 use crate::model::cluster::Cluster;
+use crate::model::component::Role;
+use crate::model::health::Health;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::unit::{Activity, Unit};
 use crate::phrase;
+use crate::span::Span;
+
+/// What a service does for the cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Duty {
+    Kubelet,
+    /// One service that runs the kubelet and other components, such as k3s.
+    Distribution,
+    Runtime,
+    ApiServer,
+    Etcd,
+    Scheduler,
+    ControllerManager,
+    Proxy,
+    /// A load balancer or network agent that some clusters need.
+    Support,
+}
+
+/// The duty of a unit or of its program; `None` if clusters do not depend on it.
+pub(crate) fn duty(name: &str) -> Option<Duty> {
+    Some(match name.trim_start_matches("snap.").trim_start_matches("microk8s.daemon-") {
+        "kubelet" => Duty::Kubelet,
+        "k3s" | "k3s-agent" | "k3s-node" | "rke2" | "rke2-server" | "rke2-agent" | "k0s" | "k0scontroller" | "k0sworker" | "kubelite" => {
+            Duty::Distribution
+        }
+        "containerd" | "crio" | "cri-o" | "docker" | "dockerd" | "cri-docker" | "cri-dockerd" => Duty::Runtime,
+        "kube-apiserver" | "apiserver" => Duty::ApiServer,
+        "etcd" | "k8s-dqlite" => Duty::Etcd,
+        "kube-scheduler" => Duty::Scheduler,
+        "kube-controller-manager" => Duty::ControllerManager,
+        "kube-proxy" => Duty::Proxy,
+        "haproxy" | "keepalived" | "kube-lb" | "flanneld" | "calico-node" => Duty::Support,
+        _ => return None,
+    })
+}
 
 /// Whether the service has recovered: its node is Ready, or a later log line says that it has started.
 pub fn is_up(cluster: &Cluster, fact: &LogFact) -> bool {
-    let later = |it: &LogFact| it.last_span.source == fact.span.source && it.last_span.start > fact.last_span.start && it.name == fact.name;
     cluster.nodes.get(&fact.node(cluster).name).and_then(Node::is_ready) == Some(true)
-        || cluster.logs.iter().any(|it| it.signature == "node-service-up" && later(it))
+        || starts_after(cluster, fact.name.as_deref(), fact.last_span)
+}
+
+fn starts_after(cluster: &Cluster, host: Option<&str>, line: Span) -> bool {
+    let later = |it: &LogFact| it.last_span.source == line.source && it.last_span.start > line.start && it.name.as_deref() == host;
+    cluster.logs.iter().any(|it| it.signature == "node-service-up" && later(it))
+}
+
+/// The node of a unit: by its host's name or address, else the only node; the cluster if neither is known.
+pub(crate) fn node_of(cluster: &Cluster, unit: &Unit) -> ObjectRef {
+    let has_address = |node: &Node| node.internal_ip.as_ref().is_some_and(|it| Some(&it.value) == unit.host.as_ref());
+    let listed = cluster.nodes.values().find(|node| unit.is_on(Some(&node.id.name)) || has_address(node));
+    let listed = listed.filter(|_| unit.host.is_some() || cluster.nodes.len() == 1).map(|node| node.id.clone());
+    listed.or_else(|| unit.host.as_deref().map(ObjectRef::node)).unwrap_or_else(ObjectRef::cluster)
+}
+
+/// The units that do not run although they should, each with the line that shows it.
+pub(crate) fn units_down(cluster: &Cluster) -> impl Iterator<Item = (&Unit, Activity, Span)> {
+    let all = cluster.provenance.units.iter().filter_map(|unit| unit.activity().map(|(activity, line)| (unit, activity, line)));
+    all.filter(|(unit, activity, line)| *activity != Activity::Running && matters(cluster, unit, *line) && !is_replaced(cluster, unit))
+}
+
+fn matters(cluster: &Cluster, unit: &Unit, line: Span) -> bool {
+    let node = node_of(cluster, unit);
+    let is_collected = cluster.provenance.origin(line).is_some_and(|it| it.collected);
+    let has_status = unit.status().is_some();
+    let Some(duty) = duty(&unit.name) else { return has_status && !is_collected };
+    if is_collected && (!has_status || duty == Duty::Support) && cluster.shows_state() && cluster.health(&node) != Health::Harmed {
+        return false;
+    }
+    // A node stays Ready for a while, so only a later list contradicts `systemctl`.
+    let ready = cluster.nodes.get(&node.name).filter(|it| it.is_ready() == Some(true)).and_then(|it| it.status.as_ref());
+    let is_ready = ready.is_some_and(|it| !has_status || is_collected || it.span.source == line.source && it.span.start > line.start);
+    let carries_node = matches!(duty, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
+    !(carries_node && is_ready) && (has_status || !starts_after(cluster, unit.host.as_deref(), line))
+}
+
+/// Whether something else does the unit's work on that host, so that it is a leftover.
+fn is_replaced(cluster: &Cluster, unit: &Unit) -> bool {
+    let runs = |wanted: Duty| {
+        let mut others = cluster.provenance.units.iter().filter(|it| it.name != unit.name && it.is_on(unit.host.as_deref()));
+        others.any(|it| duty(&it.name) == Some(wanted) && matches!(it.activity(), Some((Activity::Running, _))))
+    };
+    let has_pods = |role: Role| cluster.pods_of(role).next().is_some();
+    let is_stopped = matches!(unit.activity(), Some((Activity::Stopped, _)));
+    is_stopped
+        && match duty(&unit.name) {
+            Some(Duty::Kubelet | Duty::Distribution) => runs(Duty::Distribution),
+            Some(Duty::Runtime) => match &cluster.runtime {
+                // Docker needs containerd.
+                Some(used) => {
+                    !unit.name.replace('-', "").contains(&used.value.replace('-', "")) && used.value != "docker" || runs(Duty::Distribution)
+                }
+                None => {
+                    runs(Duty::Distribution) || unit.name != "containerd" && !unit.name.starts_with("cri-docker") && runs(Duty::Runtime)
+                }
+            },
+            Some(Duty::ApiServer) => has_pods(Role::ApiServer),
+            Some(Duty::Etcd) => has_pods(Role::Etcd),
+            Some(Duty::Scheduler) => has_pods(Role::Scheduler),
+            Some(Duty::ControllerManager) => has_pods(Role::ControllerManager),
+            Some(Duty::Proxy) => has_pods(Role::KubeProxy),
+            Some(Duty::Support) | None => false,
+        }
+}
+
+/// The last line with which a unit's program gave the reason for its exit.
+pub(crate) fn last_word<'a>(cluster: &'a Cluster, unit: &Unit) -> Option<&'a LogFact> {
+    cluster.logs.iter().filter(|it| it.is_last_word() && unit.wrote(it)).max_by_key(|it| it.last_span)
+}
+
+/// The pods that cannot run because a unit is down.
+pub(crate) fn pods_hit(cluster: &Cluster, unit: &Unit) -> Vec<ObjectRef> {
+    let is_unscheduled = |pod: &&Pod| pod_status(pod) == "Pending" && pod.node.is_none() && pod.events.is_empty();
+    match duty(&unit.name) {
+        Some(Duty::Scheduler) => cluster.noteworthy_pods().filter(is_unscheduled).map(|pod| pod.id.clone()).collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// What follows from a failing node service.
 pub const OF_SERVICE: &[Link] = &[
     Link { effect: "node-not-ready", because: same_node },
     Link { effect: "node-unknown-lost-heartbeat", because: same_node },
-    Link { effect: "kubeadm-failed", because: crate::diagnose::families::causal_links::kubeadm_waits },
+    Link { effect: "kubeadm-failed", because: kubeadm_waits },
+];
+
+/// What follows from a unit that is down.
+pub(crate) const OF_UNIT: &[Link] = &[
+    Link { effect: "node-not-ready", because: carries_node },
+    Link { effect: "node-unknown-lost-heartbeat", because: carries_node },
+    Link { effect: "node-stopped-posting", because: carries_node },
+    Link { effect: "node-runtime-down", because: runs_containers },
+    Link { effect: "node-runtime-stopped", because: runs_containers },
+    Link { effect: "kubelet-runtime-socket", because: runs_containers },
+    Link { effect: "docker-not-running", because: runs_containers },
+    Link { effect: "pod-sandbox-failed", because: runs_containers },
+    Link { effect: "node-service-ends", because: is_needed_by },
+    Link { effect: "sched-no-event", because: schedules },
+    Link { effect: "scheduler-down-symptoms", because: schedules },
+    Link { effect: "apiserver-down", because: serves_api },
+    Link { effect: "kubelet-api-unreachable", because: serves_api },
+    Link { effect: "kubeadm-failed", because: kubeadm_waits },
 ];
 
 /// The effect is about the node whose kubelet wrote the log.
@@ -28,9 +164,72 @@ fn same_node(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     (effect.subject == cause.subject).then(|| phrase!("it is the kubelet of that node", "这是该节点的 kubelet"))
 }
 
+/// The duty of the service that a finding is about.
+fn duty_in(cluster: &Cluster, finding: &Finding) -> Option<Duty> {
+    let is_quoted = |line: Span| finding.evidence.iter().any(|it| it.span == line);
+    let unit = cluster.provenance.units.iter().find(|unit| unit.lines().any(is_quoted)).map(|unit| unit.name.as_str());
+    duty(unit.or_else(|| cluster.logs.iter().find(|it| is_quoted(it.last_span))?.program.as_deref())?)
+}
+
+/// Whether the effect is on the cause's node. A service on an unknown host is on the only node that is not ready.
+fn is_there(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool {
+    let mut down = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
+    let only = down.next().filter(|_| down.next().is_none() && cause.subject.kind == Kind::Cluster);
+    let node = only.map_or(&cause.subject, |node| &node.id);
+    let runs_there = |id: &ObjectRef| cluster.pods.get(id).and_then(|pod| pod.node.as_ref()).is_some_and(|it| it.value == node.name);
+    effect.subject == *node || effect.subject.kind == Kind::Cluster || effect.objects().all(runs_there)
+}
+
+fn carries_node(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let carries = matches!(duty_in(cluster, cause)?, Duty::Kubelet | Duty::Distribution | Duty::Runtime);
+    (carries && is_there(cluster, cause, effect))
+        .then(|| phrase!("the node is Ready only while this service runs", "该服务运行时，节点才能就绪"))
+}
+
+fn runs_containers(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let is_runtime = duty_in(cluster, cause)? == Duty::Runtime;
+    (is_runtime && is_there(cluster, cause, effect)).then(|| phrase!("it is the container runtime of that node", "这是该节点的容器运行时"))
+}
+
+fn is_needed_by(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let pair = (duty_in(cluster, cause)?, duty_in(cluster, effect)?);
+    let is_needed = matches!(pair, (Duty::Runtime, Duty::Kubelet) | (Duty::Etcd, Duty::ApiServer));
+    (is_needed && is_there(cluster, cause, effect)).then(|| phrase!("it cannot start without this service", "没有该服务，它无法启动"))
+}
+
+fn schedules(cluster: &Cluster, cause: &Finding, _: &Finding) -> Option<Phrase> {
+    (duty_in(cluster, cause)? == Duty::Scheduler)
+        .then(|| phrase!("only the scheduler assigns pods to nodes", "只有调度器会把 Pod 分配到节点"))
+}
+
+fn serves_api(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let serves = match duty_in(cluster, cause)? {
+        Duty::ApiServer | Duty::Etcd => true,
+        // These run the API server, or its static pod, on a control-plane node.
+        Duty::Kubelet | Duty::Distribution | Duty::Runtime | Duty::Support => {
+            effect.subject.kind == Kind::Cluster && cluster.nodes.get(&cause.subject.name).is_none_or(Node::is_control_plane)
+        }
+        _ => false,
+    };
+    serves.then(|| phrase!("the API server depends on this service", "API 服务器依赖该服务"))
+}
+
 /// The effect is about the pod with this log, or about its workload.
 pub fn same_pod(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let workload = |id: &ObjectRef| cluster.pods.get(id).map(crate::diagnose::workload::workload_of);
     let own = workload(&cause.subject)?;
     (workload(&effect.subject)? == own).then(|| phrase!("its log has the reason", "它的日志说明了原因"))
+}
+
+/// `kubelet on node-a`, or only the service if its node is unknown.
+pub(crate) fn service_on(service: &str, node: &ObjectRef) -> Phrase {
+    match node.kind {
+        Kind::Node => phrase!("{service} on {node}", "{node} 上的 {service}", service = service, node = node.name),
+        _ => Phrase::untranslated(service),
+    }
+}
+
+/// The host for a command.
+pub(crate) fn host_name(node: &ObjectRef) -> &str {
+    if node.kind == Kind::Node { &node.name } else { "NODE" }
 }

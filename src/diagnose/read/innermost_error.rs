@@ -74,6 +74,24 @@ pub fn outermost(message: &str) -> Option<&str> {
     is_action.then_some(first)
 }
 
+/// The words of an unexplained error for one line: what failed and why, if both fit.
+pub(crate) fn headline(message: &str) -> String {
+    let Some(reason) = innermost(message) else { return message.to_owned() };
+    let action = message_field(message).or_else(|| outermost(message)).filter(|action| !reason.contains(action));
+    match action {
+        // What follows a complaint is only a detail unless it complains, too.
+        Some(action) if action.len() + reason.len() <= LONGEST || !tells_of_failure(reason) => [action, ": ", reason].concat(),
+        _ => reason.to_owned(),
+    }
+}
+
+/// The message beside an error in klog's fields: `"msg"="sync failed" "error"="…"`, `"Sync failed" err="…"`.
+fn message_field(text: &str) -> Option<&str> {
+    error_field(text)?;
+    let keyed = ["\"msg\"=\"", "msg=\""].iter().find_map(|key| text.split_once(key)).map(|(_, rest)| rest);
+    keyed.or_else(|| text.strip_prefix('"'))?.split('"').next().filter(|it| !it.is_empty())
+}
+
 /// `open /run/containerd/io.containerd.runtime.v2.task/k8s.io/4f2a…/rootfs/etc/hosts` → `open …/etc/hosts`, where the text is long.
 pub fn with_short_paths(text: &str) -> Cow<'_, str> {
     let is_long = |word: &str| word.len() > LONGEST_PATH && word.contains('/') && !word.contains("://");
@@ -94,7 +112,7 @@ pub fn with_short_paths(text: &str) -> Cow<'_, str> {
 
 /// The error in a field of klog: `"Sync failed" err="no such pod" pod="shop/web-1"`.
 fn error_field(text: &str) -> Option<&str> {
-    let (_, rest) = ["err=\"", "\"error\"=\"", " error=\""].iter().find_map(|key| text.split_once(key))?;
+    let (_, rest) = ["err=\"", "\"error\"=\"", "\"err\"=\"", "\"error\": \"", " error=\""].iter().find_map(|key| text.split_once(key))?;
     let ends = |at: &usize| !rest.get(..*at).is_some_and(|it| it.ends_with('\\'));
     let end = rest.match_indices('"').map(|(at, _)| at).find(ends).unwrap_or(rest.len());
     rest.get(..end).filter(|it| it.contains(' '))

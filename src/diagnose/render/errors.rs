@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::diagnose::diagnosis::Resolved;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::read::Message;
-use crate::diagnose::read::innermost_error::innermost;
+use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::standing::Standing;
 use crate::diagnose::render::Reasoned;
 use crate::diagnose::render::advice::ask_speaker;
@@ -78,7 +78,7 @@ fn one(message: &Message<'_>, count: u64) -> Unexplained {
     let subject = subject(message);
     let plain = message.statement.text.replace("\\\"", "\"");
     Unexplained {
-        message: truncate(innermost(&plain).unwrap_or(&plain).trim(), MAX_MESSAGE_CHARS),
+        message: truncate(headline(&plain).trim(), MAX_MESSAGE_CHARS),
         next: ask_speaker(message, &subject).into_iter().collect(),
         evidence: Evidence { span: message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
         subject,

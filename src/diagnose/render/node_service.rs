@@ -24,6 +24,9 @@ const SERVICES: &[Service] = &[
     service("k3s", "containerd", ["k3s", "k3s-agent"], "/var/lib/rancher/k3s/agent/containerd/containerd.log"),
     service("rke2", "kubelet", ["rke2-server", "rke2-agent"], "/var/lib/rancher/rke2/agent/logs/kubelet.log"),
     service("rke2", "containerd", ["rke2-server", "rke2-agent"], "/var/lib/rancher/rke2/agent/containerd/containerd.log"),
+    // The tag of its journal lines is not the name of a unit.
+    service("rke2", "rke2", ["rke2-server", "rke2-agent"], ""),
+    service("k0s", "k0s", ["k0scontroller", "k0sworker"], ""),
     service("k0s", "kubelet", ["k0scontroller", "k0sworker"], ""),
     service("k0s", "containerd", ["k0scontroller", "k0sworker"], ""),
     service("microk8s", "kubelet", ["snap.microk8s.daemon-kubelite"; 2], ""),
@@ -34,9 +37,18 @@ const SERVICES: &[Service] = &[
 pub fn on_node(cluster: &Cluster, node: &str, command: &str) -> Option<String> {
     let distribution = cluster.distribution.as_ref()?.value.as_str();
     let elsewhere = of_tools(distribution, !node.is_empty(), command);
-    let node = cluster.nodes.get(node);
-    let controls = node.filter(|it| it.roles_seen.is_some()).map(|it| it.roles.iter().any(|role| role != "worker"));
-    translated(elsewhere.as_deref().unwrap_or(command), &|words| of_unit(distribution, controls, words)).or(elsewhere)
+    let listed = cluster.nodes.get(node).filter(|it| it.roles_seen.is_some());
+    let controls = listed.map(|it| it.roles.iter().any(|role| role != "worker")).or_else(|| runs_server(cluster, node));
+    // A unit that the text shows exists, whatever the distribution usually has.
+    let is_shown = |words: &[&str]| cluster.provenance.units.iter().any(|unit| words.contains(&unit.name.as_str()));
+    let translate = |words: &[&str]| of_unit(distribution, controls, words).filter(|_| !is_shown(words));
+    translated(elsewhere.as_deref().unwrap_or(command), &translate).or(elsewhere)
+}
+
+/// Whether a host runs the server or the agent of its distribution, by the unit that the text shows there.
+fn runs_server(cluster: &Cluster, host: &str) -> Option<bool> {
+    let mut units = cluster.provenance.units.iter().filter(|unit| unit.host.as_deref().is_none_or(|own| own == host));
+    units.find_map(|unit| SERVICES.iter().find_map(|it| it.units.iter().position(|name| *name == unit.name))).map(|at| at == 0)
 }
 
 fn runs_crictl(line: &str) -> bool {

@@ -23,6 +23,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Entries for a certificate whose validity has not begun.
+const NOT_YET_VALID: [&str; 2] = ["kubeadm-cert-not-yet-valid", "x509-not-yet-valid"];
+
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
     let listed = log_findings::current_facts(cluster, "kubeadm-cert-expired");
@@ -30,9 +33,21 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let address = kubectl_errors::server_address(cluster, &said);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::host_and_port(address.as_deref());
-    let (mut title, why, fix) = words(&first.text, at);
+    let (mut title, mut why, mut fix) = words(&first.text, at);
     if address.is_none() && first.text.contains("is after ") {
         title = phrase!("The certificate of the API server has expired", "API 服务器的证书已过期");
+    }
+    // Before Go 1.14, the message does not say which end of the validity was missed.
+    let is_ambiguous = !first.text.contains("current time ") && listed.is_empty();
+    let early = cluster.logs.iter().find(|it| is_ambiguous && NOT_YET_VALID.contains(&it.signature.as_str()));
+    if early.is_some() {
+        (title, why, fix) = wrong_clock();
+    } else if is_ambiguous {
+        title = phrase!("The certificate of the API server has expired or is not valid yet", "API 服务器的证书已过期或尚未生效");
+        fix = join_sentences(
+            &phrase!("Check the clocks first. If they are right, renew the certificates.", "先检查时钟；如果时钟正确，再续期证书。"),
+            &fix,
+        );
     }
     let next = vec![
         kubectl_errors::on_control_plane(
@@ -53,7 +68,29 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     if let (Some(found), Some(fact)) = (found.first_mut(), listed.first()) {
         found.evidence = found.evidence.clone().and(fact.span, expired());
     }
+    if let (Some(found), Some(fact)) = (found.first_mut(), early) {
+        found.evidence = found.evidence.clone().and(fact.last_span, phrase!("not valid yet", "尚未生效"));
+    }
     found
+}
+
+/// Title, reason and fix if another line shows that a certificate is not valid yet.
+fn wrong_clock() -> (Phrase, Phrase, Phrase) {
+    (
+        phrase!("The certificate of the API server is not valid yet: a clock is wrong", "API 服务器的证书尚未生效：有时钟不准"),
+        phrase!(
+            "kubectl's message fits both ends of the validity, and another line shows that it has not begun.",
+            "kubectl 的报错既可能指过期，也可能指未生效；另一行表明证书尚未生效。"
+        ),
+        synchronise_clocks(),
+    )
+}
+
+fn synchronise_clocks() -> Phrase {
+    phrase!(
+        "Synchronise the clocks of this machine and the control plane (NTP) before you issue new certificates.",
+        "先用 NTP 校准本机和控制平面节点的时钟，再考虑重新签发证书。"
+    )
 }
 
 /// The finding where only kubeadm's list is shown.
@@ -120,10 +157,7 @@ fn words(text: &str, at: &str) -> (Phrase, Phrase, Phrase) {
                 from = from,
                 now = now
             ),
-            phrase!(
-                "Synchronise the clocks of this machine and the control plane (NTP) before you issue new certificates.",
-                "先用 NTP 校准本机和控制平面节点的时钟，再考虑重新签发证书。"
-            ),
+            synchronise_clocks(),
         );
     }
     let mut why = phrase!(

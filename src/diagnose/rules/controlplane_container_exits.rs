@@ -1,4 +1,4 @@
-//! A control-plane container exits again and again, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
+//! A control-plane container keeps exiting, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::render::shell_quote::quote_word;
@@ -8,7 +8,7 @@ use crate::model::log_fact::LogFact;
 pub(super) const DEPTH: Depth = Depth::State;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("A control-plane container exits again and again.", "控制平面的某个容器反复退出。"),
+    summary: text!("A control-plane container keeps exiting.", "控制平面的某个容器反复退出。"),
     needs: "crictl ps -a; journalctl -u kubelet",
     check,
     explains: &[
@@ -31,13 +31,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     // The list begins with the container's id.
     let id = first.message.split(' ').next().filter(|it| it.len() > 8 && it.bytes().all(|it| it.is_ascii_hexdigit()));
     let id = id.map_or_else(|| format!("$(crictl ps -a -q --name {} | head -1)", quote_word(name)), str::to_owned);
-    let tool = if first.message.contains("Exited (") { "docker" } else { "crictl" };
+    let tool = if ["Exited (", "Restarting (", " Up "].iter().any(|it| first.message.contains(it)) { "docker" } else { "crictl" };
     let host = first.node(cluster);
-    let host = if host.kind == Kind::Node { host.name.as_str() } else { "control-plane" };
+    let of_prompt = cluster.provenance.origin(first.span).and_then(|it| it.host.as_deref());
+    let host = if host.kind == Kind::Node { host.name.as_str() } else { of_prompt.unwrap_or("control-plane") };
     log_findings::finding(
         cluster,
         &facts,
-        Finding::critical(phrase!("{name} exits again and again on this host", "本机上的 {name} 反复退出", name = name))
+        Finding::critical(phrase!("{name} keeps exiting on this host", "本机上的 {name} 反复退出", name = name))
             .why(match name {
                 "etcd" => phrase!(
                     "Without etcd the API server cannot start, and the other components exit too: fix etcd first.",

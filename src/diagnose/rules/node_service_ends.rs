@@ -1,99 +1,183 @@
-//! The kubelet, the container runtime or k3s of a node keeps exiting; its last error says why.
+//! The kubelet, the container runtime or another service of a node exits, is killed or does not finish starting.
 
-use crate::diagnose::families::log_findings;
-use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
+use crate::diagnose::families::log_findings::{excerpt, is_past};
+use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
+use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::model::log_fact::{Level, LogFact};
+use crate::model::log_fact::LogFact;
+use crate::model::unit::{Activity, Unit, UnitState};
+use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
 pub(super) const RULE: Rule = Rule {
-    summary: text!("The kubelet or another service of a node keeps exiting.", "节点上的 kubelet 或其他服务反复退出。"),
+    summary: text!("The kubelet or another service of a node fails or is killed.", "节点上的 kubelet 或其他服务失败或被终止。"),
     needs: "systemctl status kubelet; journalctl -u kubelet",
     check,
-    explains: OF_SERVICE,
+    explains: OF_UNIT,
     ..Rule::DEFAULT
 };
 
-/// Services that a node cannot do without.
-const SERVICES: [&str; 8] = ["kubelet", "k3s", "rke2", "containerd", "crio", "k0s", "microk8s", "etcd"];
+/// The title, reason and fix of a finding, and the command that shows more with its purpose.
+struct Words {
+    title: Phrase,
+    why: Phrase,
+    fix: Phrase,
+    command: (String, Phrase),
+}
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut found: Vec<Finding> = Vec::new();
-    for fact in cluster.logs.iter().filter(|it| it.namespace.is_none()) {
-        let Some(service) = service(fact) else { continue };
-        let host = fact.node(cluster);
-        if is_up(cluster, fact) || log_findings::is_past(cluster, fact) {
+    let failing = units_down(cluster).filter(|(_, activity, _)| *activity != Activity::Stopped);
+    let mut found: Vec<Finding> = failing.map(|(unit, activity, line)| of_unit(cluster, unit, activity, line)).collect();
+    // Without a word from systemd, a program's last error shows that it exited.
+    let mut nodes = Vec::new();
+    for fact in cluster.logs.iter().rev().filter(|it| it.namespace.is_none() && it.is_last_word()) {
+        let Some(service) = fact.program.as_deref().filter(|it| is_service(it, fact)) else { continue };
+        let node = fact.node(cluster);
+        let has_state = cluster.provenance.units.iter().any(|unit| unit.wrote(fact) && unit.activity().is_some());
+        if has_state || nodes.contains(&node) || is_up(cluster, fact) || is_past(cluster, fact) {
             continue;
         }
-        match found.iter_mut().find(|it| it.subject == host) {
-            Some(have) => have.evidence = have.evidence.clone().and(fact.last_span, phrase!("it exited", "它已退出")),
-            None => found.push(finding(cluster, fact, service, host)),
-        }
+        let words = exited(&service_on(service, &node), &quote_word(service), Activity::Failed, Some(fact));
+        found.push(draft(Severity::Critical, words, &node).likely().proof(Proof::new(fact.last_span, last_error())));
+        nodes.push(node);
     }
     found
 }
 
-/// The service whose exit a line reports, if it is one of [`SERVICES`].
-fn service(fact: &LogFact) -> Option<&str> {
-    let program = fact.program.as_deref()?;
-    let message = fact.message.as_str();
-    // `kubelet.service: Main process exited, code=exited, status=1/FAILURE` is systemd's.
-    let unit = if program == "systemd" { message.split_once(".service: ")?.0 } else { program };
-    // Without a host name in the log, etcd is a pod.
-    let named = fact.name.is_some() || unit != "etcd";
-    let own = named && SERVICES.iter().any(|it| unit == *it || unit.strip_prefix(it).is_some_and(|rest| rest.starts_with('-')));
-    // A service that was stopped on purpose ends by a signal.
-    let ended = fact.signature == "systemd-unit-failed" && !message.contains("code=killed") && !message.contains("status=0");
-    (own && (ended || is_last_word(fact))).then_some(unit)
+/// Without a host name in the log, a component of the control plane is a pod.
+fn is_service(program: &str, fact: &LogFact) -> bool {
+    match duty(program) {
+        Some(Duty::Kubelet | Duty::Distribution | Duty::Runtime) => true,
+        Some(Duty::Etcd) => fact.name.as_deref().is_some_and(|host| !host.starts_with("etcd")),
+        _ => false,
+    }
 }
 
-/// Whether a program gives the reason for its exit. Source: kubernetes, `component-base/cli/run.go`: `"command failed" err="…"`, at level error.
-fn is_last_word(fact: &LogFact) -> bool {
-    fact.level == Level::Fatal || ["failed to run Kubelet", "\"command failed\""].iter().any(|words| fact.message.contains(words))
+fn of_unit(cluster: &Cluster, unit: &Unit, activity: Activity, line: Span) -> Finding {
+    let node = node_of(cluster, unit);
+    let (service, name) = (service_on(&unit.name, &node), quote_word(&unit.name));
+    let (failure, last) = (unit.failure(), last_word(cluster, unit));
+    let state = || phrase!("reported by systemd", "systemd 的报告");
+    let killed = failure.and_then(|(how, line)| Some((killed(&service, &name, how)?, Proof::new(line, state()))));
+    let (words, proof) = killed.unwrap_or_else(|| {
+        let proof = last.map_or_else(|| Proof::new(line, state()), |it| Proof::new(it.last_span, last_error()));
+        (if activity == Activity::Starting { starting(&service, &name) } else { exited(&service, &name, activity, last) }, proof)
+    });
+    let others = [UnitState::Killed, UnitState::Exited, UnitState::Restarted].into_iter().filter_map(|it| unit.line(it));
+    let proof = others.fold(proof.and(line, state()), |proof, line| proof.and(line, state()));
+    let severity = if matches!(duty(&unit.name), None | Some(Duty::Support)) { Severity::Warning } else { Severity::Critical };
+    draft(severity, words, &node).likely().also(pods_hit(cluster, unit)).proof(proof)
 }
 
-fn finding(cluster: &Cluster, fact: &LogFact, service: &str, host: ObjectRef) -> Finding {
-    let place = if host.kind == Kind::Cluster { "NODE" } else { host.name.as_str() };
-    let last =
-        cluster.logs.iter().filter(|it| it.namespace.is_none() && it.name == fact.name && is_last_word(it)).max_by_key(|it| it.last_span);
-    let ends = || phrase!("it exited", "它已退出");
-    let proof = Proof::new(last.unwrap_or(fact).last_span, if last.is_some() { phrase!("its last error", "它最后的错误") } else { ends() });
+fn draft(severity: Severity, words: Words, node: &ObjectRef) -> Draft {
+    let Words { title, why, fix, command: (command, purpose) } = words;
+    Finding::with_severity(severity, title).about(node).why(why).fix(fix).run(on_node(host_name(node), command, purpose))
+}
+
+fn last_error() -> Phrase {
+    phrase!("its last error", "它最后的错误")
+}
+
+fn last_lines(name: &str) -> (String, Phrase) {
+    (format!("journalctl -u {name} -n 50 --no-pager"), phrase!("what it was doing or waiting for", "它当时在做什么或等待什么"))
+}
+
+/// The words for a service that did not exit by itself.
+fn killed(service: &Phrase, name: &str, how: UnitState) -> Option<Words> {
+    let kernel_log = || {
+        let command = "journalctl -k --no-pager -n 200 | grep -i -e oom -e 'killed process'".to_owned();
+        (command, phrase!("whether the kernel killed it, and what used the memory", "是否被内核终止，内存被什么占用"))
+    };
+    Some(match how {
+        UnitState::TimedOut => Words {
+            title: phrase!("{service} timed out, and systemd killed it", "{service} 超时，被 systemd 终止", service = service),
+            why: phrase!(
+                "It did not finish starting or stopping in time. It did not exit with an error: it was slow, or waiting for something.",
+                "它没有按时完成启动或停止。它并非因报错退出，而是过慢或在等待某些条件。"
+            ),
+            fix: phrase!(
+                "Check what it waits for: a slow disk, etcd, or an address that does not answer. Raise TimeoutStartSec or \
+                TimeoutStopSec only if it needs that long.",
+                "检查它在等待什么：过慢的磁盘、etcd，或没有响应的地址。只有确实需要更长时间时，才调高 TimeoutStartSec 或 TimeoutStopSec。"
+            ),
+            command: last_lines(name),
+        },
+        UnitState::Watchdog => Words {
+            title: phrase!(
+                "{service} hung, and systemd killed it after a watchdog timeout",
+                "{service} 卡住，看门狗超时后被 systemd 终止",
+                service = service
+            ),
+            why: phrase!(
+                "It did not report to the watchdog in time (WatchdogSec). Usually the host is overloaded, or its disk stalls.",
+                "它没有按时向看门狗报告（WatchdogSec）。通常是主机过载或磁盘卡顿。"
+            ),
+            fix: phrase!("Check the CPU, memory and disk load of the host at that time.", "检查主机当时的 CPU、内存和磁盘负载。"),
+            command: last_lines(name),
+        },
+        UnitState::OutOfMemory => Words {
+            title: phrase!("{service} was killed for lack of memory (OOM)", "{service} 因内存不足（OOM）被终止", service = service),
+            why: phrase!("The host ran out of memory, or the unit reached its MemoryMax.", "主机内存耗尽，或该单元达到了 MemoryMax。"),
+            fix: phrase!(
+                "Free memory on the host: set memory limits for pods, and reserve memory with systemReserved in the kubelet's configuration.",
+                "释放主机内存：为 Pod 设置内存限制，并在 kubelet 配置中用 systemReserved 预留内存。"
+            ),
+            command: kernel_log(),
+        },
+        UnitState::Killed => Words {
+            title: phrase!("{service} was killed with SIGKILL", "{service} 被 SIGKILL 终止", service = service),
+            why: phrase!(
+                "It did not exit by itself. The kernel's OOM killer, systemd after a timeout, or a user sent the signal.",
+                "它并非自行退出。信号来自内核的 OOM killer、超时后的 systemd，或某个用户。"
+            ),
+            fix: phrase!("Check the kernel log for an OOM kill at that time.", "查看内核日志，确认当时是否发生了 OOM。"),
+            command: kernel_log(),
+        },
+        _ => return None,
+    })
+}
+
+fn starting(service: &Phrase, name: &str) -> Words {
+    Words {
+        title: phrase!("{service} does not finish starting", "{service} 一直没有完成启动", service = service),
+        why: phrase!(
+            "The unit is still activating: it waits for something, or it fails and systemd starts it again.",
+            "该单元仍处于 activating：它在等待某些条件，或者失败后被 systemd 重新启动。"
+        ),
+        fix: phrase!("Read its log on that host, and fix the error that repeats.", "在该主机上查看它的日志，解决反复出现的错误。"),
+        command: last_lines(name),
+    }
+}
+
+fn exited(service: &Phrase, name: &str, activity: Activity, last: Option<&LogFact>) -> Words {
+    let (title, state) = if activity == Activity::Restarting {
+        (
+            phrase!("{service} keeps exiting", "{service} 反复退出", service = service),
+            phrase!("systemd restarts it every few seconds.", "systemd 每隔几秒就会重新启动它。"),
+        )
+    } else {
+        (
+            phrase!("{service} exits with an error", "{service} 因错误退出", service = service),
+            phrase!("The service failed.", "该服务运行失败。"),
+        )
+    };
+    let reason = last.map_or_else(
+        || phrase!("The reason is in its log, not in the state of the unit.", "退出的原因在它的日志里，而不在单元状态中。"),
+        |it| phrase!("Its last error: \"{error}\".", "最后的错误：“{error}”。", error = excerpt(&it.message)),
+    );
     // It may only wait for another service.
     let waits =
         last.is_some_and(|it| ["connection refused", "i/o timeout", "deadline exceeded"].iter().any(|words| it.message.contains(words)));
-    Finding::critical(match &host.kind {
-        Kind::Cluster => phrase!("{service} keeps exiting", "{service} 反复退出", service = service),
-        _ => phrase!("{service} on {place} keeps exiting", "{place} 上的 {service} 反复退出", service = service, place = place),
-    })
-    .likely()
-    .about(&host)
-    .why(match last {
-        Some(last) => phrase!(
-            "systemd restarts it every few seconds. Its last error: \"{said}\".",
-            "systemd 每隔几秒就会重新启动它。最后的错误：“{said}”。",
-            said = log_findings::excerpt(&last.message)
-        ),
-        None => phrase!(
-            "systemd restarts it every few seconds. The reason is in its log, not in the state of the unit.",
-            "systemd 每隔几秒就会重新启动它。退出的原因在它的日志里，而不在单元状态中。"
-        ),
-    })
-    .fix(if waits {
+    let fix = if waits {
         phrase!(
             "Restore the service at the address in that line, which does not answer. This one then stays up.",
             "该行中的地址没有响应：先修复那里的服务，本服务随后会自行恢复。"
         )
     } else {
         phrase!("Fix what its last error names. Restarting it does not help.", "解决最后一条错误所指的问题。仅仅重启没有用。")
-    })
-    .run(on_node(
-        place,
-        format!(
-            "journalctl -u {service} --no-pager -n 200 | grep -iE 'fatal|failed to run|command failed|error:' | tail \
-            -5"
-        ),
-        phrase!("the line with the reason", "说明原因的那一行"),
-    ))
-    .proof(proof.and(fact.last_span, ends()))
+    };
+    let command = format!("journalctl -u {name} --no-pager -n 200 | grep -iE 'fatal|failed to run|command failed|error:' | tail -5");
+    let why = phrase!("{state} {reason}", "{state}{reason}", state = state, reason = reason);
+    Words { title, why, fix, command: (command, phrase!("the line with the reason", "说明原因的那一行")) }
 }

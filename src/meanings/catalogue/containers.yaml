@@ -554,6 +554,16 @@
     fix: 挂载单个文件时，在 `subPath` 中写文件名，并在 `mountPath` 中写文件的完整路径。
   next:
     - kubectl describe {object}
+  variants:
+    - when: {contains: [volume-subpaths]}
+      en:
+        title: 'the subPath mounted at {path|the mount path} is a directory where a file is expected, or the reverse'
+        why: 'The mount already uses subPath. If the volume has no key or file of that name, the kubelet creates a directory instead.'
+        fix: 'Make subPath match a key of the ConfigMap or Secret exactly, and check that mountPath is the full path of the file.'
+      zh:
+        title: '挂载到 {path|挂载路径} 的 subPath 是目录而目标是文件，或者相反'
+        why: '该挂载已经使用了 subPath。如果卷中没有同名的键或文件，kubelet 会改为创建一个目录。'
+        fix: '让 subPath 与 ConfigMap 或 Secret 中的键完全一致，并确认 mountPath 是文件的完整路径。'
   samples:
     - 'Error: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: error mounting "/var/lib/kubelet/pods/0f7a/volume-subpaths/config/web/0" to rootfs at "/etc/app/app.yaml": create mountpoint for /etc/app/app.yaml mount: cannot create subdirectories in "/run/rootfs/etc/app": not a directory: unknown'
 
@@ -1703,6 +1713,16 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
+  variants:
+    - when: {contains: [startup probe failed]}
+      en:
+        title: 'the startup probe finds nothing listening on {address|its port}'
+        why: 'The program has not started listening yet, or listens on another port or only on localhost. This is normal until failureThreshold is reached.'
+        fix: 'Check the port and path of the startup probe. If the program only starts slowly, raise its failureThreshold.'
+      zh:
+        title: '启动探针发现 {address|其端口} 上没有监听'
+        why: '程序尚未开始监听，或监听的是其他端口或仅 localhost。在达到 failureThreshold 之前，这属于正常。'
+        fix: '核对启动探针的端口和路径。如果程序只是启动较慢，请调高它的 failureThreshold。'
   samples:
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": dial tcp 10.244.1.17:8080: connect: connection refused'
     - 'Readiness probe failed: dial tcp 10.244.1.17:5432: connect: connection refused'
@@ -2025,6 +2045,16 @@
   next:
     - kubectl logs {pod}
     - kubectl describe {object}
+  variants:
+    - when: {contains: [startup probe failed]}
+      en:
+        title: 'the HTTP request of the startup probe failed'
+        why: 'The kubelet got no valid answer: {reason|the rest of the message is cut off}.'
+        fix: 'Check the port and path of the startup probe. If the program only starts slowly, raise its failureThreshold.'
+      zh:
+        title: '启动探针的 HTTP 请求失败'
+        why: 'kubelet 没有得到有效的应答：{reason|消息的其余部分被截断}。'
+        fix: '核对启动探针的端口和路径。如果程序只是启动较慢，请调高它的 failureThreshold。'
   samples:
     - 'Liveness probe failed: Get "http://10.244.1.17:8080/healthz": http2: server sent GOAWAY and closed the connection'
     - 'Readiness probe failed: Get http://10.244.1.17:8080/rea'
@@ -2086,7 +2116,7 @@
   en:
     title: 'the kubelet restarts container {container}, because its probe fails'
     why: The program did not crash.
-    fix: The events "probe failed" tell the reason. If the program only needs long to start, add a startup probe with a high failureThreshold.
+    fix: Read the reason in the events "probe failed". If the program only starts slowly, add a startup probe with a high failureThreshold.
   zh:
     title: '因探针失败，kubelet 正在重启容器 {container}'
     why: 程序并非自行崩溃。
@@ -2094,6 +2124,61 @@
   next:
     - kubectl describe {object}
     - kubectl logs {pod} --previous
+  variants:
+    - when: {contains: [container kube-apiserver failed]}
+      en:
+        title: 'the kubelet restarts {container}, because its health check fails'
+        why: 'Its /livez check usually fails because etcd is slow or unreachable, or because the node is overloaded.'
+        fix: 'Check etcd, and the disk and CPU load of the control-plane node. Leave the probe as it is.'
+      zh:
+        title: '因健康检查失败，kubelet 正在重启 {container}'
+        why: '它的 /livez 检查失败，通常是因为 etcd 过慢或不可达，或节点过载。'
+        fix: '检查 etcd，以及控制平面节点的磁盘和 CPU 负载。不要修改探针。'
+      next:
+        - run: 'kubectl get --raw ''/livez?verbose'''
+          en: 'which check fails'
+          zh: '哪项检查失败'
+        - node: 'crictl logs --tail 50 $(crictl ps -a -q --name {container} | head -1)'
+          en: 'the errors before the restart'
+          zh: '重启之前的错误'
+    - when: {contains: [container etcd failed]}
+      en:
+        title: 'the kubelet restarts {container}, because its health check fails'
+        why: 'etcd usually fails its health check because its disk is slow, or because it has lost its quorum.'
+        fix: 'Check the disk latency and the load of the node, and whether the other members run. Leave the probe as it is.'
+      zh:
+        title: '因健康检查失败，kubelet 正在重启 {container}'
+        why: 'etcd 健康检查失败，通常是因为磁盘过慢或失去了多数成员。'
+        fix: '检查节点的磁盘延迟和负载，以及其他成员是否在运行。不要修改探针。'
+      next:
+        - node: 'crictl logs --tail 50 $(crictl ps -a -q --name {container} | head -1)'
+          en: 'the errors before the restart'
+          zh: '重启之前的错误'
+    - when: {contains: [container kube-scheduler failed, container kube-controller-manager failed]}
+      en:
+        title: 'the kubelet restarts {container}, because its health check fails'
+        why: 'The node is usually overloaded, or the API server and etcd answer slowly.'
+        fix: 'Check the CPU, memory and disk load of the control-plane node, then etcd. Leave the probe as it is.'
+      zh:
+        title: '因健康检查失败，kubelet 正在重启 {container}'
+        why: '通常是节点过载，或 API 服务器和 etcd 响应过慢。'
+        fix: '检查控制平面节点的 CPU、内存和磁盘负载，再检查 etcd。不要修改探针。'
+      next:
+        - run: 'kubectl get --raw ''/readyz?verbose'''
+          en: 'whether the API server and etcd are healthy'
+          zh: 'API 服务器和 etcd 是否健康'
+        - node: 'crictl logs --tail 50 $(crictl ps -a -q --name {container} | head -1)'
+          en: 'the errors before the restart'
+          zh: '重启之前的错误'
+    - when: {contains: [failed startup probe]}
+      en:
+        title: 'the kubelet restarts container {container}, because its startup probe fails'
+        why: 'The program did not answer within failureThreshold × periodSeconds of its startup probe.'
+        fix: 'Check the port and path of the startup probe. If the log shows that the program was still starting, raise its failureThreshold.'
+      zh:
+        title: '因启动探针失败，kubelet 正在重启容器 {container}'
+        why: '程序没有在启动探针的 failureThreshold × periodSeconds 时间内响应。'
+        fix: '核对启动探针的端口和路径。如果日志显示程序仍在启动，请调高它的 failureThreshold。'
   samples:
     - 'Container web failed liveness probe, will be restarted'
 

@@ -4564,14 +4564,90 @@
     - 'failed: [{host}] (item= … "msg": "{reason...}'
   en:
     title: 'Ansible stopped on {host}: {reason}'
-    why: The TASK line above names the step.
+    why: The task failed on that host, so Ansible ran no further tasks there.
     fix: Correct that and run the playbook again; what is done already stays as it is.
   zh:
     title: Ansible 在 {host} 上中止：{reason}
-    why: 上方的 TASK 行写明了步骤。
+    why: 任务在该主机上失败，Ansible 不再在该主机上执行后续任务。
     fix: 解决该问题后重新运行 playbook，已完成的部分保持不变。
   samples:
     - 'fatal: [10.0.0.11]: FAILED! => {"changed": false, "msg": "Destination /boot/firmware/cmdline.txt does not exist !", "rc": 257}'
+
+- id: installer-command-failed
+  severity: critical
+  role: wrapper
+  speakers: [installer]
+  programs: [installer, ansible, sealos, kk, kind, minikube]
+  requires_program: true
+  patterns:
+    - 'on {node} the installer ran «{command...}», which failed: {reason...}'
+    - 'the installer ran «{command...}», which failed: {reason...}'
+  en:
+    title: 'the command “{command}” failed on {node|the host}'
+    why: 'The installer only reports the result of this command. Its output: {reason|not in this text}.'
+    fix: 'Run the command by hand on {node|that host} to see its full error. Fix that, then run the installer again.'
+  zh:
+    title: '命令“{command}”在 {node|主机} 上执行失败'
+    why: '安装工具只是报告该命令的结果。命令的输出：{reason|文本中没有}。'
+    fix: '在 {node|该主机} 上手动执行该命令，查看完整的报错；解决后重新运行安装工具。'
+  variants:
+    - when: {programs: [minikube]}
+      en:
+        title: 'the command “{command}” failed in minikube'
+        why: 'The installer only reports the result of this command. Its output: {reason|not in this text}.'
+        fix: 'Find the first error in the stderr below this line, or in the log of minikube.'
+      zh:
+        title: '命令“{command}”在 minikube 中执行失败'
+        why: '安装工具只是报告该命令的结果。命令的输出：{reason|文本中没有}。'
+        fix: '在该行下方的 stderr 或 minikube 的日志中查找第一条错误。'
+      next:
+        - run: 'minikube logs --problems'
+          en: 'the errors of kubeadm and the kubelet'
+          zh: 'kubeadm 和 kubelet 的报错'
+    - when: {contains: [kubeadm init, kubeadm join, kubeadm upgrade]}
+      en:
+        title: 'the command “{command}” failed on {node|the host}'
+        why: 'The installer only reports the result of this command. Its output: {reason|not in this text}.'
+        fix: 'Find the first error in the stderr of kubeadm, or run the command by hand on {node|that host} with `--v=5`.'
+      zh:
+        title: '命令“{command}”在 {node|主机} 上执行失败'
+        why: '安装工具只是报告该命令的结果。命令的输出：{reason|文本中没有}。'
+        fix: '在 kubeadm 的 stderr 中查找第一条错误，或在 {node|该主机} 上加 `--v=5` 手动执行该命令。'
+      next:
+        - node: 'journalctl -u kubelet -n 50 --no-pager'
+          en: 'why the kubelet or the control plane does not start'
+          zh: 'kubelet 或控制平面为何没有启动'
+  samples:
+    - 'on 10.0.0.12 the installer ran «bash prepare.sh», which failed: the loom is not threaded'
+
+- id: installer-step-failed
+  severity: critical
+  role: outcome
+  speakers: any
+  superseded_by: [installer-command-failed, kubeadm-failed]
+  patterns:
+    - 'Applied to cluster error: {step...}, error: exit status'
+    - 'Applied to cluster error: {step...}'
+    - 'Pipeline[{pipeline}] execute failed: {step...}'
+    - 'failed to join … exit status'
+    - 'failed to join … Process exited with status'
+    - 'failed to init … exit status'
+    - 'failed to init … Process exited with status'
+    - 'failed to install … exit status'
+  en:
+    title: 'the installer stopped: {step|a command on a host failed}'
+    why: 'A command that it ran on a host failed, such as `kubeadm init` or `kubeadm join`. This line does not say why.'
+    fix: 'Find the first error above this line, or run the installer again with debug output.'
+  zh:
+    title: '安装工具已中止：{step|主机上的某条命令失败}'
+    why: '它在主机上执行的某条命令失败，例如 `kubeadm init` 或 `kubeadm join`。这一行没有说明原因。'
+    fix: '在该行上方查找第一条错误，或开启调试输出后重新运行安装工具。'
+  next:
+    - node: 'journalctl -u kubelet -n 50 --no-pager'
+      en: 'why the kubelet or the control plane does not start'
+      zh: 'kubelet 或控制平面为何没有启动'
+  samples:
+    - 'Applied to cluster error: failed to add nodes 10.0.0.14:22, error: exit status 2'
 
 - id: ansible-part-missing
   severity: critical

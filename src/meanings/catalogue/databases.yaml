@@ -35,6 +35,7 @@
     - 'nats: Authorization Violation'
     - 'Connection with ''{user}'' user is unsuccessful'
     - 'Could not find user'
+  superseded_by: [db-user-missing, db-password-unusable]
   en:
     title: the database does not accept the login of {user|the program}
     why: 'Images set the password only when they create an empty volume: changing the Secret later does not change it there.'
@@ -102,6 +103,25 @@
     - kubectl describe {object}
   samples:
     - 'FATAL:  role "root" does not exist'
+
+- id: db-password-unusable
+  severity: critical
+  role: cause
+  speakers: any
+  patterns:
+    - 'User "{user}" has no password assigned'
+    - 'User "{user}" has an expired password'
+    - 'User "{user}" does not have a valid SCRAM secret'
+  en:
+    title: 'the database user {user} has no valid password'
+    why: 'The password was never set, has expired, or is stored as MD5 while SCRAM is required. No password that the client sends can match.'
+    fix: 'Set the password of {user} again in the database, with a VALID UNTIL in the future.'
+  zh:
+    title: '数据库用户 {user} 没有有效的密码'
+    why: '密码从未设置、已过期，或以 MD5 保存而服务器要求 SCRAM。客户端发送任何密码都无法通过。'
+    fix: '在数据库中重新设置 {user} 的密码，并把 VALID UNTIL 设为将来的时间。'
+  samples:
+    - 'DETAIL:  User "shop" has no password assigned.'
 
 - id: db-missing
   severity: critical
@@ -1226,11 +1246,25 @@
     - 'no primary is available'
     - 'cluster_state:fail'
     - 'Timeout on wait for view after joining group'
+    - 'manager not discovered'
+    - 'ManagerNotDiscoveredException'
+    - 'manager_not_discovered_exception'
+    - 'not discovered or elected yet'
+    - 'no leader elected'
+    - 'no elected leader'
+    - 'no known leader'
+    - 'no active leader'
+    - 'cluster has no leader'
+    - 'no raft leader'
+    - 'lost quorum'
+    - 'quorum lost'
+    - 'quorum is lost'
+    - 'quorum not reached'
   unless: 'etcd'
   en:
     title: 'the database cluster has no leader: too few members can talk to each other'
     why: It takes no writes until more than half of them reach each other.
-    fix: Bring the missing members back, all at once after a full stop. Then check that their names resolve and that NetworkPolicies allow their ports.
+    fix: Start the missing members; if all were down, start them together. Then check that their names resolve and that NetworkPolicies allow their ports.
   zh:
     title: 数据库集群没有领导者：能够互相通信的成员过少
     why: 过半成员相互可达之前，不接受写入。

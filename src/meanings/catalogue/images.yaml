@@ -185,6 +185,23 @@
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
     - kubectl get secrets{in}
+  variants:
+    - when: {facts: [pull_secret]}
+      en:
+        title: 'the registry refuses {image|the image}: it does not exist, or {pull_secret} has no access to it'
+        why: 'The name is misspelled, the pull secret {pull_secret} is for another registry host, or its account may not read this repository.'
+        fix: 'Check the spelling first. Then check the registry host in {pull_secret} and the permissions of its account.'
+      zh:
+        title: '镜像仓库拒绝提供 {image|镜像}：它不存在，或 {pull_secret} 无权访问'
+        why: '名称写错、拉取凭据 {pull_secret} 对应的是其他仓库地址，或其账号无权读取该镜像。'
+        fix: '先检查拼写，再核对 {pull_secret} 中的仓库地址及其账号的权限。'
+      next:
+        - run: 'kubectl get pod {pod} -o jsonpath=''{.spec.imagePullSecrets}'''
+          en: 'whether the pod names this secret'
+          zh: 'Pod 是否引用了该 Secret'
+        - run: 'kubectl describe secret {pull_secret}{in}'
+          en: 'its type, and whether it has data'
+          zh: '它的类型，以及是否有数据'
   samples:
     - 'Failed to pull image "shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "docker.io/shop/web:1.4.2": failed to resolve reference "docker.io/shop/web:1.4.2": pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed'
     - "Error response from daemon: pull access denied for shop/web, repository does not exist or may require 'docker login': denied: requested access to the resource is denied"
@@ -236,6 +253,23 @@
       en: which pull secrets the pod uses
       zh: Pod 使用的拉取凭据
     - kubectl get secrets{in}
+  variants:
+    - when: {facts: [pull_secret]}
+      en:
+        title: 'the registry refuses to serve {image|the image} despite the pull secret {pull_secret}'
+        why: 'The secret {pull_secret} is for another registry host, or its password or token is wrong or has expired.'
+        fix: 'Create {pull_secret} again with exactly the registry host of the image and a valid token. Check that the pod names it, then delete the pod.'
+      zh:
+        title: '虽有拉取凭据 {pull_secret}，镜像仓库仍拒绝提供 {image|镜像}'
+        why: '{pull_secret} 对应的是其他仓库地址，或其中的密码或令牌有误、已过期。'
+        fix: '用镜像所在仓库的准确地址和有效令牌重新创建 {pull_secret}，确认 Pod 引用了它，然后删除 Pod。'
+      next:
+        - run: 'kubectl get pod {pod} -o jsonpath=''{.spec.imagePullSecrets}'''
+          en: 'whether the pod names this secret'
+          zh: 'Pod 是否引用了该 Secret'
+        - run: 'kubectl describe secret {pull_secret}{in}'
+          en: 'its type, and whether it has data'
+          zh: '它的类型，以及是否有数据'
   samples:
     - 'Failed to pull image "registry.example.com/shop/web:1.4.2": rpc error: code = Unknown desc = failed to pull and unpack image "registry.example.com/shop/web:1.4.2": failed to resolve reference "registry.example.com/shop/web:1.4.2": failed to authorize: failed to fetch anonymous token: unexpected status from GET request to https://registry.example.com/token?scope=repository%3Ashop%2Fweb%3Apull: 401 Unauthorized'
     - 'Error response from daemon: Get "https://registry.example.com/v2/shop/web/manifests/1.4": unauthorized: authentication required'
@@ -768,6 +802,16 @@
     - node: 'curl -sSI https://{registry}/v2/'
       en: whether the node reaches the registry (401 is a good answer)
       zh: 节点能否访问镜像仓库（返回 401 即为正常）
+  variants:
+    - when: {contains: ['localhost:', 'tcp 127.0.0.1:', 'tcp [::1]:']}
+      en:
+        title: 'no registry listens at {registry|localhost} on the node'
+        why: 'The container runtime of the node pulls the image, so localhost is that node, not your machine or the pod.'
+        fix: 'Push the image to a registry that every node can reach, and use that address in the image name. Or configure a mirror for this address in the runtime.'
+      zh:
+        title: '节点的 {registry|localhost} 上没有镜像仓库在监听'
+        why: '镜像由节点的容器运行时拉取，所以 localhost 指该节点，而不是你的机器或 Pod。'
+        fix: '把镜像推送到所有节点都能访问的仓库，并在镜像名中使用该地址；或在运行时中为该地址配置镜像源。'
   samples:
     - 'Failed to pull image "localhost:5000/shop/web:1.4": rpc error: code = Unknown desc = failed to pull and unpack image "localhost:5000/shop/web:1.4": failed to resolve reference "localhost:5000/shop/web:1.4": failed to do request: Head "http://localhost:5000/v2/shop/web/manifests/1.4": dial tcp 127.0.0.1:5000: connect: connection refused'
 

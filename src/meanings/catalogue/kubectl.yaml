@@ -31,6 +31,20 @@
     - node: 'crictl ps -a --name kube-apiserver'
       en: whether the API server runs
       zh: API 服务器是否在运行
+  variants:
+    - when: {speakers: [node]}
+      en:
+        title: 'the API server at {server} refuses connections'
+        why: 'kube-apiserver is not running there, or has not started yet. This service only reports it.'
+        fix: 'Find out on the control-plane node why kube-apiserver or etcd exits, and read its log.'
+      zh:
+        title: '{server} 的 API 服务器拒绝连接'
+        why: '那里的 kube-apiserver 没有运行，或尚未启动。该服务只是报告了这一点。'
+        fix: '在控制平面节点上查明 kube-apiserver 或 etcd 为何退出，并查看其日志。'
+      next:
+        - node: 'crictl ps -a --name ''kube-apiserver|etcd'''
+          en: 'which of the two has exited'
+          zh: '两者中哪个已退出'
   samples:
     - 'The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?'
     - 'Error: UPGRADE FAILED: Kubernetes cluster unreachable: Get "https://127.0.0.1:58719/version": dial tcp 127.0.0.1:58719: connect: connection refused'
@@ -304,7 +318,7 @@
   severity: critical
   role: cause
   speakers: any
-  superseded_by: apiserver-cert-expired
+  superseded_by: [apiserver-cert-expired, kubeadm-cert-not-yet-valid, x509-not-yet-valid]
   patterns:
     - 'Unable to connect to the server: … x509: certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'Unable to connect to the server: x509: certificate has expired or is not yet valid'
@@ -351,7 +365,7 @@
   severity: critical
   role: generic
   speakers: any
-  superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
+  superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch, x509-not-yet-valid, kubeadm-cert-not-yet-valid, x509-expired]
   patterns: 'x509: certificate has expired or is not'
   unless: ['current time', 'Unable to authenticate the request', 'calling webhook']
   en:
@@ -2522,8 +2536,15 @@
     - 'json: cannot unmarshal {got} into Go struct field {field} of type {expected}'
     - 'json: cannot unmarshal {got} into Go value of type {expected}'
     - 'invalid type for {field}: got "{got}", expected "{expected}"'
+    - 'at ''{field}'': got {got}, want {expected}'
+    - 'at ''{field}'': expected {expected}, but got {got}'
+    - '''{field}'' does not validate with … expected {expected}, but got {got}'
+    - '{field}: expected {expected}, but got {got}'
+    - '{field}: Invalid type. Expected: {expected}, given: {got}'
+    - '{field} in body must be of type {expected}: "{got}"'
+    - 'ValidationError({field}): invalid type for … got "{got}", expected "{expected}"'
   en:
-    title: '{field|a field} has the wrong shape: a {got} stands where {expected} belongs'
+    title: '{field|a field} has the wrong type: {got} instead of {expected}'
     why: Usually a dash is missing or too many, or a number is written as text.
     fix: Compare the place with `kubectl explain` and correct dashes, indentation or quotes.
   zh:
@@ -2532,6 +2553,8 @@
     fix: 用 `kubectl explain` 对照，修正 `-`、缩进或引号。
   samples:
     - 'json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32'
+    - 'at ''/spec/ports'': got object, want array'
+    - 'spec.replicas: Invalid type. Expected: integer, given: string'
 
 - id: manifest-empty-value
   severity: critical
@@ -4109,8 +4132,104 @@
     - node: 'kubeadm certs check-expiration'
       en: which certificates have expired
       zh: 哪些证书已过期
+  variants:
+    - when: {programs: [kubelet], facts: [distribution=eks]}
+      en:
+        title: 'the API server does not accept the credentials of the kubelet (401)'
+        why: 'On EKS, the IAM role of the node has no access to the cluster.'
+        fix: 'Add an access entry of type EC2_LINUX for the role of the node, or map the role in aws-auth.'
+      zh:
+        title: 'API 服务器不接受 kubelet 的凭据（401）'
+        why: '在 EKS 上，节点的 IAM 角色无权访问集群。'
+        fix: '为节点的角色添加 EC2_LINUX 类型的访问条目，或在 aws-auth 中映射该角色。'
+      next:
+        - run: 'kubectl describe configmap aws-auth -n kube-system'
+          en: 'whether the role of the node is listed'
+          zh: '其中是否有节点的角色'
+    - when: {programs: [kubelet], facts: [aws_host]}
+      en:
+        title: 'the API server does not accept the credentials of the kubelet (401)'
+        why: 'On EKS, the IAM role of the node has no access to the cluster. On other clusters, the client certificate of the kubelet has expired or is from another cluster.'
+        fix: 'Add an access entry of type EC2_LINUX for the role of the node, or map the role in aws-auth. Outside EKS, join the node again.'
+      zh:
+        title: 'API 服务器不接受 kubelet 的凭据（401）'
+        why: '在 EKS 上，节点的 IAM 角色无权访问集群。在其他集群上，则是 kubelet 的客户端证书已过期或属于其他集群。'
+        fix: '为节点的角色添加 EC2_LINUX 类型的访问条目，或在 aws-auth 中映射该角色。如果不是 EKS，请重新加入节点。'
+      next:
+        - run: 'kubectl describe configmap aws-auth -n kube-system'
+          en: 'whether the role of the node is listed'
+          zh: '其中是否有节点的角色'
+    - when: {programs: [kubelet]}
+      en:
+        title: 'the API server does not accept the credentials of the kubelet (401)'
+        why: 'Its client certificate has expired or is from another cluster. On EKS, the IAM role of the node has no access.'
+        fix: 'Renew kubelet.conf, or join the node again. On EKS, add an access entry for the role of the node, or map it in aws-auth.'
+      zh:
+        title: 'API 服务器不接受 kubelet 的凭据（401）'
+        why: '它的客户端证书已过期或属于其他集群。在 EKS 上，则是节点的 IAM 角色无权访问。'
+        fix: '更新 kubelet.conf，或重新加入节点。在 EKS 上，为节点的角色添加访问条目，或在 aws-auth 中映射。'
+      next:
+        - node: 'openssl x509 -noout -dates -issuer -in /var/lib/kubelet/pki/kubelet-client-current.pem'
+          en: 'whether the certificate has expired, and who issued it'
+          zh: '证书是否过期，由谁签发'
+    - when: {programs: [kube-scheduler, kube-controller-manager]}
+      en:
+        title: 'the API server does not accept the certificate of this control-plane component (401)'
+        why: 'The client certificate in its kubeconfig has expired, or is from another cluster.'
+        fix: 'Renew the certificate in its kubeconfig, then restart the component.'
+      zh:
+        title: 'API 服务器不接受该控制平面组件的证书（401）'
+        why: '其 kubeconfig 中的客户端证书已过期，或属于其他集群。'
+        fix: '续期其 kubeconfig 中的证书，然后重启该组件。'
+    - when: {speakers: [node]}
+      en:
+        title: 'the API server does not accept the credentials of this service (401)'
+        why: 'The certificate or token in its kubeconfig has expired, or is from another cluster.'
+        fix: 'Renew the credentials in the kubeconfig of the service, then restart its unit.'
+      zh:
+        title: 'API 服务器不接受该服务的凭据（401）'
+        why: '其 kubeconfig 中的证书或令牌已过期，或属于其他集群。'
+        fix: '更新该服务 kubeconfig 中的凭据，然后重启它的单元。'
+      next:
+        - node: 'timedatectl'
+          en: 'whether the clock is right'
+          zh: '时钟是否准确'
+    - when: {speakers: [pod]}
+      en:
+        title: 'the API server does not accept the token of this program (401)'
+        why: 'Its token has expired or was signed with an older key, or its service account was deleted.'
+        fix: 'Check that the service account exists, then restart the pod to get a new token.'
+      zh:
+        title: 'API 服务器不接受该程序的令牌（401）'
+        why: '令牌已过期、由旧密钥签名，或其服务账号已被删除。'
+        fix: '确认服务账号存在，然后重启 Pod 以获得新令牌。'
+      next:
+        - 'kubectl get serviceaccounts{in}'
   samples:
     - 'Failed to list *v1.Pod: Unauthorized'
+
+- id: deletion-interrupted
+  severity: info
+  role: state
+  speakers: any
+  superseded_by: [deleted-still-there, deletion-waits, namespace-terminating-stuck, pod-terminating-stuck, volume-terminating-stuck]
+  patterns:
+    - 'interrupted while deleting {type} «{item}» in {place}'
+    - 'interrupted while deleting {type} «{item}»'
+  en:
+    title: 'kubectl was interrupted while it waited for the deletion of {item}'
+    why: 'kubectl prints "deleted" at once, then waits until every object is gone. A finalizer usually blocks that: its controller has been removed, or cannot finish.'
+    fix: 'Check which finalizers are left, and restore their controller. Remove a finalizer by hand only if that controller is permanently gone.'
+  zh:
+    title: 'kubectl 在等待 {item} 删除完成时被中断'
+    why: 'kubectl 会立即输出“deleted”，然后等待所有对象真正消失。阻塞它的通常是 finalizer：其控制器已被移除，或无法完成清理。'
+    fix: '查看还剩哪些 finalizer，并恢复对应的控制器。只有该控制器永久不再运行时，才手动移除 finalizer。'
+  next:
+    - run: 'kubectl get {type} {item} -n {place|default} -o jsonpath=''{.metadata.finalizers}'''
+      en: 'whether it still exists, and its finalizers'
+      zh: '它是否仍然存在，以及它的 finalizer'
+  samples:
+    - 'interrupted while deleting namespace «trial»'
 
 - id: api-server-refused-by-port
   severity: critical

@@ -567,6 +567,33 @@
     - run: kubectl describe configmap aws-auth -n kube-system
       en: 'EKS: which roles may join'
       zh: EKS：允许加入的角色
+  variants:
+    - when: {facts: [distribution=eks]}
+      en:
+        title: 'the API server does not accept the credentials of the kubelet (401)'
+        why: 'On EKS, the IAM role of the node has no access to the cluster.'
+        fix: 'Add an access entry of type EC2_LINUX for the role of the node, or map the role in aws-auth.'
+      zh:
+        title: 'API 服务器不接受 kubelet 的凭据（401）'
+        why: '在 EKS 上，节点的 IAM 角色无权访问集群。'
+        fix: '为节点的角色添加 EC2_LINUX 类型的访问条目，或在 aws-auth 中映射该角色。'
+      next:
+        - run: 'kubectl describe configmap aws-auth -n kube-system'
+          en: 'whether the role of the node is listed'
+          zh: '其中是否有节点的角色'
+    - when: {facts: [distribution=kubeadm, distribution=k3s, distribution=rke2, distribution=k0s, distribution=microk8s]}
+      en:
+        title: 'the API server does not accept the credentials of the kubelet (401)'
+        why: 'Its client certificate has expired, or is from another cluster.'
+        fix: 'Renew the kubeconfig of the kubelet, or join the node again.'
+      zh:
+        title: 'API 服务器不接受 kubelet 的凭据（401）'
+        why: '它的客户端证书已过期，或属于其他集群。'
+        fix: '更新 kubelet 的 kubeconfig，或重新加入节点。'
+      next:
+        - node: 'timedatectl'
+          en: 'whether the clock is right'
+          zh: '时钟是否准确'
   samples:
     - '"Unable to register node with API server" err="Unauthorized" node="ip-10-0-1-17.ec2.internal"'
     - '"Failed to ensure lease exists, will retry" err="Unauthorized" interval="7s"'
@@ -1607,6 +1634,7 @@
     - 'panic: page {page} already freed'
     - 'panic: freepages: failed to get all reachable pages'
     - 'panic: assertion failed: Page expected to be: {page}'
+  superseded_by: [etcd-data-corrupt, etcd-damaged]
   en:
     title: a local database is damaged (a bbolt file), so its program ends at each start
     why: Mostly a power cut or a full disk in the middle of a write.
@@ -1615,8 +1643,71 @@
     title: 本地数据库（bbolt 文件）已损坏，程序每次启动都会退出
     why: 多半是写入过程中断电或磁盘写满。
     fix: containerd 或 Docker：将损坏的 meta.db 或 local-kv.db 移到别处后重新启动，镜像会重新拉取。etcd 则应从其他成员或快照恢复。
+  variants:
+    - when: {programs: [etcd]}
+      en:
+        title: 'the database of this etcd member is damaged, so etcd crashes at each start'
+        why: 'A power failure or a full disk usually interrupted a write.'
+        fix: 'Keep a copy of the data directory. If other members are healthy, remove this member and add it again; otherwise restore a snapshot.'
+      zh:
+        title: '该 etcd 成员的数据库已损坏，etcd 每次启动都会崩溃'
+        why: '通常是断电或磁盘写满中断了一次写入。'
+        fix: '先备份数据目录。如果其他成员健康，移除该成员后重新加入；否则从快照恢复。'
+    - when: {programs: [containerd]}
+      en:
+        title: 'the metadata database of containerd is damaged, so containerd crashes at each start'
+        why: 'A power failure or a full disk usually interrupted a write.'
+        fix: 'Stop containerd, move the damaged meta.db under /var/lib/containerd aside, and start it again. Images are then pulled again.'
+      zh:
+        title: 'containerd 的元数据库已损坏，每次启动都会崩溃'
+        why: '通常是断电或磁盘写满中断了一次写入。'
+        fix: '停止 containerd，移走 /var/lib/containerd 下损坏的 meta.db，再启动。镜像会被重新拉取。'
+    - when: {programs: [docker]}
+      en:
+        title: 'a local database of Docker is damaged, so Docker crashes at each start'
+        why: 'A power failure or a full disk usually interrupted a write.'
+        fix: 'Stop Docker, move the damaged file under /var/lib/docker aside (usually network/files/local-kv.db), and start it again.'
+      zh:
+        title: 'Docker 的本地数据库已损坏，每次启动都会崩溃'
+        why: '通常是断电或磁盘写满中断了一次写入。'
+        fix: '停止 Docker，移走 /var/lib/docker 下损坏的文件（通常是 network/files/local-kv.db），再启动。'
   samples:
     - 'panic: invalid page type: 0: 4'
+
+- id: runtime-container-fails
+  severity: warning
+  role: state
+  speakers: any
+  patterns:
+    - 'the runtime lists container «{container}» ({id}) as {fault}'
+  en:
+    title: 'container {container} is {fault}'
+    why: 'The list of the container runtime shows only the state. The reason is in the log of the container.'
+    fix: 'Read the last lines of its log, and fix the error there.'
+  zh:
+    title: '容器 {container} 的状态为 {fault}'
+    why: '容器运行时的列表只显示状态，原因在容器的日志中。'
+    fix: '查看它最后的日志，解决其中的错误。'
+  next:
+    - node: 'crictl logs --tail 30 {id}'
+      en: 'why it fails'
+      zh: '它为何失败'
+  variants:
+    - when: {programs: [docker, podman, nerdctl]}
+      en:
+        title: 'container {container} is {fault}'
+        why: 'The list of containers shows only the state. The reason is in the log of the container.'
+        fix: 'Read the last lines of its log, and fix the error there.'
+      zh:
+        title: '容器 {container} 的状态为 {fault}'
+        why: '容器列表只显示状态，原因在容器的日志中。'
+        fix: '查看它最后的日志，解决其中的错误。'
+      next:
+        - node: 'docker logs --tail 30 {id}'
+          en: 'why it fails'
+          zh: '它为何失败'
+  samples:
+    - 'the runtime lists container «web» (0a1b2c3d4e5f6) as restarting'
 
 - id: runtime-layer-damaged
   severity: critical
@@ -1956,6 +2047,7 @@
   patterns:
     - 'Unit {unit} is masked'
     - 'Failed to start {unit}: Unit {unit_again} is masked'
+  superseded_by: [service-stopped]
   en:
     title: 'the service {unit} is masked: systemd may not start it'
     why: Somebody, or a package, locked it with `systemctl mask`.
@@ -1974,6 +2066,7 @@
   patterns:
     - '{unit}: Failed with result ''oom-kill'''
     - '{unit}: A process of this unit has been killed by the OOM killer'
+  superseded_by: [node-service-ends]
   en:
     title: the service {unit} was killed for lack of memory
     why: The machine, or the memory limit of this service, had nothing left. systemd starts it again, if the unit says so.
@@ -1993,14 +2086,14 @@
   severity: critical
   role: outcome
   speakers: any
-  superseded_by: node-service-ends
+  superseded_by: [node-service-ends, service-stopped]
   patterns:
     - '{unit}: Start request repeated too quickly'
     - '{unit}: Failed with result ''start-limit-hit'''
     - '{unit}: Scheduled restart job, restart counter is at {count}'
   en:
-    title: the service {unit} fails again and again
-    why: The reason stands in its log before each failure.
+    title: the service {unit} keeps failing
+    why: The reason is in its log before each failure.
     fix: Correct the reason. If systemd no longer starts it, run `systemctl reset-failed` first.
   zh:
     title: 服务 {unit} 反复失败
@@ -2020,6 +2113,7 @@
   patterns:
     - '{unit}: start operation timed out. Terminating'
     - '{unit}: Failed with result ''timeout'''
+  superseded_by: [node-service-ends]
   en:
     title: the service {unit} did not report in time that it is ready, so systemd ended it
     why: 'It waits for something: a slow disk, a database that recovers, an address that does not answer.'
@@ -2039,7 +2133,7 @@
   severity: critical
   role: outcome
   speakers: any
-  superseded_by: node-service-ends
+  superseded_by: [node-service-ends, service-stopped]
   patterns:
     - 'Job for {unit} failed because {reason...}'
     - 'Dependency failed for {unit}'
@@ -2814,7 +2908,7 @@
   tags: [exit]
   fatal: true
   signal: systemd-unit-failed
-  superseded_by: [node-service-ends, kubelet-config-missing, kubelet-swap-on, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down]
+  superseded_by: [node-service-ends, kubelet-config-missing, kubelet-swap-on, kubelet-unknown-flag, kubelet-cgroup-driver-mismatch, kubelet-client-cert-expired, node-runtime-down, service-stopped]
   patterns:
     - '{unit}: Main process exited, code=exited, status={status}/'
     - '{unit}: Main process exited, code=killed, status={status}/'
@@ -2822,8 +2916,9 @@
     - '{unit}: Failed with result ''exit-code'''
     - '{unit}: Failed with result ''signal'''
     - '{unit}: Failed with result ''core-dump'''
+  unless: ['status=15/TERM', 'status=0/SUCCESS']
   en:
-    title: the service {unit} ended with an error
+    title: the service {unit} exited with an error
     why: systemd only reports that it failed; the reason is in the log of the service, or of one that it needs.
     fix: Read that log and correct the first error in it.
   zh:
@@ -2905,32 +3000,6 @@
   samples:
     - 'df: /var/lib/etcd has used 100% of its space'
     - 'df: / has used 97% of its inodes'
-
-- id: service-stopped
-  severity: critical
-  role: state
-  speakers: any
-  programs: [systemctl]
-  requires_program: true
-  superseded_by: [node-service-ends, systemd-exited]
-  patterns:
-    - 'systemctl: {unit} is inactive'
-    - 'systemctl: {unit} is failed'
-    - 'systemctl: {unit} is activating (auto-restart)'
-  en:
-    title: the service {unit} is not running on this node
-    why: systemd shows its state; the reason is in its log.
-    fix: Read its last log lines, correct the first error in them, then start the service.
-  zh:
-    title: 服务 {unit} 没有在该节点上运行
-    why: 这是 systemd 显示的状态；原因在该服务的日志中。
-    fix: 查看最近的日志，修正其中的第一个错误，再启动该服务。
-  next:
-    - node: 'journalctl -u {unit} -n 50 --no-pager'
-      en: its last lines
-      zh: 最近的日志
-  samples:
-    - 'systemctl: kubelet.service is inactive'
 
 - id: etcd-manifest-missing
   severity: warning

@@ -363,7 +363,7 @@
 - id: connection-refused-localhost
   severity: warning
   role: cause
-  speakers: [pod]
+  speakers: [pod, tool]
   patterns:
     - 'dial tcp 127.0.0.1:{port}: connect: … refused'
     - 'dial tcp [::1]:{port}: connect: … refused'
@@ -399,6 +399,8 @@
     - 'proxyconnect'
     - 'failed to do request'
     - '2379: connect'
+    - 'pull image'
+    - 'pulling image'
   en:
     title: the program looks for its server in its own pod, where nothing listens on {port|that port}
     why: The address of the server was probably never set, so that the program uses its default.
@@ -410,6 +412,33 @@
   next:
     - kubectl describe {object}
     - kubectl get svc{all}
+  variants:
+    - when: {speakers: [tool]}
+      en:
+        title: 'nothing listens on port {port|that the command uses} of this machine'
+        why: 'The command runs on your machine, so localhost is that machine. The registry, server or port-forward that it calls is not running there.'
+        fix: 'Start the registry, server or port-forward, or correct the address in the command.'
+      zh:
+        title: '本机的 {port|目标} 端口上没有监听'
+        why: '命令在你的机器上运行，localhost 指的就是这台机器。它访问的镜像仓库、服务器或端口转发没有在本机运行。'
+        fix: '启动该镜像仓库、服务器或端口转发，或修正命令中的地址。'
+      next:
+        - run: 'ss -ltn'
+          en: 'which ports are open on this machine'
+          zh: '本机监听了哪些端口'
+    - when: {contains: [installation failed, upgrade failed, 'oci://', /v2/]}
+      en:
+        title: 'nothing listens on port {port|that the command uses} of this machine'
+        why: 'The command runs on your machine, so localhost is that machine. The registry, server or port-forward that it calls is not running there.'
+        fix: 'Start the registry, server or port-forward, or correct the address in the command.'
+      zh:
+        title: '本机的 {port|目标} 端口上没有监听'
+        why: '命令在你的机器上运行，localhost 指的就是这台机器。它访问的镜像仓库、服务器或端口转发没有在本机运行。'
+        fix: '启动该镜像仓库、服务器或端口转发，或修正命令中的地址。'
+      next:
+        - run: 'ss -ltn'
+          en: 'which ports are open on this machine'
+          zh: '本机监听了哪些端口'
   samples:
     - 'Error: connect ECONNREFUSED 127.0.0.1:5432'
     - 'dial tcp 127.0.0.1:6379: connect: connection refused'
@@ -2021,6 +2050,16 @@
     fix: 修正所指的行（多半在 ConfigMap 中），然后重启 Pod，程序不会自动重新读取。
   next:
     - kubectl describe {object}
+  variants:
+    - when: {speakers: [node, tool, installer]}
+      en:
+        title: 'the program cannot read its configuration: {reason|it is not valid}'
+        why: 'In YAML, a wrong indentation, a tab or a missing space after a colon is enough; in JSON, a comma.'
+        fix: 'Correct the line that the message names in the configuration file, then start the program again.'
+      zh:
+        title: '程序无法读取配置：{reason|格式无效}'
+        why: 'YAML 中缩进、制表符或冒号后缺少空格都会出错，JSON 中则可能是逗号。'
+        fix: '修正配置文件中消息所指的行，然后重新启动程序。'
   samples:
     - 'yaml: line 12: did not find expected key'
     - 'failed parsing config: /etc/loki/config.yaml: yaml: unmarshal errors: line 4: field ruler_storage not found in type loki.ConfigWrapper'
@@ -3197,6 +3236,25 @@
     title: 同名的内容已存在，因此不会再次创建
     why: 由之前的运行创建，或者两个程序使用了相同的名称。
     fix: 如果正是所需的内容，可以继续。否则将其删除或换一个名称。
+  variants:
+    - when: {speakers: [tool, installer]}
+      en:
+        title: 'an object of that name already exists, so the command stopped'
+        why: 'An earlier run created it, or it belongs to another release or tool.'
+        fix: 'Find out who owns the existing object. Delete it or let this tool adopt it, or choose another name. Then run the command again.'
+      zh:
+        title: '同名对象已存在，命令因此中止'
+        why: '它由之前的运行创建，或属于其他发布或工具。'
+        fix: '查明现有对象的归属；将其删除、交由该工具接管，或换一个名称，然后重新执行命令。'
+    - when: {contains: [upgrade failed, installation failed, unable to continue, error from server]}
+      en:
+        title: 'an object of that name already exists, so the command stopped'
+        why: 'An earlier run created it, or it belongs to another release or tool.'
+        fix: 'Find out who owns the existing object. Delete it or let this tool adopt it, or choose another name. Then run the command again.'
+      zh:
+        title: '同名对象已存在，命令因此中止'
+        why: '它由之前的运行创建，或属于其他发布或工具。'
+        fix: '查明现有对象的归属；将其删除、交由该工具接管，或换一个名称，然后重新执行命令。'
   samples:
     - 'Error while executing topic command : Topic ''orders'' already exists.'
 

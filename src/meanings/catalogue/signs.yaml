@@ -83,9 +83,6 @@
   requires_program: true
   matches_info: true
   patterns: is up and running
-- signal: systemd-unit-failed
-  matches_info: true
-  patterns: ['Active: failed (', 'Active: activating (auto-restart)', 'Active: inactive (dead)']
 - signal: kubelet-api-unreachable
   programs: kubelet
   patterns:

@@ -362,7 +362,10 @@
   speakers: any
   patterns:
     - 'exit code'
-    - 'exit status'
+    - 'pod … exit status'
+    - 'container … exit status'
+    - 'exit status … pod'
+    - 'exit status … mean'
     - 'exited with code'
     - '退出码'
     - '退出状态码'
@@ -371,7 +374,7 @@
   requires_program: true
   fallback: true
   en:
-    title: The exit code tells how the container ended
+    title: The exit code shows why the container stopped
     why: '137: killed, for memory or after a failed probe. 143: told to stop. 139: crashed. 126, 127: its command cannot be run. 255: lost when its node restarted, or ended with -1. Other codes come from the program itself.'
     fix: Read the last lines before it ended, and paste them here.
   zh:

@@ -132,6 +132,25 @@ const PROGRAMS: &[(&str, &str)] = &[
     ("kubeadm", "kubeadm"),
     ("eksctl", "eks"),
     ("kind", "kind"),
+    ("rke2", "rke2"),
+    ("talosctl", "talos"),
+];
+
+/// Parts of paths and of unit names that only one distribution uses.
+const PATHS: &[(&str, &str)] = &[
+    ("/rancher/rke2/", "rke2"),
+    ("rke2-server", "rke2"),
+    ("rke2-agent", "rke2"),
+    ("/rancher/k3s/", "k3s"),
+    ("k3s.service", "k3s"),
+    ("k3s-agent", "k3s"),
+    ("-u k3s", "k3s"),
+    ("/var/lib/k0s/", "k0s"),
+    ("k0scontroller", "k0s"),
+    ("k0sworker", "k0s"),
+    ("/snap/microk8s/", "microk8s"),
+    ("microk8s.daemon-", "microk8s"),
+    ("/var/lib/minikube/", "minikube"),
 ];
 
 /// The distribution, if the text reveals it.
@@ -147,6 +166,7 @@ pub(super) fn distribution(cluster: &Cluster) -> Option<Inference> {
     by_node_names(cluster)
         .or_else(|| by_pods(cluster))
         .or_else(|| by_kinds(cluster))
+        .or_else(|| by_host_text(cluster))
         .or_else(|| by_layout(cluster))
         .or_else(|| by_programs(cluster))
 }
@@ -206,6 +226,24 @@ fn by_programs(cluster: &Cluster) -> Option<Inference> {
         let sign = phrase!("`{program}` was run, which belongs to it", "运行了属于它的程序 `{program}`", program = program);
         Some(inference(id, Certainty::Inferred, sign, vec![span]))
     })
+}
+
+/// From what a host shows: its units, the tags of its journal, and the paths in commands and messages.
+fn by_host_text(cluster: &Cluster) -> Option<Inference> {
+    let provenance = &cluster.provenance;
+    let units = provenance.units.iter().filter_map(|unit| Some((unit.name.as_str(), unit.lines().next()?)));
+    let tags = cluster.log_texts.iter().filter_map(|log| Some((log.program.as_deref()?, log.span)));
+    let of_hosts = || cluster.logs.iter().filter(|fact| fact.namespace.is_none());
+    let tags = tags.chain(of_hosts().filter_map(|fact| Some((fact.program.as_deref()?, fact.span))));
+    let commands = provenance.origins.iter().map(|origin| (origin.command.as_str(), origin.start));
+    let texts = units.chain(tags).chain(commands).chain(of_hosts().map(|fact| (fact.message.as_str(), fact.last_span)));
+    let traces = texts.filter_map(|(text, span)| {
+        let by_name = ["k3s", "rke2", "k0s"].into_iter().find(|name| *name == text).map(|name| (name, name));
+        Some((by_name.or_else(|| PATHS.iter().copied().find(|(trace, _)| text.contains(trace)))?, span))
+    });
+    let ((trace, id), span) = traces.min()?;
+    let sign = phrase!("the text has `{trace}`, which only it uses", "文本中出现了它独有的 `{trace}`", trace = trace);
+    Some(inference(id, Certainty::Likely, sign, vec![span]))
 }
 
 /// kubeadm's layout: the API server is a static pod named after its node.

@@ -13,6 +13,7 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::{Provenance, Series};
 use crate::model::recognise::recognise;
+use crate::model::unit::{Unit, units};
 use crate::order;
 use crate::order::{Map, Set};
 use crate::span::{Seen, Span};
@@ -50,7 +51,9 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             if builder.successive {
                 gone::forget(&mut seen, &parts);
             }
-            gather(name, seen, &parts, at, &series)
+            let is_own = |part: u32| parts.get(part).is_some_and(|it| it.cluster == at && !doubles.contains(&it.first.source.0));
+            let reports = builder.units.iter().filter(|(part, _)| is_own(*part)).map(|(_, report)| report.clone());
+            gather(name, seen, &parts, at, &series, units(reports.collect()))
         })
         .collect();
     for (part, text) in texts {
@@ -58,6 +61,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             cluster.log_texts.push(text);
         }
     }
+    clusters.iter_mut().for_each(platform::platform);
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
     order::sort_by(&mut clusters, |a, b| size(b).cmp(&size(a)));
@@ -112,7 +116,7 @@ fn name_spaces(seen: &mut [Observed]) -> bool {
 }
 
 /// Builds one cluster from its observations.
-fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, series: &[Series]) -> Cluster {
+fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, series: &[Series], units: Vec<Unit>) -> Cluster {
     let mut cluster = Cluster { name, ..Cluster::default() };
     let mut changes = Vec::new();
     for what in merge(seen, parts, &mut changes) {
@@ -133,7 +137,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     }
     cluster.changes = changes;
     cluster.access = access(parts, at);
-    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), unread_lines: 0 };
+    cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, unread_lines: 0 };
     cluster.scope.dumps = dumps(parts, at);
     scope::whole_dump(&mut cluster.scope);
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());
@@ -203,5 +207,4 @@ fn complete(cluster: &mut Cluster) {
     order::sort(&mut cluster.scope.listings);
     cluster.index();
     cluster.topology = topology::topology(cluster);
-    platform::platform(cluster);
 }

@@ -4,7 +4,7 @@ use crate::meanings::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod_in::pod_in;
+use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
 use crate::parse::record::{Level, LogLine, LogRead};
 use crate::strings::{contains_word, same_but_for_digits};
@@ -87,6 +87,7 @@ impl Logs {
     pub fn add(&mut self, line: LogLine<'_>, part: u32) {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
         let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
+        let pod = pod.or_else(|| reconciled_in(line.message));
         let mut recent = self.facts.iter_mut().enumerate().rev().take(RECENT);
         if let Some((at, group)) = recent.find(|(_, group)| group.takes(&line, part, pod.as_ref())) {
             self.last = at;

@@ -9,13 +9,16 @@
 use crate::ingest::window::Lookahead;
 use crate::meanings::{Circumstances, find, look_up};
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
-use crate::parse::formats::{any_matches, can_i, cluster_info, describe, health, json, log, rollout, server_message, table, version};
+use crate::parse::formats::{
+    any_matches, can_i, cluster_info, describe, health, installer, json, log, rollout, server_message, table, unfinished, version,
+};
 use crate::parse::issue::Issue;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
+use crate::parse::unit::UnitReader;
 use crate::phrase;
 use crate::span::Span;
 
@@ -23,10 +26,12 @@ pub mod crictl;
 pub mod helm;
 pub mod machine;
 pub mod sign;
+mod status;
 
 use crictl::Containers;
 use machine::Machine;
 use sign::Sign;
+use status::States;
 
 /// Output of other programs.
 pub const FORMAT: Foreign = Foreign;
@@ -37,6 +42,8 @@ pub struct Foreign;
 
 /// Formats that end another program's output even without a blank line between. Formats recognised by single cells are not among them.
 const OTHERS: &[&dyn Format] = &[
+    &installer::FORMAT,
+    &unfinished::FORMAT,
     &log::FORMAT,
     &json::FORMAT,
     &version::FORMAT,
@@ -51,7 +58,7 @@ const OTHERS: &[&dyn Format] = &[
 
 impl Format for Foreign {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
-        helm::helm_table_kind(look).is_some() || sign(look, context).is_some()
+        helm::helm_table_kind(look).is_some() || sign(look, context).is_some() || is_status_table(look, context)
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
@@ -69,6 +76,8 @@ impl Format for Foreign {
             first: None,
             containers: Containers::default(),
             machine: Machine::default(),
+            units: UnitReader::default(),
+            states: States::default(),
             told: 0,
         }))
     }
@@ -88,6 +97,11 @@ fn sign(look: Lookahead<'_>, context: &Context) -> Option<Sign> {
     (!told && !table && (sign.certain() || !below)).then_some(sign)
 }
 
+/// Whether a tool without a signature prints a table with a state.
+fn is_status_table(look: Lookahead<'_>, context: &Context) -> bool {
+    context.asked.foreign.is_some() && status::is_header(look.text(0)) && !table::FORMAT.matches(look, context)
+}
+
 /// Output that is skipped.
 struct Output {
     sign: Option<Sign>,
@@ -95,6 +109,8 @@ struct Output {
     first: Option<Span>,
     containers: Containers,
     machine: Machine,
+    units: UnitReader,
+    states: States,
     /// How many of its lines meant something.
     told: u32,
 }
@@ -113,7 +129,17 @@ impl Output {
             return self.complain(&wrong, span, sink);
         }
         let told = match program.split(' ').next().unwrap_or_default() {
-            "crictl" | "docker" => self.containers.exits(text).map(|name| (name, "controlplane-container-exits")),
+            "systemctl" => {
+                self.units.status_line(text, span);
+                None
+            }
+            "crictl" | "docker" => {
+                if let Some(message) = crictl::failing_container(text) {
+                    return self.complain(&message, span, sink);
+                }
+                self.containers.note(text, span);
+                self.containers.exits(text).map(|name| (name, "controlplane-container-exits"))
+            }
             program @ ("kubeadm" | "etcdctl") if !text.contains("[WARNING") => {
                 let sign = look_up(text, Circumstances { program: Some(program), level: Level::Error, ..Circumstances::default() }).sign;
                 // Errors that any program can hit, here on the way to the cluster.
@@ -122,6 +148,10 @@ impl Output {
             _ => None,
         };
         let of = LogOf { program: Some(program).filter(|it| !it.is_empty()), ..LogOf::default() };
+        let bad_state = self.states.line(program, text);
+        if let Some(message) = bad_state.filter(|_| find(text, Circumstances::default()).is_none_or(|it| it.entry.general)) {
+            return self.complain(&message, span, sink);
+        }
         // An error of the cluster means the same whichever program prints it.
         let meaning = || find(text, Circumstances::default()).map(|it| it.entry.id).or_else(|| reports_failure(text).then_some(""));
         let Some((of, signature)) = told.map(|(name, it)| (LogOf { program: Some(name), ..of }, it)).or_else(|| Some((of, meaning()?)))
@@ -132,11 +162,12 @@ impl Output {
         sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(text.trim()), span }));
     }
 
-    /// Says in words of our own what is wrong with the machine.
+    /// Emits a fault that the output shows only as a value, in words that the catalogue knows.
     fn complain(&mut self, message: &str, span: Span, sink: &mut dyn Sink) {
         self.told += 1;
-        let program = self.sign.and_then(|sign| sign.program.split(' ').next());
-        let of = LogOf { program, ..LogOf::default() };
+        let of = LogOf { program: self.sign.map_or_else(|| self.program(), |sign| sign.program).split(' ').next(), ..LogOf::default() };
+        // Within one part, lines with the same signature become one fact. Each row is about another object.
+        sink.begin(span, &self.context);
         sink.record(Record::Log(LogLine { of, signature: "", level: Level::Error, at: None, message, span }));
     }
 
@@ -178,6 +209,12 @@ impl Reading for Output {
         if let Some((wrong, first)) = self.machine.end().zip(self.first) {
             self.complain(wrong, first, sink);
         }
+        for (name, row, span) in self.containers.restarting() {
+            self.told += 1;
+            let (of, signature) = (LogOf { program: Some(name), ..LogOf::default() }, "controlplane-container-exits");
+            sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(row.trim()), span }));
+        }
+        std::mem::take(&mut self.units).emit(&self.context, sink);
         let program = self.program();
         let message = phrase!(
             "Output of `{tool}`, which is not kubectl: it was not read.",

@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::meanings::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
 use crate::meanings::entry::Harm;
@@ -41,6 +42,9 @@ struct Found {
 
 /// The meaning of a line, if it has one.
 fn said(look: Lookahead<'_>) -> Option<Found> {
+    if let Some((text, lines)) = error_field(look) {
+        return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines, of_people: false });
+    }
     let first = look.text(0).trim();
     if let Some(id) = sentence_meaning(first) {
         return Some(Found { text: first.to_owned(), id, lines: 1, of_people: false });
@@ -50,7 +54,9 @@ fn said(look: Lookahead<'_>) -> Option<Found> {
     }
     let of_people = is_of_people(first);
     let states = find(first, Circumstances { program: Some(PEOPLE), ..Circumstances::default() });
-    if let Some(id) = states.map(|it| it.entry.id).filter(|_| of_people || is_talk(first)) {
+    if let Some(id) =
+        states.map(|it| it.entry.id).filter(|_| of_people || is_talk(first) && line(first).is_none_or(|it| it.time.is_empty()))
+    {
         return Some(Found { text: first.to_owned(), id, lines: 1, of_people: true });
     }
     // A timestamp in front is not part of the sentence.
@@ -63,6 +69,32 @@ fn said(look: Lookahead<'_>) -> Option<Found> {
     }
     let text = if of_people && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
     (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, of_people: false })
+}
+
+/// The value of a YAML field that holds an error, unfolded, with the number of its lines.
+fn error_field(look: Lookahead<'_>) -> Option<(String, usize)> {
+    let first = look.text(0);
+    let field = first.trim_start_matches([' ', '-']);
+    let (key, value) = field.split_once(": ").filter(|(key, _)| key.bytes().all(|byte| byte.is_ascii_alphabetic()))?;
+    let lower = key.to_ascii_lowercase();
+    let names_failure = lower.contains("fail") || lower.contains("error");
+    // `Error:` and `error:` begin the messages of programs.
+    if !(names_failure && lower != "error"
+        || ["message", "reason"].iter().any(|end| lower.ends_with(end))
+        || key == "error" && field != first)
+    {
+        return None;
+    }
+    let depth = first.len() - field.len();
+    let more = (1..look.len()).map(|at| look.text(at)).take_while(|text| !text.trim().is_empty() && indent(text) > depth);
+    let parts: Vec<&str> = std::iter::once(value).chain(more).map(|part| part.trim().trim_matches('\\').trim()).collect();
+    let joined = parts.join(" ");
+    let text = joined.trim_start_matches(['|', '>', '-', ' ']);
+    let text =
+        text.strip_prefix('\'').map_or_else(|| text.to_owned(), |quoted| quoted.strip_suffix('\'').unwrap_or(quoted).replace("''", "'"));
+    let is_error =
+        text.split(' ').count() > 2 && (names_failure || parts.len() > 1 && (sentence_meaning(&text).is_some() || complains(&text)));
+    is_error.then_some((text, parts.len()))
 }
 
 /// Whether a line is a key with a value, as in a manifest: `timeoutSeconds: 2`.

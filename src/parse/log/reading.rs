@@ -4,9 +4,10 @@ use crate::ingest::window::Lookahead;
 use crate::meanings::complaint::tells_of_failure;
 use crate::meanings::entry::Harm;
 use crate::meanings::{Circumstances, look_up};
-use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
+use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
 use crate::parse::formats::health::ENDS;
+use crate::parse::formats::{installer, unfinished};
 use crate::parse::log::begin::{LogEvidence, is_prose};
 use crate::parse::log::event::warning;
 use crate::parse::log::level::reports_failure;
@@ -16,42 +17,13 @@ use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
-use crate::parse::log::wrapped::{Edge, unwrapped, with_output};
+use crate::parse::log::wrapped::{Edge, GOES_ON, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
+use crate::parse::unit::UnitReader;
 use crate::span::Span;
 
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
 const AHEAD: usize = 8;
-/// Beginnings of unindented lines that continue the message above.
-const GOES_ON: &[&str] = &[
-    "at ",
-    "... ",
-    "...",
-    "[...]",
-    "…",
-    "goroutine ",
-    "panic: ",
-    "panic(",
-    "created by ",
-    "runtime.",
-    "main.",
-    "[signal ",
-    "exit status ",
-    "Caused by: ",
-    "Suppressed: ",
-    "Traceback ",
-    "}",
-    ")",
-    "]",
-    "Hint: ",
-    "lines ",
-    "-- ",
-    "--",
-    "~",
-    "File \"",
-    "caused by: ",
-    "last message repeated ",
-];
 
 /// In a log this short, every line was pasted on purpose, whatever its level.
 const FEW: u32 = 12;
@@ -100,6 +72,7 @@ pub struct LogReading {
     run: Run,
     /// The last line that has a log format.
     last_line: String,
+    units: UnitReader,
 }
 
 impl LogReading {
@@ -122,6 +95,7 @@ impl LogReading {
             quiet: None,
             run: Run::default(),
             last_line: String::new(),
+            units: UnitReader::default(),
         }
     }
 
@@ -154,6 +128,12 @@ impl LogReading {
             || GOES_ON.iter().any(|begin| text.starts_with(begin))
             || self.last != Last::Blank && (reports_failure(text) || signature(text, Level::Unknown, &LogOf::default()).is_some())
             || shape_follows(look)
+    }
+
+    /// Whether the first line ahead is one of a tool that another format reads, although it looks like a log line.
+    fn ends_at_tool(&self, look: Lookahead<'_>) -> bool {
+        let is_of_tool = self.how == LogEvidence::Shape && self.rows <= MAX_LINES_FOR_RUNS && self.owner.name.is_none();
+        is_of_tool && (installer::FORMAT.matches(look, &self.context) || unfinished::FORMAT.matches(look, &self.context))
     }
 
     /// Skips blank lines if the log continues after them.
@@ -255,6 +235,11 @@ impl Reading for LogReading {
                 return 0;
             }
         }
+        if self.how == LogEvidence::Status {
+            self.units.status_line(text, look.span(0));
+        } else if !first && self.ends_at_tool(look) {
+            return 0;
+        }
         self.span = Some(self.span.map_or(look.span(0), |span| span.to(look.span(0))));
         let shaped = line(text);
         let loud_fields = shaped.is_some_and(|it| it.body == Body::Logfmt && it.level >= Level::Warning);
@@ -272,6 +257,9 @@ impl Reading for LogReading {
             }
             text.clone_into(&mut self.last_line);
             self.owner.note(&line);
+            if !line.host.is_empty() {
+                self.units.journal_line(&line, look.span(0));
+            }
             self.level = line.level;
             self.tell(text, &line, look.span(0).to(look.span(lines - 1)), sink);
         } else if first || self.belongs(look) {
@@ -291,6 +279,7 @@ impl Reading for LogReading {
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
+        std::mem::take(&mut self.units).emit(&self.context, sink);
         let (quiet, few) = (self.quiet.take(), self.few());
         let Owner { namespace, name, program, .. } = self.owner;
         let Run { message, count, first, last } = &self.run;

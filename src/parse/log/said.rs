@@ -5,22 +5,54 @@ use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 use crate::parse::log::shapes::logfmt::Fields;
+use crate::parse::record::Level;
 use crate::time::Stamp;
 
 /// Keys that hold the time.
 pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
+/// Keys that hold the kind of the object that a controller works on.
+const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];
 /// Longer messages are cut, because they may contain a whole object.
 const LONGEST: usize = 1_000;
 
 /// The message of a line. `buffer` holds it if it had to be assembled.
 pub fn message_of_line<'a>(line: &Line<'a>, buffer: &'a mut String) -> &'a str {
+    buffer.clear();
     let text = match line.body {
-        Body::Plain => line.rest,
-        Body::Klog => klog::split_klog(line.rest).map_or(line.rest, |(_, message)| message),
+        Body::Plain => Some(line.rest),
+        Body::Klog => Some(klog::split_klog(line.rest).map_or(line.rest, |(_, message)| message)),
         Body::Json => together(line.rest, &mut Pairs::new(line.rest), buffer),
         Body::Logfmt => together(line.rest, &mut Fields(line.rest), buffer),
     };
-    truncate(text.trim())
+    if let Some(object) = Some(line.rest).filter(|_| line.level >= Level::Warning).and_then(object_in_fields) {
+        buffer.push_str(text.unwrap_or_default());
+        buffer.insert_str(0, &object);
+    }
+    truncate(if buffer.is_empty() { text.unwrap_or(line.rest) } else { buffer.as_str() }.trim())
+}
+
+/// The object that the fields of a controller's line name, as a prefix for its message: `[Backup shop/nightly] `.
+/// Source: kubernetes-sigs/controller-runtime, `pkg/builder/controller.go`.
+fn object_in_fields(text: &str) -> Option<String> {
+    let namespace = field(text, "namespace")?;
+    let kind = KIND_KEYS.iter().find_map(|key| field(text, key)).filter(|it| it.starts_with(|c: char| c.is_ascii_uppercase()))?;
+    Some(format!("[{kind} {namespace}/{}] ", field(text, "name")?))
+}
+
+/// The last value of a key in JSON, logfmt or klog, if it is one word.
+fn field<'a>(text: &'a str, key: &str) -> Option<&'a str> {
+    text.rmatch_indices(key).find_map(|(at, _)| {
+        let (before, after) = (text.get(..at)?, text.get(at + key.len()..)?);
+        let value = match before.chars().next_back()? {
+            '"' => after.strip_prefix("\":").or_else(|| after.strip_prefix("\"="))?.trim_start().strip_prefix('"')?,
+            ' ' | '\t' => after.strip_prefix('=')?.trim_start_matches('"'),
+            _ => return None,
+        };
+        value
+            .split(['"', ' '])
+            .next()
+            .filter(|it| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-.".contains(&byte)))
+    })
 }
 
 /// The time of a line: the one in front, else one in a field.
@@ -34,9 +66,8 @@ pub fn time_of_line(line: &Line<'_>) -> Option<Stamp> {
     stamp(line.time, line.after_time).or_else(|| stamp(own()?.1, ""))
 }
 
-/// Message and error from the fields of a line, including nested ones; the whole line if there is neither.
-fn together<'a>(line: &'a str, fields: &mut dyn Iterator<Item = (&'a str, &'a str)>, buffer: &'a mut String) -> &'a str {
-    buffer.clear();
+/// Writes message and error from the fields of a line, including nested ones, to the buffer. Returns the whole line if there is neither.
+fn together<'a>(line: &'a str, fields: &mut dyn Iterator<Item = (&'a str, &'a str)>, buffer: &mut String) -> Option<&'a str> {
     let mut parts = Parts::default();
     parts.read(fields, 0);
     if !parts.message.is_empty() {
@@ -46,7 +77,7 @@ fn together<'a>(line: &'a str, fields: &mut dyn Iterator<Item = (&'a str, &'a st
         buffer.push_str(if buffer.is_empty() { "" } else { ": " });
         unescape(part, buffer);
     }
-    if buffer.is_empty() { line } else { buffer }
+    buffer.is_empty().then_some(line)
 }
 
 /// The relevant fields of a line.

@@ -9,6 +9,37 @@ const BROKEN_OVER: usize = 6;
 /// No terminal is narrower.
 const NARROWEST: usize = 70;
 
+/// Beginnings of unindented lines that continue the message above.
+pub(super) const GOES_ON: &[&str] = &[
+    "at ",
+    "... ",
+    "...",
+    "[...]",
+    "…",
+    "goroutine ",
+    "panic: ",
+    "panic(",
+    "created by ",
+    "runtime.",
+    "main.",
+    "[signal ",
+    "exit status ",
+    "Caused by: ",
+    "Suppressed: ",
+    "Traceback ",
+    "}",
+    ")",
+    "]",
+    "Hint: ",
+    "lines ",
+    "-- ",
+    "--",
+    "~",
+    "File \"",
+    "caused by: ",
+    "last message repeated ",
+];
+
 /// The width at which a terminal cut the lines, in the middle of words:
 ///
 /// ```text

@@ -8,7 +8,7 @@ use crate::meanings::level::Level;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod_in::pod_in;
+use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
 use crate::time::Clock;
 
@@ -66,11 +66,14 @@ pub(crate) fn ends_log(series: &Series) -> bool {
     series.silent_secs.map_or(series.lines_after <= TAIL_LINES, |secs| secs <= RECENT_SECS / 2)
 }
 
-/// What a log fact is about: the pod that its message names, else the pod or node that wrote it.
+/// What a log fact is about: the object that its message names, else the pod or node that wrote it.
 pub(crate) fn object_of_log(cluster: &Cluster, fact: &LogFact) -> Option<ObjectRef> {
     if let Some(named) = pod_in(&fact.message) {
         let bare = ObjectRef::pod(None, named.name.as_str());
         return Some(if !cluster.pods.contains_key(&named) && cluster.pods.contains_key(&bare) { bare } else { named });
+    }
+    if let Some(reconciled) = reconciled_in(&fact.message) {
+        return Some(reconciled);
     }
     let from_journal = cluster.provenance.series(fact.span).is_some_and(|series| series.from_journal);
     let names_node = fact.name.as_ref().is_some_and(|name| cluster.nodes.contains_key(name));
@@ -87,6 +90,9 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
     let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
     if cluster.logs.iter().any(|it| follows(it) && SUCCESS_SIGNALS.contains(&it.signature.as_str()) && is_same_host(it)) {
+        return Some(Resolution::Succeeded);
+    }
+    if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact)) {
         return Some(Resolution::Succeeded);
     }
     if calls_deleted_webhook(cluster, &fact.message) {

@@ -8,39 +8,114 @@
 //! a1b2c3d4e5f6  f6f496300a2a  "etcd --"  23 seconds ago  Exited (2) 22 seconds ago         k8s_etcd_etcd-cp-1_kube-system_0f1e_198
 //! ```
 
+use crate::span::Span;
+
 /// The static pods of the control plane.
 const PARTS: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+/// Reboots and upgrades explain fewer attempts than this.
+const MANY_ATTEMPTS: u32 = 10;
+/// A container that crashes is younger than twice the longest back-off.
+const RECENT_SECS: u32 = 600;
+/// A container that has run for longer has started successfully.
+const JUST_STARTED_SECS: u32 = 60;
+
+/// A row of either list. Its columns may be collapsed.
+struct Row<'a> {
+    id: &'a str,
+    name: &'a str,
+    age_secs: u32,
+    has_exited: bool,
+    attempt: u32,
+}
+
+impl<'a> Row<'a> {
+    fn parse(text: &'a str) -> Option<Self> {
+        let (before, after) = text.split_once(" ago ")?;
+        let mut created = before.split_whitespace().rev();
+        let unit = created.next()?;
+        // `About a minute`, `Less than a second`
+        let count: u32 = created.next()?.parse().unwrap_or(1);
+        let unit_secs = if unit.starts_with("second") {
+            1
+        } else if unit.starts_with("minute") {
+            60
+        } else {
+            3_600
+        };
+        let mut words = after.split_whitespace();
+        let (state, next) = (words.next()?, words.next()?);
+        let (name, attempt) = if matches!(state, "Up" | "Restarting") || next.starts_with('(') {
+            // The kubelet names containers `k8s_NAME_POD_NAMESPACE_UID_ATTEMPT`, RKE just `etcd`.
+            let name = words.last()?;
+            name.strip_prefix("k8s_").map_or((name, None), |it| (it.split('_').next().unwrap_or(it), it.rsplit('_').next()))
+        } else {
+            (next, words.next())
+        };
+        Some(Self {
+            id: before.split_whitespace().next()?,
+            name,
+            age_secs: count.saturating_mul(unit_secs),
+            has_exited: matches!(state, "Exited" | "Restarting"),
+            attempt: attempt.and_then(|it| it.parse().ok()).unwrap_or(0),
+        })
+    }
+
+    fn component(&self) -> Option<&'static str> {
+        PARTS.iter().copied().find(|part| *part == self.name)
+    }
+
+    fn keeps_restarting(&self) -> bool {
+        self.attempt >= MANY_ATTEMPTS && self.age_secs <= RECENT_SECS
+    }
+}
+
+/// The fault of a container outside the control plane, in words that the catalogue knows. After a reboot, every container is new and has
+/// one more attempt, so one that runs proves nothing once its first minute is over.
+pub(super) fn failing_container(text: &str) -> Option<String> {
+    let row = Row::parse(text).filter(|row| row.component().is_none() && row.name != "POD")?;
+    let loops = row.keeps_restarting() && !text.contains("Exited (0)") && (row.has_exited || row.age_secs < JUST_STARTED_SECS);
+    let fault = if loops || text.contains(" Restarting (") { "restarting" } else { text.contains("(unhealthy)").then_some("unhealthy")? };
+    Some(format!("the runtime lists container «{}» ({}) as {fault}", row.name, row.id))
+}
 
 /// What the rows so far said, newest container first.
 #[derive(Default)]
 pub struct Containers {
     seen: Vec<(&'static str, bool)>,
+    /// The first row of each component.
+    newest: Vec<(&'static str, String, Span)>,
+    /// The components for which an exited container was reported.
+    reported: Vec<&'static str>,
 }
 
 impl Containers {
     /// The program of a row whose container keeps exiting: the newest container has exited, or has just replaced one that had.
     pub fn exits(&mut self, row: &str) -> Option<&'static str> {
-        let cells: Vec<&str> = row.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect();
-        let (created, state, name) = match cells.as_slice() {
-            // The kubelet names containers `k8s_NAME_POD_…`, RKE just `etcd`.
-            [_, _, _, created, state, .., name] if state.starts_with("Up ") || state.starts_with("Exited (") => {
-                (created, state, name.strip_prefix("k8s_").and_then(|it| it.split('_').next()).unwrap_or(name))
-            }
-            [_, _, created, state, name, ..] => (created, state, *name),
-            _ => return None,
-        };
-        let name = PARTS.iter().copied().find(|part| *part == name)?;
-        let (exited, young) = (state.starts_with("Exited"), created.contains("second") || created.contains("minute"));
-        // A container that has run for minutes has started successfully.
-        let just = created.contains("second") || created.starts_with("About a minute");
-        let before = self.seen.iter_mut().find(|(of, _)| *of == name);
-        match before {
+        let row = Row::parse(row)?;
+        let name = row.component()?;
+        let exits = match self.seen.iter_mut().find(|(of, _)| *of == name) {
             None => {
-                self.seen.push((name, just && !exited));
-                exited.then_some(name)
+                self.seen.push((name, row.age_secs <= JUST_STARTED_SECS && !row.has_exited));
+                row.has_exited.then_some(name)
             }
-            Some((_, just_started)) => (std::mem::take(just_started) && exited && young).then_some(name),
-        }
+            Some((_, just_started)) => (std::mem::take(just_started) && row.has_exited && row.age_secs < 3_600).then_some(name),
+        };
+        self.reported.extend(exits);
+        exits
+    }
+
+    /// Remembers the newest container of each component.
+    pub(super) fn note(&mut self, row: &str, span: Span) {
+        let name = Row::parse(row).and_then(|it| it.component()).filter(|name| self.newest.iter().all(|(have, ..)| have != name));
+        self.newest.extend(name.map(|name| (name, row.to_owned(), span)));
+    }
+
+    /// The components that run, but have just started for yet another attempt. If all four started together, the host has rebooted.
+    pub(super) fn restarting(&self) -> Vec<(&'static str, String, Span)> {
+        let rows = || self.newest.iter().filter_map(|it| Some((Row::parse(&it.1)?, it))).filter(|(row, _)| !row.has_exited);
+        let has_rebooted = rows().filter(|(row, _)| row.age_secs <= RECENT_SECS).count() == PARTS.len();
+        let was_reported = |name: &'static str| self.reported.contains(&name);
+        rows().filter(|(row, it)| row.keeps_restarting() && !has_rebooted && !was_reported(it.0)).map(|(_, it)| it.clone()).collect()
     }
 }
 

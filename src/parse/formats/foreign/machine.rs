@@ -1,10 +1,10 @@
-//! What `df`, `systemctl status` and `ls` say is wrong with a machine, in words that the catalogue knows.
+//! What `df` and `ls` say is wrong with a machine, in words that the catalogue knows.
 
 /// From this share on the kubelet evicts pods by default (`nodefs.available<10%`).
 const FULL: u32 = 90;
 
 /// The programs whose lines are all looked at.
-const READ: &[&str] = &["df", "ls", "systemctl status"];
+const READ: &[&str] = &["df", "ls", "systemctl status", "systemctl"];
 
 /// Whether nothing of a program's output is passed over.
 pub fn is_read(program: &str) -> bool {
@@ -14,8 +14,6 @@ pub fn is_read(program: &str) -> bool {
 /// What the lines above said.
 #[derive(Default)]
 pub struct Machine {
-    /// The unit whose state follows.
-    unit: String,
     /// Whether the figures are those of inodes.
     inodes: bool,
     /// The manifests of the control plane in a listing.
@@ -27,7 +25,6 @@ impl Machine {
     pub fn line(&mut self, program: &str, line: &str) -> Option<String> {
         match program {
             "df" => self.disk(line),
-            "systemctl status" => self.service(line),
             "ls" => {
                 self.manifests.extend(line.split_whitespace().last().filter(|it| it.contains(".yaml")).map(str::to_owned));
                 None
@@ -58,17 +55,6 @@ impl Machine {
         let full = used.trim_end_matches('%').parse::<u32>().ok()? >= FULL && !path.starts_with("/boot");
         full.then(|| format!("df: {path} has used {used} of its {}", if self.inodes { "inodes" } else { "space" }))
     }
-
-    /// `● kubelet.service - kubelet: The Kubernetes Node Agent`, and below it `Active: inactive (dead)`
-    fn service(&mut self, line: &str) -> Option<String> {
-        let line = line.trim_start_matches(['●', '○', '×', '*', ' ']);
-        if let Some(unit) = line.split(' ').next().filter(|it| it.ends_with(".service")) {
-            unit.clone_into(&mut self.unit);
-        }
-        let state = line.strip_prefix("Active: ")?;
-        let stopped = ["failed", "inactive", "activating (auto-restart)"].iter().find(|it| state.starts_with(**it))?;
-        Some(format!("systemctl: {} is {stopped}", self.unit))
-    }
 }
 
 #[cfg(test)]
@@ -86,14 +72,6 @@ mod tests {
             ("df", "/dev/loop3       64M   64M     0 100% /snap/core20/2318", None),
             ("df", "Filesystem      Inodes  IUsed IFree IUse% Mounted on", None),
             ("df", "/dev/sda1      1310720 1297612 13108   99% /", Some("df: / has used 99% of its inodes")),
-            ("systemctl status", "● kubelet.service - kubelet: The Kubernetes Node Agent", None),
-            ("systemctl status", "     Active: active (running) since Mon 2026-11-23 19:50:01 UTC; 2h ago", None),
-            ("systemctl status", "○ containerd.service - containerd container runtime", None),
-            (
-                "systemctl status",
-                "     Active: inactive (dead) since Mon 2026-11-23 19:50:01 UTC",
-                Some("systemctl: containerd.service is inactive"),
-            ),
             ("ls", "-rw------- 1 root root 3896 Oct 12 20:35 kube-apiserver.yaml", None),
         ] {
             assert_eq!(it.line(program, line).as_deref(), told, "{line}");
