@@ -28,6 +28,7 @@ pub mod products;
 pub mod provenance;
 pub mod quantity;
 pub mod recognise;
+mod replaced;
 pub mod scope;
 pub mod service;
 pub mod signing;

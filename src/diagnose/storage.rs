@@ -1,6 +1,8 @@
 //! Claims and volumes: their state, pods and events.
 
 use crate::diagnose::finding::Finding;
+use crate::diagnose::rule::Link;
+use crate::diagnose::workload::workload_name;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
@@ -111,10 +113,20 @@ pub fn claims_of(cluster: &Cluster, pod: &Pod) -> Vec<String> {
     cluster.others_of(&Kind::PersistentVolumeClaim).filter(same).map(|it| it.id.name.clone()).collect()
 }
 
+/// The links from a claim without a volume to the pods that wait for it.
+pub(crate) const WAITING_PODS: &[Link] =
+    &[Link { effect: "pvc-unbound", because: same_claim }, Link { effect: "sched-no-event", because: same_claim }];
+
 /// Pods wait because their claim has no volume.
 pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let pods = effect.also.iter().chain([&effect.subject]).filter_map(|id| cluster.pods.get(id));
-    let uses = |pod: &Pod| pod.id.namespace == cause.subject.namespace && claims_of(cluster, pod).contains(&cause.subject.name);
+    // A table does not show the volumes of a pod. Then the scheduler's reason or the name of the claim connects them.
+    let fits = |pod: &Pod| effect.rule == "pvc-unbound" || cause.subject.name.contains(workload_name(pod));
+    let uses = |pod: &Pod| {
+        let claims = claims_of(cluster, pod);
+        let is_unknown = claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty();
+        pod.id.namespace == cause.subject.namespace && (claims.contains(&cause.subject.name) || is_unknown && fits(pod))
+    };
     let same = effect.subject == cause.subject || pods.into_iter().any(uses);
     same.then(|| phrase!("the pod uses this claim, which has no volume", "该 Pod 使用的正是这个尚未绑定卷的 PVC"))
 }

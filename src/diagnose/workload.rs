@@ -138,6 +138,8 @@ pub fn youngest_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> 
     let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
     let set = replica_set(pod)?;
     let siblings = cluster.pods_in(pod.id.namespace.as_deref()).filter(|it| replica_set(it) == Some(set));
+    // A pod that is itself being deleted replaces nothing.
+    let siblings = siblings.filter(|it| !pod_status(it).starts_with("Terminating"));
     siblings.filter(|it| pod_status(it) != "Evicted" && age(it).is_some() && age(it) < age(pod)).min_by_key(|it| age(it))
 }
 

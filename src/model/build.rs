@@ -16,6 +16,7 @@ mod flatten;
 mod gone;
 pub(super) mod hide;
 mod logs;
+mod loose_conditions;
 mod nameless;
 mod nameless_node;
 mod namespace;
@@ -136,6 +137,11 @@ impl Builder {
     }
 
     fn described(&mut self, it: &Described) {
+        if let Some(other) = loose_conditions::object(it) {
+            let id = other.id.clone();
+            self.see(Observation::Other(Box::new(other)));
+            return self.described_events(it, Some(&id));
+        }
         let Some(part) = self.parts.last_mut() else { return };
         let named = is_name(&it.name);
         let whole = nameless::without_name(it);
@@ -172,8 +178,12 @@ impl Builder {
         if let Some(what) = what {
             self.see(what);
         }
-        let Some(events) = events else { return };
-        for event in events::whole(events.table().rows().map(|row| events::described_event(&row, about.as_ref())).collect()) {
+        self.described_events(it, about.as_ref());
+    }
+
+    fn described_events(&mut self, it: &Described, about: Option<&ObjectRef>) {
+        let Some(events) = find(&it.fields, "Events") else { return };
+        for event in events::whole(events.table().rows().map(|row| events::described_event(&row, about)).collect()) {
             self.see(Observation::Event(Box::new(event)));
         }
     }

@@ -80,6 +80,17 @@ impl Cluster {
         created.and_then(|created| self.since(it, created)).max(it.is_quiet().then_some(EVENTS_KEPT_SECS))
     }
 
+    /// Whether an object has had this many seconds to settle. A description or an API object alone does not show its age: then only
+    /// a recent event shows that it is still changing. A manifest was never created.
+    pub(crate) fn has_had_time(&self, it: &Other, secs: i64) -> bool {
+        let is_manifest = it.fields.contains_key("metadata.name") && !it.fields.contains_key("metadata.creationTimestamp");
+        let mut events = self.events.iter().filter(|event| event.object.as_ref() == Some(&it.id));
+        match self.age_of(it) {
+            Some(age) => age >= secs,
+            None => !is_manifest && !events.any(|event| event.age_secs.is_some_and(|age| age < secs)),
+        }
+    }
+
     /// How many seconds ago a time in an object was, at least; `None` if unknown. The latest time in the object itself
     /// can prove that this is long ago, but never that it is not.
     pub fn since(&self, it: &Other, at: Stamp) -> Option<i64> {

@@ -11,7 +11,7 @@ use crate::model::workload::Outcome;
 pub(crate) enum Health {
     Healthy,
     Harmed,
-    /// A complete list does not contain it.
+    /// A complete list does not contain it, or it is a pod that was replaced.
     Gone,
     Unknown,
 }
@@ -29,6 +29,7 @@ impl Cluster {
             Kind::Cluster => return Health::Unknown,
             // A host name in a journal can differ from its node's name.
             Kind::Node => return self.nodes.get(&id.name).and_then(|node| node.is_ready()).into(),
+            Kind::Pod if self.pods.get(id).is_some_and(|pod| self.is_replaced(pod)) => return Health::Gone,
             Kind::Pod => self.pods.get(id).map(pod_is_healthy),
             _ => self.others.get(id).map(|other| self.other_is_healthy(other)),
         };
@@ -79,7 +80,7 @@ impl Cluster {
 /// `None` if only events show the pod's state, since those cannot contradict themselves.
 fn pod_is_healthy(pod: &Pod) -> Option<bool> {
     let from_event = pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span));
-    pod.is_well().filter(|_| !from_event)
+    pod.is_well().filter(|_| !from_event).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
 }
 
 fn truth(text: &str) -> Option<bool> {

@@ -78,6 +78,11 @@ impl Node {
         Some(status.value.split(',').any(|word| word == "Ready"))
     }
 
+    /// Whether it is marked as unschedulable.
+    pub(crate) fn is_cordoned(&self) -> bool {
+        self.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"))
+    }
+
     /// Whether its kubelet may still be reporting: true if it gives a reason for not being Ready. Only then is the state of its pods
     /// current.
     pub fn answers(&self) -> bool {

@@ -8,6 +8,8 @@ use crate::wire;
 
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.
 pub const POD: &str = "POD";
+/// The same for a container.
+pub(crate) const CONTAINER_NAME: &str = "CONTAINER";
 /// The same for every other object.
 pub const NAME: &str = "NAME";
 

@@ -142,6 +142,9 @@ pub struct Mount {
 /// Source: kubelet `MaxContainerBackOff` (5 minutes), the default of every release to date.
 pub const BACK_OFF_CAP_SECS: i64 = 300;
 
+/// The field with the number of readiness gates that are met, as tables print it: `0/1`.
+pub(crate) const GATES_MET: &str = "readinessGatesMet";
+
 impl Pod {
     /// Whether all containers are ready; `None` if unknown.
     pub fn is_ready(&self) -> Option<bool> {
@@ -193,7 +196,21 @@ impl Pod {
         // Without "(5m ago)", many restarts for its age may well be recent.
         let hours = self.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / 3_600).unwrap_or_default());
         let restarted = self.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_some() || it.value.count > hours);
-        runs && !restarted && self.containers.is_empty() && self.conditions.is_empty() && self.events.is_empty() && self.deleted.is_none()
+        let is_row = self.containers.is_empty() && self.conditions.is_empty() && self.events.is_empty();
+        runs && !restarted && is_row && self.deleted.is_none() && self.unmet_readiness_gate().is_none()
+    }
+
+    /// The line that shows that one of its readiness gates is not met.
+    pub(crate) fn unmet_readiness_gate(&self) -> Option<Span> {
+        if let Some(gates) = self.fields.get(GATES_MET) {
+            return gates.value.split_once('/').filter(|(met, all)| met != all).map(|_| gates.span);
+        }
+        self.conditions.get("Ready").filter(|it| it.value.reason.as_deref() == Some("ReadinessGatesNotReady")).map(|it| it.span)
+    }
+
+    /// Its age if a table prints it. An age that was computed from timestamps is only a lower bound.
+    pub(crate) fn printed_age_secs(&self) -> Option<i64> {
+        self.age_secs.as_ref().filter(|age| self.created.as_ref().is_none_or(|it| it.span != age.span)).map(|it| it.value)
     }
 
     /// The value of `--name=` in its commands; `true` for a flag without a value.

@@ -76,7 +76,7 @@ fn owns(product: &Product, namespace: Option<&str>) -> bool {
 }
 
 /// The last path part of an image reference, without tag and digest.
-fn base_name(image: &str) -> &str {
+pub(crate) fn base_name(image: &str) -> &str {
     let path = image.split('@').next().unwrap_or_default();
     let last = path.rsplit('/').next().unwrap_or_default();
     last.split(':').next().unwrap_or_default()

@@ -36,6 +36,18 @@ impl Other {
         ObjectRef { kind: Kind::Service, namespace: self.id.namespace.clone(), name }
     }
 
+    /// For a Service of type `LoadBalancer`: whether it has an address. `None` for other types, manifests and cut descriptions.
+    pub(crate) fn has_load_balancer_address(&self) -> Option<bool> {
+        self.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer")?;
+        if let Some(cell) = self.fields.get("EXTERNAL-IP") {
+            return Some(cell.value != "<pending>");
+        }
+        if self.fields.keys().any(|path| path == "LoadBalancer Ingress" || path.starts_with("status.loadBalancer.ingress")) {
+            return Some(true);
+        }
+        self.field(&["metadata.creationTimestamp", "Session Affinity"]).map(|_| false)
+    }
+
     /// For a Service: a port without endpoints, if others have some.
     pub fn port_without_endpoints(&self) -> Option<(&str, Span)> {
         let ports = || self.fields.iter().filter_map(|(key, seen)| Some((key.strip_prefix("Endpoints.")?, seen)));

@@ -1,9 +1,11 @@
 //! Messages in any form: an event, a log line, the message of a condition or container, an error of kubectl. This lets the catalogue
 //! explain a message without knowing where it comes from.
 
+mod reported_state;
+
 use crate::kind::Kind;
 use crate::meanings::{Circumstances, Meaning, level::Level};
-use crate::model::cluster::{Cluster, MessageClass, Other};
+use crate::model::cluster::{Cluster, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
@@ -110,7 +112,6 @@ const SILENT: &[&str] = &[
     "DisruptionTarget",
     "Issuing",
     "Complete",
-    "AbleToScale",
     "ScalingLimited",
     "SuccessCriteriaMet",
     // KEDA, Knative
@@ -136,8 +137,8 @@ const SILENT: &[&str] = &[
     "Terminating",
     "FetchingHistory",
 ];
-/// Reasons of conditions with which all is well. Source: openshift/library-go, pkg/operator/v1helpers.
-const FINE: &[&str] = &["AsExpected"];
+/// The condition of a pod whose node cannot give it the resources of a resize. The pod stays ready.
+pub(crate) const RESIZE_PENDING: &str = "PodResizePending";
 
 /// Every message in the text, in order within each carrier.
 pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
@@ -151,7 +152,7 @@ pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
         all.extend(node.taints.iter().flatten().filter(|it| awaited(&it.value)).map(|it| taint(&node.id, it)));
         all.extend(node.fields.get("usage.CPU(cores)").filter(|it| it.value == "<unknown>").map(|it| unmeasured(&node.id, it)));
     }
-    all.extend(cluster.others.values().flat_map(of_other));
+    all.extend(cluster.others.values().flat_map(reported_state::statements));
     all.extend(cluster.logs.iter().map(|it| log(cluster, it)));
     let errors = cluster.messages.iter().filter(|it| it.class != MessageClass::Empty);
     all.extend(errors.map(|it| Statement {
@@ -282,75 +283,13 @@ fn condition<'a>(id: &ObjectRef, name: &'a str, it: &'a Seen<Condition>) -> Opti
     let follows = it.value.reason.as_deref().is_some_and(|it| it.starts_with("Containers") || it == "PodCompleted" || it == "PodFailed");
     // This keeps the reason why a pod was not scheduled after its events have expired.
     let unscheduled = name == "PodScheduled" && it.value.status == "False";
-    (unscheduled || loud && !follows).then(|| Statement {
+    let is_true = it.value.status == "True";
+    // The pod's own message repeats the kubelet's reason, and an eviction through the API is routine.
+    let is_routine = matches!(it.value.reason.as_deref(), Some("TerminationByKubelet" | "EvictionByEvictionAPI"));
+    let disrupted = name == "DisruptionTarget" && is_true && !is_routine;
+    (unscheduled || disrupted || name == RESIZE_PENDING && is_true || loud && !follows).then(|| Statement {
         reason: it.value.reason.as_deref(),
         state: Some((name, &it.value.status)),
         ..of_state(id, text, it.span)
     })
-}
-
-/// Columns and fields in which objects without a type of their own report their state: those that report a problem when False,
-/// and those with words.
-const CHECKS: &[&str] = &["READY", "AVAILABLE", "HEALTHY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE"];
-const STATES: &[&str] = &["PHASE", "STATUS", "STATE", "HEALTH", "HEALTH STATUS", "ROBUSTNESS", "status.phase", "status.state"];
-/// Columns and fields with the reason.
-const REASONS: &[&str] = &["MESSAGE", "ERROR", "REASON", "STATUS", "status.message", "status.reason", "status.error"];
-/// Parts of words that report a problem.
-const WRONG: &[&str] =
-    &["fail", "error", "_err", "_warn", "unavailable", "unhealthy", "degraded", "faulted", "stalled", "notready", "invalid", "pending-", "uninstalling"];
-
-/// The messages in an object without a type of its own.
-fn of_other(it: &Other) -> Vec<Statement<'_>> {
-    let mut all = Vec::new();
-    for (path, status) in it.fields.iter().filter(|(path, _)| path.contains("onditions.")) {
-        // API objects have one field for each value. In a description, the message is below the condition.
-        let beside = |key: &str| it.fields.get(&[path.trim_end_matches("status"), key].concat());
-        let (name, message, (status, reason)) = match path.strip_prefix("Conditions.") {
-            Some(name) => (name, it.fields.get(&[path, ".message"].concat()), status.value.split_once(' ').unwrap_or((&status.value, ""))),
-            None if path.ends_with(".status") => (
-                beside("type").map_or("", |it| it.value.as_str()),
-                beside("message"),
-                (status.value.as_str(), beside("reason").map_or("", |it| it.value.as_str())),
-            ),
-            None => continue,
-        };
-        // A Deployment's missing pods are reported by the pods themselves.
-        let follows = it.id.kind == Kind::Deployment && name == "Available";
-        if let Some(message) =
-            message.filter(|message| !follows && !message.value.is_empty() && !FINE.contains(&reason) && is_bad(&it.id.kind, name, status))
-        {
-            all.push(Statement {
-                reason: Some(reason).filter(|it| !it.is_empty()),
-                state: Some((name, status)),
-                ..of_state(&it.id, &message.value, message.span)
-            });
-        }
-    }
-    let cell = |names: &[&'static str]| names.iter().find_map(|name| Some((*name, it.fields.get(*name)?)));
-    let wrong = |value: &str| {
-        let small = value.to_ascii_lowercase();
-        !small.contains("no error") && WRONG.iter().any(|word| small.contains(word))
-    };
-    let custom = matches!(it.id.kind, Kind::Other(_));
-    // In `kubectl get cs`, only the check of etcd is real.
-    let checked = it.id.kind == Kind::ComponentStatus && it.id.name.starts_with("etcd");
-    // The controller has not reported success yet.
-    let undecided = |it: &Seen<String>| custom && it.value == "Unknown";
-    let bad = cell(CHECKS).filter(|(_, it)| it.value.eq_ignore_ascii_case("false") || undecided(it)).or_else(|| {
-        let all = STATES.iter().filter_map(|name| Some((*name, it.fields.get(*name)?)));
-        all.into_iter().find(|(_, it)| custom && wrong(&it.value) || checked && it.value == "Unhealthy")
-    });
-    let why = REASONS.iter().filter_map(|name| it.fields.get(*name)).find(|it| it.value.contains(' '));
-    if let Some((name, state)) = bad {
-        let why = why.or_else(|| it.fields.get("REASON")).or(cell(STATES).map(|(_, it)| it)).unwrap_or(state);
-        all.push(Statement {
-            reason: it.fields.get("REASON").map(|it| it.value.as_str()),
-            state: Some((name, &state.value)),
-            ..of_state(&it.id, &why.value, state.span)
-        });
-    } else if let Some(why) = why.filter(|_| custom) {
-        // It may say what it waits for.
-        all.push(Statement { level: Level::Info, ..of_state(&it.id, &why.value, why.span) });
-    }
-    all
 }

@@ -62,7 +62,7 @@ impl Other {
             "status.readyReplicas",
         ]);
         // The API omits the field if no replica is ready.
-        let none = wanted == 0 || self.fields.contains_key("status.observedGeneration");
+        let none = wanted == 0 || self.field(&["status.observedGeneration", "status.unavailableReplicas"]).is_some();
         Some(Replicas { wanted, ready: ready.or_else(|| none.then_some(0))?, updated, created, span })
     }
 

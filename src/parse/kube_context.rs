@@ -18,11 +18,12 @@ pub struct KubeContext {
 }
 
 impl KubeContext {
-    /// Reads the prompt of kube-ps1.
+    /// Reads the context and the namespace from a prompt.
     pub fn read_prompt(&mut self, line: &str) {
-        let place = line.split_once('⎈').and_then(|(_, rest)| rest.trim_start_matches(['|', ' ']).split([')', ']', ' ']).next());
-        if let Some((context, namespace)) = place.and_then(|it| it.rsplit_once(':')) {
+        if let Some((context, namespace)) = after_wheel(line) {
             *self = Self { context: Some(context.to_owned()), namespace: Some(namespace.to_owned()).filter(|it| is_name(it)) };
+        } else if let Some(namespace) = in_brackets(line) {
+            self.namespace = Some(namespace.to_owned());
         }
     }
 
@@ -52,6 +53,34 @@ impl KubeContext {
         }
         None
     }
+}
+
+/// Context and namespace after the symbol of Kubernetes: `(⎈|prod:shop)` of kube-ps1, `☸ prod (shop)` of Starship, `⎈ prod/shop` of
+/// Powerlevel10k.
+fn after_wheel(line: &str) -> Option<(&str, &str)> {
+    let (_, rest) = line.split_once(['⎈', '☸'])?;
+    let mut words = rest.trim_start_matches(['|', ' ', '\u{fe0f}']).split(' ');
+    let first = words.next()?;
+    let place = first.split([')', ']']).next()?;
+    if let Some(namespace) = words.next().filter(|_| place == first).and_then(|it| it.strip_prefix('(')?.strip_suffix(')')) {
+        return Some((place, namespace));
+    }
+    // The name of an EKS context is an ARN, which has both separators.
+    let is_bare_arn = place.starts_with("arn:") && !place.rsplit('/').next()?.contains(':');
+    if is_bare_arn { Some((place, "")) } else { place.rsplit_once(':').or_else(|| place.rsplit_once('/')) }
+}
+
+/// The namespace in a prompt without that symbol: `(prod:shop)` or `[prod|shop]`. The context may be abbreviated there.
+fn in_brackets(line: &str) -> Option<&str> {
+    let (prompt, _) = line.split_once(['$', '#', '%', '❯', '>'])?;
+    [('(', ':', ')'), ('[', '|', ']')].into_iter().find_map(|(open, separator, close)| {
+        let inside = prompt.rsplit_once(open)?.1.split_once(close)?.0;
+        let (context, namespace) = inside.split_once(separator)?;
+        let is_word = |it: &str| is_name(it) && it.starts_with(|c: char| c.is_ascii_lowercase());
+        // Other segments name their tool first.
+        let is_other_tool = matches!(context, "git" | "hg" | "svn" | "aws" | "venv" | "conda" | "py" | "env" | "docker" | "chroot");
+        (is_word(context) && is_word(namespace) && !is_other_tool).then_some(namespace)
+    })
 }
 
 /// The kubectl command for a screen of k9s, from its title: `┌───── Pods(shop)[12] ─────┐`.
@@ -104,6 +133,10 @@ mod tests {
             ("", "kubectl get pods", "dev/"),
             ("", "kubens db", "/"),
             ("", "kubectl get pods", "dev/db"),
+            ("~/app on ☸ prod (shop) ❯", "kubectl get pods", "prod/shop"),
+            ("⎈ test/web ❯", "kubectl get pods", "test/web"),
+            ("[ops@box ~ (test:mail)]$", "kubectl get pods", "test/mail"),
+            ("ops@box (git:main) $", "kubectl get pods", "test/mail"),
         ] {
             assert_eq!(place(line, typed), expected, "{line} {typed}");
         }

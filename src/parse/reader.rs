@@ -129,6 +129,11 @@ impl Reader<'_> {
         if let Some(taken) = self.yaml_comments(look) {
             return Step::Lines(taken);
         }
+        // A prompt of two lines has the context in its first.
+        if look.text(0).contains(['⎈', '☸']) && prompted(look.text(0)).is_none() && prompted(look.text(1)).is_some() {
+            self.home.read_prompt(look.text(0));
+            return Step::Lines(1);
+        }
         // No part is open, so only indentation shows that a command further down is a value, such as an argument of a container.
         let depth = indent(look.text(0));
         let output = self.boundaries.limit(look, |line| indent(line.text(0)) >= depth + VALUE_INDENT);

@@ -1,12 +1,13 @@
 //! Causal links that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
 
+use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::families::webhook::{any_pod_behind, is_pod_behind, selector_of};
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::{on_lost_node, pod_status, pods_of};
+use crate::diagnose::queries::{on_lost_node, pods_of};
 use crate::diagnose::services::matches;
 use crate::diagnose::workload::workload_of;
 use crate::diagnose::{pdb, storage};
@@ -33,6 +34,7 @@ macro_rules! of_pods {
             crate::diagnose::rule::Link { effect: "pvc-provisioning-failed", because: crate::diagnose::storage::link_provisioner },
             crate::diagnose::rule::Link { effect: "pdb-blocks-drain", because: crate::diagnose::families::causal_links::guarded },
             crate::diagnose::rule::Link { effect: "job-failed", because: crate::diagnose::families::causal_links::tries },
+            crate::diagnose::rule::Link { effect: "cron-runs-pile-up", because: crate::diagnose::families::causal_links::tries },
             crate::diagnose::rule::Link { effect: "extended-resource-missing", because: crate::diagnose::families::causal_links::announces },
             crate::diagnose::rule::Link { effect: "csi-node-plugin-missing-on-node", because: crate::diagnose::storage::link_node_plugin },
             crate::diagnose::rule::Link { effect: "svc-lb-pending", because: crate::diagnose::families::causal_links::gives_addresses },
@@ -200,18 +202,10 @@ fn refused_by_nodes<'a>(cluster: &'a Cluster, effect: &'a Finding) -> Option<Ref
     pods(cluster, effect).find_map(refusal)
 }
 
-/// The scheduler skipped cordoned nodes, and there are no others, or these are full.
+/// The cordoned nodes could take the waiting pods.
 pub fn cordoned(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let refusal = refused_by_nodes(cluster, effect)?;
-    let cordoned =
-        |node: &Node| about_node(cause, &node.id.name) && node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"));
-    let some = refusal.of_sort(RefusalReason::Unschedulable).next().is_some() && cluster.nodes.values().any(cordoned);
-    (some && matches!(refusal.closest(), RefusalReason::Unschedulable | RefusalReason::Insufficient)).then(|| {
-        phrase!(
-            "the scheduler found cordoned nodes, which take no new pods",
-            "调度器报告有节点已标记为不可调度（cordon），这些节点不接受新 Pod"
-        )
-    })
+    let blocks = pods(cluster, effect).flat_map(|pod| blocking_cordons(cluster, pod)).any(|node| about_node(cause, &node.id.name));
+    blocks.then(|| phrase!("a cordoned node takes no new pods", "已标记为不可调度（cordon）的节点不接受新 Pod"))
 }
 
 /// The taint of a node under pressure keeps the pod away.
@@ -226,7 +220,10 @@ pub fn pressure_taint(cluster: &Cluster, cause: &Finding, effect: &Finding) -> O
 
 /// The kubelet of that node evicted the pods because of the pressure.
 pub fn evicts(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let here = |pod: &Pod| pod_status(pod) == "Evicted" && pod.node.as_ref().is_some_and(|node| about_node(cause, &node.value));
+    // A table without NODE does not show where a pod was, but then only one node may be under pressure.
+    let under_pressure = |node: &&Node| node.conditions.iter().any(|(name, it)| name.ends_with("Pressure") && it.value.status == "True");
+    let is_only_one = cluster.nodes.values().filter(under_pressure).all(|node| about_node(cause, &node.id.name));
+    let here = |pod: &Pod| pod.node.as_ref().map_or(is_only_one, |node| about_node(cause, &node.value));
     // Source: pkg/kubelet/eviction, helpers.go: "The node was low on resource: …", "The node had condition: [DiskPressure]".
     let words: &[&str] = match cause.rule.as_str() {
         "node-disk-pressure" => &["ephemeral-storage", "inodes", "nodefs", "imagefs", "DiskPressure"],

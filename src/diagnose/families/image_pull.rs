@@ -1,5 +1,6 @@
 //! Why an image was not pulled, by the words of the runtime and the registry.
 
+use crate::diagnose::families::fixed_words::fixed_words;
 use crate::diagnose::families::termination::newest_event;
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::model::pod::Pod;
@@ -53,7 +54,7 @@ const WORDS: &[(Refusal, &[&str])] = &[
     (
         Refusal::Unauthorized,
         &[
-            "401",
+            " 401 ",
             "unauthorized",
             "authentication required",
             "no basic auth",
@@ -62,7 +63,7 @@ const WORDS: &[(Refusal, &[&str])] = &[
             "requested access to the resource is denied",
         ],
     ),
-    (Refusal::NotFound, &["not found", "manifest unknown", "404", "name unknown", "name_unknown"]),
+    (Refusal::NotFound, &["not found", "manifest unknown", " 404 ", "name unknown", "name_unknown"]),
 ];
 
 /// The newest pull error of a pod, from its events or its waiting container.
@@ -76,9 +77,10 @@ pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
     event.map(|it| Seen::new(it.message.clone(), it.span)).or(message)
 }
 
-/// The class of an error.
+/// The class of an error, by its words outside the image's name and the registry's address.
 pub fn classify_pull_error(message: &str) -> Option<Refusal> {
-    let lower = message.to_ascii_lowercase();
+    // The spaces make a status code match only as a whole word.
+    let lower = format!(" {} ", fixed_words(message).to_ascii_lowercase());
     WORDS.iter().find(|(_, words)| words.iter().any(|word| lower.contains(word))).map(|(class, _)| *class)
 }
 

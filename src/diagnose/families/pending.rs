@@ -8,6 +8,7 @@ use crate::diagnose::workload::{Group, groups, workload_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
+use crate::model::node::Node;
 use crate::model::pod::Pod;
 use crate::order::Map;
 use crate::phrase;
@@ -111,12 +112,47 @@ fn verdict(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
         RefusalReason::Volume => Verdict::Volume,
         RefusalReason::Insufficient => lacking(cluster, pod, refusal),
         RefusalReason::Ports => Verdict::Ports,
-        // The scheduler does not check the labels of a tainted node, so the matching node may be tainted.
+        // The scheduler does not check the labels of a cordoned or tainted node, so the matching node may be one of these.
+        RefusalReason::Selector | RefusalReason::Taint if !cordoned_matches(cluster, pod, refusal).is_empty() => Verdict::Unschedulable,
+        RefusalReason::Taint if refusal.reasons.iter().any(Reason::is_cordon) && only_control_plane_is_tainted(cluster, refusal) => {
+            Verdict::Unschedulable
+        }
         RefusalReason::Selector if refusal.of_sort(RefusalReason::Taint).next().is_some() && tainted_match(cluster, pod) => Verdict::Taint,
         RefusalReason::Selector => Verdict::Selector,
         RefusalReason::Taint => Verdict::Taint,
         RefusalReason::Unschedulable => Verdict::Unschedulable,
-        RefusalReason::Other => Verdict::Other,
+        RefusalReason::Other | RefusalReason::Quoted => Verdict::Other,
+    }
+}
+
+/// The cordoned nodes that have the labels that the pod requires, and no other taint that keeps it away.
+pub fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Vec<&'a Node> {
+    if !refusal.reasons.iter().any(Reason::is_cordon) || selector(pod).is_empty() && affinity(pod).is_empty() {
+        return Vec::new();
+    }
+    cluster.nodes.values().filter(|node| selected(pod, node) == Some(true) && is_only_cordoned(pod, node)).collect()
+}
+
+fn is_only_cordoned(pod: &Pod, node: &Node) -> bool {
+    node.is_cordoned() && untolerated(pod, node).iter().all(|taint| taint.starts_with("node.kubernetes.io/unschedulable"))
+}
+
+/// Whether the tainted nodes are those of the control plane, which are not meant for the pod.
+fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bool {
+    let control_plane = cluster.nodes.values().filter(|node| node.is_control_plane() && !node.is_cordoned()).count();
+    let is_of_role = |it: &Reason<'_>| it.taint().map_or(it.nodes as usize <= control_plane, |key| key.starts_with("node-role."));
+    refusal.of_sort(RefusalReason::Taint).all(is_of_role)
+}
+
+/// The cordoned nodes that could take a waiting pod. A control-plane node is often kept cordoned, and counts only if it is the last choice.
+pub fn blocking_cordons<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<&'a Node> {
+    let Some(refusal) = refusal(pod).filter(|it| it.reasons.iter().any(Reason::is_cordon)) else { return Vec::new() };
+    let fitting = cluster.nodes.values().filter(|node| is_only_cordoned(pod, node) && selected(pod, node) != Some(false));
+    let (control_plane, workers): (Vec<&Node>, Vec<&Node>) = fitting.partition(|node| node.is_control_plane());
+    match verdict(cluster, pod, &refusal) {
+        Verdict::Unschedulable if workers.is_empty() => control_plane,
+        Verdict::Unschedulable | Verdict::Insufficient | Verdict::Apart => workers,
+        _ => Vec::new(),
     }
 }
 
@@ -129,7 +165,7 @@ fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
     let resources = || refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource);
     let whole = refusal.of.is_some_and(|of| cluster.nodes.len() >= of as usize);
     let largest = |resource: &str| cluster.nodes.values().map(|node| allocatable(node, resource)).max().flatten();
-    let shown = |node: &crate::model::node::Node| node.fields.keys().any(|it| it.starts_with("status.allocatable."));
+    let shown = |node: &Node| node.fields.keys().any(|it| it.starts_with("status.allocatable."));
     if whole && cluster.nodes.values().all(shown) {
         if resources().any(|it| it.contains('/') && largest(it).unwrap_or(0) == 0) {
             return Verdict::NotOffered;
@@ -143,10 +179,19 @@ fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
 
 /// How many nodes the scheduler refused for which reason: `2 nodes short of cpu, 2 tainted`.
 pub fn counts(refusal: &Refusal<'_>) -> Phrase {
-    let mut all = Phrase::default();
+    // The scheduler lists each taint separately.
+    let mut merged: Vec<Reason<'_>> = Vec::new();
     for it in &refusal.reasons {
+        match merged.iter_mut().find(|have| have.what == RefusalReason::Taint && it.what == RefusalReason::Taint) {
+            Some(have) => have.nodes = have.nodes.saturating_add(it.nodes),
+            None => merged.push(*it),
+        }
+    }
+    let mut all = Phrase::default();
+    for it in &merged {
         let why = match it.what {
-            RefusalReason::Unschedulable => phrase!("unschedulable", "不可调度"),
+            RefusalReason::Unschedulable if it.is_cordon() => phrase!("cordoned", "已标记为不可调度"),
+            RefusalReason::Unschedulable => phrase!("not ready", "未就绪"),
             RefusalReason::Taint => phrase!("tainted", "有污点"),
             RefusalReason::Selector => phrase!("not matching its labels", "标签不匹配"),
             RefusalReason::Ports => phrase!("with the port in use", "端口被占用"),
@@ -158,7 +203,7 @@ pub fn counts(refusal: &Refusal<'_>) -> Phrase {
             RefusalReason::Spread => phrase!("excluded by the spread", "不满足分布约束"),
             RefusalReason::Affinity => phrase!("without the pods it needs", "没有它需要的 Pod"),
             RefusalReason::AntiAffinity => phrase!("with pods it avoids", "有它要避开的 Pod"),
-            RefusalReason::Other | RefusalReason::Claim => {
+            RefusalReason::Other | RefusalReason::Quoted | RefusalReason::Claim => {
                 let words = it.words.trim_start_matches("node(s) ").trim_end_matches('.');
                 Phrase { en: words.to_owned(), zh: if it.nodes == 0 { words.to_owned() } else { format!(" {words}") } }
             }

@@ -31,13 +31,13 @@ pub fn explain_probe_answer(message: &str) -> Phrase {
             "程序在运行，但报告自身不健康（{code}），多半是它依赖的服务不可用。",
             code = code
         ),
-        _ if has(&["connection refused"]) => phrase!(
+        _ if has(&["connection refused", "failed to connect service"]) => phrase!(
             "Nothing listens on that port: the program is still starting, uses another port, or listens only on localhost.",
             "该端口没有进程监听：程序仍在启动、监听了其他端口，或只监听 localhost。"
         ),
         _ if has(&["context deadline exceeded", "timeout", "Timeout", "timed out"]) => phrase!(
-            "It does not answer within the probe's timeout (1 s by default): it is overloaded, throttled or hangs.",
-            "它没有在探针超时（默认 1 秒）内响应：负载过高、被限流或已卡死。"
+            "It does not answer within the probe's timeout (1 s by default). It may still be starting, be short of CPU, or hang.",
+            "它没有在探针超时（默认 1 秒）内响应：可能仍在启动、CPU 不足或已卡死。"
         ),
         _ if has(&["no route to host", "network is unreachable"]) => phrase!(
             "The node has no route to the pod: check the pod network of that node, not the program.",
@@ -76,9 +76,13 @@ pub fn probe_fix(message: &str) -> Option<Phrase> {
 
 /// Seconds that a probe gives a container before it is killed: delay + period × failures.
 pub fn budget(pod: &Pod, probe: &str) -> Option<u64> {
-    let shown = pod.containers.iter().find_map(|it| it.probes.get(probe))?;
-    // `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`
-    let number = |key: &str| shown.value.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<u64>().ok());
+    budget_of(&pod.containers.iter().find_map(|it| it.probes.get(probe))?.value)
+}
+
+/// The same from its definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
+pub fn budget_of(definition: &str) -> Option<u64> {
+    let number = |key: &str| definition.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<u64>().ok());
     // Releases after 1.36 print the field names of the API.
-    Some(number("delay=")? + number("period=")? * number("#failure=").or_else(|| number("failureThreshold="))?)
+    let failures = number("#failure=").or_else(|| number("failureThreshold="))?;
+    Some(number("delay=")?.saturating_add(number("period=")?.saturating_mul(failures)))
 }

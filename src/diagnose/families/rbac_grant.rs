@@ -4,6 +4,7 @@ use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::i18n::Phrase;
 use crate::phrase;
+use crate::strings::is_generated;
 
 /// A missing permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,8 +50,8 @@ impl<'a> Right<'a> {
             verb,
             resource,
             group: between(message, "in API group \"", "\"").unwrap_or(group),
-            // `list` and `create` have no name.
-            name: if matches!(verb, "get" | "update" | "patch" | "delete") { object() } else { None },
+            // `list` and `create` have no name, and a generated one is different the next time.
+            name: object().filter(|name| matches!(verb, "get" | "update" | "patch" | "delete") && !has_generated_part(name)),
             namespace: between(message, "in the namespace \"", "\""),
         })
     }
@@ -104,6 +105,14 @@ impl<'a> Right<'a> {
             {kind}binding {role}{place} --{kind}={role} {to}"
         ))
     }
+}
+
+/// Whether a name contains a random suffix, a hash, a timestamp or a Helm revision.
+fn has_generated_part(name: &str) -> bool {
+    let is_hash = |part: &str| part.len() >= 8 && part.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_random = |part: &str| (5..=10).contains(&part.len()) && part.contains(char::is_numeric) && part.contains(char::is_alphabetic);
+    let mut parts = name.split(['-', '.']).skip(1);
+    name.starts_with("sh.helm.release.") || parts.any(|part| is_generated(part, 5..=10) || is_hash(part) || is_random(part))
 }
 
 /// Groups refusals by permission. It stays limited to one object if no other was requested.

@@ -1,12 +1,33 @@
 //! Pods that a controller could not create: `FailedCreate` events by workload.
 
+use crate::diagnose::families::causal_links::rollout;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::rule::Link;
+use crate::diagnose::services::{selector, selects_workload};
 use crate::diagnose::workload::workload_of;
+use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::order::Map;
+use crate::phrase;
+
+/// The links from rejected pods to the rollout and the Services that lack them.
+pub const LACKING_PODS: &[Link] = &[
+    Link { effect: "deploy-rollout-stuck", because: rollout },
+    Link { effect: "svc-selector-no-pods", because: selects },
+    Link { effect: "svc-no-endpoints", because: selects },
+];
+
+/// The Service selects the workload, by its labels or else by its name.
+fn selects(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let (workload, service) = (&cause.subject, &effect.subject);
+    let by_labels = || selects_workload(&selector(cluster.others.get(service)?)?.0, cluster.others.get(workload)?);
+    let is_selected = workload.namespace == service.namespace && by_labels().unwrap_or(workload.name == service.name);
+    is_selected.then(|| phrase!("the pods that this Service selects cannot be created", "该 Service 选择的 Pod 无法创建"))
+}
 
 /// A workload whose pods are rejected.
 pub struct Refused<'a> {

@@ -1,5 +1,6 @@
 //! Why the scheduler found no node for a pod: its message as counts per reason.
 
+use crate::diagnose::families::fixed_words::fixed_words;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
 use crate::span::Span;
@@ -23,6 +24,8 @@ pub enum RefusalReason {
     Insufficient,
     /// A volume that cannot be used there.
     Volume,
+    /// A later check that no rule covers, such as storage capacity or device claims. The catalogue explains or quotes it.
+    Quoted,
     /// Topology spread constraints.
     Spread,
     /// Affinity to other pods.
@@ -51,6 +54,11 @@ impl<'a> Reason<'a> {
             return Some("pods");
         }
         self.words.strip_prefix("Insufficient ").map(|it| it.trim_end_matches(['.', ' ']))
+    }
+
+    /// Whether the nodes are cordoned. Old releases also count nodes that are not ready as unschedulable.
+    pub fn is_cordon(&self) -> bool {
+        self.what == RefusalReason::Unschedulable && self.words.contains("nschedulable")
     }
 
     /// The key of the taint, if the message has it as `{key: value}`. Not all releases since 1.26 do.
@@ -153,6 +161,8 @@ const WORDS: &[(&str, RefusalReason)] = &[
     ("taint", RefusalReason::Taint),
     ("ToleratesNodeTaints", RefusalReason::Taint),
     ("anti-affinity", RefusalReason::AntiAffinity),
+    // The NodeAffinity plugin reports this for node names that exclude each other.
+    ("pod affinity terms conflict", RefusalReason::Selector),
     ("pod affinity", RefusalReason::Affinity),
     ("AntiAffinityRulesNotMatch", RefusalReason::AntiAffinity),
     ("PodAffinityRulesNotMatch", RefusalReason::Affinity),
@@ -160,8 +170,18 @@ const WORDS: &[(&str, RefusalReason)] = &[
     ("MatchInterPodAffinity", RefusalReason::Other),
     ("CheckServiceAffinity", RefusalReason::Selector),
     ("topology spread", RefusalReason::Spread),
-    ("volume", RefusalReason::Volume),
-    ("Volume", RefusalReason::Volume),
+    ("volume node affinity", RefusalReason::Volume),
+    ("PersistentVolume's node affinity", RefusalReason::Volume),
+    ("volume zone", RefusalReason::Volume),
+    ("max volume count", RefusalReason::Volume),
+    ("VolumeZoneConflict", RefusalReason::Volume),
+    ("VolumeNode", RefusalReason::Volume),
+    ("MaxVolumeCount", RefusalReason::Volume),
+    ("volume", RefusalReason::Quoted),
+    ("Volume", RefusalReason::Quoted),
+    ("free storage", RefusalReason::Quoted),
+    ("no available disk", RefusalReason::Quoted),
+    ("allocate all claims", RefusalReason::Quoted),
     ("free ports", RefusalReason::Ports),
     ("PodFitsHostPorts", RefusalReason::Ports),
     ("node affinity", RefusalReason::Selector),
@@ -175,6 +195,8 @@ const WORDS: &[(&str, RefusalReason)] = &[
 ];
 
 fn what(words: &str) -> RefusalReason {
+    // The space keeps `Insufficient ` whole if the name of its resource was left out.
+    let words = fixed_words(words) + " ";
     WORDS.iter().find(|(word, _)| words.contains(word)).map_or(RefusalReason::Other, |(_, what)| *what)
 }
 
@@ -224,6 +246,11 @@ mod tests {
                 "0/1 nodes are available: 1 node(s) didn't find available persistent volumes to bind.",
                 (Some(1), vec![(1, RefusalReason::Claim)]),
             ),
+            (
+                "running PreBind plugin \"VolumeBinding\": binding volumes: context deadline exceeded",
+                (None, vec![(0, RefusalReason::Quoted)]),
+            ),
+            ("0/1 nodes are available: 1 node(s) had untolerated taint {unbound: }.", (Some(1), vec![(1, RefusalReason::Taint)])),
             ("", (None, vec![(0, RefusalReason::Other)])),
         ];
         for (message, wanted) in all {

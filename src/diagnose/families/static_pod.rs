@@ -83,12 +83,14 @@ fn finding(pod: &Pod, severity: Severity, node: &str, impact: &Phrase) -> Findin
         Some(since) => Phrase { en: format!("{} {}", since.en, impact.en), zh: format!("{}{}", since.zh, impact.zh) },
         None => impact.clone(),
     };
-    let previous = format!("kubectl logs{} {} --previous --tail=50", in_namespace(&pod.id), pod.id.name);
+    // A part of a description shows the component, but not the name of its pod.
+    let (who, selector) = if pod.id.is_stand_in() { (name, "-l component=") } else { (pod.id.name.as_str(), "") };
+    let previous = format!("kubectl logs{} {selector}{who} --previous --tail=50", in_namespace(&pod.id));
     let on_host = format!("crictl logs --tail 50 $(crictl ps -a -q --name '^{name}$' | head -1)");
     Finding::with_severity(
         severity,
         if node.is_empty() {
-            phrase!("{pod} is not ready: {state}", "{pod} 未就绪：{state}", pod = pod.id.name, state = state)
+            phrase!("{pod} is not ready: {state}", "{pod} 未就绪：{state}", pod = who, state = state)
         } else {
             title(name, node, state, count)
         },

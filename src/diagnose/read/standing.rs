@@ -17,7 +17,7 @@ use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Origin;
-use crate::model::statement::{Carrier, Statement};
+use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 use crate::strings::same_but_for_digits;
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
@@ -80,6 +80,7 @@ impl<'a> Timeline<'a> {
         match (record, &statement.object) {
             (Record::Event(event), _) => self.of_event(event),
             (Record::Log(fact), _) => of_log(self.cluster, fact),
+            (Record::Other, Some(_)) if statement.state.is_some_and(|(name, _)| name == RESIZE_PENDING) => Standing::Current,
             // How a container last exited is history once its pod has recovered.
             (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {
                 State::Healthy => Standing::Resolved(Resolution::Healthy),

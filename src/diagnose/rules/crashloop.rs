@@ -13,6 +13,7 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by, replica_set};
 use crate::i18n::thousands;
 use crate::model::component::Role;
+use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::pod::Container;
 use crate::span::Seen;
 
@@ -86,8 +87,8 @@ fn alike(pod: &Pod) -> &str {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let long_ago = |pod: &Pod| pod_status(pod) == "Running" && ended_ago(cluster, pod).is_some_and(|secs| secs > RECENT_SECS);
-    let pods = cluster.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(cluster, pod)).collect();
-    groups_by(pods, alike).iter().map(|group| finding(cluster, group)).collect()
+    let pods = cluster.noteworthy_pods().filter(|pod| crashing(pod) && !long_ago(pod) || gave_up(cluster, pod));
+    groups_by(pods.filter(|pod| !cluster.is_replaced(pod)).collect(), alike).iter().map(|group| finding(cluster, group)).collect()
 }
 
 /// DNS cannot start, because the network agent fails on every node that the text shows.
@@ -164,11 +165,16 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
     let mut told = never;
     let failed = group.pods().find_map(culprit);
     if let Some((container, code)) = failed.and_then(|it| Some((it, it.exit_code.as_ref()?))) {
-        evidence = evidence.and(code.span, phrase!("how container {name} exited", "容器 {name} 的退出方式", name = container.name));
+        let name = if container.name == CONTAINER_NAME {
+            phrase!("the container", "容器")
+        } else {
+            phrase!("container {name}", "容器 {name} ", name = container.name)
+        };
+        evidence = evidence.and(code.span, phrase!("how {name} exited", "{name}的退出方式", name = name));
         why = phrase!(
-            "The last run of container {name} exited with code {code}.",
-            "容器 {name} 上一次运行的退出码是 {code}。",
-            name = container.name,
+            "The last run of {name} exited with code {code}.",
+            "{name}上一次运行的退出码是 {code}。",
+            name = name,
             code = code.value
         );
         if !out_of_memory(container) {
@@ -252,7 +258,9 @@ fn unread(cluster: &Cluster, pod: &ObjectRef) -> Option<Step> {
 }
 
 fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Phrase>, count: Option<u64>) -> Phrase {
-    let name = group.first.id.name.as_str();
+    // A part of a description may show the product, but not the name of its pod.
+    let product = group.first.component.as_ref().filter(|_| group.first.id.is_stand_in());
+    let name = product.map_or(group.first.id.name.as_str(), |it| it.product.as_str());
     if let Some(what) = refused {
         let start = group.title(phrase!("{name} cannot be started: ", "{name} 无法启动：", name = name), |n, workload| {
             phrase!("{n} pods of {workload} cannot be started: ", "{workload} 的 {n} 个 Pod 无法启动：", n = n, workload = workload)

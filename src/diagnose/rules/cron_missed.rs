@@ -17,13 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn missed(event: &Event) -> bool {
     matches!(
         event.reason.as_str(),
-        "TooManyMissedTimes"
-            | "MissSchedule"
-            | "FailedNeedsStart"
-            | "FailedCreate"
-            | "InvalidSchedule"
-            | "UnknownTimeZone"
-            | "UnparseableSchedule"
+        "TooManyMissedTimes" | "MissSchedule" | "FailedNeedsStart" | "FailedCreate" | "UnknownTimeZone"
     ) && event.object.as_ref().is_some_and(|it| it.kind == Kind::CronJob)
 }
 
@@ -61,13 +55,13 @@ fn finding(cluster: &Cluster, cron: &ObjectRef) -> Option<Finding> {
                 "设置 `startingDeadlineSeconds`，例如 3600：更早错过的调度不再计入。"
             ),
         ),
-        "UnknownTimeZone" | "InvalidSchedule" | "UnparseableSchedule" => (
+        "UnknownTimeZone" => (
             phrase!(
-                "The controller cannot read its schedule or time zone: `{message}`.",
-                "控制器无法解析它的 schedule 或时区：`{message}`。",
+                "The controller does not know its time zone: `{message}`.",
+                "控制器无法识别它的时区：`{message}`。",
                 message = shorten_message(&event.message)
             ),
-            phrase!("Correct `schedule` or `timeZone`.", "修正 `schedule` 或 `timeZone`。"),
+            phrase!("Correct `timeZone`.", "修正 `timeZone`。"),
         ),
         "MissSchedule" => (
             phrase!(

@@ -6,6 +6,7 @@ use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::queries::{on_lost_node, pod_line, pod_status};
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
+use crate::diagnose::services::is_zero;
 use crate::diagnose::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
 pub(super) const DEPTH: Depth = Depth::Outcome;
@@ -20,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Source: kubernetes.io, "Deployments": progressDeadlineSeconds is 600 by default.
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let of_objects = cluster.others.values().filter(|it| it.id.kind == Kind::Deployment).filter_map(|it| {
+    let of_objects = cluster.others.values().filter(|it| it.id.kind == Kind::Deployment && !is_zero(it)).filter_map(|it| {
         let stuck = condition(it, "Progressing").filter(|it| it.reason == "ProgressDeadlineExceeded")?;
         Some(finding(cluster, &it.id, Some(it), Proof::new(stuck.span, phrase!("no progress within the deadline", "在期限内没有进展"))))
     });

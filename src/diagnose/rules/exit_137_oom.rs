@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 fn affected(cluster: &Cluster, pod: &Pod) -> bool {
     let killed = pod_reason(pod) == "OOMKilled" || pod.containers.iter().any(out_of_memory);
     let ended = matches!(pod_reason(pod), "Completed" | "Succeeded" | "Terminating");
-    killed && !ended && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| ago <= RECENT_SECS))
+    killed && !ended && !cluster.is_replaced(pod) && (failing(pod) || ended_ago(cluster, pod).is_none_or(|ago| ago <= RECENT_SECS))
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {

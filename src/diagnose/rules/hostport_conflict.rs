@@ -1,6 +1,7 @@
 //! A pod needs a host port that is in use on every node where it could run.
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
+use crate::diagnose::families::service_lb::service_of;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
@@ -22,7 +23,30 @@ fn ports(pod: &Pod) -> Set<&str> {
     order::set(own.map(|it| it.split('/').next().unwrap_or(it)).filter(|it| !matches!(*it, "0" | "<none>" | "")))
 }
 
+/// k3s sets the host ports of these pods itself, from the ports of a Service.
+fn of_load_balancer(service: &str) -> Words {
+    Words {
+        tail: phrase!("a port of Service {service} is in use on the nodes", "Service {service} 的端口在节点上已被占用", service = service),
+        why: phrase!(
+            "k3s runs this pod as the load balancer of Service {service}. Another LoadBalancer Service, by default that of Traefik on \
+            80 and 443, or a pod with a host port already uses the port.",
+            "k3s 用该 Pod 作为 Service {service} 的负载均衡器。另一个 LoadBalancer Service（默认是使用 80 和 443 的 Traefik）或使用主机\
+            端口的 Pod 已占用该端口。",
+            service = service
+        ),
+        fix: phrase!(
+            "Give {service} another port, or change it to type ClusterIP and add an Ingress for it.",
+            "给 {service} 换一个端口，或把它改为 ClusterIP 类型并为它添加 Ingress。",
+            service = service
+        ),
+        next: vec![kubectl("kubectl get svc -A", phrase!("which LoadBalancer Service has the port", "哪个 LoadBalancer Service 占用了该端口"))],
+    }
+}
+
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
+    if let Some(service) = service_of(&stuck.pod.id) {
+        return of_load_balancer(service);
+    }
     let wanted = ports(stuck.pod);
     let workload = workload_of(stuck.pod);
     let same = |pod: &Pod| pod.id.namespace == stuck.pod.id.namespace && workload_of(pod) == workload;

@@ -106,7 +106,8 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
         let field = |name: &str| hpa.fields.get(name);
         let young = field("AGE").and_then(|it| crate::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
-        let off = field("REPLICAS").or(field("status.currentReplicas")).is_some_and(|it| it.value == "0");
+        let off = field("REPLICAS").or(field("status.currentReplicas")).is_some_and(|it| it.value == "0")
+            || condition(hpa, "ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");
         let text = ["TARGETS", "Metrics", "Conditions"].into_iter().filter_map(field);
         // Below `Metrics:` each metric has a line of its own.
         let each = hpa.fields.iter().filter(|(key, _)| key.starts_with("Metrics.")).map(|(_, it)| it);

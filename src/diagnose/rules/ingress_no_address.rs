@@ -5,6 +5,7 @@ use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
 use crate::model::event::Event;
+use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -29,19 +30,26 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Finding> {
-    let cell = it.field(&["ADDRESS", "Address"]).filter(|it| matches!(it.value.as_str(), "" | "<none>"))?;
+    let is_none = |it: &&Seen<String>| matches!(it.value.as_str(), "" | "<none>");
+    let has_status = it.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress"));
+    let line = match it.field(&["ADDRESS", "Address"]) {
+        Some(cell) => Some(cell).filter(is_none)?.span,
+        // An API object omits the empty address. A manifest has no creation time.
+        None => *it.sightings.first().filter(|_| !has_status && it.fields.contains_key("metadata.creationTimestamp"))?,
+    };
     if cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
     let own = |event: &&Event| event.object.as_ref() == Some(&it.id);
     let refused = cluster.events.iter().filter(own).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
-    let unclassed = it.field(&["CLASS", "Ingress Class"]).is_some_and(|it| matches!(it.value.as_str(), "" | "<none>"));
+    let class = it.field(&["CLASS", "Ingress Class", "spec.ingressClassName", "metadata.annotations.kubernetes.io/ingress.class"]);
+    let unclassed = class.as_ref().map_or_else(|| it.fields.contains_key("metadata.name"), is_none);
     // A running controller can be set to write no addresses; one that wrote events serves the Ingress.
     if refused.is_none() && (runs && !unclassed || cluster.events.iter().any(|it| own(&it))) {
         return None;
     }
     let (name, of) = (it.id.name.as_str(), in_namespace(&it.id));
-    let mut evidence = Proof::new(cell.span, phrase!("it has no address", "它没有地址"));
+    let mut evidence = Proof::new(line, phrase!("it has no address", "它没有地址"));
     let (confidence, why, fix) = if let Some(event) = refused {
         evidence = evidence.and(event.span, phrase!("the controller's event", "控制器的事件"));
         (

@@ -24,13 +24,21 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         .collect()
 }
 
+/// Whether a younger Job is the same task again: with another generated suffix, or a run of its `CronJob` that was started by hand.
+fn is_rerun(cluster: &Cluster, failed: &ObjectRef, other: &Other) -> bool {
+    let family = scheduled_run(&failed.name).map_or(failed.workload().1, |(cron, _)| cron);
+    let is_manual = other.id.name.strip_prefix(family).is_some_and(|rest| rest.starts_with("-manual"));
+    let ages = cluster.age_of(other).zip(cluster.others.get(failed).and_then(|it| cluster.age_of(it)));
+    family != failed.name && (is_manual || other.id.workload().1 == family) && ages.is_some_and(|(new, old)| new < old)
+}
+
 fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Finding {
     let name = job.name.as_str();
     let of = in_namespace(job);
     // After a later successful run of the same CronJob, this is only a note.
     let later = cluster.others.values().find(|it| {
         let newer = scheduled_run(&it.id.name).zip(scheduled_run(name)).is_some_and(|((cron, at), (own, then))| cron == own && at > then);
-        it.id.kind == Kind::Job && it.id.namespace == job.namespace && newer && is_complete(it)
+        it.id.kind == Kind::Job && it.id.namespace == job.namespace && is_complete(it) && (newer || is_rerun(cluster, job, it))
     });
     let mut evidence = Proof::new(span, phrase!("the Job has failed", "Job 已失败"));
     let own = |pod: &&Pod| {

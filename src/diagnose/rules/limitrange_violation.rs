@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A LimitRange rejects the pods of a workload.", "LimitRange 拒绝了工作负载的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &[" usage per ", "limit to request ratio per"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
+    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -1,5 +1,6 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
+use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, join_sentences, newest_event, out_of_memory, share_object};
 use crate::diagnose::queries::pod_status;
@@ -41,7 +42,7 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     let kill = newest_of("Killing", "probe").or_else(|| newest_of("BackOff", "restarting").filter(|_| often)).or_else(many)?;
     let old = kill.age_secs.is_some_and(|age| age > RECENT_SECS) || pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    (!old && !own).then_some((kill, failure))
+    (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
 }
 
 /// So many restarts, and more than one per hour of its life, are a lasting fault.

@@ -14,8 +14,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// The last release that supports containerd 1.x. Source: kubernetes.io blog on v1.35.
-const LAST: u32 = 35;
+/// The last release that supports containerd 1.x. Source: kubernetes/enhancements#6087, which moved the removal to 1.38.
+const LAST: u32 = 37;
 
 fn finding(cluster: &Cluster) -> Option<Finding> {
     let day = day(cluster.now.as_ref().map(|it| it.value));
@@ -51,8 +51,8 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             )
         } else {
             phrase!(
-                "Kubernetes 1.35 was the last release to support containerd 1.x, and the kubelet on {which} is newer.",
-                "Kubernetes 1.35 是最后一个支持 containerd 1.x 的版本，而 {which} 的 kubelet 版本更高。",
+                "Kubernetes 1.37 is the last release to support containerd 1.x, and the kubelet on {which} is newer.",
+                "Kubernetes 1.37 是最后一个支持 containerd 1.x 的版本，而 {which} 的 kubelet 版本更高。",
                 which = beyond
             )
         })

@@ -1,8 +1,12 @@
 //! Nodes that were marked as unschedulable.
 
+use crate::diagnose::families::causal_links::cordoned;
+use crate::diagnose::families::pending::blocking_cordons;
+use crate::diagnose::families::scheduler::refusal;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::order::Set;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -11,25 +15,32 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get nodes",
     check,
     explains: &[
-        Link { effect: "sched-untolerated-taint", because: crate::diagnose::families::causal_links::cordoned },
-        Link { effect: "sched-insufficient", because: crate::diagnose::families::causal_links::cordoned },
+        Link { effect: "sched-untolerated-taint", because: cordoned },
+        Link { effect: "sched-insufficient", because: cordoned },
+        Link { effect: "sched-anti-affinity-replicas-gt-nodes", because: cordoned },
     ],
     ..Rule::DEFAULT
 };
 
+/// One finding for the nodes that keep pods waiting, and a note for the others.
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let cordoned = |node: &&Node| node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"));
-    let nodes: Vec<&Node> = cluster.nodes.values().filter(cordoned).collect();
-    finding(cluster, &nodes).into_iter().collect()
+    let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| node.is_cordoned()).collect();
+    if nodes.is_empty() {
+        return Vec::new();
+    }
+    let (mut waiting, mut names) = (Vec::new(), Set::default());
+    for pod in cluster.noteworthy_pods() {
+        let blocking = blocking_cordons(cluster, pod);
+        waiting.extend(Some(pod).filter(|_| !blocking.is_empty()));
+        for node in blocking {
+            names.insert(node.id.name.as_str());
+        }
+    }
+    let (blocking, others): (Vec<&Node>, Vec<&Node>) = nodes.into_iter().partition(|node| names.contains(node.id.name.as_str()));
+    finding(&blocking, &waiting).into_iter().chain(finding(&others, &[])).collect()
 }
 
-/// The event in which the scheduler names cordoned nodes as a reason why this pod waits.
-fn waits(pod: &Pod) -> Option<&crate::model::event::Event> {
-    let pending = crate::diagnose::queries::pod_status(pod) == "Pending" && pod.node.is_none();
-    pod.events.iter().find(|it| pending && it.reason == "FailedScheduling" && it.message.contains("unschedulable"))
-}
-
-fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
+fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Finding> {
     let (first, rest) = nodes.split_first()?;
     let name = first.id.name.as_str();
     let span = |node: &Node| node.status.as_ref().map(|it| it.span).unwrap_or_default();
@@ -37,10 +48,9 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
     for node in rest {
         evidence = evidence.and(span(node), phrase!("the same", "同上"));
     }
-    let waiting: Vec<&Pod> = cluster.noteworthy_pods().filter(|pod| waits(pod).is_some()).collect();
-    for event in waiting.iter().take(2).filter_map(|pod| waits(pod)) {
+    for refusal in waiting.iter().take(2).filter_map(|pod| refusal(pod)) {
         evidence = evidence.and(
-            event.span,
+            refusal.span,
             phrase!(
                 "a pod waits, and the scheduler names the cordoned node as a reason",
                 "有 Pod 在等待，调度器给出的原因包括该节点不可调度"
@@ -61,8 +71,8 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
         (
             Severity::Warning,
             phrase!(
-                "No new pods are scheduled there, and pods are waiting for room: {which}.",
-                "新的 Pod 不会调度到这里，而有 Pod 在等待资源：{which}。",
+                "No new pods are scheduled on a cordoned node, and no other node can take {which}.",
+                "新的 Pod 不会调度到已标记为不可调度的节点，而其他节点都无法接收 {which}。",
                 which = list_names(waiting.iter().map(|pod| pod.id.name.as_str()))
             ),
         )

@@ -21,6 +21,10 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
     let nodes: Vec<_> = all.iter().filter(|(_, address)| address.value == NAT).collect();
     // A single node needs no other.
     let ((name, address), rest) = nodes.split_first().filter(|_| all.len() > 1)?;
+    // Machines on one NAT network get different addresses of it, and reach each other.
+    if rest.is_empty() && all.iter().any(|(_, other)| other.value != NAT && other.value.starts_with("10.0.2.")) {
+        return None;
+    }
     let evidence = rest.iter().fold(Proof::new(address.span, phrase!("its address", "节点的地址")), |proof, (_, address)| {
         proof.and(address.span, phrase!("the same address", "相同的地址"))
     });

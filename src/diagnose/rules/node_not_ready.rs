@@ -6,6 +6,7 @@ use crate::diagnose::families::volume_mounts::held_there;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -23,6 +24,9 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// A new node is not Ready until its network plugin has started.
+const JOINING_SECS: i64 = 120;
+
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let untold = |node: &&Node| node_trouble(cluster, node).is_some_and(|(it, _)| it == Trouble::Untold);
     cluster.nodes.values().filter(untold).filter_map(|node| finding(cluster, node)).collect()
@@ -31,6 +35,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
     let status = node.status.as_ref()?;
     let name = node.id.name.as_str();
+    // An age that was computed from timestamps is only a lower bound.
+    if let Some(age) = node.age_secs.as_ref().filter(|it| it.value < JOINING_SECS && node.created.is_none()) {
+        return Some(joining(cluster, node, age));
+    }
     let on_it: Vec<_> = cluster.pods_on(name).collect();
     let running: Vec<_> = on_it.iter().filter(|pod| pod.status.as_ref().is_some_and(|it| it.value == "Running")).collect();
     let mut evidence = Proof::new(status.span, phrase!("STATUS is {status}", "STATUS 为 {status}", status = status.value));
@@ -78,4 +86,25 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
             ))
             .proof(evidence),
     )
+}
+
+/// A note if other nodes show that the cluster has a working pod network.
+fn joining(cluster: &Cluster, node: &Node, age: &Seen<i64>) -> Finding {
+    let name = node.id.name.as_str();
+    let others_ready = cluster.nodes.values().any(|it| it.is_ready() == Some(true));
+    Finding::with_severity(
+        if others_ready { Severity::Info } else { Severity::Warning },
+        phrase!("Node {name} joined {secs} s ago and is not Ready yet", "节点 {name} 于 {secs} 秒前加入，尚未就绪", name = name, secs = age.value),
+    )
+    .about(&node.id)
+    .why(phrase!(
+        "A new node is NotReady until its network plugin (CNI) runs, which usually takes a minute or two.",
+        "新节点在网络插件（CNI）运行之前处于 NotReady，这通常需要一两分钟。"
+    ))
+    .fix(phrase!(
+        "Wait two minutes. If the node stays NotReady, check that a network plugin is installed and read the node's Ready condition.",
+        "等待两分钟。如果节点仍为 NotReady，检查是否已安装网络插件，并查看节点的 Ready 状况。"
+    ))
+    .run(kubectl(format!("kubectl describe node {name}"), phrase!("the reason in the Ready condition", "Ready 状况中的原因")))
+    .proof(Proof::new(age.span, phrase!("its STATUS and AGE", "它的 STATUS 与 AGE")))
 }

@@ -30,7 +30,7 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Finding> {
     let of = namespace.map(|it| format!("-n \"{it}\""));
     let here = |it: &&KubectlMessage| it.text.contains("evicting pod") && of.as_ref().is_none_or(|of| it.text.contains(of.as_str()));
     let drain = cluster.messages.iter().filter(here).max_by_key(|it| it.text.contains("disruption budget"));
-    let cordoned = cluster.nodes.values().find(|node| node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled")));
+    let cordoned = cluster.nodes.values().find(|node| node.is_cordoned());
     let mut evidence = Proof::new(allowed.span, phrase!("no disruption is allowed", "不允许任何干扰"));
     if let Some(said) = drain {
         evidence = evidence.and(said.span, phrase!("the drain fails", "清空节点失败"));

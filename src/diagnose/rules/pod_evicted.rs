@@ -40,7 +40,7 @@ fn recent(cluster: &Cluster, pod: &Pod) -> bool {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let told = evicted_workloads(cluster);
     let pods = cluster.noteworthy_pods().filter(|pod| evicted(pod) && !told.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
-    let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| recent(cluster, pod));
+    let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| recent(cluster, pod) && !cluster.is_replaced(pod));
     let groups = [(new, true), (old, false)].map(|(pods, recent)| (groups_by(pods, any_status), recent));
     groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(group, *recent))).collect()
 }

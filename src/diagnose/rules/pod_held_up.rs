@@ -52,7 +52,35 @@ static MEANINGS: &[Meaning] = &[
         ),
     },
     Meaning {
-        words: &["PostStartHookError", "PreStartHookError", "PreCreateHookError"],
+        words: &["PreStartHookError", "PreCreateHookError"],
+        last: false,
+        title: text!("cannot start: the kubelet cannot assign its resources", "无法启动：kubelet 无法为它分配资源"),
+        why: text!(
+            "An internal hook of the kubelet failed: that of the CPU, memory or topology manager. The pod's own `lifecycle` hooks \
+            are not involved.",
+            "kubelet 的内部钩子（CPU、内存或拓扑管理器）执行失败。这与 Pod 自己的 `lifecycle` 钩子无关。"
+        ),
+    },
+    Meaning {
+        words: &["Preempting"],
+        last: true,
+        title: text!("was killed to make room for a critical pod", "被终止，以便为关键 Pod 腾出资源"),
+        why: text!(
+            "The node had too little room for a static pod or one with a system priority class, so the kubelet preempted this one.",
+            "节点容纳不下某个静态 Pod 或具有系统优先级的 Pod，因此 kubelet 抢占了该 Pod。"
+        ),
+    },
+    Meaning {
+        words: &["Terminated", "NodeShutdown", "Shutdown"],
+        last: true,
+        title: text!("was stopped because its node shut down", "因节点关机而停止"),
+        why: text!(
+            "The kubelet stops all pods before its node shuts down. They are not restarted; their controllers create new ones.",
+            "节点关机前，kubelet 会停止所有 Pod。这些 Pod 不会重新启动，由控制器另行创建。"
+        ),
+    },
+    Meaning {
+        words: &["PostStartHookError"],
         last: false,
         title: text!("restarts because its start hook fails", "因启动钩子失败而重启"),
         why: text!(
@@ -62,7 +90,7 @@ static MEANINGS: &[Meaning] = &[
         ),
     },
     Meaning {
-        words: &["UnexpectedAdmissionError", "OutOf", "NodeAffinity", "NodePorts", "Preempting", "AppArmor"],
+        words: &["UnexpectedAdmissionError", "OutOf", "NodeAffinity", "NodePorts", "AppArmor", "PodOSNotSupported", "SysctlForbidden", "TopologyAffinityError"],
         last: true,
         title: text!("was rejected by its node", "被节点拒绝"),
         why: text!(
@@ -109,7 +137,13 @@ static MEANINGS: &[Meaning] = &[
         ),
     },
     Meaning {
-        words: &["ExitCode:", "Signal:", "Failed", "Terminated"],
+        words: &["Failed"],
+        last: true,
+        title: text!("has failed", "已失败"),
+        why: text!("A pod in the phase Failed is not restarted.", "处于 Failed 阶段的 Pod 不会重新启动。"),
+    },
+    Meaning {
+        words: &["ExitCode:", "Signal:"],
         last: true,
         title: text!("has failed", "已失败"),
         why: text!("One of its containers exited with an error and is not restarted.", "它的一个容器出错退出，且不会重新启动。"),
@@ -137,7 +171,8 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core() || it.role == Role::Dns);
     // Other rules cover what its events say; a pod that was replaced is only a record.
     let warned = pod.events.iter().any(|it| it.kind == "Warning");
-    !told && (!core || last) && !warned && (last || old) && !on_lost_node(cluster, pod) && youngest_sibling(cluster, pod).is_none()
+    let replaced = || cluster.is_replaced(pod) || youngest_sibling(cluster, pod).is_some();
+    !told && (!core || last) && !warned && (last || old) && !on_lost_node(cluster, pod) && !replaced()
 }
 
 fn finding(group: &Group<'_>) -> Option<Finding> {
@@ -152,6 +187,12 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     if let Some(message) = pod.fields.get("message") {
         evidence = evidence.and(message.span, phrase!("the kubelet's message", "kubelet 报告的原因"));
         let said = phrase!("The kubelet reports: `{message}`.", "kubelet 报告：`{message}`。", message = shorten_message(&message.value));
+        why = join_sentences(&said, &why);
+    } else if let Some(disruption) = pod.conditions.get("DisruptionTarget")
+        && let Some(message) = &disruption.value.message
+    {
+        evidence = evidence.and(disruption.span, phrase!("why it was stopped", "它被停止的原因"));
+        let said = phrase!("It was stopped with the message `{message}`.", "它被停止时的消息：`{message}`。", message = shorten_message(message));
         why = join_sentences(&said, &why);
     }
     Some(

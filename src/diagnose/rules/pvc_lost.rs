@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim has lost its volume.", "PVC 绑定的卷已不存在。"),
     needs: "kubectl get pvc -A, kubectl get pv",
     check,
-    explains: &[Link { effect: "pvc-unbound", because: crate::diagnose::storage::same_claim }],
+    explains: crate::diagnose::storage::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -3,7 +3,7 @@
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, same_claim, state_line, storage_class, storage_field, volume_status};
+use crate::diagnose::storage::{WAITING_PODS, pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim waits for its volume, and no event says why.", "PVC 一直在等待卷，而没有事件说明原因。"),
     needs: "kubectl get pvc,pv,sc -A",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: &[Link { effect: "pvc-unbound", because: same_claim }, Link { effect: "sched-no-event", because: same_claim }],
+    explains: WAITING_PODS,
     ..Rule::DEFAULT
 };
 
@@ -115,8 +115,13 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             ),
         );
     } else if cluster.scope.covering(&Kind::StorageClass, None).is_none() && said.is_none() {
-        if age.is_none_or(|it| it < LONG_SECS) {
-            return storage_class(claim).map(|class| class_not_shown(claim, class, evidence, next));
+        if let Some(class) = storage_class(claim).filter(|_| age.is_none_or(|it| it < LONG_SECS)) {
+            return Some(class_not_shown(claim, class, evidence, next));
+        }
+        // Old tables have no column for the class.
+        let shows_class = claim.field(&["STORAGECLASS", "StorageClass", "spec.accessModes.0"]).is_some();
+        if !shows_class && age.is_none_or(|it| it < LONG_SECS) {
+            return None;
         }
         severity = Severity::Warning;
         title =

@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim names a StorageClass that does not exist.", "PVC 指定的 StorageClass 不存在。"),
     needs: "kubectl describe pvc …, kubectl get pvc,sc",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: &[Link { effect: "pvc-unbound", because: crate::diagnose::storage::same_claim }],
+    explains: crate::diagnose::storage::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

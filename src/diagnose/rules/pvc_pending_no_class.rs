@@ -1,5 +1,6 @@
 //! A claim without a `StorageClass` needs a volume created by hand, and there is none.
 
+use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
@@ -9,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim without a class finds no volume.", "未指定存储类的 PVC 找不到可用的卷。"),
     needs: "kubectl describe pvc …, kubectl get pvc,pv",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: &[Link { effect: "pvc-unbound", because: crate::diagnose::storage::same_claim }],
+    explains: crate::diagnose::storage::WAITING_PODS,
     ..Rule::DEFAULT
 };
 
@@ -53,6 +54,10 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             在没有。",
         ),
     };
+    let why = match taken_volume(cluster, claim) {
+        Some(taken) => join_sentences(&why, &taken),
+        None => why,
+    };
     Some(
         Finding::critical(phrase!(
             "PVC {name} has no StorageClass, and no volume is free for it",
@@ -76,4 +81,27 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         ))
         .proof(proof),
     )
+}
+
+/// Names the claim that holds the only volume without a class.
+fn taken_volume(cluster: &Cluster, claim: &Other) -> Option<Phrase> {
+    let mut volumes = cluster.others_of(&Kind::PersistentVolume).filter(|it| storage_class(it).is_none());
+    let volume = volumes.next().filter(|it| volumes.next().is_none() && matches!(volume_status(it), "Bound" | "Released"))?;
+    let holder = storage_field(volume, ["CLAIM", "Claim", "spec.claimRef.name"])?.value.as_str();
+    let is_other = holder.rsplit('/').next() != Some(claim.id.name.as_str()) && volume_status(volume) == "Bound";
+    Some(if is_other {
+        phrase!(
+            "The only such volume, {volume}, is already bound to the claim {holder}.",
+            "唯一这样的卷 {volume} 已绑定到 PVC {holder}。",
+            volume = volume.id.name,
+            holder = holder
+        )
+    } else {
+        phrase!(
+            "The only such volume, {volume}, is still reserved for the deleted claim {holder}.",
+            "唯一这样的卷 {volume} 仍为已删除的 PVC {holder} 保留。",
+            volume = volume.id.name,
+            holder = holder
+        )
+    })
 }

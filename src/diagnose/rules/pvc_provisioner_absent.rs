@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim waits for a provisioner that does not respond.", "PVC 等待的制备器没有响应。"),
     needs: "kubectl describe pvc …, kubectl get pods -A",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: &[Link { effect: "pvc-unbound", because: crate::diagnose::storage::same_claim }],
+    explains: crate::diagnose::storage::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

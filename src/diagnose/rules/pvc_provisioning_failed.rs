@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A provisioner failed to create a volume.", "制备器创建卷失败。"),
     needs: "kubectl describe pvc …, kubectl get events",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: &[Link { effect: "pvc-unbound", because: crate::diagnose::storage::same_claim }],
+    explains: crate::diagnose::storage::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

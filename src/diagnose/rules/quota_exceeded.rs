@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is used up, so new pods are refused.", "配额已用尽，无法创建新的 Pod。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &["exceeded quota"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
+    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 

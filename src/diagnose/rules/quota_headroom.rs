@@ -1,6 +1,7 @@
 //! A `ResourceQuota` has less than a tenth left.
 
 use crate::diagnose::rule::prelude::*;
+use crate::diagnose::services::{selector, selects_workload};
 use crate::model::quantity::milli;
 use crate::span::Span;
 
@@ -9,11 +10,12 @@ pub(super) const DEPTH: Depth = Depth::Cause;
 pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is nearly used up.", "配额即将用尽。"),
     needs: "kubectl get quota -A, kubectl describe quota …",
-    check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(finding).collect(),
+    check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(cluster, quota)).collect(),
+    explains: &[Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service }],
     ..Rule::DEFAULT
 };
 
-fn finding(quota: &Other) -> Option<Finding> {
+fn finding(cluster: &Cluster, quota: &Other) -> Option<Finding> {
     let name = quota.id.name.as_str();
     let mut tight: Vec<(String, Span, bool)> = Vec::new();
     let mut judge = |resource: &str, used: &str, hard: &str, span: Span| {
@@ -37,6 +39,12 @@ fn finding(quota: &Other) -> Option<Finding> {
                 }
             }
         }
+    }
+    let no_more_services = tight.iter().find(|(it, _, full)| *full && it.trim_start_matches("count/").starts_with("services "));
+    if let Some((usage, span, _)) = no_more_services
+        && let Some(workload) = without_service(cluster, quota)
+    {
+        return Some(service_missing(quota, usage, *span, workload));
     }
     let (_, span, _) = tight.first()?;
     let full = tight.iter().any(|(_, _, full)| *full);
@@ -63,4 +71,49 @@ fn finding(quota: &Other) -> Option<Finding> {
         ))
         .proof(Proof::new(*span, phrase!("used and hard", "已用量与上限"))),
     )
+}
+
+/// A Deployment beside the quota whose pods declare a port that no Service selects.
+fn without_service<'a>(cluster: &'a Cluster, quota: &Other) -> Option<&'a Other> {
+    let namespace = quota.id.namespace.as_deref();
+    cluster.scope.covering(&Kind::Service, namespace)?;
+    let services: Vec<&Other> = cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == quota.id.namespace).collect();
+    let may_select = |service: &Other, workload: &Other| {
+        selector(service).is_none_or(|(pairs, _)| !pairs.is_empty() && selects_workload(&pairs, workload) != Some(false))
+    };
+    let has_port = |workload: &Other| {
+        let pods = cluster.pods_in(namespace).filter(|pod| pod.id.workload().1 == workload.id.name);
+        pods.flat_map(|pod| &pod.containers).any(|it| it.fields.contains_key("ports") || it.fields.contains_key("ports.0.containerPort"))
+    };
+    let mut workloads = cluster.others_of(&Kind::Deployment).filter(|it| it.id.namespace == quota.id.namespace);
+    workloads.find(|it| !services.iter().any(|service| may_select(service, it)) && has_port(it))
+}
+
+fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> Finding {
+    let (name, of) = (workload.id.name.as_str(), in_namespace(&quota.id));
+    Finding::warning(phrase!(
+        "{name} has no Service, and quota {quota} allows no more ({usage})",
+        "{name} 没有 Service，而配额 {quota} 已不允许再创建（{usage}）",
+        name = name,
+        quota = quota.id.name,
+        usage = usage
+    ))
+    .likely()
+    .about(&quota.id)
+    .also(vec![workload.id.clone()])
+    .why(phrase!(
+        "Its pods declare a port, but no Service selects them. The API server rejects a Service beyond the quota, and only the tool \
+        that applied it shows that error.",
+        "它的 Pod 声明了端口，却没有 Service 选择它们。API 服务器会拒绝超出配额的 Service，而该错误只会显示在执行部署的工具中。"
+    ))
+    .fix(phrase!(
+        "If {name} needs a Service, raise the quota or delete an unused Service, then apply its manifest again.",
+        "如果 {name} 需要 Service，请提高配额或删除不用的 Service，然后重新应用它的清单。",
+        name = name
+    ))
+    .run(kubectl(format!("kubectl get svc{of}"), phrase!("which Services use the quota", "哪些 Service 占用了配额")))
+    .proof(Proof::new(span, phrase!("used and hard", "已用量与上限")).and(
+        workload.sightings.first().copied().unwrap_or_default(),
+        phrase!("the workload without a Service", "没有 Service 的工作负载"),
+    ))
 }

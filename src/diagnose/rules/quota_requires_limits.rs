@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A quota requires requests or limits that the pods do not set.", "配额要求 Pod 设置请求或限制，而 Pod 没有设置。"),
     needs: "kubectl get events, kubectl describe rs …",
     check: |cluster| refused(cluster, &["must specify"]).iter().filter_map(finding).collect(),
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::rollout }],
+    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -1,5 +1,6 @@
 //! An event reports that a readiness probe failed.
 
+use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::queries::pod_status;
@@ -27,7 +28,7 @@ fn telling(pod: &&Pod) -> bool {
     let starting = pod.is_ready() == Some(false) && pod.age_secs.as_ref().is_some_and(|it| it.value < STARTING_SECS);
     // Known by its events alone, a pod has no STATUS.
     let runs = matches!(pod_status(pod), "Running" | "NotReady" | "");
-    failed_probe(pod, "Readiness").is_some() && !starting && runs && fails(pod).is_some()
+    failed_probe(pod, "Readiness").is_some() && !starting && runs && fails(pod).is_some() && misconfigured(pod).is_none()
 }
 
 /// Pods that are not ready are grouped apart from those that recovered.

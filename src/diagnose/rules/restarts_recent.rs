@@ -130,10 +130,27 @@ fn asked_about(cluster: &Cluster) -> Option<Finding> {
     )
 }
 
+/// Whether another restart is to be expected: the last one was just now, or is not overdue by the pod's own rate.
+fn goes_on(cluster: &Cluster, pod: &Pod) -> bool {
+    let Some((count, ago)) = restarts(cluster, pod) else { return false };
+    let interval = pod.age_secs.as_ref().zip(i64::try_from(count).ok()).map(|(age, count)| (age.value - ago) / count);
+    ago <= AFTER_SECS || interval.is_none_or(|interval| interval <= DAY_SECS / 4 && ago <= interval * 2)
+}
+
 fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
     let name = group.first.id.name.as_str();
     let (count, ago) = group.pods().filter_map(|pod| restarts(cluster, pod)).max_by_key(|(count, ago)| (*count, -ago))?;
     let minutes = ago / 60;
+    if !group.pods().any(|pod| goes_on(cluster, pod)) {
+        let title = phrase!(
+            "{name} has restarted {count} times, and has been running for {minutes} minutes since",
+            "{name} 重启过 {count} 次，此后已持续运行 {minutes} 分钟",
+            name = name,
+            count = count,
+            minutes = minutes
+        );
+        return Some(Finding { severity: Severity::Info, ..told(group, title) });
+    }
     let title = group.title(
         phrase!(
             "{name} is ready, but keeps restarting: {count} times, last {minutes} minutes ago",

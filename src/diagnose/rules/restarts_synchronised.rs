@@ -4,6 +4,7 @@ use crate::diagnose::queries::{pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
 use crate::order;
+use crate::time::age;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -41,7 +42,12 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
         return None;
     }
     let (first, rest) = together.split_first()?;
-    let minutes = latest / 60;
+    // If the restarts are the newest times in the text, it does not show how long ago they were.
+    let when = if latest < WINDOW_SECS && first.printed_age_secs().is_none() {
+        Phrase::default()
+    } else {
+        phrase!(" {time} ago", "在 {time} 前", time = age(latest))
+    };
     // The kubelet reports it when the boot id of its host has changed.
     let rebooted = cluster
         .events
@@ -56,18 +62,18 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
     Some(
         Finding::info(if near.is_some() {
             phrase!(
-                "{node} was rebooted {minutes} minutes ago: {n} pods on it restarted together",
-                "{node} 在 {minutes} 分钟前重启过：其上 {n} 个 Pod 同时重启",
+                "{node} was rebooted{when}: {n} pods on it restarted together",
+                "{node} {when}重启过：其上 {n} 个 Pod 同时重启",
                 node = node,
-                minutes = minutes,
+                when = when,
                 n = together.len()
             )
         } else {
             phrase!(
-                "{node} was most likely rebooted {minutes} minutes ago: {n} pods on it restarted together",
-                "{node} 很可能在 {minutes} 分钟前重启过：其上 {n} 个 Pod 同时重启",
+                "{node} was most likely rebooted{when}: {n} pods on it restarted together",
+                "{node} 很可能{when}重启过：其上 {n} 个 Pod 同时重启",
                 node = node,
-                minutes = minutes,
+                when = when,
                 n = together.len()
             )
         })

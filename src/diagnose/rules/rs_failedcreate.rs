@@ -14,6 +14,7 @@ pub(super) const RULE: Rule = Rule {
     ),
     needs: "kubectl get events, kubectl describe rs …",
     check,
+    explains: crate::diagnose::families::refused_pods::LACKING_PODS,
     ..Rule::DEFAULT
 };
 

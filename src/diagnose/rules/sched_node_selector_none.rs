@@ -15,7 +15,37 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reasons that are not about the labels that the pod requires. Source: kube-scheduler, the `NodeAffinity` plugin.
+fn not_its_labels(stuck: &Stuck<'_>) -> Option<Words> {
+    let all = |words: &str| stuck.refusal.of_sort(RefusalReason::Selector).all(|it| it.words.contains(words));
+    let (tail, why, fix) = if all("scheduler-enforced") {
+        (
+            phrase!("no node matches the node affinity of its scheduler profile", "没有节点符合其调度器配置（profile）的节点亲和性"),
+            phrase!(
+                "The scheduler adds this affinity (`addedAffinity`) to every pod of the profile. It is not in the pod's own spec.",
+                "调度器会把该亲和性（`addedAffinity`）加到使用此配置的每个 Pod 上。它不在 Pod 自己的规约中。"
+            ),
+            phrase!(
+                "Label a node as `addedAffinity` in the scheduler's configuration requires, or change the pod's `schedulerName`.",
+                "按调度器配置中 `addedAffinity` 的要求给节点打标签，或修改 Pod 的 `schedulerName`。"
+            ),
+        )
+    } else if all("terms conflict") {
+        (
+            phrase!("the terms of its node affinity exclude each other", "它的节点亲和性条件相互矛盾"),
+            phrase!("Its `matchFields` require different node names at once.", "它的 `matchFields` 同时要求不同的节点名称。"),
+            phrase!("Put each node name into a separate entry of `nodeSelectorTerms`.", "把每个节点名称写成 `nodeSelectorTerms` 中单独的一项。"),
+        )
+    } else {
+        return None;
+    };
+    Some(Words { tail, why, fix, next: Vec::new() })
+}
+
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
+    if let Some(words) = not_its_labels(stuck) {
+        return words;
+    }
     let pod = stuck.pod;
     let sum = counts(&stuck.refusal);
     let plain = selector(pod);
@@ -46,16 +76,16 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             key = key,
             value = value
         ),
-        None if none || stuck.refusal.of_sort(RefusalReason::Taint).next().is_none() => {
+        None if none || stuck.refusal.reasons.iter().all(|it| it.what == RefusalReason::Selector) => {
             phrase!(
                 "It can only run on nodes with these labels, and there is none.",
                 "它只能运行在带有这些标签的节点上，而这样的节点不存在。"
             )
         }
         None => phrase!(
-            "It can only run on nodes with these labels. Nodes with a taint were excluded before their labels were \
+            "It can only run on nodes with these labels. Cordoned and tainted nodes were excluded before their labels were \
             compared, so one of them may match.",
-            "它只能运行在带有这些标签的节点上。带污点的节点在比较标签之前就被排除了：合适的节点可能就在其中。"
+            "它只能运行在带有这些标签的节点上。不可调度或带污点的节点在比较标签之前就被排除了：合适的节点可能就在其中。"
         ),
     };
     Words {

@@ -31,6 +31,20 @@ fn words(_: &Cluster, stuck: &Stuck<'_>) -> Words {
             next,
         };
     }
+    if stuck.refusal.of_sort(RefusalReason::Spread).all(|it| it.words.contains("missing required label")) {
+        return Words {
+            tail: phrase!("the nodes lack the label of its topology spread constraint", "节点缺少其拓扑分布约束所需的标签"),
+            why: phrase!(
+                "With `whenUnsatisfiable: DoNotSchedule`, only nodes that have the label named in `topologyKey` can take the pod.",
+                "设置 `whenUnsatisfiable: DoNotSchedule` 后，只有带 `topologyKey` 所指标签的节点才能接收该 Pod。"
+            ),
+            fix: phrase!(
+                "Add that label to the nodes, or change `topologyKey` to one that they have, such as kubernetes.io/hostname.",
+                "给节点加上该标签，或把 `topologyKey` 改为节点已有的标签，例如 kubernetes.io/hostname。"
+            ),
+            next: vec![kubectl("kubectl get nodes --show-labels", phrase!("which labels the nodes have", "节点有哪些标签"))],
+        };
+    }
     // Source: kubernetes.io, "Pod Topology Spread Constraints", implicit conventions: nodes without the label do not count.
     Words {
         tail: phrase!("topology spread constraints ({sum})", "拓扑分布约束（{sum}）", sum = sum),

@@ -1,6 +1,6 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
-use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
+use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, counts};
 use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::node_fit::{selected, selector, untolerated};
 use crate::diagnose::queries::list_names;
@@ -13,7 +13,7 @@ pub(super) const DEPTH: Depth = Depth::Cause;
 pub(super) const RULE: Rule = Rule {
     summary: text!("Taints that a pod does not tolerate keep it off the nodes.", "污点使 Pod 无法调度到节点上。"),
     needs: "kubectl describe pod …, kubectl get events",
-    check: |cluster| [Verdict::Taint, Verdict::Unschedulable].into_iter().flat_map(|verdict| check(cluster, verdict, words)).collect(),
+    check: |cluster| [check(cluster, Verdict::Taint, words), check(cluster, Verdict::Unschedulable, unschedulable)].concat(),
     explains: crate::diagnose::families::causal_links::of_pods!["deploy-rollout-stuck" because crate::diagnose::families::causal_links::rollout, "coredns-not-ready" because crate::diagnose::families::causal_links::dns_pods],
     ..Rule::DEFAULT
 };
@@ -77,6 +77,39 @@ static OWN: &[(&str, Text, Text)] = &[
         text!("Uncordon the node when the maintenance is over: `kubectl uncordon NODE`.", "维护结束后解除：`kubectl uncordon NODE`。"),
     ),
 ];
+
+/// The nodes that would take the pod are cordoned, or in old releases not ready.
+fn unschedulable(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
+    let sum = counts(&stuck.refusal);
+    let next = vec![kubectl("kubectl get nodes", phrase!("which nodes are SchedulingDisabled or NotReady", "哪些节点为 SchedulingDisabled 或 NotReady"))];
+    if !stuck.refusal.reasons.iter().any(Reason::is_cordon) {
+        return Words {
+            tail: phrase!("the nodes are not ready ({sum})", "节点未就绪（{sum}）", sum = sum),
+            why: phrase!("Only Ready nodes take new pods.", "只有 Ready 的节点才接受新 Pod。"),
+            fix: phrase!("Fix what the Ready condition of the nodes reports.", "解决节点 Ready 状况中报告的问题。"),
+            next,
+        };
+    }
+    let matching = cordoned_matches(cluster, stuck.pod, &stuck.refusal);
+    let which = list_names(matching.iter().map(|node| node.id.name.as_str()));
+    Words {
+        tail: if matching.is_empty() {
+            phrase!("the nodes that could run it are cordoned ({sum})", "能运行它的节点已标记为不可调度（{sum}）", sum = sum)
+        } else {
+            phrase!("every node with its labels is cordoned ({which})", "带有所需标签的节点都已标记为不可调度（{which}）", which = which)
+        },
+        why: phrase!(
+            "A cordoned node takes no new pods. `kubectl cordon`, a drain or an upgrade marked it as unschedulable.",
+            "已标记为不可调度（cordon）的节点不接受新 Pod。`kubectl cordon`、排空节点或升级都会设置该标记。"
+        ),
+        fix: phrase!(
+            "When the maintenance is done, run `kubectl uncordon {node}`.",
+            "维护完成后执行 `kubectl uncordon {node}`。",
+            node = matching.first().map_or("NODE", |node| node.id.name.as_str())
+        ),
+        next,
+    }
+}
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let pod = stuck.pod;
@@ -153,9 +186,8 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         )
     } else {
         phrase!(
-            "Every node is cordoned or has a taint that the pod does not tolerate. The message does not name the \
-            taints.",
-            "每个节点都带有该 Pod 不容忍的污点，或标记为不可调度。消息没有写出污点的名称。"
+            "Every node that is not cordoned has a taint that the pod does not tolerate.",
+            "未标记为不可调度的节点都带有该 Pod 不容忍的污点。"
         )
     };
     Words { tail: phrase!("taints that it does not tolerate ({sum})", "有它不容忍的污点（{sum}）", sum = sum), why, fix, next }

@@ -1,5 +1,6 @@
 //! A Service of type `LoadBalancer` still has no address.
 
+use crate::diagnose::families::service_lb::{link_own_pods, port_holder};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
@@ -10,6 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A load balancer has no address yet.", "负载均衡器还没有地址。"),
     needs: "kubectl get svc",
     check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
+    explains: &[Link { effect: "hostport-conflict", because: link_own_pods }, Link { effect: "sched-no-event", because: link_own_pods }],
     ..Rule::DEFAULT
 };
 
@@ -18,18 +20,13 @@ const GRACE_SECS: i64 = 180;
 
 fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
     let kind = service.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer")?;
-    let pending = match service.fields.get("EXTERNAL-IP") {
-        Some(cell) => cell.value == "<pending>",
-        None => {
-            service.fields.contains_key("spec.type") && !service.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress"))
-        }
-    };
+    let pending = service.has_load_balancer_address() == Some(false);
     let own = |it: &&crate::model::event::Event| it.object.as_ref() == Some(&service.id) && it.kind == "Warning";
     let event =
         cluster.events.iter().filter(own).find(|it| {
             matches!(it.reason.as_str(), "SyncLoadBalancerFailed" | "AllocationFailed" | "FailedBuildModel" | "FailedDeployModel")
         });
-    let old = cluster.age_of(service).is_some_and(|it| it > GRACE_SECS);
+    let old = cluster.has_had_time(service, GRACE_SECS);
     if !pending || !(old || event.is_some()) {
         return None;
     }
@@ -40,6 +37,9 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
     let mut evidence = Proof::new(service.fields.get("EXTERNAL-IP").unwrap_or(kind).span, phrase!("no address was given", "没有分配地址"));
     if let Some(event) = event {
         evidence = evidence.and(event.span, phrase!("why not", "原因"));
+    }
+    if let Some((holder, port)) = port_holder(cluster, service).filter(|_| event.is_none()) {
+        return Some(port_in_use(service, holder, port, evidence));
     }
     let (confidence, why, fix) = if let Some(event) = event {
         (
@@ -117,4 +117,33 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
             .run(kubectl(format!("kubectl describe svc{} {name}", in_namespace(&service.id)), phrase!("its events", "它的事件")))
             .proof(evidence),
     )
+}
+
+/// On k3s, two Services of type `LoadBalancer` cannot use the same port on one node.
+fn port_in_use(service: &Other, holder: &Other, port: &str, evidence: Proof) -> Finding {
+    let (name, other) = (service.id.name.as_str(), holder.id.name.as_str());
+    let line = holder.sightings.first().copied().unwrap_or_default();
+    Finding::warning(phrase!(
+        "Service {name} gets no load balancer address: Service {other} already uses port {port}",
+        "Service {name} 得不到负载均衡器地址：Service {other} 已占用端口 {port}",
+        name = name,
+        other = other,
+        port = port
+    ))
+    .likely()
+    .about(&service.id)
+    .why(phrase!(
+        "The load balancer of k3s (ServiceLB) opens the ports of each LoadBalancer Service on the nodes, so only one Service can \
+        use a port.",
+        "k3s 的负载均衡器（ServiceLB）在节点上打开每个 LoadBalancer Service 的端口，因此一个端口只能供一个 Service 使用。"
+    ))
+    .fix(phrase!(
+        "Give {name} another port. If {other} is an ingress controller, you can instead change {name} to type ClusterIP and add an \
+        Ingress for it.",
+        "给 {name} 换一个端口。如果 {other} 是 Ingress 控制器，也可以把 {name} 改为 ClusterIP 类型，并为它添加 Ingress。",
+        name = name,
+        other = other
+    ))
+    .run(kubectl("kubectl get pods -n kube-system -o wide", phrase!("which svclb pods are Pending", "哪些 svclb Pod 处于 Pending")))
+    .proof(evidence.and(line, phrase!("the Service that has the port", "占用该端口的 Service")))
 }

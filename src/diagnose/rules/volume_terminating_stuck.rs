@@ -23,7 +23,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let leaves = |it: &&Other| volume_status(it).starts_with("Terminating");
+    let leaves = |it: &&Other| volume_status(it).starts_with("Terminating") || it.fields.contains_key("metadata.deletionTimestamp");
     let claims = cluster.others_of(&Kind::PersistentVolumeClaim).filter(leaves).map(|it| claim(cluster, it));
     let volumes: Vec<&Other> = cluster.others_of(&Kind::PersistentVolume).filter(leaves).collect();
     claims.chain(volume(&volumes)).collect()

@@ -72,12 +72,15 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     if !matches!(it.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet) {
         return None;
     }
-    let Replicas { wanted, ready, updated, span, .. } = it.replicas().filter(|it| it.wanted > it.ready)?;
+    let Replicas { wanted, ready, updated, created, span } = it.replicas().filter(|it| it.wanted > it.ready)?;
     // Its newest version was complete once, so it is not starting.
     let served = it.condition("Progressing").is_some_and(|it| it.reason == "NewReplicaSetAvailable");
-    let old = served || cluster.age_of(it).is_some_and(|it| it >= STARTING_SECS);
+    // Only a Deployment has conditions. Without its pods in the text, the one that says it is unavailable is the answer.
+    let unavailable = cluster.pods.is_empty() && it.condition("Available").is_some_and(|it| it.status == "False");
+    let may_be_starting = it.id.kind == Kind::Deployment && cluster.age_of(it).is_none();
+    let old = served || unavailable || !may_be_starting && cluster.has_had_time(it, STARTING_SECS);
     // A rollout replaces some of the pods at a time.
-    let rolling = ready > 0 && updated.is_some_and(|it| it < wanted);
+    let rolling = ready > 0 && updated.is_some_and(|it| it < created.unwrap_or(wanted).min(wanted));
     // Missing pods on a node that is down are a fault of the node.
     let down = cluster.nodes.values().filter(|node| node.is_ready() == Some(false)).count() as u64;
     let of_node = if it.id.kind == Kind::DaemonSet { wanted - ready <= down } else { down > 0 };
@@ -182,9 +185,9 @@ fn finding(all: &[Short<'_>]) -> Option<Finding> {
     } else {
         (
             phrase!(
-                "It has had enough time to start. The text does not show the missing pods, so the cause is unknown: they \
-                may be Pending, crash, or fail their readiness probe.",
-                "它早该全部就绪。文本中没有缺少的 Pod，因此看不出原因：它们可能在等待、崩溃，或就绪探针失败。"
+                "The text does not show the missing pods, so the cause is unknown: they may be Pending, crash, or fail their \
+                readiness probe.",
+                "文本中没有缺少的 Pod，因此看不出原因：它们可能在等待、崩溃，或就绪探针失败。"
             ),
             phrase!("List the pods, then describe one that is not ready.", "列出 Pod，再查看其中一个未就绪的。"),
             vec![pods, describe],

@@ -1590,7 +1590,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 404'
     - 'HTTP probe failed with statuscode: 404'
@@ -1612,7 +1612,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 401'
     - '{probe} probe failed: HTTP probe failed with statuscode: 403'
@@ -1633,7 +1633,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 400'
     - '{probe} probe failed: … malformed HTTP response'
@@ -1655,7 +1655,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: HTTP probe failed with statuscode: 5{code}'
     - 'HTTP probe failed with statuscode: 5{code}'
@@ -1677,7 +1677,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns: '{probe} probe failed: HTTP probe failed with statuscode: {code}'
   en:
     title: 'the probe gets the answer {code}, which counts as a failure'
@@ -1696,7 +1696,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: error: failed to connect service at "{address}": … connection refused'
     - '{probe} probe failed: timeout: failed to connect service "{address}" within … connection refused'
@@ -1732,7 +1732,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "{url}": context deadline exceeded'
     - '{probe} probe failed: Get "{url}": net/http: request canceled'
@@ -1745,11 +1745,11 @@
   unless: [connection refused]
   en:
     title: 'the program does not answer the probe in time'
-    why: The {probe} probe waits one second unless `timeoutSeconds` says otherwise. The program is busy, throttled by its CPU limit, or hangs.
+    why: The {probe} probe waits one second unless `timeoutSeconds` says otherwise. The program may still be starting, be short of CPU, or hang.
     fix: Look at its CPU use against its limit and at its log. Raise `timeoutSeconds` if the program is well and only slow to answer.
   zh:
     title: '程序没有在限定时间内应答探针'
-    why: 除非设置了 `timeoutSeconds`，{probe} 探针只等待一秒。程序过于繁忙、因 CPU 限制被限流，或已卡死。
+    why: 除非设置了 `timeoutSeconds`，{probe} 探针只等待一秒。程序可能仍在启动、CPU 不足，或已卡死。
     fix: 对照限制查看其 CPU 用量，并查看日志。如果程序正常而只是应答较慢，请调高 `timeoutSeconds`。
   next:
     - run: kubectl top pod {pod} --containers
@@ -1764,7 +1764,7 @@
   severity: critical
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: … no route to host'
     - 'probe failed: … network is unreachable'
@@ -1785,7 +1785,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "http{url}": EOF'
     - '{probe} probe failed: … connection reset by peer'
@@ -1810,7 +1810,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: … server gave HTTP response to HTTPS client'
     - 'probe failed: … tls: first record does not look like a TLS handshake'
@@ -1849,7 +1849,7 @@
   severity: warning
   role: wrapper
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - 'service unhealthy (responded with "{status}")'
     - 'probe failed: error: health rpc probe failed: {reason...}'
@@ -1870,7 +1870,7 @@
   severity: warning
   role: generic
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - 'probe failed: command timed out: "{command...}" timed out after {limit}'
     - 'probe failed: command "{command...}" timed out'
@@ -1963,7 +1963,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing]
   patterns:
     - "{probe} probe failed: cat: can't open '{file}': No such file or directory"
     - '{probe} probe failed: cat: {file}: No such file or directory'
@@ -1985,7 +1985,7 @@
   severity: warning
   role: wrapper
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Readiness probe failed: {reason...}'
     - 'Liveness probe failed: {reason...}'
@@ -2010,7 +2010,7 @@
   role: state
   speakers: any
   matches_info: true
-  superseded_by: [readiness-failing, liveness-failing, running-not-ready, crashloop]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, running-not-ready, crashloop]
   patterns:
     - 'HTTP/{version}" 5{code} {bytes} "{referer}" "kube-probe/'
   en:
@@ -2031,7 +2031,7 @@
   severity: warning
   role: wrapper
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - '{probe} probe failed: Get "http{url}": {reason...}'
   en:
@@ -2063,7 +2063,7 @@
   severity: warning
   role: state
   speakers: any
-  superseded_by: [readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
+  superseded_by: [probe-misconfigured, readiness-failing, liveness-failing, crashloop, exit-137-oom, apiserver-crashloop, etcd-crashloop, kcm-crashloop, scheduler-crashloop, leader-election-churn, controlplane-container-exits, coredns-loop, coredns-not-ready]
   patterns:
     - 'Readiness probe failed:'
     - 'Liveness probe failed:'
@@ -2104,7 +2104,7 @@
   severity: warning
   role: outcome
   speakers: any
-  superseded_by: liveness-failing
+  superseded_by: [probe-misconfigured, liveness-failing]
   patterns:
     - 'Container {container} failed liveness probe, will be restarted'
     - 'Container {container} failed startup probe, will be restarted'

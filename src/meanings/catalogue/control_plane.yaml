@@ -182,6 +182,7 @@
     - 'retrying of unary invoker failed'
   unless:
     - 'required revision has been compacted'
+    - 'context canceled'
   en:
     title: etcd did not answer in time, so the API server could not store or read
     why: Its disk is too slow, it is electing a leader, or members are missing.

@@ -826,7 +826,43 @@
     - 'failed to provision volume with StorageClass "rook-ceph-block": error getting secret rook-csi-rbd-provisioner in namespace rook-ceph: secrets "rook-csi-rbd-provisioner" not found'
     - 'MountVolume.MountDevice failed for volume "scans" : fetching NodeStageSecretRef shop/share-login failed: kubernetes.io/csi: failed to find the secret share-login in the namespace shop with error: secrets "share-login" not found'
 
+- id: claim-node-gone
+  severity: critical
+  role: cause
+  speakers: any
+  patterns: 'Failed to get target node: node "{selected}" not found'
+  en:
+    title: the claim waits for a volume on node {selected}, which no longer exists
+    why: The scheduler chose that node for the claim's pod, and the node was deleted before the volume was created.
+    fix: Remove the annotation volume.kubernetes.io/selected-node from the claim, so that the scheduler chooses another node.
+  zh:
+    title: PVC 在等待节点 {selected} 上的卷，而该节点已不存在
+    why: 调度器为使用该 PVC 的 Pod 选择了该节点，而节点在卷创建之前已被删除。
+    fix: 从 PVC 上移除注解 volume.kubernetes.io/selected-node，让调度器重新选择节点。
+  next:
+    - kubectl describe {object}
+  samples:
+    - 'Failed to get target node: node "w-3" not found'
+
 # Attaching.
+
+- id: node-attachment-limit
+  severity: critical
+  role: cause
+  speakers: any
+  patterns: 'Node has reached its volume attachment limit, rejecting pod'
+  en:
+    title: the node has reached its volume attachment limit and rejected the pod
+    why: The storage driver cannot attach another volume to this node. The pod's controller creates a new pod.
+    fix: Move pods with volumes to other nodes, or use a machine type that allows more disks.
+  zh:
+    title: 节点已达到卷挂接数量上限，拒绝了该 Pod
+    why: 存储驱动无法再向该节点挂接卷。Pod 的控制器会创建新的 Pod。
+    fix: 把部分带卷的 Pod 移到其他节点，或使用允许更多磁盘的机型。
+  next:
+    - kubectl get volumeattachments
+  samples:
+    - 'Node has reached its volume attachment limit, rejecting pod. unmounted volumes=[tea], unattached volumes=[tea], failed to process volumes=[]: context deadline exceeded'
 
 - id: attach-still-in-use
   severity: critical
@@ -1168,12 +1204,12 @@
     - 'Unable to attach or mount volumes'
   en:
     title: the kubelet cannot attach or mount {volumes|the pod's volumes}
-    why: The kubelet times out after two minutes. The reason is usually in another event of the pod, FailedAttachVolume or FailedMount. If the message says that the node has reached its volume attachment limit, that is the reason.
-    fix: Read the other events of the pod. If there are none, check the VolumeAttachment and the storage driver on this node. If the node is at its attachment limit, move pods with volumes to other nodes.
+    why: The kubelet times out after two minutes. The reason is usually in another event of the pod, FailedAttachVolume or FailedMount.
+    fix: Read the other events of the pod. If there are none, check the VolumeAttachment and the storage driver on this node.
   zh:
     title: kubelet 无法挂接或挂载 {volumes|Pod 的卷}
-    why: kubelet 等待两分钟后超时。原因通常在 Pod 的其他事件（FailedAttachVolume 或 FailedMount）中。如果消息表明节点已达到卷挂接数量上限，那就是原因。
-    fix: 查看 Pod 的其他事件。如果没有，请检查 VolumeAttachment 和该节点上的存储驱动。如果节点已达到挂接上限，请把部分带卷的 Pod 移到其他节点。
+    why: kubelet 等待两分钟后超时。原因通常在 Pod 的其他事件（FailedAttachVolume 或 FailedMount）中。
+    fix: 查看 Pod 的其他事件。如果没有，请检查 VolumeAttachment 和该节点上的存储驱动。
   next:
     - kubectl describe {object}
     - kubectl get volumeattachments

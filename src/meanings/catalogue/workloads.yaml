@@ -1210,6 +1210,25 @@
   samples:
     - "the HPA controller was unable to get the target's current scale: deployments.apps \"web\" not found"
 
+- id: hpa-target-not-found
+  severity: critical
+  role: cause
+  speakers: any
+  event_reasons: [FailedGetScale]
+  patterns: '{kind}.apps "{target}" not found'
+  en:
+    title: the autoscaler's target {target} does not exist
+    why: scaleTargetRef names a workload that is not in the namespace of the autoscaler.
+    fix: Correct kind and name in scaleTargetRef, or delete the autoscaler if its target is no longer needed.
+  zh:
+    title: HPA 的目标 {target} 不存在
+    why: scaleTargetRef 引用的工作负载不在该 HPA 所在的命名空间中。
+    fix: 修正 scaleTargetRef 中的 kind 和 name；如果目标已不再需要，请删除该 HPA。
+  next:
+    - kubectl get deployments,statefulsets{all}
+  samples:
+    - 'deployments.apps "web" not found'
+
 - id: hpa-several
   severity: critical
   role: cause
@@ -1622,6 +1641,28 @@
     - kubectl get crds
   samples:
     - 'unable to get REST mapping for example.com/v1/Kafka. If example.com/v1/Kafka is an invalid resource, then you should manually remove ownerReferences that refer example.com/v1/Kafka objects.'
+
+- id: owned-object-already-deleted
+  severity: info
+  role: cause
+  speakers: any
+  event_reasons: [FailedGet, FailedDelete]
+  patterns:
+    - 'job: jobs.batch "{deleted}" not found'
+    - 'failed error: pods "{deleted}" not found'
+    - 'Error deleting: pods "{deleted}" not found'
+  en:
+    title: '{deleted} was already deleted when its controller looked for it'
+    why: A user or another controller deleted it first. The controller continues without it.
+    fix: No action is needed, unless this repeats.
+  zh:
+    title: 控制器查找 {deleted} 时，它已被删除
+    why: 用户或其他控制器先删除了它。控制器会继续工作。
+    fix: 除非反复出现，否则无需处理。
+  next:
+    - kubectl describe {object}
+  samples:
+    - 'Get job: jobs.batch "tea-29801460" not found'
 
 # Pods that controllers end.
 

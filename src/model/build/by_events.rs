@@ -11,6 +11,8 @@ use crate::span::Seen;
 
 /// The kubelet repeats events of an ongoing problem at least every five minutes, its longest back-off.
 const NOW_SECS: i64 = 600;
+/// Fewer starts of a container can be its recovery.
+const MIN_RESTARTS: i64 = 3;
 
 /// Sets the STATUS of pods that have none from their events, and adds pods known only from events. `by_pod` holds the indices of their
 /// events.
@@ -25,7 +27,7 @@ pub(super) fn fill_from_events(cluster: &mut Cluster, by_pod: &Map<ObjectRef, Ve
             continue;
         }
         let events: Vec<&Event> = at.iter().filter_map(|at| cluster.events.get(*at)).collect();
-        let Some(status) = status(&events, vague) else { continue };
+        let Some(status) = status(&events, vague).or_else(|| still_restarts(&events).filter(|_| !vague)) else { continue };
         match cluster.pods.get_mut(id) {
             Some(pod) => {
                 let from = pod.status.replace(status.clone());
@@ -64,6 +66,18 @@ fn status(events: &[&Event], told: bool) -> Option<Seen<String>> {
     };
     let over = events.iter().any(|it| ends(it) && it.age_secs < event.age_secs);
     (!over && (!told || state == "CrashLoopBackOff")).then(|| Seen::new(state.to_owned(), event.span))
+}
+
+/// A container that was in back-off earlier, and has been created several times in the last minutes, is still crash-looping.
+fn still_restarts(events: &[&Event]) -> Option<Seen<String>> {
+    let is_frequent = |it: &Event| {
+        let count = it.count.and_then(|count| i64::try_from(count).ok()).filter(|count| *count >= MIN_RESTARTS);
+        let ages = it.age_secs.zip(it.first_age_secs);
+        count.zip(ages).is_some_and(|(count, (last, first))| last <= NOW_SECS && first - last <= count.saturating_mul(NOW_SECS))
+    };
+    let start = events.iter().find(|it| matches!(it.reason.as_str(), "Created" | "Started") && is_frequent(it))?;
+    let was_in_back_off = events.iter().any(|it| state(it) == Some("CrashLoopBackOff") && it.age_secs > Some(NOW_SECS));
+    was_in_back_off.then(|| Seen::new("CrashLoopBackOff".to_owned(), start.span))
 }
 
 /// The STATUS that corresponds to an event. Source: pkg/kubelet/images and kuberuntime: `Back-off restarting failed container`,

@@ -11,12 +11,14 @@ use crate::model::build::partition::partition;
 use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::model::provenance::{Provenance, Series};
 use crate::model::recognise::recognise;
 use crate::model::unit::{Unit, units};
 use crate::order;
 use crate::order::{Map, Set};
 use crate::span::{Seen, Span};
+use crate::time::Stamp;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
@@ -48,9 +50,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let named = names.into_iter().zip(of_clusters).enumerate();
     let mut clusters: Vec<Cluster> = named
         .map(|(at, (name, mut seen))| {
-            if builder.successive {
-                gone::forget(&mut seen, &parts);
-            }
+            gone::forget(&mut seen, &parts, builder.successive);
             let is_own = |part: u32| parts.get(part).is_some_and(|it| it.cluster == at && !doubles.contains(&it.first.source.0));
             let reports = builder.units.iter().filter(|(part, _)| is_own(*part)).map(|(_, report)| report.clone());
             gather(name, seen, &parts, at, &series, units(reports.collect()))
@@ -164,6 +164,19 @@ fn dumps(parts: &Parts, at: usize) -> Vec<Span> {
     found
 }
 
+/// Counts the age and the last restart of a pod from an API object from the newest time in the whole text.
+fn count_from(pod: &mut Pod, now: Stamp) {
+    if pod.printed_age_secs().is_some() {
+        return;
+    }
+    let Some((age, created)) = pod.age_secs.as_mut().zip(pod.created.as_ref()) else { return };
+    let later = (now.0 - created.value.0 - age.value).max(0);
+    age.value += later;
+    if let Some(ago) = pod.restarts.as_mut().and_then(|it| it.value.last_ago_secs.as_mut()) {
+        *ago += later;
+    }
+}
+
 /// Fills in what can be derived from the observations.
 fn complete(cluster: &mut Cluster) {
     nameless::name(cluster);
@@ -193,7 +206,13 @@ fn complete(cluster: &mut Cluster) {
     by_events::fill_from_events(cluster, &by_pod);
     for pod in cluster.pods.values_mut() {
         let images: Vec<&str> = pod.containers.iter().filter_map(|it| it.image.as_ref()).map(|it| it.value.as_str()).collect();
-        pod.component = recognise(pod.id.namespace.as_deref(), &pod.id.name, &images);
+        // The containers of kube-system are named after their component.
+        let is_nameless = pod.id.is_stand_in() && pod.id.namespace.as_deref() == Some("kube-system");
+        let name = pod.containers.first().filter(|_| is_nameless).map_or(&pod.id.name, |it| &it.name);
+        pod.component = recognise(pod.id.namespace.as_deref(), name, &images);
+        if let Some(now) = &cluster.now {
+            count_from(pod, now.value);
+        }
         order::sort(&mut pod.sightings);
         pod.sightings.dedup();
         if let Some(events) = by_pod.get(&pod.id) {

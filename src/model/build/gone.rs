@@ -15,11 +15,14 @@ struct List<'a> {
     part: u32,
     listing: &'a Listing,
     pods: Map<&'a ObjectRef, Option<i64>>,
+    /// Whether all pods of each workload are healthy.
+    healthy: Map<(Option<&'a str>, &'a str), bool>,
 }
 
-/// Drops what was seen of pods that a newer list no longer has, with their events and logs.
-pub(super) fn forget(seen: &mut Vec<Observed>, parts: &Parts) {
-    let gone = gone(seen, parts);
+/// Drops what was seen of pods that a newer list no longer has, with their events and logs. Unless the texts are `successive`,
+/// that is limited to workloads that have recovered: while the new pods fail too, the logs of the old ones explain why.
+pub(super) fn forget(seen: &mut Vec<Observed>, parts: &Parts, successive: bool) {
+    let gone = if successive { gone(seen, parts) } else { replaced(seen, parts) };
     if gone.is_empty() {
         return;
     }
@@ -57,12 +60,27 @@ fn gone(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
     gone
 }
 
+/// The pods that the same command, run again in the same terminal, no longer lists, and whose workload is healthy there.
+fn replaced(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
+    let lists = lists(seen);
+    let mut gone = Set::default();
+    for old in lists.iter().filter(|it| it.healthy.values().any(|healthy| !healthy)) {
+        let is_rerun =
+            |new: &&List<'_>| parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less);
+        let Some(new) = lists.iter().filter(is_rerun).max_by_key(|it| it.part) else { continue };
+        for id in old.pods.keys().filter(|id| !new.pods.contains_key(**id) && new.healthy.get(&id.workload()) == Some(&true)) {
+            gone.insert((*id).clone());
+        }
+    }
+    gone
+}
+
 fn lists(seen: &[Observed]) -> Vec<List<'_>> {
     let complete = seen.iter().filter_map(|it| match &it.what {
         Observation::Listing(listing) if listing.complete && listing.kind == Kind::Pod => Some((it.part, &**listing)),
         _ => None,
     });
-    let mut lists: Vec<List<'_>> = complete.map(|(part, listing)| List { part, listing, pods: Map::default() }).collect();
+    let mut lists: Vec<List<'_>> = complete.map(|(part, listing)| List { part, listing, pods: Map::default(), healthy: Map::default() }).collect();
     // One list tells of nothing that is gone.
     if lists.len() < 2 {
         return Vec::new();
@@ -75,6 +93,9 @@ fn lists(seen: &[Observed]) -> Vec<List<'_>> {
     }
     for list in &mut lists {
         let own = pods.get(&list.part).into_iter().flatten();
+        for pod in own.clone() {
+            *list.healthy.slot(pod.id.workload(), || true) &= pod.is_well() == Some(true);
+        }
         list.pods = own.map(|pod| (&pod.id, pod.age_secs.as_ref().map(|it| it.value))).collect();
     }
     lists

@@ -5,9 +5,10 @@ use crate::kind::Kind;
 use crate::model::build::events::{failed_creator, scheduled_pod};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
-use crate::model::object_ref::{NAME, ObjectRef, POD};
+use crate::model::object_ref::{CONTAINER_NAME, NAME, ObjectRef, POD};
 use crate::model::pod::Pod;
 use crate::model::pod_in::pod_in;
+use crate::model::recognise::base_name;
 use crate::parse::cell::is_name;
 use crate::parse::describe::keys::{CONTAINER, STATE};
 use crate::parse::outline::{Field, find};
@@ -35,11 +36,25 @@ pub(super) fn without_name(it: &Described) -> Option<Described> {
         }
         let (children, mut rest): (Vec<_>, Vec<_>) = fields.into_iter().partition(|field| CONTAINER.contains(&field.key.as_str()));
         let section = |key: &str, children| Field { key: key.to_owned(), span: it.span, children, ..Field::default() };
-        rest.push(section("Containers", vec![section("CONTAINER", children)]));
+        let container = system_component(&children).unwrap_or(CONTAINER_NAME);
+        rest.push(section("Containers", vec![section(container, children)]));
         rest
     };
     let name = if named { it.name.clone() } else { POD.to_owned() };
-    Some(Described { resource: "pods".to_owned(), namespace: it.namespace.clone(), name, fields, span: it.span })
+    let mut containers = find(&fields, "Containers").into_iter().flat_map(|it| &it.children);
+    let of_system = containers.any(|it| system_component(&it.children).is_some()).then(|| "kube-system".to_owned());
+    Some(Described { resource: "pods".to_owned(), namespace: it.namespace.clone().or(of_system), name, fields, span: it.span })
+}
+
+/// The component of kube-system that a container is, by its image or command. Its container has the same name.
+fn system_component(container: &[Field]) -> Option<&'static str> {
+    let values = |key: &str| find(container, key).into_iter().flat_map(Field::values).map(|(value, _)| value).collect::<Vec<_>>();
+    let (image, command) = (values("Image"), values("Command"));
+    let runs = |name: &str| image.iter().chain(command.first()).any(|it| base_name(it).trim_end_matches("-amd64") == name);
+    // Applications run etcd and CoreDNS, too.
+    let is_own = image.iter().any(|it| it.contains("k8s.")) || command.iter().any(|it| it.contains("/etc/kubernetes/"));
+    let shared = ["etcd", "coredns"].into_iter().filter(|_| is_own);
+    ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].into_iter().chain(shared).find(|name| runs(name))
 }
 
 /// Puts the details of a state below it again, in case the indentation or the line above was lost.

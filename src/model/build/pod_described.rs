@@ -4,7 +4,7 @@ use crate::kind::Kind;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::object_ref::ObjectRef;
-use crate::model::pod::{Condition, Container, Mount, Pod};
+use crate::model::pod::{Condition, Container, GATES_MET, Mount, Pod};
 use crate::order::Map;
 use crate::parse::cell::is_name;
 use crate::parse::outline::{Field, find};
@@ -61,6 +61,11 @@ pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {
                 pod.conditions.insert(kind.to_owned(), Seen::new(value, row.span));
             }
         }
+    }
+    if let Some(gates) = field("Readiness Gates") {
+        let met: Vec<bool> = gates.table().rows().map(|row| row.cell("Status") == Some("True")).collect();
+        let value = format!("{}/{}", met.iter().filter(|it| **it).count(), met.len());
+        pod.fields.insert(GATES_MET.to_owned(), Seen::new(value, gates.span));
     }
     for (key, path) in [
         ("QoS Class", "qosClass"),

@@ -70,7 +70,9 @@ pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
             let since = part.observed_in(it, condition, "lastTransitionTime");
             let own = |key: &str| text(key).map(str::to_owned);
             let value = Condition { status: status.to_owned(), reason: own("reason"), message: own("message"), since };
-            pod.conditions.insert(kind.to_owned(), Seen::new(value, it.span(told.unwrap_or(condition))));
+            // The scheduler's reason is the line worth quoting.
+            let line = condition.get("message").filter(|_| kind == "PodScheduled").or(told).unwrap_or(condition);
+            pod.conditions.insert(kind.to_owned(), Seen::new(value, it.span(line)));
         }
     }
     let kept = spec.and_then(|spec| Kept::new(spec, it.places));

@@ -1,6 +1,6 @@
 //! A row of `kubectl get pods` → pod.
 
-use crate::model::pod::{Pod, Ratio, Restarts};
+use crate::model::pod::{GATES_MET, Pod, Ratio, Restarts};
 use crate::parse::cell::{is_name, ratio, restarts};
 use crate::parse::record::Row;
 use crate::span::Seen;
@@ -25,6 +25,9 @@ pub(super) fn read(pod: &mut Pod, row: Row<'_>) {
     }
     if let Some(ip) = row.cell("IP") {
         pod.ip = Some(Seen::new(ip.to_owned(), row.span));
+    }
+    if let Some(gates) = row.cell("READINESS GATES").filter(|it| ratio(it).is_some()) {
+        pod.fields.insert(GATES_MET.to_owned(), Seen::new(gates.to_owned(), row.span));
     }
     // `cell` returns nothing for a cut cell, so labels are never incomplete.
     for (key, value) in row.cell("LABELS").into_iter().flat_map(|it| it.split(',')).filter_map(|pair| pair.split_once('=')) {

@@ -50,10 +50,17 @@ fn is_state(look: Lookahead<'_>) -> bool {
     }
 }
 
+/// Whether a condition of a custom resource starts here, with one field on each line.
+fn is_condition(look: Lookahead<'_>) -> bool {
+    let line = |at: usize| split_key(look.text(at).trim_start()).unwrap_or_default();
+    let begins = matches!(line(0).0, "Conditions" | "Last Transition Time" | "Last Update Time" | "Message" | "Reason" | "Status");
+    begins && (1..look.len().min(LOOK)).any(|at| line(at).0 == "Type" && matches!(line(at - 1), ("Status", "True" | "False" | "Unknown")))
+}
+
 /// Whether the lines ahead come from the middle of a description.
 fn is_fragment(look: Lookahead<'_>, context: &Context) -> bool {
     // People who ask about a node copy its conditions, often without the heading.
-    if is_heartbeats(look.text(0)) {
+    if is_heartbeats(look.text(0)) || is_condition(look) {
         return true;
     }
     let known = |at: usize| {

@@ -168,6 +168,23 @@ fn cut(text: &str) -> Option<[&str; 5]> {
     (is_reason(reason) && !whole && message.contains(' ')).then_some([kind, reason, age.trim(), "", message.trim_end()])
 }
 
+/// `Warning Failed 2m (x3 over 3m) kubelet Error: …`: a row whose gaps were reduced to one space, as web pages do.
+fn collapsed(text: &str) -> Option<[&str; 5]> {
+    let (kind, rest) = text.split_once(' ').filter(|_| !text.contains("  "))?;
+    let (reason, rest) = rest.split_once(' ').filter(|(reason, _)| is_reason(reason))?;
+    let (last, after) = rest.split_once(' ').filter(|(last, _)| last.starts_with('<') || parse_age(last).is_some())?;
+    let after = if after.starts_with("(x") { after.split_once(") ")?.1 } else { after };
+    let age = rest.get(..rest.len() - after.len()).map_or(last, str::trim_end);
+    // Old releases add the node to the source: `kubelet, node-1`. Some events have no source.
+    let (first, more) = after.split_once(' ')?;
+    let message = match first {
+        _ if !first.starts_with(|c: char| c.is_ascii_lowercase()) => after,
+        _ if first.ends_with(',') => more.split_once(' ')?.1,
+        _ => more,
+    };
+    Some([kind, reason, age, after.get(..after.len() - message.len())?.trim_end(), message])
+}
+
 /// Cells separated by tabs, in the order of any web console: each is recognised by its content.
 fn console(text: &str) -> Option<[&str; 5]> {
     let cells = || text.split('\t').map(str::trim).filter(|it| !it.is_empty());
@@ -206,7 +223,7 @@ fn row(line: &str) -> Option<[&str; 5]> {
     if !text.starts_with("Normal ") && !text.starts_with("Warning ") {
         return alone(text).or_else(|| old(text));
     }
-    if let Some(cells) = cut(text) {
+    if let Some(cells) = cut(text).or_else(|| collapsed(text)) {
         return Some(cells);
     }
     let mut cells = Vec::new();

@@ -7,8 +7,10 @@
 //!   name: web-1
 //! ```
 
+use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
+use crate::parse::objects::answer::holds_error;
 use crate::parse::objects::yaml_lines::{YamlLines, split_yaml_key};
 
 /// YAML.
@@ -44,7 +46,10 @@ impl Format for Yaml {
         let mark = look.text(0).trim_end() == "---";
         let first = look.text(usize::from(mark)).trim_start();
         let first = first.strip_prefix("- ").unwrap_or(first);
-        let Some((name, value)) = split_yaml_key(first).filter(|(name, _)| BEGIN.contains(name)) else { return false };
+        let Some((name, value)) = split_yaml_key(first) else { return false };
+        if !BEGIN.contains(&name) {
+            return !mark && is_status_fragment(look, name, value);
+        }
         let follows = |at: usize| split_yaml_key(look.text(at).trim_start().trim_start_matches("- ")).is_some();
         // `status: ok` occurs in any text; an object has more fields below.
         let goes_on = (1..look.len().min(LOOK)).filter(|at| follows(*at)).count() >= 2;
@@ -54,4 +59,19 @@ impl Format for Yaml {
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
         Opened::Lines(Box::new(YamlLines::new(look, context)))
     }
+}
+
+/// Whether a section or list item starts here that holds a condition or a field with an error. `name` and `value` are its first field.
+fn is_status_fragment(look: Lookahead<'_>, name: &str, value: &str) -> bool {
+    let opens = value.trim().is_empty() || look.text(0).trim_start().starts_with("- ");
+    if !opens || !name.starts_with(|c: char| c.is_ascii_lowercase()) {
+        return false;
+    }
+    let depth = indent(look.text(0));
+    let is_inside = |line: &&str| indent(line) > depth || indent(line) == depth && line.trim_start().starts_with("- ");
+    let lines = (1..look.len().min(LOOK)).map(|at| look.text(at)).take_while(is_inside);
+    lines.filter_map(|line| split_yaml_key(line.trim_start().trim_start_matches("- "))).any(|(key, value)| {
+        let is_condition = key == "status" && matches!(value.trim().trim_matches(['"', '\'']), "True" | "False" | "Unknown");
+        is_condition || holds_error(key) && value.trim().contains(' ')
+    })
 }

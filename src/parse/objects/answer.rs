@@ -1,4 +1,5 @@
-//! Data that is not an API object: the Status of a refused request, the answer of a program, the state of a container without its pod.
+//! Data that is not an API object: the Status of a refused request, the answer of a program, the state of a container without its pod,
+//! conditions without their object.
 
 use crate::meanings::entry::Harm;
 use crate::meanings::{Circumstances, find};
@@ -54,6 +55,11 @@ fn record(value: Value<'_>) -> Option<(Level, String)> {
     (!said.is_empty()).then_some((level, said))
 }
 
+/// Whether a field of a status holds an error by its name.
+pub(crate) fn holds_error(key: &str) -> bool {
+    ["failureMessage", "errorMessage", "lastError", "failureReason"].contains(&key)
+}
+
 /// Whether a value is the state of a container, as the API has it.
 fn is_state(value: Value<'_>) -> bool {
     ["terminated", "waiting", "running"].iter().any(|key| value.get(key).is_some_and(|it| it.sort() == Sort::Map))
@@ -68,12 +74,14 @@ struct Found<'a> {
     inits: Vec<Field>,
     /// Fields of the pod, as in a description.
     state: Vec<Field>,
+    /// Fields of conditions, as in the description of a custom resource.
+    conditions: Vec<Field>,
     told: u32,
     places: &'a dyn Places,
 }
 
 fn found(places: &dyn Places) -> Found<'_> {
-    Found { containers: Vec::new(), inits: Vec::new(), state: Vec::new(), told: 0, places }
+    Found { containers: Vec::new(), inits: Vec::new(), state: Vec::new(), conditions: Vec::new(), told: 0, places }
 }
 
 impl Found<'_> {
@@ -91,6 +99,11 @@ impl Found<'_> {
             let container = self.container(value);
             self.containers.push(container);
             return;
+        }
+        if value.get("type").is_some() && matches!(value.get("status").and_then(Value::str), Some("True" | "False" | "Unknown")) {
+            for (key, name) in [("message", "Message"), ("reason", "Reason"), ("status", "Status"), ("type", "Type")] {
+                self.conditions.extend(value.get(key).and_then(|it| self.field(name, it)));
+            }
         }
         // A pod that failed as a whole says why beside its phase.
         let of_pod = ["hostIP", "podIP", "qosClass"].iter().any(|key| value.get(key).is_some());
@@ -113,7 +126,7 @@ impl Found<'_> {
     /// A sentence that means something, whoever said it; 0 if it means nothing.
     fn sentence(&self, text: &str, value: Value<'_>, sink: &mut dyn Sink) -> u32 {
         let meaning = find(text, Circumstances::default()).map(|it| it.entry).filter(|it| it.harm != Harm::None);
-        let failed = reports_failure(text);
+        let failed = reports_failure(text) || holds_error(value.key());
         if meaning.is_none() && !failed {
             return 0;
         }
@@ -154,7 +167,7 @@ impl Found<'_> {
     }
 
     fn close(self, value: Value<'_>, context: &Context, sink: &mut dyn Sink) -> u32 {
-        let Self { containers, inits, mut state, told, places } = self;
+        let Self { containers, inits, mut state, conditions, told, places } = self;
         let count = u32::try_from(containers.len() + inits.len()).unwrap_or(u32::MAX);
         let span = places.span(value.place());
         for (key, children) in [("Init Containers", inits), ("Containers", containers)] {
@@ -162,12 +175,18 @@ impl Found<'_> {
                 state.push(Field { key: key.to_owned(), span, children, ..Field::default() });
             }
         }
+        // The conditions of pods and nodes have meanings of their own.
+        let is_built_in = |it: &Field| matches!(it.value.as_str(), "PodScheduled" | "ContainersReady") || it.value.starts_with("Kubelet");
+        let resource = if state.is_empty() { "" } else { "pods" };
         if state.is_empty() {
-            return told;
+            if conditions.is_empty() || conditions.iter().any(is_built_in) {
+                return told;
+            }
+            state = conditions;
         }
         let name = if let [one] = context.asked.names.as_slice() { one.clone() } else { String::new() };
         let namespace = context.namespace().map(str::to_owned);
-        sink.record(Record::Described(&Described { resource: "pods".to_owned(), namespace, name, fields: state, span }));
+        sink.record(Record::Described(&Described { resource: resource.to_owned(), namespace, name, fields: state, span }));
         told.saturating_add(count.max(1))
     }
 }

@@ -34,6 +34,12 @@ fn is_custom(resource: &str) -> bool {
     matches!(Kind::parse(resource), Kind::Other(_)) && !printed().any(|it| it.resource == resource)
 }
 
+/// Many custom resources have NAME, STATUS, VERSION and AGE, as nodes had before they got ROLES. Nodes always began with their STATUS.
+fn may_be_nodes(columns: &[&str], context: &Context) -> bool {
+    let is_old_table = matches!(columns, ["NAME", "STATUS" | "LABELS", ..]) && !context.asked.resource().is_some_and(is_custom);
+    is_old_table || columns.contains(&"ROLES")
+}
+
 /// Determines the resource. `row` is the first row.
 pub fn resource(header: &Header, row: &str, context: &Context) -> Resource {
     let columns: Vec<&str> = header.columns.iter().map(|column| column.name.as_str()).collect();
@@ -42,7 +48,8 @@ pub fn resource(header: &Header, row: &str, context: &Context) -> Resource {
     if let Some(told) = context.told.as_ref().and_then(|told| told.resource.as_deref()) {
         return certain(told);
     }
-    let fitting = identify(&columns);
+    let mut fitting = identify(&columns);
+    fitting.retain(|it| *it != "nodes" || usage || may_be_nodes(&columns, context));
     if let Some(asked) = fitting.iter().find(|it| context.asked.resources.iter().any(|asked| asked == **it)) {
         return certain(asked);
     }

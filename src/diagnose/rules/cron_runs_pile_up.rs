@@ -1,0 +1,159 @@
+//! The runs of a `CronJob` do not finish: they pile up, or one of them blocks all later ones.
+
+use crate::diagnose::families::jobs::scheduled_run;
+use crate::diagnose::queries::{pod_line, pod_status};
+use crate::diagnose::rule::prelude::*;
+use crate::model::workload::Outcome;
+use crate::order::Map;
+use crate::span::Span;
+use crate::time::{age, parse_age};
+
+pub(super) const DEPTH: Depth = Depth::State;
+
+pub(super) const RULE: Rule = Rule {
+    summary: text!("The runs of a CronJob do not finish.", "CronJob 启动的任务一直不结束。"),
+    needs: "kubectl get cronjobs,jobs",
+    check: |cluster| runs(cluster).iter().filter_map(|(id, runs)| finding(cluster, id, runs)).collect(),
+    ..Rule::DEFAULT
+};
+
+/// Two runs overlap whenever one takes a little longer than the interval.
+const MIN_RUNS: u64 = 3;
+/// A run that blocks the next ones for less than this may just be slow.
+const MIN_BLOCKED_SECS: i64 = 3_600;
+
+/// The runs of a `CronJob` that the text shows.
+#[derive(Default)]
+struct Runs<'a> {
+    /// The unfinished Jobs by the minute of their schedule: name and line.
+    active: Map<u64, (&'a str, Span)>,
+    /// Their pods.
+    pods: Vec<ObjectRef>,
+    /// Seconds since the oldest of them began.
+    oldest_secs: Option<i64>,
+    /// The longest time that a completed run took.
+    longest_secs: Option<i64>,
+}
+
+fn runs(cluster: &Cluster) -> Map<ObjectRef, Runs<'_>> {
+    let mut all: Map<ObjectRef, Runs<'_>> = cluster.others_of(&Kind::CronJob).map(|it| (it.id.clone(), Runs::default())).collect();
+    let cron_job = |of: &ObjectRef, name: &str| ObjectRef { kind: Kind::CronJob, namespace: of.namespace.clone(), name: name.to_owned() };
+    for job in cluster.others_of(&Kind::Job) {
+        let Some((name, minute)) = scheduled_run(&job.id.name) else { continue };
+        let runs = all.slot(cron_job(&job.id, name), Runs::default);
+        let is_suspended = job.field_text(&["STATUS"]) == "Suspended" || job.field_text(&["spec.suspend"]) == "true";
+        match job.outcome() {
+            Some(Outcome::Complete) => runs.longest_secs = runs.longest_secs.max(parse_age(job.field_text(&["DURATION", "Duration"]))),
+            None if !is_suspended => {
+                runs.active.insert(minute, (job.id.name.as_str(), job.sightings.first().copied().unwrap_or_default()));
+                runs.oldest_secs = runs.oldest_secs.max(cluster.age_of(job));
+            }
+            _ => {}
+        }
+    }
+    for pod in cluster.pods.values() {
+        let Some((job, _)) = pod.id.name.rsplit_once('-') else { continue };
+        let Some((name, minute)) = scheduled_run(job).filter(|_| pod.id.workload().1 != pod.id.name) else { continue };
+        let runs = all.slot(cron_job(&pod.id, name), Runs::default);
+        if !pod.has_ended() && !pod.is_over() && !pod_status(pod).is_empty() {
+            runs.active.slot(minute, || (job, pod_line(pod)));
+            runs.pods.push(pod.id.clone());
+            runs.oldest_secs = runs.oldest_secs.max(pod.printed_age_secs());
+        } else if pod.is_well() == Some(false) && !runs.pods.iter().any(|id| id.name.starts_with(job)) {
+            // Old tables show a failed Job like a running one.
+            runs.active.remove(&minute);
+        }
+    }
+    all
+}
+
+/// The number of active Jobs that a `CronJob` reports, and its line.
+fn active(cron: &Other) -> Option<(u64, Span)> {
+    if let Some(cell) = cron.fields.get("ACTIVE") {
+        return Some((cell.value.parse().ok()?, cell.span));
+    }
+    if let Some(line) = cron.fields.get("Active Jobs") {
+        return Some((line.value.split(", ").filter(|it| *it != "<none>").count() as u64, line.span));
+    }
+    let names = || cron.fields.iter().filter(|(path, _)| path.starts_with("status.active.") && path.rsplit('.').next() == Some("name"));
+    Some((names().count() as u64, names().next()?.1.span))
+}
+
+/// The seconds between two runs, for schedules that repeat at least daily.
+fn interval_secs(schedule: &str) -> Option<i64> {
+    let step = |field: &str| if field == "*" { Some(1) } else { field.strip_prefix("*/")?.parse::<i64>().ok().filter(|it| *it < 60) };
+    match schedule.split_whitespace().collect::<Vec<_>>().as_slice() {
+        ["@hourly"] => Some(3_600),
+        ["@daily" | "@midnight"] => Some(86_400),
+        [minute, "*", "*", "*", "*"] => Some(step(minute).unwrap_or(60) * 60),
+        [_, hour, "*", "*", "*"] => Some(step(hour).unwrap_or(24) * 3_600),
+        _ => None,
+    }
+}
+
+/// For how long an active run has kept later ones from starting, as it does with `concurrencyPolicy: Forbid`.
+fn blocked_secs(cron: &Other) -> Option<i64> {
+    let since = parse_age(cron.field_text(&["LAST SCHEDULE"])).filter(|_| cron.field_text(&["SUSPEND"]) == "False")?;
+    let interval = interval_secs(cron.field_text(&["SCHEDULE"]))?;
+    (since >= MIN_BLOCKED_SECS && since > interval * 3).then_some(since)
+}
+
+fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Finding> {
+    let cron = cluster.others.get(id);
+    let oldest = runs.active.values().next();
+    let (count, line) = cron.and_then(active).or_else(|| Some((runs.active.len() as u64, oldest?.1)))?;
+    let blocked = cron.and_then(blocked_secs).filter(|_| count > 0);
+    let is_usual = runs.longest_secs.zip(runs.oldest_secs).is_some_and(|(longest, oldest)| oldest <= longest + longest / 4);
+    if is_usual || count < MIN_RUNS && blocked.is_none() {
+        return None;
+    }
+    let (name, of) = (id.name.as_str(), in_namespace(id));
+    let (title, why) = match blocked.filter(|_| count < MIN_RUNS) {
+        Some(secs) => (
+            phrase!(
+                "CronJob {name} has started no run for {time}: its last run is still active",
+                "CronJob {name} 已有 {time} 没有启动任务：上一次运行仍未结束",
+                name = name,
+                time = age(secs)
+            ),
+            phrase!(
+                "With `concurrencyPolicy: Forbid`, a run that does not finish blocks all later ones.",
+                "设置 `concurrencyPolicy: Forbid` 后，一次不结束的运行会阻塞之后的所有运行。"
+            ),
+        ),
+        None => (
+            phrase!(
+                "CronJob {name} has {count} runs active at once: they do not finish",
+                "CronJob {name} 有 {count} 次运行同时处于活动状态：它们一直不结束",
+                name = name,
+                count = count
+            ),
+            phrase!(
+                "Each run starts before the earlier ones have finished, so they pile up. Either the program hangs, a sidecar keeps its \
+                pod running, or its pod cannot start.",
+                "每次运行都在之前的运行结束前启动，因此不断堆积。可能是程序卡住、边车容器使 Pod 一直运行，或 Pod 无法启动。"
+            ),
+        ),
+    };
+    let mut evidence = Proof::new(line, phrase!("still active", "仍在运行"));
+    let mut next = vec![kubectl(format!("kubectl get jobs,pods{of}"), phrase!("the state of each run's pod", "每次运行的 Pod 的状态"))];
+    if let Some((job, span)) = oldest {
+        evidence = evidence.and(*span, phrase!("the oldest active run", "最早的一次未结束的运行"));
+        let log = phrase!("where the oldest run is stuck", "最早的那次运行卡在哪里");
+        next.insert(0, kubectl(format!("kubectl logs{of} job/{job} --all-containers --tail=50"), log));
+    }
+    Some(
+        Finding::warning(title)
+            .likely()
+            .about(id)
+            .also(runs.pods.clone())
+            .why(why)
+            .fix(phrase!(
+                "Find out why the oldest run does not finish, then delete the stuck Jobs. Set `activeDeadlineSeconds` in the Job \
+                template to stop runs that hang.",
+                "查明最早的那次运行为何不结束，然后删除卡住的 Job。在 Job 模板中设置 `activeDeadlineSeconds`，以终止卡住的运行。"
+            ))
+            .steps(next)
+            .proof(evidence),
+    )
+}

@@ -1,0 +1,53 @@
+//! Pods that failed and were replaced. Their objects remain until someone deletes them, but they are no present fault.
+
+use std::cmp::Ordering;
+
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+
+/// Within this time, the failure of a pod may still be going on: its node is still short, or its replicas were created with it.
+const RECENT_SECS: i64 = 600;
+
+impl Pod {
+    /// Whether its containers have stopped and have never been restarted.
+    pub(crate) fn has_ended(&self) -> bool {
+        let status = self.status.as_ref().map_or("", |it| it.value.trim_start_matches("Init:"));
+        let never_restarted = self.restarts.as_ref().is_some_and(|it| it.value.count == 0);
+        let has_exited = matches!(status, "Error" | "OOMKilled" | "StartError" | "ContainerCannotRun") || status.starts_with("ExitCode:");
+        let is_final = matches!(status, "Terminated" | "NodeShutdown" | "Shutdown" | "ContainerStatusUnknown");
+        self.has_finished() || is_final || has_exited && never_restarted
+    }
+}
+
+impl Cluster {
+    /// Whether a pod has failed, and a later pod of its workload or `CronJob` runs or has completed.
+    pub(crate) fn is_replaced(&self, pod: &Pod) -> bool {
+        let family = family_of(&pod.id);
+        if !pod.has_ended() || pod.is_well() == Some(true) || family == pod.id.name {
+            return false;
+        }
+        let was_evicted = pod.status.as_ref().is_some_and(|it| it.value == "Evicted");
+        if pod.events.iter().any(|it| it.reason == "Evicted" && it.age_secs.is_none_or(|age| age <= RECENT_SECS)) {
+            return false;
+        }
+        let age = |it: &Pod| it.age_secs.as_ref().map(|age| age.value);
+        let replaces = |other: &Pod| match age(other).zip(age(pod)) {
+            Some((new, old)) if other.has_finished() => new <= old,
+            Some((new, old)) => if was_evicted { new <= old && new > RECENT_SECS } else { new < old || new == old && old > RECENT_SECS },
+            None => false,
+        };
+        let place = |id: &ObjectRef| {
+            let by_name = if id.name.starts_with(family) { Ordering::Equal } else { id.name.as_str().cmp(family) };
+            id.namespace.cmp(&pod.id.namespace).then(by_name)
+        };
+        self.pods.part(&place).any(|(id, other)| other.is_well() == Some(true) && replaces(other) && family_of(id) == family)
+    }
+}
+
+/// The name of a pod's workload. The runs of a `CronJob` differ in the minute of their schedule.
+fn family_of(id: &ObjectRef) -> &str {
+    let (_, name) = id.workload();
+    let is_minute = |part: &str| part.len() >= 8 && part.bytes().all(|it| it.is_ascii_digit());
+    name.rsplit_once('-').filter(|(_, last)| is_minute(last) && name != id.name).map_or(name, |(cron_job, _)| cron_job)
+}
