@@ -22,6 +22,7 @@ use crate::model::cluster::Cluster;
 pub(crate) mod candidate;
 #[doc(hidden)]
 pub mod catalogue_findings;
+pub(crate) mod chain_steps;
 mod collect;
 pub mod commands;
 pub mod diagnosis;
@@ -53,6 +54,7 @@ pub mod rules;
 pub mod services;
 pub mod storage;
 mod trace;
+pub(crate) mod typed_command;
 pub mod unexplained;
 pub mod verdict;
 pub mod workload;

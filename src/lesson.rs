@@ -89,6 +89,18 @@ pub struct Step {
 
 wire! { struct Step { id, chapter, title, screen, rows, notes, lit, lost, drawn, covered, read_on, run } }
 
+impl Step {
+    /// Whether its screen is a question with answers to choose from.
+    pub fn is_vote(&self) -> bool {
+        steps::TOGETHER.contains(&self.id.as_str())
+    }
+
+    /// Whether the class reads questions on its screen.
+    pub fn has_questions(&self) -> bool {
+        self.is_vote() || self.id == "homework"
+    }
+}
+
 /// Some rows of a pasted list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rows {

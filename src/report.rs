@@ -1,8 +1,12 @@
 //! All that one analysis yields; what the page shows and the terminal prints.
 
 use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::Step;
+use crate::diagnose::glance::was_run_on_other_node;
+use crate::diagnose::typed_command::{Call, calls, was_run, words};
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
+use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;
 use crate::parse::table::reading::NO_HEADER;
 use crate::wire;
@@ -85,7 +89,7 @@ wire! { struct IssueReport { line, message } }
 impl IssueReport {
     /// Whether the line was read all the same, and only its header is missing.
     pub fn is_read(&self) -> bool {
-        self.message.en == NO_HEADER.en()
+        self.message == NO_HEADER.phrase()
     }
 }
 
@@ -120,46 +124,52 @@ pub fn understood(sources: &[SourceReport]) -> bool {
 /// Whether one of these inputs was printed by this command, whatever the order of its words and what it was piped through.
 pub fn answered(sources: &[SourceReport], command: &str) -> bool {
     let wanted = words(command);
-    let mut blocks = sources.iter().flat_map(|source| &source.blocks);
-    !wanted.is_empty()
-        && blocks.any(|it| match it.whole.as_deref().or(it.command.as_deref()) {
-            Some(typed) => {
-                let typed = words(typed);
-                wanted.iter().all(|it| typed.contains(it))
-            }
-            // A description that was copied without its command still names what it describes.
-            None => it.format == "describe" && wanted.get(1) == Some(&"describe") && is_named(&wanted, it),
-        })
+    sources.iter().flat_map(|source| &source.blocks).any(|block| match block.typed() {
+        Some(typed) => was_run(typed, command),
+        // A description that was copied without its command still names what it describes.
+        None => wanted.get(1) == Some(&"describe") && wanted.iter().skip(3).any(|name| block.describes(name)),
+    })
 }
 
-/// Whether a command names what a block was taken for: `the description of web-1`.
-fn is_named(command: &[&str], block: &BlockReport) -> bool {
-    let name = block.taken_for.en.rsplit(' ').next();
-    name.is_some_and(|name| command.iter().skip(3).any(|it| *it == name))
+/// Whether the inputs already contain everything that a step would print, on its node. A step that makes changes is never redundant.
+pub(crate) fn has_output_of(sources: &[SourceReport], diagnosis: &Diagnosis, step: &Step) -> bool {
+    let is_shown = |call: Call<'_>| sources.iter().flat_map(|source| &source.blocks).any(|block| block.is_output_of(&call));
+    step.safe && calls(&step.command).all(is_shown) && !was_run_on_other_node(diagnosis, step)
 }
 
-/// The words of a command up to its first pipe, those that mean the same alike. How much of a log was asked for makes no difference.
-fn words(command: &str) -> Vec<&str> {
-    const ALIKE: &[(&str, &str)] = &[
-        ("k", "kubectl"),
-        ("po", "pod"),
-        ("pods", "pod"),
-        ("no", "node"),
-        ("nodes", "node"),
-        ("--namespace", "-n"),
-        ("--all-namespaces", "-A"),
-        ("--output", "-o"),
-        ("-p", "--previous"),
-    ];
-    let own = command.split(['|', ';']).next().unwrap_or_default();
-    let words = own.split_whitespace().filter(|it| !it.starts_with("--tail")).flat_map(|it| it.split('='));
-    words.map(|it| ALIKE.iter().find(|(word, _)| *word == it).map_or(it, |(_, same)| same)).collect()
+impl BlockReport {
+    fn typed(&self) -> Option<&str> {
+        self.whole.as_deref().or(self.command.as_deref())
+    }
+
+    fn describes(&self, name: &str) -> bool {
+        self.format == "describe" && self.taken_for == description_of(name)
+    }
+
+    fn is_output_of(&self, call: &Call<'_>) -> bool {
+        // A description with an issue has lost its beginning.
+        if self.format == "describe" && !self.issues.is_empty() {
+            return false;
+        }
+        let Some(typed) = self.typed() else {
+            let is_own_kind = |kind: &String| self.resource.as_ref() == Some(kind);
+            return match call.arguments.as_slice() {
+                [_, verb, kind, name] if verb == "describe" => is_own_kind(kind) && self.describes(name),
+                [_, verb, kind] if verb == "get" && self.format == "table" => {
+                    let has_reach = |option: &(&str, &str)| matches!(option.0, "-A" | "-n") && self.namespace.as_deref() == Some("*");
+                    is_own_kind(kind) && call.options.iter().all(has_reach)
+                }
+                _ => false,
+            };
+        };
+        // A narrower request can succeed where a broader one was refused.
+        calls(typed).any(|own| own.includes(call) && (self.format != "server-error" || call.includes(&own)))
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::phrase;
 
     fn typed(command: &str) -> Vec<SourceReport> {
         let block = BlockReport {
@@ -193,7 +203,7 @@ mod tests {
         assert!(!answered(&typed("kubectl get pods"), ""));
         let mut copied = typed("");
         copied[0].blocks[0].command = None;
-        copied[0].blocks[0].taken_for = phrase!("the description of {name}", "{name} 的详细信息", name = "cart-1");
+        copied[0].blocks[0].taken_for = description_of("cart-1");
         assert!(answered(&copied, "kubectl describe pod -n shop cart-1"), "copied without its command");
         assert!(!answered(&copied, "kubectl describe pod -n shop cart-2") && !answered(&copied, "kubectl get pod cart-1"));
     }

@@ -9,6 +9,7 @@ use std::ops::ControlFlow;
 
 use crate::diagnose;
 use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::render::quote::shorten_quote;
 use crate::i18n::Phrase;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
@@ -26,7 +27,6 @@ use crate::redact::scan::Scan;
 use crate::redact::{self, masked};
 use crate::report::{BlockReport, IssueReport, Report, SourceReport};
 use crate::span::{SourceId, Span};
-use crate::strings::shorten;
 
 /// So many bytes of text are kept for quoting; what lies beyond is read again when a line of it is wanted.
 const KEPT: usize = 64 * 1024 * 1024;
@@ -261,8 +261,8 @@ impl Session {
         }
         let text = match line.len() {
             0..=LONG_LINE => line,
-            // All of it is meant, such as an event: why something failed stands at its end.
-            length if (span.end - span.start) as usize >= length / 2 => shorten(&line, LONG_LINE),
+            // The whole line is meant, such as an event.
+            length if (span.end - span.start) as usize >= length / 2 => shorten_quote(&line, LONG_LINE),
             _ => excerpt(source, span, self.secrets(source)).unwrap_or(line),
         };
         (source.name.clone(), span.line, text)
@@ -271,7 +271,8 @@ impl Session {
 
 /// Number of lines inside objects and tables that could not be read.
 fn unread_lines(sources: &[SourceReport]) -> usize {
-    let blocks = sources.iter().flat_map(|source| &source.blocks).filter(|block| matches!(&*block.format, "describe" | "objects" | "table"));
+    let blocks =
+        sources.iter().flat_map(|source| &source.blocks).filter(|block| matches!(&*block.format, "describe" | "objects" | "table"));
     blocks.flat_map(|block| &block.issues).filter(|issue| !issue.is_read()).count()
 }
 

@@ -30,6 +30,7 @@ fn diagnoses(text: &str) -> Vec<Diagnosis> {
 
 fn steps(diagnosis: &Diagnosis) -> impl Iterator<Item = &Step> {
     let settle = diagnosis.incidents.iter().flat_map(|it| &it.settle).chain(diagnosis.unexplained.iter().flat_map(|it| &it.next));
+    let settle = settle.chain(&diagnosis.wider_search);
     diagnosis.findings.iter().flat_map(|it| &it.next).chain(settle).chain(diagnosis.not_judged.iter().map(|it| &it.step))
 }
 

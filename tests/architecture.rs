@@ -182,6 +182,42 @@ fn a_rule_imports_no_rule() {
     report("rules know nothing of each other", breaches);
 }
 
+/// Editing a sentence must not change a verdict, so only `render` may look into one. Comparing whole phrases is fine.
+#[test]
+fn no_logic_reads_rendered_text() {
+    let is_logic = |path: &str| {
+        let places = ["src/diagnose/", "src/sharing", "src/report.rs", "src/conversation.rs"];
+        places.iter().any(|it| path.starts_with(it)) && !path.starts_with("src/diagnose/render")
+    };
+    let mut breaches = Vec::new();
+    for source in sources("src").iter().filter(|it| is_logic(&it.path)) {
+        let places = reads_of_rendered_text(source.product_code());
+        breaches.extend(places.into_iter().map(|at| format!("{}:{}: use a typed value", source.path, source.line(at))));
+    }
+    report("words are rendered last, and no logic reads them", breaches);
+}
+
+/// Offsets at which one language of a phrase is searched, cut or compared.
+fn reads_of_rendered_text(code: &str) -> Vec<usize> {
+    let is_read = |at: &usize| {
+        let rest = code[at + 2..].trim_start_matches("()").trim_start().trim_start_matches(".as_str()").trim_start();
+        let method = rest.strip_prefix('.').filter(|call| call[first_word(call).len()..].starts_with('(')).map(first_word);
+        let before = code[..*at].trim_end_matches(|c: char| c.is_alphanumeric() || "_.&*".contains(c)).trim_end();
+        let is_compared = ["==", "!="].iter().any(|it| rest.starts_with(it) || before.ends_with(it)) || before.ends_with("contains(");
+        is_compared || method.is_some_and(|name| !["clone", "to_owned", "is_empty"].contains(&name))
+    };
+    let fields = ["en", "zh"].into_iter().flat_map(|field| words(code, field)).filter(|at| code[..*at].ends_with('.'));
+    fields.filter(is_read).chain(words(code, "Lang")).collect()
+}
+
+#[test]
+fn the_finder_of_rendered_text_finds_it() {
+    for code in ["it.title.en.ends_with(a)", "a.zh == b", "a != b.title.en", "a.contains(&b.en)", "a.en\n  .split(b)", "a.get(Lang::En)"] {
+        assert_eq!(reads_of_rendered_text(code).len(), 1, "{code}");
+    }
+    assert!(reads_of_rendered_text("Phrase { en: a.en + &b.en, zh: a.zh.clone() } == c && entry.en.title.is_empty()").is_empty());
+}
+
 #[test]
 fn every_layer_of_the_table_exists() {
     let have: BTreeSet<String> = sources("src").iter().filter_map(|it| layer(&it.path)).map(str::to_owned).collect();

@@ -45,6 +45,7 @@ mod fault;
 mod find;
 mod first_answers;
 mod formats;
+mod follow_up;
 mod forms;
 mod gallery;
 mod impact;

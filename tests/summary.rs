@@ -43,7 +43,7 @@ fn an_incident_is_told_in_six_lines() {
 #[test]
 fn the_last_restart_is_not_when_it_began() {
     let said = desk(CRASHING).summary(0, Lang::En, HideOptions::default(), "").unwrap();
-    assert!(said.contains("Since: not told by this output"), "{said}");
+    assert!(said.contains("Since: not shown by this text"), "{said}");
     assert!(said.contains("Still working: The other 2 listed pods are ready."), "{said}");
 }
 
@@ -72,4 +72,38 @@ fn a_state_is_no_cause_and_an_answered_command_is_not_next() {
     let first = next_steps(&brief.diagnosis, incident, &|_| false)[0].command.clone();
     let then = next_steps(&brief.diagnosis, incident, &|command| command == first);
     assert!(then.iter().all(|it| it.command != first) && !then.is_empty());
+}
+
+fn lost_node(files: &[&str]) -> String {
+    let read = |name: &&str| std::fs::read_to_string(format!("tests/corpus/real/04-node-notready/{name}.txt")).unwrap();
+    let mut desk = WorkerState::default();
+    for name in files {
+        desk.add(name, Box::new(read(name).into_bytes()));
+    }
+    desk.analyze(AnalysisOptions::default());
+    desk.summary(0, Lang::En, HideOptions::default(), "link").unwrap()
+}
+
+#[test]
+fn more_output_never_shortens_the_duration() {
+    let since = |summary: String| summary.lines().nth(1).unwrap().to_owned();
+    let of_list = since(lost_node(&["pods_A_wide"]));
+    assert!(of_list.starts_with("Since: at least "), "{of_list}");
+    assert_eq!(since(lost_node(&["pods_A_wide", "nodes_wide", "describe_node_worker-2"])), of_list);
+}
+
+#[test]
+fn applications_come_before_the_system() {
+    let said = lost_node(&["pods_A_wide", "nodes_wide"]);
+    assert!(said.contains("Impact: postgres-0") && !said.contains("kube-system/"), "{said}");
+}
+
+#[test]
+fn the_other_incidents_are_named() {
+    let text = [CRASHING, "mail        smtp-7c5f9d8b6c-k2v9x  0/1     ImagePullBackOff   0             3h\n"].concat();
+    for (shown, other) in [(0, 1), (1, 0)] {
+        let summary = |at| desk(&text).summary(at, Lang::En, HideOptions::default(), "link").unwrap();
+        let expected = format!("\nOther incident: {}\nlink", summary(other).lines().next().unwrap());
+        assert!(summary(shown).ends_with(&expected), "{}", summary(shown));
+    }
 }

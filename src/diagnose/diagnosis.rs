@@ -25,6 +25,10 @@ pub struct Diagnosis {
     pub looked_at: Phrase,
     /// What the text does not cover, with the command that shows it.
     pub not_judged: Vec<Gap>,
+    /// Overviews to ask for when the commands of an incident did not show its cause.
+    pub wider_search: Vec<Step>,
+    /// The commands in the text other than kubectl, each after the node that it was run on, if the prompt shows that.
+    pub shell_commands: Vec<(Option<String>, String)>,
     /// Errors in the text that no finding explains, the most serious first.
     pub unexplained: Vec<Unexplained>,
     /// Whether the author reports a problem that the text does not show.
@@ -66,7 +70,8 @@ wire! { enum Limit { NoState, PartlyRead } }
 
 wire! {
     struct Diagnosis {
-        findings, incidents, posture, dismissed, rules_run, looked_at, not_judged, unexplained, troubled, causes, history, reasoning, limit
+        findings, incidents, posture, dismissed, rules_run, looked_at, not_judged, unexplained, troubled, causes, history, reasoning, limit,
+        wider_search, shell_commands
     }
 }
 

@@ -3,14 +3,18 @@
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity};
 use crate::diagnose::incident::Incident;
+use crate::diagnose::queries::on_lost_node;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
-use crate::model::node::Node;
+use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::span::Span;
 use crate::{order, phrase, wire};
+
+/// How many objects of an earlier finding are looked up in the new findings.
+const MAX_COMPARED_OBJECTS: usize = 16;
 
 /// The outcome for an earlier finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,7 +83,7 @@ pub fn answered_by_hand(before: &Diagnosis, asked: &dyn Fn(&str) -> bool, yes: b
     let (incident, was) = before.incidents.iter().find_map(|it| Some((it, own(it)?)))?;
     let next = || {
         let cause = incident.alternatives.get(number)?;
-        Some(Phrase { en: ["Also possible: ", &cause.en].concat(), zh: ["也可能是：", &cause.zh].concat() })
+        Some(phrase!("Also possible: {cause}", "也可能是：{cause}", cause = cause))
     };
     let (outcome, now) = if yes { (Outcome::Seen, None) } else { (Outcome::Unseen, next()) };
     Some(Answer { outcome, was, now, before: line.clone(), after: line })
@@ -111,21 +115,30 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
             return told(Outcome::Confirmed, (now.title != was.title).then(|| now.title.clone()), fresh(now)?);
         }
         // A new cause, or one that was a separate incident.
-        if let Some(root) = cause_of(after, at).filter(|root| !known(root)) {
-            return told(Outcome::Explained, Some(root.title.clone()), fresh(root)?);
+        let was_at = before.findings.iter().position(|it| it == was)?;
+        let is_same_cause =
+            |root: &Finding| cause_of(before, was_at).is_some_and(|old| old.rule == root.rule && old.subject == root.subject);
+        if let Some(root) = cause_of(after, at).filter(|root| !is_same_cause(root)) {
+            return told(Outcome::Explained, Some(root.title.clone()), fresh(root).or_else(|| fresh(now))?);
         }
-        // The same of the same objects, but said more exactly, not only with other numbers.
-        let words = |it: &Phrase| it.en.replace(|c: char| c.is_ascii_digit(), "");
-        let exact = now.subject == was.subject && now.also == was.also && words(&now.title) != words(&was.title);
-        return exact.then(|| told(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
+        // The same finding is more exact if it has a new kind of evidence or a different fix. New numbers alone are no news.
+        let is_new_kind = |line: &Evidence| new(&line.span) && was.evidence.iter().all(|old| old.note != line.note);
+        let is_more_exact = now.title != was.title && (now.fix != was.fix || now.evidence.iter().any(is_new_kind));
+        let has_same_objects = now.subject == was.subject && now.also == was.also;
+        return (has_same_objects && is_more_exact).then(|| told(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
     }
-    // The same object, named more exactly by another rule; or it is well again, and there is only something to remark.
-    let closer =
-        after.findings.iter().find(|it| it.severity >= Severity::Warning && it.objects().any(|id| *id == was.subject) && !known(it));
-    let well: Vec<Option<bool>> = was.objects().map(|it| is_well(cluster, it)).collect();
-    if let Some((now, decides)) = closer.and_then(|it| Some((it, fresh(it)?))) {
-        let over = was.confidence == Confidence::Certain && well.iter().all(|it| *it == Some(true));
-        return told(if over { Outcome::Over } else { Outcome::Explained }, Some(now.title.clone()), decides);
+    let health: Vec<Health> = was.objects().map(|id| health_now(cluster, id)).collect();
+    let alarms = || after.findings.iter().enumerate().filter(|(_, it)| it.severity >= Severity::Warning);
+    let about = |id: &ObjectRef| alarms().find(|(_, it)| id.kind != Kind::Cluster && !known(it) && it.objects().any(|own| own == id));
+    let about_cluster = || alarms().find(|(_, it)| it.subject == was.subject && !known(it));
+    // Another rule now reports the same objects. If they are healthy again, it is only a remark about the past.
+    if let Some((at, now)) = was.objects().take(MAX_COMPARED_OBJECTS).find_map(about).or_else(about_cluster) {
+        let root = cause_of(after, at).unwrap_or(now);
+        if let Some(decides) = fresh(root).or_else(|| fresh(now)) {
+            let is_healthy = health.iter().all(|it| *it == Health::Healthy);
+            let is_over = was.confidence == Confidence::Certain && is_healthy && root.severity < Severity::Critical;
+            return told(if is_over { Outcome::Over } else { Outcome::Explained }, Some(root.title.clone()), decides);
+        }
     }
     if after.dismissed.iter().any(|it| same(&it.finding)) {
         return None;
@@ -135,8 +148,9 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     if let Some(span) = node().filter(|_| was.rule == "pods-hang-together" && was.confidence < Confidence::Certain) {
         return told(Outcome::Refuted, None, Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") });
     }
-    // It is not named any more, and still not well: that settles nothing.
-    if well.contains(&Some(false)) {
+    // A finding that disappears while its objects are still harmed has not recovered.
+    let is_still_critical = |it: &Finding| it.severity == Severity::Critical && it.subject == was.subject;
+    if health.contains(&Health::Harmed) || alarms().any(|(_, it)| is_still_critical(it)) {
         return None;
     }
     if let Some(line) = replaced(cluster, was, new) {
@@ -172,10 +186,10 @@ fn cause_of(diagnosis: &Diagnosis, at: usize) -> Option<&Finding> {
     diagnosis.findings.get(incident.root)
 }
 
-/// Whether a pod or a node is ready; `None` for anything else, and where the text does not tell.
-fn is_well(cluster: &Cluster, object: &ObjectRef) -> Option<bool> {
-    let node = || cluster.nodes.get(&object.name).filter(|it| it.id == *object);
-    cluster.pods.get(object).map_or_else(|| node().and_then(Node::is_ready), Pod::is_ready)
+/// The health of an object. A pod on a lost node keeps its last reported status, which proves nothing.
+fn health_now(cluster: &Cluster, object: &ObjectRef) -> Health {
+    let is_unreachable = cluster.pods.get(object).is_some_and(|pod| on_lost_node(cluster, pod));
+    if is_unreachable { Health::Harmed } else { cluster.health(object) }
 }
 
 fn sightings<'a>(cluster: &'a Cluster, object: &ObjectRef) -> &'a [Span] {

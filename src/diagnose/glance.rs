@@ -4,20 +4,25 @@
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::statements::is_cause;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::{Finding, Severity, Step};
+use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
+use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::queries::{on_lost_node, pod_status};
+use crate::diagnose::typed_command::{is_same_host, was_run};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::phrase;
 use crate::time::{Stamp, age};
 
 /// Objects that are named one by one.
 const NAMED: usize = 2;
-/// Objects of an incident whose past is looked at.
-const LOOKED_AT: usize = 8;
+/// How many objects of an incident, and of each of its findings, are searched for the first sign.
+const MAX_OBJECTS: usize = 64;
+const MAX_OBJECTS_OF_FINDING: usize = 16;
 
 /// Who is hit: what was counted, else what the incident is about; nothing where the text does not tell.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
@@ -53,26 +58,63 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     }]
 }
 
-/// What to run next: the commands that settle the incident, else those of what follows from it, without those that were answered.
+/// What to run next, without the commands that were answered: those that settle the incident, else those of its effects, else a wider
+/// search. Empty once the cause is certain and its own commands are answered, because the next step is then the fix.
 pub fn next_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident, answered: &dyn Fn(&str) -> bool) -> Vec<&'a Step> {
-    let open = |steps: &'a [Step]| steps.iter().filter(|it| !answered(&it.command)).collect::<Vec<_>>();
-    let of_others = || incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding)).map(|it| open(&it.next));
-    Some(open(&incident.settle)).filter(|it| !it.is_empty()).or_else(|| of_others().find(|it| !it.is_empty())).unwrap_or_default()
+    let is_open = |step: &&Step| !answered(&step.command) || was_run_on_other_node(diagnosis, step);
+    let open = |steps: &'a [Step]| Some(steps.iter().filter(is_open).collect::<Vec<_>>()).filter(|it| !it.is_empty());
+    open(&incident.settle).or_else(|| further_steps(diagnosis, incident).find_map(open)).unwrap_or_default()
+}
+
+/// The commands to try after the incident's own, in groups.
+pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a [Step]> {
+    let has_cause = diagnosis.causes.contains(&incident.root);
+    let is_closed = has_cause && incident.confidence == Confidence::Certain;
+    let effects = incident.effects.iter().filter(move |_| !is_closed).filter_map(|it| diagnosis.findings.get(it.finding));
+    let wider = (!has_cause && !incident.settle.is_empty()).then_some(diagnosis.wider_search.as_slice());
+    effects.map(|it| it.next.as_slice()).chain(wider)
+}
+
+/// Whether every prompt with the command of a step shows a different node from the one that the step names.
+pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
+    let Place::Node(node) = &step.place else { return false };
+    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| was_run(typed, &step.command)).peekable();
+    node != "NODE" && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 
 /// The first sign of an incident that the text dates. It may have begun earlier. Restarts tell only of the last one, and do not count.
 pub fn first_sign(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<Phrase> {
-    let objects = incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(Finding::objects).take(LOOKED_AT);
-    let moments = objects.flat_map(|it| moment::moments_of(cluster, it));
-    let dated = moments.filter(|it| {
+    let findings = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
+    let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
+    let dated = objects.flat_map(|it| moment::moments_of(cluster, it)).filter(|it| {
         it.grade > Grade::Normal && !matches!(it.what, MomentKind::Restarted | MomentKind::Ended(..) | MomentKind::Changed(_))
     });
-    let first = dated.map(|it| it.from).min()?;
     let end = moment::newest_time(cluster);
-    let ago = age(end.0.saturating_sub(first.0));
-    Some(if end == Stamp(0) {
-        phrase!("at least {ago} before this output", "至少在这份输出之前 {ago}", ago = ago)
-    } else {
-        phrase!("{at} at the latest ({ago} before this output)", "最迟 {at}（这份输出之前 {ago}）", at = first.utc(), ago = ago)
+    let first = dated.map(|it| it.from).min();
+    let dated_secs = first.map(|first| end.0.saturating_sub(first.0));
+    // Ages count from when the output was printed, which can be much later than the newest time in it.
+    let pods = findings().flat_map(Finding::objects).flat_map(|id| {
+        let on_node = cluster.pods_on(&id.name).filter(move |pod| id.kind == Kind::Node && on_lost_node(cluster, pod) && pod.is_over());
+        cluster.pods.get(id).into_iter().chain(on_node)
+    });
+    let stuck_secs = pods.take(MAX_OBJECTS).filter_map(|pod| stuck_secs(cluster, pod)).max();
+    let ago = age(dated_secs.max(stuck_secs)?);
+    Some(match first.filter(|_| end != Stamp(0) && dated_secs >= stuck_secs) {
+        Some(first) => {
+            phrase!("{at} at the latest ({ago} before this output)", "最迟 {at}（这份输出之前 {ago}）", at = first.utc(), ago = ago)
+        }
+        None => phrase!("at least {ago} before this output", "至少在这份输出之前 {ago}", ago = ago),
     })
+}
+
+/// For how many seconds a pod has been terminating, or has been waiting for its first start.
+fn stuck_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
+    let has_restarted = pod.restarts.as_ref().is_some_and(|it| it.value.count > 0);
+    match pod_status(pod) {
+        status if status.starts_with("Terminating") => hanging::since(cluster, pod).map(|(secs, _)| secs),
+        "Pending" | "ContainerCreating" | "ErrImagePull" | "ImagePullBackOff" | "CreateContainerConfigError" if !has_restarted => {
+            pod.age_secs.as_ref().map(|age| age.value)
+        }
+        _ => None,
+    }
 }

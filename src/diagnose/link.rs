@@ -1,5 +1,6 @@
 //! The fourth stage: each candidate gets at most one cause. Chains of causes and effects are the incidents.
 
+mod answers;
 mod implicit;
 pub(super) mod node_groups;
 
@@ -54,6 +55,7 @@ pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes 
     let index = Index::new(cluster, candidates);
     let mut edges = declared(cluster, &index, candidates);
     edges.extend(implicit::edges(messages, &index, candidates));
+    edges.extend(answers::edges(messages, candidates));
     let strength = |at: usize| candidates.get(at).map(|it| (it.finding.confidence, it.finding.severity, it.depth));
     edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));
     let mut causes = Causes::default();

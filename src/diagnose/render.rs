@@ -4,12 +4,14 @@ mod advice;
 mod coverage;
 pub(crate) mod entry;
 mod errors;
+mod follow_up;
 pub(crate) mod impact;
 mod incident;
 mod mentioned;
 mod missing_input;
 pub(crate) mod node_service;
 mod placeholders;
+pub(crate) mod quote;
 mod reasoning;
 pub(crate) mod shell;
 pub(crate) mod shell_quote;
@@ -61,7 +63,8 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
             first.title = title_of_group(&first.title, group);
         }
     }
-    let incidents = reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, cascade, rank)).collect();
+    let incidents =
+        reasoned.incidents.iter().filter_map(|(cascade, rank)| incident::incident(reasoned, &findings, cascade, rank)).collect();
     defer_to_causes(&mut findings, candidates, causes);
     let indices = |wanted: fn(&Candidate) -> bool| candidates.iter().enumerate().filter(|(_, it)| wanted(it)).map(|(at, _)| at).collect();
     let reports_trouble = messages.all.iter().any(|it| it.speaker == Some(Speaker::Person) && it.is_open());
@@ -76,6 +79,8 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         looked_at: coverage::coverage(cluster),
         limit: coverage::limit(messages),
         not_judged: missing_input::gaps(cluster),
+        wider_search: follow_up::wider_search(cluster),
+        shell_commands: follow_up::shell_commands(cluster),
         unexplained,
         history: errors::history(reasoned),
         troubled: reports_trouble || !shows_objects(cluster) && candidates.iter().any(is_possible_fault),

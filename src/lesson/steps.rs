@@ -25,6 +25,8 @@ use crate::order::Set;
 use crate::phrase;
 use crate::report::Report;
 
+pub(super) use reading::TOGETHER;
+
 const TABLE: &str = include_str!("steps.txt");
 
 /// The most lines that are shown for one answer.

@@ -8,16 +8,16 @@ use std::collections::BTreeSet;
 
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissed;
-use crate::diagnose::finding::{Finding, Place, Step};
+use crate::diagnose::finding::{Evidence, Finding, Place, Step};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::unexplained::Unexplained;
 use crate::diagnose::verdict::Verdict;
+use crate::diagnose::{chain_steps, glance};
 use crate::i18n::{Lang, Phrase, Text};
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::products;
 use crate::phrase;
-use crate::report::{BlockReport, Report, SourceReport};
+use crate::report::{BlockReport, Report, SourceReport, has_output_of};
 use crate::share::clean::printable;
 use crate::share::composer::{Composer, QUOTED_CHARS, SPOKEN_CHARS};
 use crate::share::counts::{NodeCounts, pods_by_status};
@@ -31,12 +31,14 @@ const MOST_QUOTES: usize = 6;
 const MOST_ALIKE: usize = 3;
 /// Quoted lines for one note.
 const MOST_QUOTES_OF_A_NOTE: usize = 2;
+/// Commands for an incident whose own commands were all run.
+const MOST_FURTHER_STEPS: usize = 2;
 /// Inputs and unrecognised lines that are listed one by one.
 const MOST_LISTED: usize = 20;
 
 /// The whole report.
 pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
-    let mut composer = Composer::new(lang, quote);
+    let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     if report.understood() {
         composer.clusters(report, |page, cluster, diagnosis| {
             page.diagnosis(diagnosis);
@@ -104,13 +106,13 @@ impl Composer<'_> {
 
     fn diagnosis(&mut self, diagnosis: &Diagnosis) {
         for incident in &diagnosis.incidents {
-            self.incident(incident, &diagnosis.findings);
+            self.incident(incident, diagnosis);
         }
         let (posture, notes) = diagnosis.of_no_incident();
         self.verdict(diagnosis);
-        self.unexplained(&diagnosis.unexplained);
-        self.notes(words::NOTES, &notes, &diagnosis.findings);
-        self.notes(words::POSTURE, &posture, &diagnosis.findings);
+        self.unexplained(diagnosis, usize::MAX);
+        self.notes(words::NOTES, &notes, diagnosis);
+        self.notes(words::POSTURE, &posture, diagnosis);
         self.dismissed(&diagnosis.dismissed);
         self.history(&diagnosis.history);
         self.reasoning(&diagnosis.reasoning);
@@ -131,21 +133,21 @@ impl Composer<'_> {
         }
     }
 
-    fn unexplained(&mut self, all: &[Unexplained]) {
-        if all.is_empty() {
+    fn unexplained(&mut self, diagnosis: &Diagnosis, most: usize) {
+        if diagnosis.unexplained.is_empty() {
             return;
         }
         self.heading(words::UNEXPLAINED);
-        for it in all {
+        for it in diagnosis.unexplained.iter().take(most) {
             self.item(0, &it.subject_and_count());
             let note = self.translate(&it.evidence.note);
             let quotation = self.quotation(it.evidence.span, note);
             self.blocks.push(Block::Quotes(vec![quotation]));
-            self.commands(it.next.iter());
+            self.commands(self.open_steps(diagnosis, it.next.iter()).into_iter());
         }
     }
 
-    fn notes(&mut self, heading: Text, notes: &[usize], findings: &[Finding]) {
+    fn notes(&mut self, heading: Text, notes: &[usize], diagnosis: &Diagnosis) {
         if notes.is_empty() {
             return;
         }
@@ -153,12 +155,12 @@ impl Composer<'_> {
         if heading == words::POSTURE {
             self.paragraph(&words::POSTURE_WHY.into());
         }
-        for finding in notes.iter().filter_map(|at| findings.get(*at)) {
+        for finding in notes.iter().filter_map(|at| diagnosis.findings.get(*at)) {
             self.statement(finding);
             self.paragraph(&finding.why);
-            self.quotes(finding, MOST_QUOTES_OF_A_NOTE);
+            self.quotes(finding.evidence.iter(), MOST_QUOTES_OF_A_NOTE);
             self.paragraph(&finding.fix);
-            self.commands(finding.next.iter());
+            self.commands(self.open_steps(diagnosis, finding.next.iter()).into_iter());
         }
     }
 
@@ -187,14 +189,16 @@ impl Composer<'_> {
         self.rest(changes.len());
     }
 
-    fn incident(&mut self, incident: &Incident, findings: &[Finding]) {
-        self.root(incident, findings, MOST_QUOTES, usize::MAX);
-        if !incident.effects.is_empty() {
-            self.label(words::EFFECTS);
-        }
+    fn incident(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
+        let lines = chain_steps::lines(diagnosis, incident);
+        let lines_of = |at: usize| lines.get(&at).into_iter().flatten();
+        self.root(incident, diagnosis, lines_of(incident.root), (MOST_QUOTES, usize::MAX));
         let mut alike = (0, "");
-        for effect in &incident.effects {
-            let Some(finding) = findings.get(effect.finding) else { continue };
+        for (at, effect) in chain_steps::effects(diagnosis, incident).enumerate() {
+            let Some(finding) = diagnosis.findings.get(effect.finding) else { continue };
+            if at == 0 {
+                self.label(words::EFFECTS);
+            }
             self.statement(finding);
             alike = if alike.1 == finding.rule { (alike.0 + 1, alike.1) } else { (0, finding.rule.as_str()) };
             // Evidence for the first few is enough.
@@ -206,7 +210,7 @@ impl Composer<'_> {
                 en: format!("{}: {}", words::WHY.en(), because.en),
                 zh: format!("{}：{}", words::WHY.zh(), because.zh),
             });
-            self.quotes(finding, MOST_QUOTES);
+            self.quotes(lines_of(effect.finding), MOST_QUOTES);
         }
         for (label, items) in [
             (words::HIT, &incident.hit),
@@ -224,20 +228,29 @@ impl Composer<'_> {
     }
 
     /// What is wrong, why, the lines that prove it, the fix and the next commands.
-    fn root(&mut self, incident: &Incident, findings: &[Finding], most_quotes: usize, most_steps: usize) {
-        let Some(root) = findings.get(incident.root) else { return };
+    fn root<'e>(
+        &mut self,
+        incident: &Incident,
+        diagnosis: &Diagnosis,
+        lines: impl Iterator<Item = &'e Evidence>,
+        (most_quotes, most_steps): (usize, usize),
+    ) {
+        let Some(root) = diagnosis.findings.get(incident.root) else { return };
         let text = self.translate(&incident.headline);
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
         self.statement(root);
         self.paragraph(&root.why);
-        self.quotes(root, most_quotes);
+        self.quotes(lines, most_quotes);
         if !root.fix.get(self.lang).is_empty() {
             self.label(words::FIX);
             self.paragraph(&root.fix);
         }
-        let mut seen = BTreeSet::new();
-        let steps = incident.settle.iter().chain(&root.next).filter(|step| seen.insert((&step.place, &step.command)));
-        let steps: Vec<&Step> = steps.take(most_steps).collect();
+        let mut steps = self.open_steps(diagnosis, incident.settle.iter().chain(&root.next));
+        if steps.is_empty() && !incident.settle.is_empty() {
+            steps = self.open_steps(diagnosis, glance::further_steps(diagnosis, incident).flatten());
+            steps.truncate(MOST_FURTHER_STEPS);
+        }
+        steps.truncate(most_steps);
         if !steps.is_empty() {
             self.label(words::NEXT);
             self.commands(steps.into_iter());
@@ -251,17 +264,27 @@ impl Composer<'_> {
         self.blocks.push(Block::Statement { severity: finding.severity, text: if said { String::new() } else { text }, tag });
     }
 
-    fn quotes(&mut self, finding: &Finding, most: usize) {
+    fn quotes<'e>(&mut self, lines: impl Iterator<Item = &'e Evidence>, most: usize) {
         let mut seen = BTreeSet::new();
         let mut quotations = Vec::new();
-        for it in finding.evidence.iter() {
+        for it in lines {
             let quotation = self.quotation(it.span, self.translate(&it.note));
             if seen.insert(quotation.place.clone()) {
                 quotations.push(quotation);
             }
+            if quotations.len() == most {
+                break;
+            }
         }
-        quotations.truncate(most);
-        self.blocks.push(Block::Quotes(quotations));
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
+    }
+
+    /// The steps whose output is not in the text yet, each once.
+    fn open_steps<'s>(&self, diagnosis: &Diagnosis, steps: impl Iterator<Item = &'s Step>) -> Vec<&'s Step> {
+        let mut seen = BTreeSet::new();
+        steps.filter(|step| seen.insert((&step.place, &step.command)) && !has_output_of(self.inputs, diagnosis, step)).collect()
     }
 
     fn commands<'a>(&mut self, steps: impl Iterator<Item = &'a Step>) {
@@ -343,7 +366,7 @@ impl Composer<'_> {
     fn gaps(&mut self, clusters: &[(&Cluster, &Diagnosis)], most: usize) {
         let mut seen = BTreeSet::new();
         let gaps =
-            clusters.iter().flat_map(|(_, diagnosis)| &diagnosis.not_judged).filter(|gap| seen.insert((&gap.what.en, &gap.step.command)));
+            clusters.iter().flat_map(|(_, diagnosis)| &diagnosis.not_judged).filter(|gap| seen.insert((&gap.what, &gap.step.command)));
         for (at, gap) in gaps.take(most).enumerate() {
             if at == 0 {
                 self.heading(words::NOT_JUDGED);

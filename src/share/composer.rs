@@ -1,14 +1,15 @@
 //! Builds the blocks of a report or a comparison from printable text.
 
+use crate::diagnose::render::quote::shorten_quote;
 use crate::i18n::{Lang, Phrase, Text};
+use crate::report::SourceReport;
 use crate::share::clean::printable;
 use crate::share::document::{Block, Quotation};
 use crate::share::line::Quote;
 use crate::span::Span;
-use crate::strings::shorten;
 
-/// Longest quoted line: a wide table fits, a log line of JSON is cut.
-pub(super) const QUOTED_CHARS: usize = 240;
+/// Longest quoted line: a wide table fits, a log line of JSON is shortened.
+pub(super) const QUOTED_CHARS: usize = 300;
 /// Longest running text. Only a name from a hostile paste is longer.
 pub(super) const SPOKEN_CHARS: usize = 2_000;
 
@@ -17,11 +18,13 @@ pub(super) struct Composer<'a> {
     pub lang: Lang,
     pub quote: Quote<'a>,
     pub blocks: Vec<Block>,
+    /// The inputs, whose commands are not suggested again.
+    pub inputs: &'a [SourceReport],
 }
 
 impl<'a> Composer<'a> {
     pub fn new(lang: Lang, quote: Quote<'a>) -> Self {
-        Self { lang, quote, blocks: Vec::new() }
+        Self { lang, quote, blocks: Vec::new(), inputs: &[] }
     }
 
     pub fn translate(&self, phrase: &Phrase) -> String {
@@ -52,6 +55,6 @@ impl<'a> Composer<'a> {
     pub fn quotation(&self, span: Span, note: String) -> Quotation {
         let line = (self.quote)(span);
         let place = printable(&format!("{}:{}", line.source, line.number), QUOTED_CHARS);
-        Quotation { place, text: printable(&shorten(line.text.trim_end(), QUOTED_CHARS - 3), QUOTED_CHARS), note }
+        Quotation { place, text: printable(&shorten_quote(line.text.trim_end(), QUOTED_CHARS), QUOTED_CHARS), note }
     }
 }

@@ -14,8 +14,8 @@ use crate::report::{BlockReport, Report, SourceReport};
 use crate::share::counts::{NodeCounts, objects_by_kind, pods_by_status};
 pub use crate::share::json::schema::Document;
 use crate::share::json::schema::{
-    BlockJson, ChangeJson, ClusterJson, EvidenceJson, FindingJson, GapJson, IncidentJson, IssueJson, ObjectJson, PodsJson, SourceJson,
-    StepJson, UnexplainedJson, ValueJson,
+    BlockJson, ChangeJson, ClusterJson, EvidenceJson, FindingJson, GapJson, IncidentJson, IssueJson, ObjectJson, PodsJson, ResolvedJson,
+    SourceJson, StepJson, UnexplainedJson, ValueJson,
 };
 use crate::share::line::Quote;
 use crate::share::words::{confidence_id, severity_id};
@@ -39,6 +39,8 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
         changes: Vec::new(),
         verdict: Verdict::from_diagnosis(&report.diagnosis).id(),
         unexplained: Vec::new(),
+        headline: report.diagnosis.headline().title.get(lang).to_owned(),
+        history: Vec::new(),
     };
     for (at, (cluster, diagnosis)) in all.into_iter().enumerate() {
         let of = several.then_some(at);
@@ -50,6 +52,12 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
             subject: object(&it.subject),
             count: it.count,
             next: it.next.iter().map(|step| step.command.as_str()).collect(),
+            evidence: [evidence(&it.evidence, lang, quote)],
+        }));
+        document.history.extend(diagnosis.history.iter().map(|it| ResolvedJson {
+            cluster: of,
+            subject: object(&it.subject),
+            count: it.count,
             evidence: [evidence(&it.evidence, lang, quote)],
         }));
         document.changes.extend(cluster.changes.iter().map(|it| change(it, of, quote)));

@@ -1,38 +1,43 @@
-//! An incident in six lines, for the channel where others wait: what is wrong, since when, who is hit, what still works, what is
-//! run next, and the link to all of it.
+//! An incident in a few lines, for the incident channel: what is wrong, since when, the impact, what still works, the next command, and
+//! the other incidents.
 
 use crate::diagnose::finding::Place;
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::i18n::{Lang, Phrase, Text};
 use crate::report::{Report, answered};
 use crate::share::clean::printable;
 use crate::share::words;
-use crate::text;
+use crate::{phrase, text};
 
 /// A longer line is cut: whoever wants more opens the link.
 const MOST: usize = 300;
 /// So much of what is hit, or works, is told.
 const TOLD: usize = 2;
+/// How many other incidents are named; the rest are counted.
+const MAX_OTHER_INCIDENTS: usize = 5;
 
 const SINCE: Text = text!("Since", "开始时间");
-const UNDATED: Text = text!("not told by this output", "这份输出没有说明");
+const ALSO: Text = text!("Other incident", "其他故障");
 const NEXT: Text = text!("Next", "下一步");
 
 /// Said where the text does not show what still works.
 pub const NOT_SHOWN: Text = text!("not shown by this text", "这段文本没有显示");
 
-/// The incident at that place in the report, in five lines; the link is the sixth. Where there is no incident, the verdict.
+/// The incident at that place in the report, in five lines, and a line for each other one. Where there is no incident, the verdict.
 pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     let diagnosis = &report.diagnosis;
     let lines = match diagnosis.incidents.get(incident) {
-        Some(it) => of_incident(report, it, lang),
-        None => vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))],
+        Some(it) => of_incident(report, incident, it, lang),
+        None => {
+            vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))]
+        }
     };
     lines.join("\n")
 }
 
-fn of_incident(report: &Report, incident: &Incident, lang: Lang) -> Vec<String> {
+fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> Vec<String> {
     let diagnosis = &report.diagnosis;
     let line = |label: Text, said: &str| {
         let colon = if lang == Lang::Zh { "：" } else { ": " };
@@ -42,7 +47,7 @@ fn of_incident(report: &Report, incident: &Incident, lang: Lang) -> Vec<String> 
         [] => NOT_SHOWN.get(lang).to_owned(),
         _ => plain(&phrases.iter().take(TOLD).map(|it| it.get(lang)).collect::<Vec<_>>().join(" ")),
     };
-    let since = glance::first_sign(&report.cluster, diagnosis, incident).unwrap_or_else(|| UNDATED.phrase());
+    let since = glance::first_sign(&report.cluster, diagnosis, incident).unwrap_or_else(|| NOT_SHOWN.phrase());
     let next = glance::next_steps(diagnosis, incident, &|command| answered(&report.sources, command));
     let next = next.first().map_or_else(
         || diagnosis.findings.get(incident.root).map(|it| plain(it.fix.get(lang))).unwrap_or_default(),
@@ -51,13 +56,28 @@ fn of_incident(report: &Report, incident: &Incident, lang: Lang) -> Vec<String> 
             Place::Node(node) => format!("`{}` ({})", printable(&step.command, usize::MAX), printable(node, MOST)),
         },
     );
-    vec![
+    let statements = statements_by_incident(&report.cluster, diagnosis).into_iter().nth(at).unwrap_or_default();
+    let topic = |phrase: &Phrase| statements.iter().find(|it| it.phrase == *phrase).map(|it: &Statement| &it.topic);
+    // Named applications say more than a count of pods.
+    let mut hit = glance::impact(diagnosis, incident);
+    hit.sort_by_key(|phrase| topic(phrase) == Some(&Topic::AllPods));
+    let is_minor = |phrase: &Phrase| matches!(topic(phrase), Some(Topic::Workload { is_minor: true, .. }));
+    let works = incident.still_works.iter().enumerate().filter(|(place, phrase)| *place == 0 || !is_minor(phrase));
+    let still_works: Vec<Phrase> = works.map(|(_, phrase)| phrase.clone()).collect();
+    let mut lines = vec![
         plain(incident.headline.get(lang)),
         line(SINCE, since.get(lang)),
-        line(words::HIT, &told(&glance::impact(diagnosis, incident))),
-        line(words::STILL_WORKS, &told(&incident.still_works)),
+        line(words::HIT, &told(&hit)),
+        line(words::STILL_WORKS, &told(&still_works)),
         line(NEXT, &next),
-    ]
+    ];
+    let others = diagnosis.incidents.iter().enumerate().filter(|(place, _)| *place != at);
+    lines.extend(others.take(MAX_OTHER_INCIDENTS).map(|(_, other)| line(ALSO, &plain(other.headline.get(lang)))));
+    let unnamed = diagnosis.incidents.len().saturating_sub(1 + MAX_OTHER_INCIDENTS);
+    if unnamed > 0 {
+        lines.push(phrase!("… and {n} more", "……还有 {n} 项", n = unnamed).get(lang).to_owned());
+    }
+    lines
 }
 
 /// Text of a paste that calls nobody and steers nothing.

@@ -1,7 +1,7 @@
 //! Words for ranks and headings. The page and the terminal report share them.
 
-pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 use crate::diagnose::finding::{Confidence, Severity};
+pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
 use crate::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
@@ -110,7 +110,7 @@ pub fn clusters(count: usize) -> Phrase {
 
 /// How many rules ran, and on what; empty if there was nothing to check.
 pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
-    if what.en.is_empty() {
+    if *what == Phrase::default() {
         return Phrase::default();
     }
     let said = phrase!("Checked with {rules} rules", "已用 {rules} 条规则检查", rules = rules);

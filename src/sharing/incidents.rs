@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::diagnose::incident::Incident;
+use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::diagnose::workload::workload_name;
 use crate::fault::{self, Group, Item, State};
 use crate::i18n::Phrase;
@@ -20,7 +21,7 @@ const TRIES: usize = 16;
 pub fn parcel(report: &Report, all: &Payload, whole: usize) -> Option<Payload> {
     let told = Told::of(report);
     let remains = |parcel: &Payload| told.remains(&opened(parcel));
-    let mut parcels: Vec<Payload> = parcels(report, &told.pictures, all).collect();
+    let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
     order::sort_by_key(&mut parcels, size);
     // Packing takes time: what is longer than a parcel that is too long is not tried.
     let short = parcels.iter().take_while(|it| it.link().len() <= COMFORTABLE).count();
@@ -58,10 +59,14 @@ fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> 
     parcel
 }
 
-/// What is said of its impact, but for the number of all pods that are listed: there are fewer now.
-pub fn said(incident: &Incident) -> impl Iterator<Item = &Phrase> {
+/// The sentences about an incident, except those that count all pods: a link has fewer.
+fn sentences<'a>(incident: &'a Incident, statements: &'a [Statement]) -> impl Iterator<Item = &'a Phrase> {
     let all = [&incident.hit, &incident.still_works, &incident.at_risk, &incident.alternatives];
-    all.into_iter().flatten().filter(|it| !it.en.contains(" listed pods "))
+    all.into_iter().flatten().filter(|sentence| topic_of(sentence, statements) != Some(&Topic::AllPods))
+}
+
+fn topic_of<'a>(sentence: &Phrase, statements: &'a [Statement]) -> Option<&'a Topic> {
+    statements.iter().find(|it| it.phrase == *sentence).map(|it| &it.topic)
 }
 
 /// What a reader is told of the incidents.
@@ -69,6 +74,8 @@ struct Told<'a> {
     report: &'a Report,
     /// One for each incident.
     pictures: Vec<Vec<Group>>,
+    /// The impact of each incident.
+    statements: Vec<Vec<Statement>>,
 }
 
 impl<'a> Told<'a> {
@@ -77,26 +84,30 @@ impl<'a> Told<'a> {
         for it in pictures.iter_mut().flatten() {
             unplaced(&mut it.items);
         }
-        Self { report, pictures }
+        Self { report, pictures, statements: statements_by_incident(&report.cluster, &report.diagnosis) }
     }
 
     /// Whether another report tells the same, though perhaps less of what still works.
     fn remains(&self, opened: &Report) -> bool {
+        if !same(&opened.diagnosis, &self.report.diagnosis) {
+            return false;
+        }
         // Of many workloads that lost a pod only some are named. Others may be, if all their pods came along.
-        let whole = |sentence: &Phrase| {
+        let is_complete = |topic: &Topic| {
+            let Topic::Workload { name, .. } = topic else { return false };
             let pods = |it: &Report| {
-                let named = sentence.en.split(' ').next().unwrap_or_default();
-                it.cluster.pods.values().filter(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod)) == named).count()
+                it.cluster.pods.values().filter(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod)) == *name).count()
             };
             pods(opened) > 0 && pods(opened) == pods(self.report)
         };
-        let mut pairs = self.report.diagnosis.incidents.iter().zip(&opened.diagnosis.incidents);
-        same(&opened.diagnosis, &self.report.diagnosis)
-            && pairs.all(|(was, is)| {
-                was.headline == is.headline
-                    && said(is).all(|now| said(was).any(|then| then == now) || is.still_works.contains(now) && whole(now))
-            })
-            && self.pictures == Told::of(opened).pictures
+        let other = Told::of(opened);
+        let before = self.report.diagnosis.incidents.iter().zip(&self.statements);
+        let mut pairs = before.zip(opened.diagnosis.incidents.iter().zip(&other.statements));
+        let has_same_words = pairs.all(|((was, old), (is, new))| {
+            let is_extra = |now: &Phrase| is.still_works.contains(now) && topic_of(now, new).is_some_and(is_complete);
+            was.headline == is.headline && sentences(is, new).all(|now| sentences(was, old).any(|then| then == now) || is_extra(now))
+        });
+        has_same_words && self.pictures == other.pictures
     }
 }
 

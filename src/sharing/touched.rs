@@ -1,5 +1,6 @@
 //! What the incidents of a large cluster touch: the pods without which a reader would be told something else of them.
 
+use crate::diagnose::render::impact::{Statement, Topic};
 use crate::diagnose::workload::{workload_name, youngest_sibling};
 use crate::fault::{Group, Item};
 use crate::kind::Kind;
@@ -10,7 +11,6 @@ use crate::model::pod::Pod;
 use crate::order::{self, Set};
 use crate::report::Report;
 use crate::share::excerpt::cut::{LeftOut, cut};
-use crate::sharing::incidents::said;
 
 /// What stays beside the pods that an incident is about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,26 +27,30 @@ enum Beside {
     System,
 }
 
-/// Parcels with more or less of what the incidents do not touch. `pictures`: those of the incidents.
-pub fn parcels(report: &Report, pictures: &[Vec<Group>], all: &Payload) -> impl Iterator<Item = Payload> {
+/// Parcels with more or less of what the incidents do not touch. `pictures` and `statements` are those of the incidents.
+pub(super) fn parcels(
+    report: &Report,
+    pictures: &[Vec<Group>],
+    statements: &[Vec<Statement>],
+    all: &Payload,
+) -> impl Iterator<Item = Payload> {
     [Beside::Nothing, Beside::Several, Beside::Counted, Beside::Workloads, Beside::System].into_iter().map(move |beside| {
-        let left_out = left_out(report, pictures, beside);
+        let left_out = left_out(report, pictures, statements, beside);
         Payload { notes: all.notes.clone(), texts: cut(&all.texts, &left_out) }
     })
 }
 
-fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], beside: Beside) -> LeftOut<'a> {
+fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], beside: Beside) -> LeftOut<'a> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let mut objects: Vec<&ObjectRef> = Vec::new();
     let mut workloads: Set<String> = Set::default();
     pictures.iter().flatten().for_each(|it| shown(&it.items, &mut objects));
     for incident in &diagnosis.incidents {
         objects.extend(incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|it| it.objects()));
-        // `shop/web still has 49 of 50 pods.`
-        for word in said(incident).flat_map(|it| it.en.split([' ', ':', ','])) {
-            if beside >= Beside::Counted && word.contains('/') {
-                workloads.insert(word.to_owned());
-            }
+    }
+    for statement in statements.iter().flatten().filter(|_| beside >= Beside::Counted) {
+        if let Topic::Workload { name, .. } = &statement.topic {
+            workloads.insert(name.clone());
         }
     }
     let nodes: Set<&str> = order::set(objects.iter().filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()));

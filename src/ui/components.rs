@@ -2,6 +2,7 @@
 
 pub mod about_overlay;
 pub mod add_overlay;
+mod background;
 pub mod board;
 pub mod busy;
 pub mod chips;

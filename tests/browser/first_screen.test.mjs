@@ -139,17 +139,17 @@ async function swipe(page, from, to) {
   await touch('touchEnd');
 }
 
-test('the summary has six lines, and its link shows the same', async (t) => {
+test('the summary has five lines on the incident, and its link shows the same', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, await corpus('06-coredns-loop'));
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await page.getByRole('button', { name: 'Copied', exact: true }).waitFor();
   const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
-  assert.equal(lines.length, 6, lines.join('\n'));
+  for (const line of lines.slice(5, -1)) assert.match(line, /^Other incident: /);
   const headline = await page.locator('.verdict h3').textContent();
   assert.equal(lines[0], headline);
   assert.match(lines[4], /^Next: `kubectl /);
-  const other = await openPage(t, { url: lines[5] });
+  const other = await openPage(t, { url: lines.at(-1) });
   await other.page.locator('.verdict h3').getByText(headline).waitFor();
 });
 

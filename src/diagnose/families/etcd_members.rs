@@ -37,16 +37,18 @@ pub fn members(cluster: &Cluster) -> Option<Proof> {
                 }
                 add(pod_line(pod), note);
             }
-            Presence::Absent { list, .. } => {
-                down = down.or(Some(*list));
-                add(*list, phrase!("no member on {node} in this list", "列表中 {node} 上没有成员", node = it.node));
-            }
-            Presence::NotShown => {}
+            Presence::Absent { .. } | Presence::NotShown => {}
         }
         if let Some(node) = silent {
             let status = node.status.as_ref().map(|status| status.span).unwrap_or_default();
             down = Some(status);
             add(status, phrase!("the member's node does not answer", "该成员所在节点没有响应"));
+        }
+    }
+    // The header of a list shows the least, so it comes last.
+    for it in &cluster.topology.control_plane {
+        if let Presence::Absent { list, .. } = &it.etcd {
+            add(*list, phrase!("no member on {node} in this list", "列表中 {node} 上没有成员", node = it.node));
         }
     }
     Some(proof?.led_by(down.unwrap_or_default()))

@@ -7,7 +7,7 @@ use crate::diagnose::services;
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
-use crate::model::cluster::Cluster;
+use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::order::Map;
@@ -16,6 +16,8 @@ use crate::span::Span;
 
 /// An older event is over.
 const PAST_SECS: i64 = 3600;
+/// A webhook that rejects every new pod is named by many events and conditions.
+const MAX_LINES: usize = 64;
 
 /// Why a call failed.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,7 +36,7 @@ pub struct Failing<'a> {
     pub name: &'a str,
     /// Its Service, if the text names it.
     pub service: Option<ObjectRef>,
-    /// The lines that report it, at most three.
+    /// The lines that report it.
     pub spans: Vec<Span>,
     /// Whether the API server continues without its answer.
     pub ignored: bool,
@@ -70,8 +72,12 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     let recent = cluster.events.iter().chain(cluster.pods.values().flat_map(|it| &it.events));
     let recent = recent.filter(|it| it.age_secs.is_none_or(|age| age <= PAST_SECS)).map(|it| (it.message.as_str(), it.span));
     let logs = cluster.logs.iter().filter(|it| !is_past(cluster, it)).map(|it| (it.message.as_str(), it.last_span));
+    // A controller keeps the last refusal in a condition of its object, after the events have expired.
+    let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];
+    let fields = workloads.iter().flat_map(|kind| cluster.others_of(kind)).flat_map(|it| it.fields.iter());
+    let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: Map<&str, Failing<'_>> = Map::new();
-    for (text, span) in said.chain(recent).chain(logs) {
+    for (text, span) in said.chain(recent).chain(logs).chain(conditions) {
         let Some((_, rest)) = text.split_once("ailed calling webhook") else { continue };
         let rest = rest.trim_start_matches([' ', ',', ':']);
         let ignored = rest.contains("failing open") || text.contains("failing open");
@@ -84,7 +90,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
             res.slot(name, || Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
         slot.service = slot.service.take().or_else(|| service(rest));
         slot.ignored &= ignored;
-        if slot.spans.len() < 3 {
+        if slot.spans.len() < MAX_LINES {
             slot.spans.push(span);
         }
     }
@@ -165,6 +171,20 @@ pub fn is_pod_behind(cluster: &Cluster, pod: &Pod, service: &ObjectRef) -> bool 
             Some(selector) if !pod.labels.is_empty() => services::matches(pod, &selector),
             _ => first(&workload_of(pod)) == first(&service.name),
         }
+}
+
+/// The cause is about the Service that the API server calls, or about a workload behind it that has no ready pod.
+pub(crate) fn link_service(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let service = Some(&effect.subject).filter(|id| id.kind == Kind::Service)?;
+    let is_down = |id: &ObjectRef| cluster.others.get(id).and_then(Other::replicas).is_some_and(|replicas| replicas.ready == 0);
+    let is_behind = |id: &ObjectRef| id.namespace == service.namespace && id.name.split('-').next() == service.name.split('-').next();
+    cause.objects().any(|id| id == service || is_behind(id) && is_down(id)).then(|| {
+        phrase!(
+            "the API server calls the webhook through Service {service}",
+            "API 服务器通过 Service {service} 调用该 Webhook",
+            service = service.name
+        )
+    })
 }
 
 /// Whether a pod of a finding belongs to a Service.

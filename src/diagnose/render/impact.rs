@@ -1,14 +1,17 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
+use crate::diagnose::incident::Incident;
 use crate::diagnose::queries::{list_names, on_lost_node};
 use crate::diagnose::replicas::{Replicas, Serving};
 use crate::diagnose::rule::Story;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
+use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -18,26 +21,105 @@ use crate::phrase;
 /// How many workloads and Services are named.
 const MOST: usize = 3;
 
+/// A sentence about the impact of an incident.
+pub(crate) struct Statement {
+    section: Section,
+    pub topic: Topic,
+    pub phrase: Phrase,
+}
+
+#[derive(Clone, Copy)]
+enum Section {
+    Hit,
+    StillWorks,
+    AtRisk,
+}
+
+/// What a statement counts.
+#[derive(PartialEq, Eq)]
+pub(crate) enum Topic {
+    /// All pods in the text.
+    AllPods,
+    /// The pods of a workload such as `shop/web`. The loss is minor if nine in ten are still ready.
+    Workload {
+        name: String,
+        is_minor: bool,
+    },
+    Other,
+}
+
+/// Who relies on a pod. Statements about applications come first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Tier {
+    Application,
+    AddOn,
+    System,
+}
+
 /// Adds the impact of the findings of an incident to its story.
 pub(crate) fn add(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], story: &mut Story) {
-    story.hit.extend(unreplaced(cluster, members));
-    let down = down(cluster, members);
-    if !down.is_empty() {
-        let workloads = replicas.workloads_of(&down);
-        // The finding itself names a single pod.
-        if down.len() > 1 {
-            story.hit.push(summary(cluster, workloads.len(), &down));
-        }
-        workloads_hit(&workloads, &down, story);
-        for service in replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).take(MOST) {
-            story.hit.push(phrase!(
-                "Service {name} does not answer: none of its pods is ready.",
-                "Service {name} 无法响应：后端没有就绪的 Pod。",
-                name = service.name,
-            ));
+    story.still_works.splice(0..0, ready_nodes(cluster, members));
+    for Statement { section, topic, phrase } in statements(cluster, replicas, members) {
+        match section {
+            Section::Hit => story.hit.push(phrase),
+            Section::StillWorks if topic == Topic::AllPods && !story.still_works.is_empty() => {}
+            Section::StillWorks => story.still_works.push(phrase),
+            Section::AtRisk => story.at_risk.push(phrase),
         }
     }
-    others(cluster, replicas, members, &down, story);
+}
+
+/// The statements about pods for each incident of a diagnosis, with their topics.
+pub(crate) fn statements_by_incident(cluster: &Cluster, diagnosis: &Diagnosis) -> Vec<Vec<Statement>> {
+    let replicas = Replicas::new(cluster);
+    let of_incident = |incident: &Incident| {
+        let members: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
+        statements(cluster, &replicas, &members)
+    };
+    diagnosis.incidents.iter().map(of_incident).collect()
+}
+
+fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) -> Vec<Statement> {
+    let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
+    let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
+    let down = down(cluster, members);
+    if down.is_empty() {
+        return all;
+    }
+    let mut workloads = replicas.workloads_of(&down);
+    workloads.sort_by_key(tier_of);
+    // The finding itself names a single pod.
+    if down.len() > 1 {
+        all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
+    }
+    all.extend(of_workloads(&workloads, &down));
+    let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
+    services.sort_by_key(|it| tier_of(it));
+    for service in services.into_iter().take(MOST) {
+        let name = &service.name;
+        let phrase = phrase!(
+            "Service {name} does not answer: none of its pods is ready.",
+            "Service {name} 无法响应：后端没有就绪的 Pod。",
+            name = name
+        );
+        all.push(hit(Topic::Other, phrase));
+    }
+    all.extend(other_pods(cluster, replicas, &down));
+    all
+}
+
+fn tier_of(serving: &Serving<'_>) -> Tier {
+    let tier = |pod: &&Pod| match &pod.component {
+        _ if is_system(pod.id.namespace.as_deref().unwrap_or_default()) => Tier::System,
+        Some(component) if matches!(component.role, Role::Cni | Role::KubeProxy) => Tier::System,
+        Some(_) => Tier::AddOn,
+        None => Tier::Application,
+    };
+    serving.pods.first().map_or(Tier::Application, tier)
+}
+
+fn is_system(namespace: &str) -> bool {
+    namespace.starts_with("kube-") || namespace.starts_with("openshift-")
 }
 
 /// The pods that these findings take down: those they name that are not ready, and all pods of a lost node.
@@ -76,7 +158,9 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
     if by_namespace.keys().all(|it| *it == "?") {
         by_namespace.clear();
     }
-    let which: Vec<String> = by_namespace.iter().map(|(namespace, n)| format!("{namespace}: {n}")).collect();
+    let mut counts: Vec<(&str, usize)> = by_namespace.into_iter().collect();
+    counts.sort_by_key(|(namespace, _)| is_system(namespace));
+    let which: Vec<String> = counts.iter().map(|(namespace, n)| format!("{namespace}: {n}")).collect();
     let which = list_names(which.iter().map(String::as_str));
     let known = cluster.pods.len();
     if which.is_empty() {
@@ -106,48 +190,70 @@ fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phras
 }
 
 /// Workloads without a ready pod first. Those with one ready pod are at risk.
-fn workloads_hit(workloads: &[Serving<'_>], down: &Set<&ObjectRef>, story: &mut Story) {
+fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statement> {
+    let mut all = Vec::new();
     // The summary covers workloads with a single pod.
-    let several: Vec<(&Serving<'_>, Vec<&Pod>)> = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down))).collect();
-    for (workload, _) in several.iter().filter(|(_, ready)| ready.is_empty()).take(MOST) {
+    let several = workloads.iter().filter(|it| it.pods.len() > 1).map(|it| (it, it.ready(down)));
+    let (lost, degraded): (Vec<_>, Vec<_>) = several.partition(|(_, ready)| ready.is_empty());
+    let mut add = |section, workload: &Serving<'_>, ready: usize, phrase| {
+        let topic = Topic::Workload { name: workload.name.clone(), is_minor: ready * 10 >= workload.pods.len() * 9 };
+        all.push(Statement { section, topic, phrase });
+    };
+    for (workload, _) in lost.into_iter().take(MOST) {
         let (name, n) = (&workload.name, workload.pods.len());
-        story.hit.push(phrase!("{name}: none of its {n} pods is ready.", "{name}：{n} 个 Pod 全部未就绪。", name = name, n = n));
+        add(
+            Section::Hit,
+            workload,
+            0,
+            phrase!("{name}: none of its {n} pods is ready.", "{name}：{n} 个 Pod 全部未就绪。", name = name, n = n),
+        );
     }
-    for (workload, ready) in several.iter().filter(|(_, ready)| !ready.is_empty()).take(MOST) {
-        let name = &workload.name;
-        story.still_works.push(phrase!(
-            "{name} still has {ready} of {n} pods.",
-            "{name} 还有 {ready}/{n} 个 Pod 在工作。",
-            name = name,
-            ready = ready.len(),
-            n = workload.pods.len(),
-        ));
-        if let [last] = ready.as_slice() {
-            story.at_risk.push(phrase!(
+    let has_applications = workloads.iter().any(|it| tier_of(it) < Tier::System);
+    for (at, (workload, ready)) in degraded.into_iter().enumerate() {
+        let (name, n) = (&workload.name, workload.pods.len());
+        let is_named = at < MOST && (tier_of(workload) < Tier::System || !has_applications);
+        if is_named {
+            let phrase = phrase!(
+                "{name} still has {ready} of {n} pods.",
+                "{name} 还有 {ready}/{n} 个 Pod 在工作。",
+                name = name,
+                ready = ready.len(),
+                n = n
+            );
+            add(Section::StillWorks, workload, ready.len(), phrase);
+        }
+        // Every application needs DNS.
+        if let [last] = ready.as_slice()
+            && (is_named || last.component.as_ref().is_some_and(|it| it.role == Role::Dns))
+        {
+            let phrase = phrase!(
                 "{name} has one ready pod left, {pod}. If it fails, {name} is down.",
                 "{name} 只剩一个就绪的 Pod：{pod}。它一旦失败，{name} 就完全不可用。",
                 name = name,
                 pod = last.id.name,
-            ));
+            );
+            add(Section::AtRisk, workload, 1, phrase);
         }
     }
+    all
 }
 
-/// What the incident does not affect.
-fn others(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding], down: &Set<&ObjectRef>, story: &mut Story) {
+/// How many nodes are left, if the incident is about a lost one.
+fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
     let of_nodes = members.iter().any(|it| it.subject.kind == Kind::Node && lost(cluster, &it.subject.name));
     let ready = if of_nodes { cluster.nodes.values().filter(|node| node.is_ready() == Some(true)).count() } else { 0 };
-    if ready > 0 {
-        // Of a lost node this says most; a single workload less.
-        story.still_works.insert(
-            0,
-            phrase!("Ready nodes: {ready} of {n}.", "{n} 个节点中有 {ready} 个为 Ready。", ready = ready, n = cluster.nodes.len(),),
-        );
-    }
+    (ready > 0)
+        .then(|| phrase!("Ready nodes: {ready} of {n}.", "{n} 个节点中有 {ready} 个为 Ready。", ready = ready, n = cluster.nodes.len()))
+}
+
+/// That all other pods are ready, if they are.
+fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>) -> Option<Statement> {
     let unready =
         down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod))).count();
     let rest = cluster.pods.len().saturating_sub(down.len());
-    if !down.is_empty() && rest > 1 && story.still_works.is_empty() && unready == replicas.unready {
-        story.still_works.push(phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest));
-    }
+    (rest > 1 && unready == replicas.unready).then(|| Statement {
+        section: Section::StillWorks,
+        topic: Topic::AllPods,
+        phrase: phrase!("The other {rest} listed pods are ready.", "列表中其余 {rest} 个 Pod 均已就绪。", rest = rest),
+    })
 }

@@ -13,6 +13,10 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     let root = findings.get(cascade.root)?;
     let story_of = |at: usize| Some((reasoned.candidates.get(at)?.rule?.story)(cluster, findings.get(at)?));
     let mut story = story_of(cascade.root).unwrap_or_default();
+    // A message has no story of its own. What works despite its first effect still works.
+    if reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none()) {
+        story.still_works = cascade.effects.first().and_then(|at| story_of(*at)).unwrap_or_default().still_works;
+    }
     let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
     impact::add(cluster, &reasoned.replicas, &members, &mut story);
     // Use the risk of an effect if the root has none.
@@ -40,9 +44,12 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
 
 /// Another possible cause of an effect, and the command to find out.
 fn other_cause(effect: &Finding, rival: &Finding) -> Phrase {
-    let also = phrase!("{effect}: {rival} would also explain it.", "{effect}：{rival} 同样可以解释。", effect = effect.title, rival = rival.title);
+    let also =
+        phrase!("{effect}: {rival} would also explain it.", "{effect}：{rival} 同样可以解释。", effect = effect.title, rival = rival.title);
     match rival.next.first().or(effect.next.first()) {
-        Some(step) => phrase!("{also} To find out, run `{command}`.", "{also}执行 `{command}` 来确认。", also = also, command = step.command),
+        Some(step) => {
+            phrase!("{also} To find out, run `{command}`.", "{also}执行 `{command}` 来确认。", also = also, command = step.command)
+        }
         None => also,
     }
 }

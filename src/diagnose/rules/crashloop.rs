@@ -216,6 +216,16 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
         if !told {
             why = join_sentences(&why, &phrase!("The list does not show why it exits.", "仅凭列表看不出退出原因。"));
         }
+        let is_own = |name: &str| group.pods().any(|pod| pod.id.name == name);
+        let has_log = cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(is_own)) && unread(cluster, &pod.id).is_none();
+        // The advice for an exit without a more specific code is to read the log.
+        if has_log && (!told || fix == exit_code_meaning(2).fix.phrase()) {
+            fix = phrase!(
+                "Check what changed before the first crash: the image, the configuration, or a service \
+                that the program needs. The pasted log does not show why it exits.",
+                "检查首次崩溃之前有哪些变更：镜像、配置，或程序依赖的服务。已粘贴的日志没有显示退出原因。"
+            );
+        }
         None
     };
     let name = pod.id.name.as_str();

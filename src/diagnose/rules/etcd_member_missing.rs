@@ -2,7 +2,9 @@
 
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
+use crate::diagnose::typed_command::{is_same_host, node_of_host};
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
+use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -45,31 +47,98 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     if cluster.topology.etcd != EtcdLayout::Stacked {
         return Vec::new();
     }
-    cluster.topology.control_plane.iter().filter_map(|member| finding(cluster, member)).collect()
+    let of_member = |member: &ControlPlaneNode| {
+        let open = finding(cluster, member)?;
+        Some(match missing_manifest(cluster, &member.node) {
+            Some(listing) => without_manifest(cluster, &member.node, listing, open),
+            None => open,
+        })
+    };
+    cluster.topology.control_plane.iter().filter_map(of_member).collect()
 }
 
 fn story(cluster: &Cluster, root: &Finding) -> Story {
     let node = node_of(&root.subject.name, "etcd-").unwrap_or_default();
-    Story {
-        still_works: still_works(cluster),
-        at_risk: Vec::new(),
-        alternatives: vec![
-            phrase!("The manifest of etcd was removed: then `ls` does not show it.", "etcd 的清单文件被移走：此时 `ls` 看不到它。"),
-            // The kubelet never evicts static pods. Source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go.
-            phrase!(
-                "The disk is full or failing, so the kubelet cannot start the pod: then `df -h` shows 100 %, or `crictl \
-                ps -a` an etcd that exits.",
-                "磁盘已满或损坏，kubelet 无法启动该 Pod：此时 `df -h` 显示 100%，或 `crictl ps -a` 能看到反复退出的 \
-                etcd。",
-            ),
-            phrase!(
-                "The member was removed on purpose: then `etcdctl member list` does not show {node}.",
-                "该成员是被有意移除的：此时 `etcdctl member list` 中没有 {node}。",
-                node = node,
-            ),
-        ],
-        ..Story::default()
+    let manifest_removed =
+        phrase!("The manifest of etcd was removed: then `ls` does not show it.", "etcd 的清单文件被移走：此时 `ls` 看不到它。");
+    // The kubelet never evicts static pods. Source: kubernetes/kubernetes pkg/kubelet/eviction/eviction_manager.go.
+    let disk_full = phrase!(
+        "The disk is full, so the kubelet cannot start the pod: then `df -h` shows 100%.",
+        "磁盘已满，kubelet 无法启动该 Pod：此时 `df -h` 显示 100%。",
+    );
+    let member_removed = phrase!(
+        "The member was removed on purpose: then `etcdctl member list` does not show {node}.",
+        "该成员是被有意移除的：此时 `etcdctl member list` 中没有 {node}。",
+        node = node,
+    );
+    let has_lost_manifest = missing_manifest(cluster, node).is_some();
+    // Removing a member on purpose also removes its manifest, but does not leave a failing API server behind.
+    let alternatives = [
+        (manifest_removed, has_lost_manifest || has_run(cluster, node, "ls", "manifests")),
+        (disk_full, has_lost_manifest || has_run(cluster, node, "df", "df")),
+        (member_removed, has_lost_manifest && root.severity == Severity::Critical),
+    ];
+    let open = alternatives.into_iter().filter(|(_, is_settled)| !is_settled).map(|(alternative, _)| alternative);
+    Story { still_works: still_works(cluster), alternatives: open.collect(), ..Story::default() }
+}
+
+/// Whether a line was printed on that node: by its prompt, or else because no other node lacks etcd.
+fn is_from(cluster: &Cluster, node: &str, line: Span) -> bool {
+    let host = cluster.provenance.origin(line).and_then(|origin| node_of_host(cluster, origin.host.as_deref()));
+    let mut without_etcd = cluster.topology.control_plane.iter().filter(|it| matches!(it.etcd, Presence::Absent { .. }));
+    host.map_or_else(|| without_etcd.all(|it| it.node == node), |host| is_same_host(host, node))
+}
+
+/// Whether the text has the output of a program from that node, below a command with this word.
+fn has_run(cluster: &Cluster, node: &str, program: &str, word: &str) -> bool {
+    let has_word = |line: Span| cluster.provenance.origin(line).is_some_and(|origin| origin.command.contains(word));
+    cluster.programs.iter().any(|it| it.value == program && has_word(it.span) && is_from(cluster, node, it.span))
+}
+
+/// The listing of the node's static pod manifests, if it lacks that of etcd.
+fn missing_manifest(cluster: &Cluster, node: &str) -> Option<Span> {
+    let listings = cluster.logs.iter().filter(|fact| fact.program.as_deref() == Some("ls") && is_from(cluster, node, fact.last_span));
+    listings.filter(|fact| fact.meaning().is_some_and(|it| it.entry.id == "etcd-manifest-missing")).map(|fact| fact.last_span).next()
+}
+
+/// The finding once the listing has shown the cause. Nothing is left to check, so it has no commands.
+fn without_manifest(cluster: &Cluster, node: &str, listing: Span, open: Finding) -> Finding {
+    let note = phrase!("the manifests on {node}: etcd.yaml is not among them", "{node} 上的清单文件：其中没有 etcd.yaml", node = node);
+    let path = manifests_directory(cluster);
+    Finding {
+        confidence: Confidence::Certain,
+        title: phrase!(
+            "etcd is missing on {node}: its manifest etcd.yaml is gone",
+            "{node} 上缺少 etcd：清单文件 etcd.yaml 不存在",
+            node = node
+        ),
+        why: phrase!(
+            "The kubelet runs etcd as a static pod only while `{path}/etcd.yaml` exists. The directory has the manifest of the API \
+            server, but not this one.",
+            "只有 `{path}/etcd.yaml` 存在时，kubelet 才会以静态 Pod 运行 etcd。该目录中有 API 服务器的清单文件，却没有这一份。",
+            path = path,
+        ),
+        fix: phrase!(
+            "Restore etcd.yaml in {path} on {node}: from a backup, or from another control-plane node with the node name and addresses \
+            replaced. The kubelet then starts etcd. If the member's data directory is gone too, or etcd no longer lists the member, \
+            remove the member and join the node again instead.",
+            "在 {node} 的 {path} 中恢复 etcd.yaml：从备份恢复，或从其他控制平面节点复制并替换节点名和地址，kubelet 随后会启动 \
+            etcd。如果该成员的数据目录也已丢失，或 etcd 的成员列表中已没有它，则应移除该成员并让节点重新加入。",
+            path = path,
+            node = node,
+        ),
+        next: Vec::new(),
+        evidence: open.evidence.clone().and(listing, note).led_by(listing),
+        ..open
     }
+}
+
+fn is_rke2(cluster: &Cluster) -> bool {
+    cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2")
+}
+
+fn manifests_directory(cluster: &Cluster) -> &'static str {
+    if is_rke2(cluster) { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" }
 }
 
 fn node_of<'a>(pod: &'a str, prefix: &str) -> Option<&'a str> {
@@ -139,15 +208,12 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
 
 fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
     // The paths of RKE2, and those of kubeadm.
-    let (manifests, ca, pair) = if cluster.distribution.as_ref().is_some_and(|it| it.value == "rke2") {
-        (
-            "/var/lib/rancher/rke2/agent/pod-manifests",
-            "/var/lib/rancher/rke2/server/tls/etcd/server-ca",
-            "/var/lib/rancher/rke2/server/tls/etcd/server-client",
-        )
+    let (ca, pair) = if is_rke2(cluster) {
+        ("/var/lib/rancher/rke2/server/tls/etcd/server-ca", "/var/lib/rancher/rke2/server/tls/etcd/server-client")
     } else {
-        ("/etc/kubernetes/manifests", "/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/etcd/server")
+        ("/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/etcd/server")
     };
+    let manifests = manifests_directory(cluster);
     let mut steps = vec![
         on_node(
             node,

@@ -12,7 +12,10 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A Service has no endpoints.", "Service 没有端点。"),
     needs: "kubectl get svc,endpoints -A; kubectl describe svc …",
     check,
-    explains: &[Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service }],
+    explains: &[
+        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
+    ],
     ..Rule::DEFAULT
 };
 

@@ -10,7 +10,10 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A Service selects a workload that is scaled to zero.", "Service 指向的工作负载被缩容到了 0。"),
     needs: "kubectl get svc,deploy,sts -o wide",
     check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
-    explains: &[Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service }],
+    explains: &[
+        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
+    ],
     ..Rule::DEFAULT
 };
 

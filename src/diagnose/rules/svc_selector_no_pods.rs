@@ -12,6 +12,7 @@ pub(super) const RULE: Rule = Rule {
     explains: &[
         Link { effect: "svc-no-endpoints", because: SAME },
         Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
     ],
     ..Rule::DEFAULT
 };

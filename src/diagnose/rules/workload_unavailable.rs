@@ -20,6 +20,7 @@ pub(super) const RULE: Rule = Rule {
     check,
     explains: &[
         Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
         Link {
             effect: "svc-no-endpoints",
             because: |_, cause, effect| {

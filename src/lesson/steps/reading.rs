@@ -25,7 +25,7 @@ use crate::report::Report;
 const MOST: usize = 5;
 
 /// The questions that the class answers together, in this order.
-const TOGETHER: [&str; 6] =
+pub(in crate::lesson) const TOGETHER: [&str; 6] =
     ["what-is-broken", "api-server-ha", "why-kubectl-answers", "what-ready-proves", "not-in-the-list", "quorum-spare"];
 
 /// The steps after the components.

@@ -3007,6 +3007,7 @@
   speakers: any
   programs: [ls]
   requires_program: true
+  superseded_by: etcd-member-missing
   patterns: 'ls: kube-apiserver.yaml is there, etcd.yaml is not'
   en:
     title: this host has no manifest for etcd

@@ -1,5 +1,6 @@
 //! Descriptions line by line: where one object ends and the next begins.
 
+use crate::i18n::Phrase;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
@@ -219,7 +220,7 @@ impl Reading for DescribeReading {
         let namespace = if self.namespaces == Common::Several { Some("*") } else { self.namespaces.one() }.map(str::to_owned);
         let taken_for = match (self.count, self.names.one().unwrap_or_default()) {
             (1, "") => phrase!("part of a description", "详细信息的一部分"),
-            (1, name) => phrase!("the description of {name}", "{name} 的详细信息", name = name),
+            (1, name) => description_of(name),
             (n, _) => phrase!("the descriptions of {n} objects", "{n} 个对象的详细信息", n = n),
         };
         let issues = if self.fragments > 0 {
@@ -302,4 +303,9 @@ pub fn begins_object(look: Lookahead<'_>, base: usize) -> bool {
 /// The indentation of a line.
 pub fn indent(text: &str) -> usize {
     text.len() - text.trim_start().len()
+}
+
+/// What the description of one named object is taken for.
+pub(crate) fn description_of(name: &str) -> Phrase {
+    phrase!("the description of {name}", "{name} 的详细信息", name = name)
 }

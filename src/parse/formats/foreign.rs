@@ -74,6 +74,7 @@ impl Format for Foreign {
             sign,
             context: context.clone(),
             first: None,
+            manifest: None,
             containers: Containers::default(),
             machine: Machine::default(),
             units: UnitReader::default(),
@@ -107,6 +108,8 @@ struct Output {
     sign: Option<Sign>,
     context: Context,
     first: Option<Span>,
+    /// The line of a listing next to which a missing manifest would be.
+    manifest: Option<Span>,
     containers: Containers,
     machine: Machine,
     units: UnitReader,
@@ -125,6 +128,9 @@ impl Output {
     /// Emits the meaning of a line, if it has one.
     fn tell(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
         let program = self.sign.map_or("", |sign| sign.program);
+        if program == "ls" && text.contains("kube-apiserver.yaml") {
+            self.manifest = Some(span);
+        }
         if let Some(wrong) = self.machine.line(program, text) {
             return self.complain(&wrong, span, sink);
         }
@@ -206,8 +212,8 @@ impl Reading for Output {
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        if let Some((wrong, first)) = self.machine.end().zip(self.first) {
-            self.complain(wrong, first, sink);
+        if let Some((wrong, line)) = self.machine.end().zip(self.manifest) {
+            self.complain(wrong, line, sink);
         }
         for (name, row, span) in self.containers.restarting() {
             self.told += 1;

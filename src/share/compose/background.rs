@@ -1,16 +1,31 @@
 //! What stands behind a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
 use crate::diagnose::diagnosis::Resolved;
-use crate::i18n::Phrase;
-use crate::phrase;
+use crate::i18n::{Phrase, Text};
+use crate::parse::unrecognised::not_recognised;
 use crate::report::SourceReport;
 use crate::share::compose::MOST_LISTED;
 use crate::share::composer::Composer;
 use crate::share::document::Block;
 use crate::share::words;
+use crate::{phrase, text};
 
 /// Up to this many unread files are named one by one.
 const MAX_NAMED_FILES: usize = 3;
+/// Up to this many notices about lines are listed.
+const MAX_NAMED_ISSUES: usize = 2;
+
+const INPUT: Text = text!("About the input", "关于输入内容");
+const PARTLY_USED: Text = text!("this part was skipped or is incomplete", "这部分已跳过或不完整");
+const UNUSED: Text = text!("skipped, because it is empty or not kubectl output", "已跳过：内容为空，或不是 kubectl 的输出");
+
+/// How much the report has answered. A notice asks for another paste only if that could improve the answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Answer {
+    None,
+    Symptom,
+    Cause,
+}
 
 impl Composer<'_> {
     pub(super) fn history(&mut self, history: &[Resolved]) {
@@ -18,7 +33,8 @@ impl Composer<'_> {
             return;
         }
         self.heading(words::HISTORY);
-        let quotations = history.iter().take(MOST_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
+        let quotations =
+            history.iter().take(MOST_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
         self.blocks.push(Block::Quotes(quotations));
         self.rest(history.len());
     }
@@ -32,14 +48,36 @@ impl Composer<'_> {
         }
     }
 
+    /// What was not read, under a heading. Returns how many notices about lines are left out.
+    pub(super) fn input_notices(&mut self, answer: Answer) -> usize {
+        let start = self.blocks.len();
+        self.unread_files(answer);
+        let read = self.inputs.iter().filter(|source| source.problem.is_none());
+        let issues = read.flat_map(|source| source.blocks.iter().flat_map(|block| &block.issues).map(move |issue| (source, issue)));
+        let issues: Vec<_> = issues.filter(|(_, issue)| answer != Answer::Cause || !issue.is_read()).collect();
+        let is_few = issues.len() <= MAX_NAMED_ISSUES;
+        for (source, issue) in issues.iter().filter(|_| is_few) {
+            let is_needless = answer == Answer::Cause || answer == Answer::Symptom && issue.message == not_recognised();
+            let message = if is_needless { PARTLY_USED.get(self.lang) } else { issue.message.get(self.lang) };
+            self.pair(0, &format!("{}:{}", source.name, issue.line), message);
+        }
+        if self.blocks.len() > start {
+            self.blocks.insert(start, Block::Heading { severity: None, text: INPUT.get(self.lang).to_owned() });
+        }
+        if is_few { 0 } else { issues.len() }
+    }
+
     /// The files that gave nothing: each with its reason if they are few, else one line for all. A limit that stopped reading is always named.
-    pub(super) fn unread_files(&mut self, sources: &[SourceReport]) {
+    fn unread_files(&mut self, answer: Answer) {
+        let sources = self.inputs;
         let unread = || sources.iter().filter_map(|source| Some((source, source.problem.as_ref()?)));
-        let is_empty_or_foreign = |source: &SourceReport| source.lines > 0 || source.bytes == 0 && source.blocks.is_empty() && !is_archive(source);
+        let is_empty_or_foreign =
+            |source: &SourceReport| source.lines > 0 || source.bytes == 0 && source.blocks.is_empty() && !is_archive(source);
         let fold = unread().count() > MAX_NAMED_FILES;
         let (folded, named): (Vec<_>, Vec<_>) = unread().partition(|(source, _)| fold && is_empty_or_foreign(source));
         for (source, problem) in named.iter().take(MAX_NAMED_FILES) {
-            self.pair(0, &source.name, problem.get(self.lang));
+            let is_needless = answer != Answer::None && is_empty_or_foreign(source);
+            self.pair(0, &source.name, if is_needless { UNUSED.get(self.lang) } else { problem.get(self.lang) });
         }
         let n = folded.len() + named.len().saturating_sub(MAX_NAMED_FILES);
         if n > 0 {

@@ -1,11 +1,12 @@
 //! The report for one screen: what is wrong, why, the line that proves it, the fix and the next command.
 
+use crate::diagnose::chain_steps;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
 use crate::i18n::{Lang, Phrase};
 use crate::model::change::Change;
 use crate::report::Report;
+use crate::share::compose::background::Answer;
 use crate::share::compose::compose;
 use crate::share::composer::Composer;
 use crate::share::document::Block;
@@ -26,15 +27,13 @@ const MOST_OTHERS: usize = 3;
 
 /// Notes beside an incident: so many are named, more only counted.
 const MOST_NOTES: usize = 2;
-/// Parts that were not read: so many are named, more only counted.
-const MOST_ISSUES: usize = 2;
 
 /// The short report, and what the full one adds; empty if it adds nothing.
 pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Phrase) {
     if !report.understood() {
         return (compose(report, lang, quote), Phrase::default());
     }
-    let mut page = Composer::new(lang, quote);
+    let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     let mut left = Left::default();
     page.clusters(report, |page, cluster, diagnosis| {
         page.short(diagnosis, &mut left);
@@ -50,15 +49,14 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     if resolved > 0 {
         page.paragraph(&words::history(resolved));
     }
-    page.unread_files(&report.sources);
-    let issues: Vec<_> = report.sources.iter().flat_map(|it| &it.blocks).flat_map(|it| &it.issues).collect();
-    if issues.len() <= MOST_ISSUES {
-        for issue in issues {
-            page.item(0, &issue.message);
-        }
+    let has_cause = clusters.iter().any(|(_, it)| it.incidents.first().is_some_and(|first| it.causes.contains(&first.root)));
+    left.issues = page.input_notices(if has_cause {
+        Answer::Cause
+    } else if fault {
+        Answer::Symptom
     } else {
-        left.issues = issues.len();
-    }
+        Answer::None
+    });
     (page.blocks, left.phrase())
 }
 
@@ -98,8 +96,8 @@ impl Composer<'_> {
         left.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
         if incidents.is_empty() {
             self.verdict(diagnosis);
-            self.unexplained(unexplained.get(..unexplained.len().min(MOST_OTHERS)).unwrap_or_default());
-            self.notes(words::NOTES, notes.get(..notes.len().min(MOST_OTHERS)).unwrap_or_default(), findings);
+            self.unexplained(diagnosis, MOST_OTHERS);
+            self.notes(words::NOTES, notes.get(..notes.len().min(MOST_OTHERS)).unwrap_or_default(), diagnosis);
             left.errors += unexplained.len().saturating_sub(MOST_OTHERS);
             left.notes += notes.len().saturating_sub(MOST_OTHERS) + posture.len();
             return;
@@ -108,8 +106,9 @@ impl Composer<'_> {
         let named = notes.len() <= MOST_NOTES;
         left.notes += posture.len() + if named { 0 } else { notes.len() };
         for incident in incidents.iter().take(MOST_INCIDENTS) {
-            self.root(incident, findings, MOST_LINES, MOST_LINES);
-            self.effects(incident, findings);
+            let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
+            self.root(incident, diagnosis, lines, (MOST_LINES, MOST_LINES));
+            self.effects(incident, diagnosis);
         }
         for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MOST_INCIDENTS).enumerate() {
             if at == 0 {
@@ -140,9 +139,9 @@ impl Composer<'_> {
     }
 
     /// What follows from the cause, by name.
-    fn effects(&mut self, incident: &Incident, findings: &[Finding]) {
-        let all = &incident.effects;
-        for (at, effect) in all.iter().filter_map(|it| findings.get(it.finding)).take(MOST_EFFECTS).enumerate() {
+    fn effects(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
+        let all: Vec<_> = chain_steps::effects(diagnosis, incident).collect();
+        for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MOST_EFFECTS).enumerate() {
             if at == 0 {
                 self.label(words::EFFECTS);
             }

@@ -25,6 +25,20 @@ pub struct Document<'a> {
     pub(super) verdict: &'static str,
     /// Errors in the text that nothing explains.
     pub(super) unexplained: Vec<UnexplainedJson<'a>>,
+    /// The answer in one line, as the page and the terminal give it.
+    pub(super) headline: String,
+    /// Errors in the text that are over.
+    pub(super) history: Vec<ResolvedJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ResolvedJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) subject: ObjectJson<'a>,
+    pub(super) count: u64,
+    /// Its note says why the error is over.
+    pub(super) evidence: [EvidenceJson<'a>; 1],
 }
 
 #[derive(Debug, Serialize)]

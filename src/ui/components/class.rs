@@ -84,7 +84,7 @@ fn head(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
 
 fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     // What is asked for is not pointed at before the class has answered.
-    let lights = class.uncovered > 0 || !asks(step);
+    let lights = class.uncovered > 0 || !step.has_questions();
     let looks = |part: &_| {
         let lit = lights && step.lit.contains(part);
         // What was told before keeps its sign: with all words, the picture would be higher than the screen.
@@ -112,11 +112,6 @@ fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     }
 }
 
-/// Whether the class reads a question.
-fn asks(step: &Step) -> bool {
-    step.screen.iter().any(|it| it.en.ends_with('?'))
-}
-
 /// An entry of the reference beside the picture, with the way back.
 fn looked_up(app: &App) -> Html {
     html! {
@@ -132,14 +127,14 @@ fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> 
     let left = step.covered.len().saturating_sub(class.uncovered);
     let names = step.read_on.iter().filter_map(|id| Some((id, entry(id)?.name)));
     // Once there are answers, of what was read and asked only the question stays: all of it has to fit.
-    let (reads, asked) = (class.uncovered == 0 || asks(step), class.uncovered == 0 || !asks(step));
+    let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !asks(step));
     // In two languages there is room for one answer.
     let before = if class.both { class.uncovered.saturating_sub(1) } else { 0 };
     html! {
         <div key="step" class="class-side" aria-live="polite">
             if reads { { for step.screen.iter().map(|it| html! { <p>{ say(app, class, it) }</p> }) } }
             if asked && !step.covered.is_empty() {
-                <section class="class-ask"><h3>{ app.t(if step.screen.first().is_some_and(|it| it.en.ends_with('?')) { words::HINT } else { words::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
+                <section class="class-ask"><h3>{ app.t(if step.is_vote() { words::HINT } else { words::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
             }
             { for step.covered.iter().enumerate().take(class.uncovered).skip(before).map(|(at, it)| {
                 // The lines of the newest answer alone: the class follows one thing at a time.

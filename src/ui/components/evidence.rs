@@ -3,12 +3,16 @@
 use yew::prelude::*;
 
 use crate::diagnose::finding::Evidence;
+use crate::diagnose::render::quote::shorten_quote;
 use crate::share::telling::{highlights, pieces};
 use crate::ui::components::class_rows::cells;
 use crate::ui::context::App;
 use crate::ui::effects::fetch_lines::want_lines;
 use crate::ui::state::msg::Msg;
 use crate::ui::strings::{incidents, sources};
+
+/// A longer line is shortened around its decisive words.
+const MAX_QUOTE_BYTES: usize = 260;
 
 /// The number of its first line, and that line once it has come.
 fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
@@ -21,7 +25,7 @@ fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
 /// One line with its number, and what it shows below it where `with_note`.
 pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
     let (first, text) = first_line(app, evidence);
-    let text = text.map_or_else(|| html! { { app.t(sources::LOADING) } }, |text| marked(text.trim()));
+    let text = text.map_or_else(|| html! { { app.t(sources::LOADING) } }, |text| marked(&shorten_quote(text.trim(), MAX_QUOTE_BYTES)));
     let note = app.p(&evidence.note);
     html! {
         <div class="evidence">

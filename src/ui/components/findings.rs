@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::report::SourceReport;
 use crate::share::words::coverage;
+use crate::ui::components::background::{has_many_unread_files, history, reasoning, unread_files};
 use crate::ui::components::compared::compared;
 use crate::ui::components::dismissal::dismissed;
 use crate::ui::components::finding_note::finding_note;
@@ -58,6 +59,9 @@ pub fn findings(app: &App) -> Html {
                     }
                     { dismissed(app) }
                     { overview(app) }
+                    { history(app, &diagnosis.history) }
+                    { unread_files(app, &analysis.brief.sources) }
+                    { reasoning(app, &diagnosis.reasoning) }
                     if !comparing { { compared(app) } }
                     <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
                 </div>
@@ -68,7 +72,8 @@ pub fn findings(app: &App) -> Html {
 
 /// Says that some of the text was not understood, and leads there.
 fn unread(app: &App, sources: &[SourceReport]) -> Html {
-    let issues = sources.iter().zip(0..).flat_map(|(source, index)| {
+    let is_folded = has_many_unread_files(sources);
+    let issues = sources.iter().zip(0..).filter(|(source, _)| !is_folded || source.problem.is_none()).flat_map(|(source, index)| {
         source.blocks.iter().flat_map(move |block| block.issues.iter().filter(|it| !it.is_read()).map(move |issue| (index, issue.line)))
     });
     let mut issues = issues.peekable();

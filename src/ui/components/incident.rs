@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::diagnose::chain_steps;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::i18n::Phrase;
@@ -69,10 +70,13 @@ pub fn incident_card(app: &App, index: usize, telling: Telling) -> Html {
 fn reason(app: &App, index: usize, incident: &Incident, whole: bool) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let root = analysis.finding(incident.root);
+    let lines = chain_steps::lines(&analysis.brief.diagnosis, incident);
+    let step = |number: usize, at: usize, because: Option<&Phrase>| -> Option<Html> {
+        Some(link(app, number, analysis.finding(at)?, because, &incident.headline, lines.get(&at)?))
+    };
     // The numbers are those of the chain in the picture.
     let effects = (2..).zip(analysis.effects(index)).map(|(number, group)| {
-        let effect =
-            |effect: &Effect| Some(link(app, number, analysis.finding(effect.finding)?, Some(&effect.because), &incident.headline));
+        let effect = |effect: &Effect| step(number, effect.finding, Some(&effect.because));
         let (shown, rest) = group.split_at(if group.len() > ALIKE + 1 { ALIKE } else { group.len() });
         html! {
             <>
@@ -99,7 +103,7 @@ fn reason(app: &App, index: usize, incident: &Incident, whole: bool) -> Html {
                 </button>
             }
             <ol class="chain">
-                { for root.map(|it| link(app, 1, it, None, &incident.headline)) }
+                { for step(1, incident.root, None) }
                 { for effects }
             </ol>
             <dl class="verdicts">
@@ -124,8 +128,7 @@ fn reason(app: &App, index: usize, incident: &Incident, whole: bool) -> Html {
     }
 }
 
-fn link(app: &App, number: usize, finding: &Finding, because: Option<&Phrase>, headline: &Phrase) -> Html {
-    let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();
+fn link(app: &App, number: usize, finding: &Finding, because: Option<&Phrase>, headline: &Phrase, evidence: &[Evidence]) -> Html {
     let part = app.state.analysis.as_ref().and_then(|analysis| analysis.explainable_part(finding));
     let selected = part.as_ref().is_some_and(|(part, _)| Some(part) == app.state.selected.as_ref());
     let diagnosis = app.state.analysis.as_ref().map(|analysis| &analysis.brief.diagnosis);
@@ -146,7 +149,7 @@ fn link(app: &App, number: usize, finding: &Finding, because: Option<&Phrase>, h
                     if finding.title != *headline { { " " }{ prose(&app.p(&finding.title)) } }
                 </p>
                 <p class="chain-why">{ prose(&app.p(because.unwrap_or(&finding.why))) }</p>
-                { evidence_list(app, &evidence, 1, false) }
+                if !evidence.is_empty() { { evidence_list(app, evidence, 1, true) } }
                 if let Some((part, drawn)) = part {
                     <button type="button" class="link-button" onclick={app.on(Msg::Select(Some(part)))} aria-pressed={selected.to_string()}>
                         { icon(Glyph::Target) }{ app.t(incidents::show_label(drawn && app.state.view != View::Fault)) }

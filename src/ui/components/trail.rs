@@ -51,8 +51,11 @@ fn round(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
     };
     let (class, glyph, word) = sign(first.outcome);
     let word = if first.outcome == Outcome::Explained { words::EXPLAINS } else { word };
-    let said =
-        if matches!(first.outcome, Outcome::Explained | Outcome::Unseen) { first.now.as_ref().unwrap_or(&first.was) } else { &first.was };
+    let said = if matches!(first.outcome, Outcome::Confirmed | Outcome::Explained | Outcome::Unseen) {
+        first.now.as_ref().unwrap_or(&first.was)
+    } else {
+        &first.was
+    };
     html! {
         <details class="trail-line">
             <summary><span class={classes!("answer-word", class)}>{ icon(glyph) }</span><code>{ name }</code>{ " · " }<span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(said)) }</summary>

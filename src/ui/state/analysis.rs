@@ -3,6 +3,7 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use crate::diagnose::chain_steps::is_restatement;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::{Effect, Incident};
 use crate::kind::Kind;
@@ -94,11 +95,14 @@ impl Analysis {
         incident.into_iter().flat_map(Incident::findings).filter_map(|at| self.finding(at)).flat_map(|it| it.objects()).cloned().collect()
     }
 
-    /// The effects of an incident in their order; those of one cause that the same rule found are one step.
+    /// The effects of an incident in their order; those of one cause that the same rule found are one step. Restatements are left out.
     pub fn effects(&self, incident: usize) -> impl Iterator<Item = &[Effect]> {
         let rule = |it: &Effect| self.finding(it.finding).map(|finding| &finding.rule);
-        let effects = self.brief.diagnosis.incidents.get(incident).map_or(&[][..], |it| &it.effects);
-        effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b))
+        let diagnosis = &*self.brief.diagnosis;
+        let incident = diagnosis.incidents.get(incident);
+        let is_step = move |effect: &Effect| incident.is_some_and(|it| !is_restatement(diagnosis, it, effect));
+        let effects = incident.map_or(&[][..], |it| &it.effects);
+        effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b)).filter(move |group| group.iter().any(is_step))
     }
 
     /// The steps of an incident as a picture shows them: the root, then the effects as they are numbered beside it.

@@ -3,7 +3,7 @@
 use crate::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Copies six lines for the incident channel.
+/// Copies a few lines for the incident channel.
 pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
 /// Last line of the summary where the text is too much for a link.
 pub const LONG: Text = text!("(too much for a link: ask for the file)", "（内容太多，无法放进链接：请索取文件）");

@@ -21,6 +21,8 @@ pub const EFFECT: Text = text!("so", "于是");
 pub const PASTE_IT: Text = text!("Paste its output", "粘贴其输出");
 /// Below it.
 pub const GAPS_WHY: Text = text!("Paste the output of these commands to find out.", "执行以下命令并粘贴输出，即可判断。");
+/// Heading of the folded list of such files.
+pub const UNREAD_FILES: Text = text!("Files that were not read", "未读取的文件");
 /// Shows the part in the picture.
 const SHOW_PART: Text = text!("Show in the picture", "在图中查看");
 const TELL_PART: Text = text!("What it is", "了解这个对象");

@@ -243,7 +243,7 @@ impl WorkerState {
         Some(markdown(&compose(report, lang, &quote), lang))
     }
 
-    /// An incident in six lines, the last of which is `link`; `None` where nothing was read.
+    /// The summary of an incident, the last line of which is `link`; `None` where nothing was read.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
         let (original, (_, report)) = (self.report.as_ref()?, self.shared()?);
         let incident = self.masked().map_or(incident, |it| it.incident(original, incident, &self.masks));

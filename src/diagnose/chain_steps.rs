@@ -1,0 +1,64 @@
+//! An incident as a chain to read: no step restates an earlier one, and no line is quoted twice.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::incident::{Effect, Incident};
+use crate::model::object_ref::ObjectRef;
+use crate::span::{SourceId, Span};
+
+/// Cells of one table row are at most this many bytes apart. A whole list of objects can be one line of JSON.
+const ROW_BYTES: u32 = 400;
+
+/// Whether an effect only restates its cause or the effect before it: the same objects, proved by the same line.
+pub(crate) fn is_restatement(diagnosis: &Diagnosis, incident: &Incident, effect: &Effect) -> bool {
+    let Some(finding) = diagnosis.findings.get(effect.finding) else { return true };
+    let previous = incident.effects.iter().take_while(|it| it.finding != effect.finding).last().map(|it| it.finding);
+    let mut earlier = std::iter::once(effect.cause).chain(previous).filter_map(|at| diagnosis.findings.get(at));
+    earlier.any(|earlier| restates(finding, earlier))
+}
+
+fn restates(finding: &Finding, earlier: &Finding) -> bool {
+    let first_line = |it: &Finding| it.evidence.iter().next().map(|line| line.span);
+    first_line(finding).zip(first_line(earlier)).is_some_and(|(one, other)| is_same_line(one, other)) && {
+        let objects: BTreeSet<&ObjectRef> = earlier.objects().collect();
+        finding.objects().all(|id| objects.contains(id))
+    }
+}
+
+fn is_same_line(one: Span, other: Span) -> bool {
+    (one.source, one.line) == (other.source, other.line) && one.start.abs_diff(other.start) <= ROW_BYTES
+}
+
+/// The effects that are steps of their own.
+pub(crate) fn effects<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> impl Iterator<Item = &'a Effect> {
+    incident.effects.iter().filter(move |effect| !is_restatement(diagnosis, incident, effect))
+}
+
+/// The lines of each step, by the index of its finding. Each step first gets its strongest free line, and then the rest is handed out.
+pub(crate) fn lines(diagnosis: &Diagnosis, incident: &Incident) -> BTreeMap<usize, Vec<Evidence>> {
+    let steps = std::iter::once(incident.root).chain(effects(diagnosis, incident).map(|effect| effect.finding));
+    let steps: Vec<(usize, &Finding)> = steps.filter_map(|at| Some((at, diagnosis.findings.get(at)?))).collect();
+    let mut taken: BTreeMap<(SourceId, u32), Vec<Span>> = BTreeMap::new();
+    let mut take = |line: &&Evidence| {
+        let on_line = taken.entry((line.span.source, line.span.line)).or_default();
+        let is_free = on_line.iter().all(|span| !is_same_line(*span, line.span));
+        on_line.extend(is_free.then_some(line.span));
+        is_free
+    };
+    let mut lines: BTreeMap<usize, Vec<Evidence>> = BTreeMap::new();
+    for (at, finding) in &steps {
+        lines.insert(*at, finding.evidence.iter().take(1).filter(&mut take).cloned().collect());
+    }
+    for (at, finding) in &steps {
+        let own = lines.entry(*at).or_default();
+        if own.is_empty() {
+            own.extend(finding.evidence.iter().find(&mut take).cloned());
+        }
+    }
+    for (at, finding) in &steps {
+        lines.entry(*at).or_default().extend(finding.evidence.iter().filter(&mut take).cloned());
+    }
+    lines
+}

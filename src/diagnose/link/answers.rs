@@ -1,0 +1,50 @@
+//! Links an answer to the finding that asked for it: a cause in the output of a suggested command, on the suggested node.
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::finding::{Confidence, Place};
+use crate::diagnose::link::Edge;
+use crate::diagnose::read::Messages;
+use crate::diagnose::typed_command::{is_same_host, node_of_host, was_run};
+use crate::phrase;
+
+pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
+    let questions = questions(candidates);
+    let mut edges = Vec::new();
+    let is_cause = |it: &Candidate| it.rule.is_none() && it.is_alarm() && it.depth == Depth::Cause && !it.is_vague();
+    for (cause, candidate) in candidates.iter().enumerate().filter(|(_, it)| is_cause(it)) {
+        let Some(origin) = candidate.reading.as_ref().and_then(|it| messages.get(it.message)?.origin) else { continue };
+        // A journal names its host in every line.
+        let of_line = node_of_host(messages.cluster, Some(candidate.finding.subject.name.as_str()));
+        let host = node_of_host(messages.cluster, origin.host.as_deref()).or(of_line);
+        let is_answered = |it: &&Question<'_>| was_run(&origin.command, it.command) && host.is_none_or(|host| is_same_host(host, it.node));
+        let answered: Vec<&Question<'_>> = questions.iter().filter(is_answered).collect();
+        // Without a host, an answer is ambiguous if the command was suggested for several nodes.
+        if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {
+            continue;
+        }
+        edges.extend(answered.iter().map(|it| Edge {
+            cause,
+            effect: it.candidate,
+            because: phrase!("the suggested check on {node} shows this fault", "在 {node} 上执行建议的检查，发现了此故障", node = it.node),
+        }));
+    }
+    edges
+}
+
+/// A command that a finding with an open cause suggests for a node.
+struct Question<'a> {
+    candidate: usize,
+    node: &'a str,
+    command: &'a str,
+}
+
+fn questions(candidates: &[Candidate]) -> Vec<Question<'_>> {
+    let is_open = |it: &Candidate| it.is_alarm() && (it.depth <= Depth::Failure || it.finding.confidence < Confidence::Certain);
+    let open = candidates.iter().enumerate().filter(|(_, it)| is_open(it));
+    let steps = open.flat_map(|(at, it)| it.finding.next.iter().map(move |step| (at, step)));
+    let questions = steps.filter_map(|(candidate, step)| match &step.place {
+        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: &step.command }),
+        _ => None,
+    });
+    questions.collect()
+}

@@ -1,0 +1,49 @@
+//! What a follow-up needs: the commands that widen a search, and the commands that were already run on nodes.
+
+use std::collections::BTreeSet;
+
+use crate::diagnose::commands;
+use crate::diagnose::finding::Step;
+use crate::diagnose::queries::kubectl;
+use crate::diagnose::typed_command::node_of_host;
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::phrase;
+
+/// The overviews that the text lacks. Empty unless the text shows that kubectl works.
+pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {
+    let scope = &cluster.scope;
+    if !cluster.shows_state() && scope.listings.is_empty() || !scope.dumps.is_empty() {
+        return Vec::new();
+    }
+    let overviews = [
+        (
+            scope.listings.iter().any(|it| it.kind == Kind::Node),
+            "kubectl get nodes -o wide",
+            phrase!("whether a node is NotReady or cordoned", "是否有节点处于 NotReady 或不可调度状态"),
+        ),
+        (
+            scope.covers_all(&Kind::Event),
+            "kubectl get events -A --sort-by=.metadata.creationTimestamp",
+            phrase!("warnings about other objects at the same time", "同一时间其他对象的警告"),
+        ),
+        (
+            scope.covers_all(&Kind::Pod),
+            "kubectl get pods -A -o wide",
+            phrase!("whether other pods fail too, and on which nodes", "是否还有其他 Pod 故障，以及它们所在的节点"),
+        ),
+    ];
+    let missing = overviews.into_iter().filter(|(is_shown, ..)| !is_shown);
+    let mut steps: Vec<Step> = missing.map(|(_, command, purpose)| kubectl(command, purpose)).collect();
+    for step in &mut steps {
+        commands::complete(cluster, step);
+    }
+    steps
+}
+
+/// The typed commands of other programs than kubectl, each with the node in its prompt.
+pub(super) fn shell_commands(cluster: &Cluster) -> Vec<(Option<String>, String)> {
+    let typed = cluster.provenance.origins.iter().filter(|it| !it.command.is_empty() && it.program != "kubectl");
+    let distinct: BTreeSet<(Option<&str>, &str)> = typed.map(|it| (it.host.as_deref(), it.command.as_str())).collect();
+    distinct.into_iter().map(|(host, command)| (node_of_host(cluster, host).map(str::to_owned), command.to_owned())).collect()
+}

@@ -1,0 +1,213 @@
+//! Shortens a long line around its decisive words: the innermost reason, and the clauses that say what is wrong with which value.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use crate::diagnose::read::innermost_error::innermost;
+use crate::strings::contains_word;
+
+const GAP: &str = " … ";
+/// A longer clause is split between words.
+const MAX_CLAUSE_BYTES: usize = 80;
+/// A clause up to this long after a complaint is its value.
+const MAX_VALUE_BYTES: usize = 40;
+/// A clause that appears this often is boilerplate: in a list, the item that differs has the reason.
+const MIN_REPEATS: usize = 3;
+
+/// Parts of words with which programs say what is wrong.
+const COMPLAINTS: &[&str] = &[
+    "already ",
+    "backoff",
+    "cannot",
+    "conflict",
+    "denied",
+    "\"err",
+    "err=",
+    "error",
+    "exceed",
+    "expected",
+    "expired",
+    "fail",
+    "fatal",
+    "forbidden",
+    "immutable",
+    "insufficient",
+    "invalid",
+    "killed",
+    "mismatch",
+    "missing",
+    "\"msg\"",
+    "msg=",
+    "must ",
+    "n't ",
+    "no space",
+    "no route",
+    "no such",
+    "not ",
+    "panic",
+    "refused",
+    "required",
+    "timed out",
+    "too ",
+    "unable",
+    "unauthorized",
+    "unavailable",
+    "unknown",
+    "unreachable",
+    "unsupported",
+    "untolerated",
+    "violat",
+];
+/// Parts of a stack trace.
+const TRACES: &[&str] = &["stacktrace", "\\n\\t", "\\tat "];
+
+/// How much a clause matters, the least first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Weight {
+    Boilerplate,
+    Other,
+    /// The subject or the details of a complaint, or the end of the line.
+    Context,
+    Complaint,
+    Reason,
+    /// Says who reports it, and about what.
+    Beginning,
+}
+
+/// The line in at most `max_bytes`, with ` … ` for what is left out.
+pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
+    if line.len() <= max_bytes {
+        return line.to_owned();
+    }
+    let line = without_padding(line);
+    if line.len() <= max_bytes {
+        return line;
+    }
+    let clauses = clauses(&line);
+    let text = |clause: &Range<usize>| line.get(clause.clone()).unwrap_or_default();
+    let weights = weights(&line, &clauses);
+    // Of two complaints the later one is nearer to the cause. Plain text is read from its beginning.
+    let mut by_weight: Vec<(Weight, usize)> = weights.into_iter().zip(0..).filter(|(weight, _)| *weight > Weight::Boilerplate).collect();
+    by_weight.sort_by_key(|&(weight, at)| (Reverse(weight), if weight == Weight::Other { at } else { usize::MAX - at }));
+    let mut kept = vec![false; clauses.len()];
+    let mut length = GAP.len();
+    for (_, at) in by_weight {
+        let is_open = |at: Option<usize>| at.and_then(|at| kept.get(at)).is_some_and(|is_kept| !is_kept);
+        // A clause splits a gap, shortens it or closes it.
+        let gaps = usize::from(is_open(at.checked_sub(1))) + usize::from(is_open(Some(at + 1)));
+        let longer = (length + clauses.get(at).map_or(0, ExactSizeIterator::len) + gaps * GAP.len()).saturating_sub(GAP.len());
+        if let Some(is_kept) = kept.get_mut(at).filter(|_| longer <= max_bytes) {
+            (*is_kept, length) = (true, longer);
+        }
+    }
+    let mut short = String::with_capacity(length);
+    for (clause, is_kept) in clauses.iter().zip(kept) {
+        if is_kept {
+            short.push_str(text(clause));
+        } else if !short.trim_end().ends_with('…') {
+            short.truncate(short.trim_end().len());
+            short.push_str(GAP);
+        }
+    }
+    short.trim().to_owned()
+}
+
+/// The line with at most two spaces between the columns of a table.
+fn without_padding(line: &str) -> String {
+    line.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect::<Vec<_>>().join("  ")
+}
+
+/// Consecutive parts that make up the line, each with the punctuation and the space at its end.
+fn clauses(line: &str) -> Vec<Range<usize>> {
+    let mut clauses = Vec::new();
+    let (mut start, mut last_space, mut previous) = (0, 0, ' ');
+    for (at, character) in line.char_indices() {
+        let end = at + character.len_utf8();
+        if end - start > MAX_CLAUSE_BYTES {
+            let cut = if last_space > start { last_space } else { at };
+            clauses.push(start..cut);
+            start = cut;
+        }
+        if character == ' ' {
+            last_space = end;
+        }
+        if matches!((previous, character), (',' | ';' | ':' | '.', ' ') | ('"', ',') | (_, '，' | '；' | '：' | '。')) {
+            clauses.push(start..end);
+            start = end;
+        }
+        previous = character;
+    }
+    clauses.extend((start < line.len()).then_some(start..line.len()));
+    clauses
+}
+
+fn weights(line: &str, clauses: &[Range<usize>]) -> Vec<Weight> {
+    let texts: Vec<&str> = clauses.iter().map(|clause| line.get(clause.clone()).unwrap_or_default()).collect();
+    let shapes: Vec<String> = texts.iter().copied().map(shape).collect();
+    let mut counts: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
+    for (at, shape) in shapes.iter().enumerate().filter(|(_, shape)| !shape.is_empty()) {
+        counts.entry(shape).or_insert((at, 0)).1 += 1;
+    }
+    let repeats = |at: usize| counts.get(shapes.get(at)?.as_str()).copied().filter(|(_, count)| *count >= MIN_REPEATS);
+    let is_trace = |text: &str| TRACES.iter().any(|part| text.contains(part));
+    let complains: Vec<bool> = texts
+        .iter()
+        .enumerate()
+        .map(|(at, text)| repeats(at).is_none() && !is_trace(text) && COMPLAINTS.iter().any(|part| contains_word(text, part)))
+        .collect();
+    let complains = |at: Option<usize>| at.and_then(|at| complains.get(at)).is_some_and(|it| *it);
+    let reason = innermost(line).filter(|it| it.len() <= 2 * MAX_CLAUSE_BYTES).and_then(|it| line.rfind(it).map(|at| at..at + it.len()));
+    let weight = |(at, (clause, text)): (usize, (&Range<usize>, &&str))| {
+        let is_reason = reason.as_ref().is_some_and(|reason| reason.start < clause.end && clause.start < reason.end);
+        let follows = |distance: usize| complains(at.checked_sub(distance));
+        match repeats(at) {
+            _ if at == 0 => Weight::Beginning,
+            Some((first, _)) if first == at => Weight::Context,
+            Some(_) => Weight::Boilerplate,
+            None if is_trace(text) => Weight::Boilerplate,
+            None if is_reason => Weight::Reason,
+            None if complains(Some(at)) || (follows(1) || follows(2)) && text.len() <= MAX_VALUE_BYTES => Weight::Complaint,
+            None if follows(1) || complains(Some(at + 1)) || at + 1 == clauses.len() => Weight::Context,
+            None => Weight::Other,
+        }
+    };
+    clauses.iter().zip(&texts).enumerate().map(weight).collect()
+}
+
+/// The letters of a clause without quoted names, so that the items of a list compare equal. Empty for a bare value.
+fn shape(clause: &str) -> String {
+    let unquoted = clause.split('"').step_by(2);
+    unquoted.flat_map(str::chars).filter(|character| character.is_alphabetic()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_item_that_differs_is_kept() {
+        let refusals =
+            |names: &str| names.split(' ').map(|name| format!("policy \"{name}\": Forbidden: not granted, ")).collect::<String>();
+        let line =
+            format!("Error creating: [{}spec.replicas: Invalid value: 77: must be below 9, {}]", refusals("a b c d"), refusals("e f g h"));
+        let short = shorten_quote(&line, 160);
+        assert!(short.starts_with("Error creating: ") && short.contains("spec.replicas: Invalid value: 77: must be below 9"), "{short}");
+    }
+
+    #[test]
+    fn the_error_between_fields_and_a_stack_trace_is_kept() {
+        let fields: String = ('a'..='t').map(|name| format!("\"{name}\":\"some value\",")).collect();
+        let trace = "main.run\\n\\t/src/main.go:12\\n".repeat(20);
+        let short = shorten_quote(&format!("{{{fields}\"error\":\"open /etc/key: permission denied\",\"stacktrace\":\"{trace}\"}}"), 160);
+        assert!(short.contains("open /etc/key: permission denied"), "{short}");
+    }
+
+    #[test]
+    fn any_line_fits() {
+        for line in ["x".repeat(999), "节点，".repeat(200), "a: ".repeat(300), "failed to do it: word ".repeat(40), " ".repeat(500)] {
+            assert!(shorten_quote(&line, 200).len() <= 200, "{line}");
+        }
+        assert_eq!(shorten_quote("a    b", 200), "a    b");
+    }
+}
