@@ -81,7 +81,9 @@ fn recovery_a_message_followed_by_success_or_a_healthy_state_is_no_incident() {
         let text = match form {
             0 => events(object, &[("9m", "Warning", failure, sample), ("2m", "Normal", success, "done")]),
             1 => [READY_POD, &events(POD, &[("45m", "Warning", failure, sample)])].concat(),
-            _ => format!("{READY_POD}$ kubectl logs -n quay dock-5d8f7c6b94-x2x4z --previous\nE0908 07:12:03.402113       1 main.go:58] {sample}\n"),
+            _ => format!(
+                "{READY_POD}$ kubectl logs -n quay dock-5d8f7c6b94-x2x4z --previous\nE0908 07:12:03.402113       1 main.go:58] {sample}\n"
+            ),
         };
         let found = incidents(&diagnose(&[&text]));
         (!found.is_empty()).then(|| format!("form {form}, {failure}: {found:?}"))
@@ -110,7 +112,8 @@ fn recovery_pods_that_a_newer_list_shows_ready_are_in_no_incident() {
 fn background_noise_about_other_objects_does_not_change_the_first_incident() {
     let noise: Vec<String> = samples().into_iter().map(|(_, sample)| sample).collect();
     check(&faults(), (select(noise.clone()), select(noise)), |text, (event, line)| {
-        let events = events("pod/dock-5d8f7c6b94-x2x4z", &[("45m", "Warning", "FailedMount", &event), ("40m", "Normal", "Started", "done")]);
+        let events =
+            events("pod/dock-5d8f7c6b94-x2x4z", &[("45m", "Warning", "FailedMount", &event), ("40m", "Normal", "Started", "done")]);
         let log = format!("$ kubectl logs -n quay dock-5d8f7c6b94-x2x4z --previous\nE0908 07:12:03.402113       1 main.go:58] {line}\n");
         let (alone, among) = (incidents(&diagnose(&[text])), incidents(&diagnose(&[READY_POD, text, &events, &log])));
         (!alone.is_empty() && alone.first() != among.first()).then(|| format!("{:?} became {:?}", alone.first(), among.first()))
@@ -166,7 +169,8 @@ fn rename(text: &str, from: &str, to: &str) -> String {
 #[test]
 fn renaming_objects_does_not_change_the_diagnosis() {
     // Names of the same length, so that tables stay aligned.
-    const NAMES: [(&str, &str); 6] = [("shop", "when"), ("shop", "fail"), ("cart", "e401"), ("cart", "hang"), ("web", "404"), ("web", "err")];
+    const NAMES: [(&str, &str); 6] =
+        [("shop", "when"), ("shop", "fail"), ("cart", "e401"), ("cart", "hang"), ("web", "404"), ("web", "err")];
     let inputs: Vec<_> = faults().into_iter().filter(|(_, text)| text.contains("shop")).collect();
     check(&inputs, select(&NAMES[..]), |text, (from, to)| {
         let sorted = |mut all: Vec<String>| {

@@ -98,7 +98,8 @@ fn better_rule(
     }
     if candidate.is_vague() {
         // A finding about several pods quotes the log of one.
-        let quotes_same = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.text == message.statement.text);
+        let quotes_same =
+            |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.text == message.statement.text);
         let same = || rules(on_workload).into_iter().find(|(_, it)| quotes_same(it)).map(|(at, _)| at);
         if let Some(at) = on_line.first().copied().or_else(same) {
             return Some(at);
@@ -123,7 +124,9 @@ fn yield_to_entries(cluster: &Cluster, candidates: Vec<Candidate>, trace: &mut T
         let chain = candidate.chain()?;
         let finding = &candidate.finding;
         // The last line of a program names no object.
-        let is_same = |other: &&Candidate| finding.subject.kind == Kind::Cluster || other.finding.objects().any(|id| finding.objects().any(|own| own == id));
+        let is_same = |other: &&Candidate| {
+            finding.subject.kind == Kind::Cluster || other.finding.objects().any(|id| finding.objects().any(|own| own == id))
+        };
         let declared = chain.outer.entry.rule.split_whitespace().flat_map(|id| index.with_id(id)).filter_map(|at| candidates.get(*at));
         // An entry without a pattern only says that something is wrong.
         let known = index.about(cluster, &finding.subject).iter().filter_map(|at| candidates.get(*at));
@@ -146,7 +149,12 @@ fn has_pattern(candidate: &Candidate) -> bool {
 }
 
 /// A rule that names a failed operation takes the words of the entry that explains it. It keeps its id, which dismissals and links store.
-fn explain_failures(messages: &Messages<'_>, of_rules: Vec<Candidate>, mut of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+fn explain_failures(
+    messages: &Messages<'_>,
+    of_rules: Vec<Candidate>,
+    mut of_entries: Vec<Candidate>,
+    trace: &mut Trace,
+) -> Vec<Candidate> {
     let index = Index::new(messages.cluster, &of_entries);
     let mut kept = Vec::new();
     for mut rule in of_rules {
@@ -162,7 +170,8 @@ fn explain_failures(messages: &Messages<'_>, of_rules: Vec<Candidate>, mut of_en
         };
         trace.note(entry, Decision::MergedInto(rule.finding.rule.clone()));
         duplicates::absorb(entry, &rule);
-        entry.finding.severity = if entry.rule.is_some() { entry.finding.severity.max(rule.finding.severity) } else { rule.finding.severity };
+        entry.finding.severity =
+            if entry.rule.is_some() { entry.finding.severity.max(rule.finding.severity) } else { rule.finding.severity };
         // A generic cause does not say what failed, but the rule does.
         if let Some(reading) = entry.reading.as_mut().filter(|it| it.chain.inner.is_none() && entry.depth == Depth::GenericCause) {
             reading.is_only_reason = true;
@@ -179,7 +188,8 @@ fn explain_failures(messages: &Messages<'_>, of_rules: Vec<Candidate>, mut of_en
 fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate], rule: &Candidate) -> Option<usize> {
     let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).collect::<Vec<_>>();
     let reasons: Vec<Option<&str>> = quoted(rule).iter().map(|it| it.statement.reason).collect();
-    let is_same_sort = |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
+    let is_same_sort =
+        |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
     let on_line = rule.messages.iter().flat_map(|at| index.quoting(*at));
     let on_workload = rule.finding.objects().flat_map(|id| index.about(messages.cluster, id));
     let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_sort)));

@@ -64,13 +64,19 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     let members: Vec<&Finding> = cascade.members().filter_map(|at| candidates.get(at)).map(|it| &it.finding).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
     let down = impact::down(cluster, &members);
-    let is_outage = replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty())
-        || objects().any(|id| has_no_ready_pod(cluster, id));
+    let is_outage =
+        replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty()) || objects().any(|id| has_no_ready_pod(cluster, id));
     let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
     let is_spare = !is_outage && !down.is_empty() && nodes * MANY_NODES < cluster.nodes.len();
     let of_platform = members.iter().map(|it| platform_loss(cluster, &it.subject, is_spare)).max()?;
     let is_degraded = !down.is_empty() || objects().any(|id| cluster.health(id) == Health::Harmed);
-    let of_workloads = if is_outage { Loss::Workload } else if is_degraded { Loss::Capacity } else { Loss::Unknown };
+    let of_workloads = if is_outage {
+        Loss::Workload
+    } else if is_degraded {
+        Loss::Capacity
+    } else {
+        Loss::Unknown
+    };
     let is_leftover = |id: &ObjectRef| cluster.others.get(id).and_then(|it| cluster.age_of(it)).is_some_and(|age| age > LEFTOVER_SECS);
     Some(Rank {
         severity: members.iter().map(|it| it.severity).max()?,

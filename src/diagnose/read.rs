@@ -7,10 +7,10 @@ pub(crate) mod standing;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::standing::{Standing, Timeline};
 use crate::kind::Kind;
+use crate::meanings::Circumstances;
 use crate::meanings::chain::{self, Chain};
 use crate::meanings::level::Level;
 use crate::meanings::schema::Speaker;
-use crate::meanings::Circumstances;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
@@ -140,7 +140,9 @@ fn chain_of(cluster: &Cluster, statement: &Statement<'_>, speaker: Option<Speake
 pub(crate) fn fact_about(cluster: &Cluster, object: Option<&ObjectRef>, name: &str) -> Option<String> {
     match name {
         "distribution" => cluster.distribution.as_ref().map(|it| it.value.clone()),
-        "aws_host" => object.filter(|it| [".compute.internal", ".ec2.internal"].iter().any(|end| it.name.ends_with(end))).map(|it| it.name.clone()),
+        "aws_host" => {
+            object.filter(|it| [".compute.internal", ".ec2.internal"].iter().any(|end| it.name.ends_with(end))).map(|it| it.name.clone())
+        }
         "workload_or_resource" => object.filter(|it| !matches!(it.kind, Kind::Pod | Kind::Node)).map(|it| it.name.clone()),
         "pull_secret" => {
             let object = object?;

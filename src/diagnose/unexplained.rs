@@ -46,4 +46,3 @@ impl Unexplained {
         Phrase { en: format!("{} · {} times", name.en, self.count), zh: format!("{} · {} 次", name.zh, self.count) }
     }
 }
-

@@ -88,7 +88,8 @@ fn worst_clause<'a>(lead: &'a Match, matches: &'a [Match], text: &str) -> &'a Ma
     }
     let is_listed_apart = |it: &&Match| {
         let between = text.get(end(lead)..start(it)).or_else(|| text.get(end(it)..start(lead)));
-        let in_list = text.get(..start(lead).min(start(it))).is_some_and(|before| before.matches('[').count() > before.matches(']').count());
+        let in_list =
+            text.get(..start(lead).min(start(it))).is_some_and(|before| before.matches('[').count() > before.matches(']').count());
         between.is_some_and(|words| words.contains("; ") || in_list && words.contains(", "))
     };
     heaviest(matches.iter().filter(|it| is_alarm(it.meaning.entry)).filter(is_listed_apart)).unwrap_or(lead)

@@ -122,7 +122,11 @@ impl Wording {
     /// The rest of its last fixed words, if a text ends in the middle of them. `small` is folded.
     pub fn completion(&self, small: &str) -> Option<&str> {
         let last = self.literals.last()?;
-        (MIN_CUT_LITERAL..last.len()).rev().filter_map(|at| last.split_at_checked(at)).find(|(kept, _)| small.ends_with(kept)).map(|it| it.1)
+        (MIN_CUT_LITERAL..last.len())
+            .rev()
+            .filter_map(|at| last.split_at_checked(at))
+            .find(|(kept, _)| small.ends_with(kept))
+            .map(|it| it.1)
     }
 
     /// Finds the fixed words from the one at `next` on, behind those that are found.

@@ -34,7 +34,13 @@ impl Cluster {
         let age = |it: &Pod| it.age_secs.as_ref().map(|age| age.value);
         let replaces = |other: &Pod| match age(other).zip(age(pod)) {
             Some((new, old)) if other.has_finished() => new <= old,
-            Some((new, old)) => if was_evicted { new <= old && new > RECENT_SECS } else { new < old || new == old && old > RECENT_SECS },
+            Some((new, old)) => {
+                if was_evicted {
+                    new <= old && new > RECENT_SECS
+                } else {
+                    new < old || new == old && old > RECENT_SECS
+                }
+            }
             None => false,
         };
         let place = |id: &ObjectRef| {

@@ -103,7 +103,8 @@ fn no_time<'a>(container: &Container, probe: &str, kill: &Event) -> Option<Mista
     let secs = budget_of(&container.probes.get(probe)?.value).filter(|secs| *secs <= SHORT_SECS)?;
     let kills = i64::try_from(kill.count.unwrap_or(1)).ok()?;
     let restarts = container.restarts.as_ref().map_or(0, |it| it.value);
-    let at_every_start = kill.first_age_secs.zip(kill.age_secs).is_none_or(|(first, last)| first - last <= kills.saturating_mul(KILL_INTERVAL_SECS));
+    let at_every_start =
+        kill.first_age_secs.zip(kill.age_secs).is_none_or(|(first, last)| first - last <= kills.saturating_mul(KILL_INTERVAL_SECS));
     (at_every_start && (kills > 1 || restarts > 1)).then_some(Mistake::NoTime(secs))
 }
 

@@ -1,9 +1,9 @@
 //! How containers exited: the meaning of an exit code, how long ago it was, and the last log lines.
 
-use crate::diagnose::render::entry::fix;
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::pod_reason;
+use crate::diagnose::render::entry::fix;
 use crate::i18n::{Phrase, Text};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;

@@ -82,7 +82,8 @@ fn is_unnamed_outcome(it: &Candidate) -> bool {
 }
 
 fn is_state_in_log(messages: &Messages<'_>, it: &Candidate) -> bool {
-    it.depth == Depth::State && it.reading.as_ref().and_then(|it| messages.get(it.message)).is_some_and(|it| it.speaker == Some(Speaker::Pod))
+    it.depth == Depth::State
+        && it.reading.as_ref().and_then(|it| messages.get(it.message)).is_some_and(|it| it.speaker == Some(Speaker::Pod))
 }
 
 fn is_logged_error(messages: &Messages<'_>, it: &Candidate) -> bool {
@@ -96,7 +97,8 @@ fn peers_are_down(cluster: &Cluster, cause: &Finding, effect: &Finding) -> bool 
         ordinal.parse::<u16>().is_ok().then_some((id.namespace.as_deref(), set))
     }
     let is_down = |id: &ObjectRef| cluster.pods.get(id).is_some_and(|pod| pod_status(pod) != "Running");
-    set_of(&effect.subject).is_some() && cause.objects().all(|id| *id != effect.subject && set_of(id) == set_of(&effect.subject) && is_down(id))
+    set_of(&effect.subject).is_some()
+        && cause.objects().all(|id| *id != effect.subject && set_of(id) == set_of(&effect.subject) && is_down(id))
 }
 
 /// Whether the effect is about pods without an address on the cause's node, or about the network of that node.

@@ -11,8 +11,21 @@ use crate::model::provenance::Origin;
 use crate::model::statement::{Carrier, Statement};
 
 /// Programs that build a cluster, so that there may be none to ask yet.
-const INSTALLERS: [&str; 13] =
-    ["installer", "kubeadm", "minikube", "kind", "k3d", "ansible", "ansible-playbook", "sealos", "kk", "rke", "k0sctl", "kops", "openshift-install"];
+const INSTALLERS: [&str; 13] = [
+    "installer",
+    "kubeadm",
+    "minikube",
+    "kind",
+    "k3d",
+    "ansible",
+    "ansible-playbook",
+    "sealos",
+    "kk",
+    "rke",
+    "k0sctl",
+    "kops",
+    "openshift-install",
+];
 /// Programs that print what another program wrote.
 const RELAYS: [&str; 15] =
     ["cat", "tail", "head", "less", "more", "grep", "zcat", "ssh", "watch", "bash", "sh", "jq", "type", "get-content", "dmesg"];

@@ -89,7 +89,9 @@ impl Advice<'_> {
         }
         let word = |name: &str| match name {
             // `pod web-1 -n shop`
-            "object" if known => Some(format!("{} {}{}", subject.kind.name().to_lowercase(), quote_word(&subject.name), namespace_flag(subject))),
+            "object" if known => {
+                Some(format!("{} {}{}", subject.kind.name().to_lowercase(), quote_word(&subject.name), namespace_flag(subject)))
+            }
             "object" => Some("pod POD".to_owned()),
             // `web-1 -n shop`
             "pod" if subject.kind == Kind::Pod => Some(format!("{}{}", quote_word(&subject.name), namespace_flag(subject))),

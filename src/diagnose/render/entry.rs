@@ -50,7 +50,8 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
     finding.fix = fix(advisor, &value);
     finding.next = Advice { cluster, message, subject, value: &value }.steps(chain);
     if let Some(action) = outermost(message.statement.text).filter(|_| chain.inner.is_none() && chain.outer.entry.is_generic()) {
-        finding.why = join_sentences(&finding.why, &phrase!("The error begins: “{action}”.", "报错的开头是：“{action}”。", action = action));
+        finding.why =
+            join_sentences(&finding.why, &phrase!("The error begins: “{action}”.", "报错的开头是：“{action}”。", action = action));
     }
     if let Some(secs) = reading.overdue_secs {
         finding.title = phrase!("{title}, for {n} minutes now", "{title}，已持续 {n} 分钟", title = finding.title, n = secs / 60);
@@ -94,7 +95,8 @@ fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, ch
         return Phrase::untranslated(program.unwrap_or_default());
     }
     // The objects that a rule has added are affected, but did not speak.
-    let spoke = candidate.messages.iter().filter_map(|at| messages.get(*at)?.statement.object.as_ref()).filter(|id| finding.also.contains(id));
+    let spoke =
+        candidate.messages.iter().filter_map(|at| messages.get(*at)?.statement.object.as_ref()).filter(|id| finding.also.contains(id));
     let mut objects = vec![&finding.subject];
     for id in spoke {
         objects.extend(Some(id).filter(|id| !objects.contains(id)));

@@ -36,18 +36,25 @@ pub(super) fn unexplained(reasoned: &Reasoned<'_>) -> Vec<Unexplained> {
     if groups.is_empty() && !reasoned.candidates.iter().any(|it| it.is_alarm()) {
         groups.extend(unknown().filter(|it| it.speaker == Some(Speaker::Person)).last().map(|it| (it, 1)));
     }
-    groups.sort_by_key(|(Message { statement: it, .. }, count)| (Reverse(it.level), it.carrier, !tells_of_failure(it.text), Reverse(*count), it.span));
+    groups.sort_by_key(|(Message { statement: it, .. }, count)| {
+        (Reverse(it.level), it.carrier, !tells_of_failure(it.text), Reverse(*count), it.span)
+    });
     groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| one(message, count)).collect()
 }
 
 /// The errors that are over, the most frequent first, each kind once.
 pub(super) fn history(reasoned: &Reasoned<'_>) -> Vec<Resolved> {
-    let is_error = |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
+    let is_error =
+        |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));
     let mut groups = by_shape(unquoted(reasoned).filter(|it| !it.is_open() && is_error(it)));
     groups.sort_by_key(|(it, count)| (Reverse(*count), it.statement.text));
     let resolved = |(message, count): (&Message<'_>, u64)| {
         let Standing::Resolved(resolution) = message.standing else { return None };
-        Some(Resolved { subject: subject(message), count, evidence: Evidence { span: message.statement.span, note: why_resolved(resolution) } })
+        Some(Resolved {
+            subject: subject(message),
+            count,
+            evidence: Evidence { span: message.statement.span, note: why_resolved(resolution) },
+        })
     };
     groups.into_iter().filter_map(resolved).collect()
 }

@@ -28,13 +28,18 @@ pub(super) fn reasoning(reasoned: &Reasoned<'_>, findings: &[Finding]) -> Vec<Ph
         (Some((first, _)), None) => all.push(phrase!("`{first}` is the only incident.", "`{first}` 是唯一的故障。", first = first.rule)),
         _ => {}
     }
-    let decisions: BTreeSet<Phrase> = reasoned.trace.0.iter().map(|(id, subject, decision)| {
-        let what = match subject.kind {
-            Kind::Cluster => Phrase::untranslated(format!("`{id}`")),
-            _ => phrase!("`{id}` for {name}", "{name} 的 `{id}`", id = id, name = subject.name),
-        };
-        describe(&what, decision)
-    }).collect();
+    let decisions: BTreeSet<Phrase> = reasoned
+        .trace
+        .0
+        .iter()
+        .map(|(id, subject, decision)| {
+            let what = match subject.kind {
+                Kind::Cluster => Phrase::untranslated(format!("`{id}`")),
+                _ => phrase!("`{id}` for {name}", "{name} 的 `{id}`", id = id, name = subject.name),
+            };
+            describe(&what, decision)
+        })
+        .collect();
     let more = decisions.len().saturating_sub(MAX_DECISIONS);
     all.extend(decisions.into_iter().take(MAX_DECISIONS));
     all.extend((more > 0).then(|| phrase!("… and {n} more", "……还有 {n} 项", n = more)));

@@ -23,7 +23,9 @@ pub(crate) fn without_subject(messages: &Messages<'_>, message: &Message<'_>, ch
     let Some(inner) = &chain.inner else { return of_one(messages, message, chain, &chain.outer) };
     // The program's own words say more than a fallback entry.
     let cause = if inner.entry.general { quote(message) } else { of_one(messages, message, chain, inner) };
-    let value = |name: &str| if REASON_SLOTS.contains(&name) { Some(REASON_MARK.to_owned()) } else { slot(messages, message, chain, &chain.outer, name) };
+    let value = |name: &str| {
+        if REASON_SLOTS.contains(&name) { Some(REASON_MARK.to_owned()) } else { slot(messages, message, chain, &chain.outer, name) }
+    };
     let action = chain.outer.entry.phrase(|text| text.title, &value);
     if action.en.contains(REASON_MARK) {
         Phrase { en: action.en.replace(REASON_MARK, &cause.en), zh: action.zh.replace(REASON_MARK, &cause.zh) }
@@ -43,7 +45,8 @@ pub(super) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain
 
 fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Phrase {
     // Only the last link of a chain of errors fits a title.
-    let value = |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { brief(&it) } else { it });
+    let value =
+        |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { brief(&it) } else { it });
     let title = meaning.entry.phrase(|text| text.title, &value);
     let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
     let text = &meaning.entry.en;
@@ -61,8 +64,12 @@ pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase
     // The titles of harmless entries begin with that word.
     let calm = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
     match calm {
-        _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => Phrase { en: capital(title.en), zh: title.zh },
-        Some((en, zh)) => phrase!("{who}: {it} (harmless)", "{who}：{it}（无害）", who = who, it = Phrase { en: en.to_owned(), zh: zh.to_owned() }),
+        _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => {
+            Phrase { en: capital(title.en), zh: title.zh }
+        }
+        Some((en, zh)) => {
+            phrase!("{who}: {it} (harmless)", "{who}：{it}（无害）", who = who, it = Phrase { en: en.to_owned(), zh: zh.to_owned() })
+        }
         None => phrase!("{who}: {title}", "{who}：{title}", who = who, title = title),
     }
 }
@@ -85,8 +92,21 @@ fn brief(error: &str) -> String {
 
 fn capital(text: String) -> String {
     // Names at the beginning keep their lower case.
-    const NAMES: [&str; 13] =
-        ["etcd", "kubectl", "kubeadm", "containerd", "runc", "crictl", "nginx", "helm", "systemd", "flannel", "npm", "cert-manager", "talosctl"];
+    const NAMES: [&str; 13] = [
+        "etcd",
+        "kubectl",
+        "kubeadm",
+        "containerd",
+        "runc",
+        "crictl",
+        "nginx",
+        "helm",
+        "systemd",
+        "flannel",
+        "npm",
+        "cert-manager",
+        "talosctl",
+    ];
     let mut chars = text.chars();
     match chars.next() {
         Some(first)

@@ -15,10 +15,8 @@ pub(super) const RULE: Rule = Rule {
 
 /// Source: the reasons of the `CronJob` controller (pkg/controller/cronjob).
 fn missed(event: &Event) -> bool {
-    matches!(
-        event.reason.as_str(),
-        "TooManyMissedTimes" | "MissSchedule" | "FailedNeedsStart" | "FailedCreate" | "UnknownTimeZone"
-    ) && event.object.as_ref().is_some_and(|it| it.kind == Kind::CronJob)
+    matches!(event.reason.as_str(), "TooManyMissedTimes" | "MissSchedule" | "FailedNeedsStart" | "FailedCreate" | "UnknownTimeZone")
+        && event.object.as_ref().is_some_and(|it| it.kind == Kind::CronJob)
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {

@@ -39,7 +39,10 @@ fn of_load_balancer(service: &str) -> Words {
             "给 {service} 换一个端口，或把它改为 ClusterIP 类型并为它添加 Ingress。",
             service = service
         ),
-        next: vec![kubectl("kubectl get svc -A", phrase!("which LoadBalancer Service has the port", "哪个 LoadBalancer Service 占用了该端口"))],
+        next: vec![kubectl(
+            "kubectl get svc -A",
+            phrase!("which LoadBalancer Service has the port", "哪个 LoadBalancer Service 占用了该端口"),
+        )],
     }
 }
 

@@ -94,7 +94,12 @@ fn joining(cluster: &Cluster, node: &Node, age: &Seen<i64>) -> Finding {
     let others_ready = cluster.nodes.values().any(|it| it.is_ready() == Some(true));
     Finding::with_severity(
         if others_ready { Severity::Info } else { Severity::Warning },
-        phrase!("Node {name} joined {secs} s ago and is not Ready yet", "节点 {name} 于 {secs} 秒前加入，尚未就绪", name = name, secs = age.value),
+        phrase!(
+            "Node {name} joined {secs} s ago and is not Ready yet",
+            "节点 {name} 于 {secs} 秒前加入，尚未就绪",
+            name = name,
+            secs = age.value
+        ),
     )
     .about(&node.id)
     .why(phrase!(

@@ -1,9 +1,9 @@
 //! Pods were evicted by the kubelet.
 
-use crate::diagnose::render::title::with_reason;
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::{RECENT_SECS, newest_event, shorten_message};
 use crate::diagnose::queries::pod_reason;
+use crate::diagnose::render::title::with_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
 use crate::span::Seen;

@@ -90,7 +90,16 @@ static MEANINGS: &[Meaning] = &[
         ),
     },
     Meaning {
-        words: &["UnexpectedAdmissionError", "OutOf", "NodeAffinity", "NodePorts", "AppArmor", "PodOSNotSupported", "SysctlForbidden", "TopologyAffinityError"],
+        words: &[
+            "UnexpectedAdmissionError",
+            "OutOf",
+            "NodeAffinity",
+            "NodePorts",
+            "AppArmor",
+            "PodOSNotSupported",
+            "SysctlForbidden",
+            "TopologyAffinityError",
+        ],
         last: true,
         title: text!("was rejected by its node", "被节点拒绝"),
         why: text!(
@@ -192,7 +201,8 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
         && let Some(message) = &disruption.value.message
     {
         evidence = evidence.and(disruption.span, phrase!("why it was stopped", "它被停止的原因"));
-        let said = phrase!("It was stopped with the message `{message}`.", "它被停止时的消息：`{message}`。", message = shorten_message(message));
+        let said =
+            phrase!("It was stopped with the message `{message}`.", "它被停止时的消息：`{message}`。", message = shorten_message(message));
         why = join_sentences(&said, &why);
     }
     Some(

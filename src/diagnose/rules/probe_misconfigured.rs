@@ -75,7 +75,8 @@ fn words(name: &str, found: &Misconfigured<'_>) -> (Phrase, Phrase, Phrase) {
         "Readiness" => phrase!("readiness probe", "就绪探针"),
         _ => phrase!("startup probe", "启动探针"),
     };
-    let wrong_protocol = phrase!("{name}: the {probe} uses the wrong protocol", "{name}：{probe}使用了错误的协议", name = name, probe = probe);
+    let wrong_protocol =
+        phrase!("{name}: the {probe} uses the wrong protocol", "{name}：{probe}使用了错误的协议", name = name, probe = probe);
     match found.mistake {
         Mistake::Port { probed, working } => (
             phrase!(
@@ -107,7 +108,10 @@ fn words(name: &str, found: &Misconfigured<'_>) -> (Phrase, Phrase, Phrase) {
         ),
         Mistake::NotGrpc => (
             wrong_protocol,
-            phrase!("The probe sends gRPC, and the port answers in HTTP/1.1 or another protocol.", "探针发送的是 gRPC，而该端口以 HTTP/1.1 或其他协议响应。"),
+            phrase!(
+                "The probe sends gRPC, and the port answers in HTTP/1.1 or another protocol.",
+                "探针发送的是 gRPC，而该端口以 HTTP/1.1 或其他协议响应。"
+            ),
             phrase!(
                 "Replace `grpc` with `httpGet` or `tcpSocket`, or use the port that serves gRPC.",
                 "把 `grpc` 换成 `httpGet` 或 `tcpSocket`，或改用提供 gRPC 的端口。"
@@ -127,7 +131,10 @@ fn words(name: &str, found: &Misconfigured<'_>) -> (Phrase, Phrase, Phrase) {
                 secs = secs
             ),
             if found.probe == "Startup" {
-                phrase!("Raise `failureThreshold` or `periodSeconds` of the startup probe.", "调大启动探针的 `failureThreshold` 或 `periodSeconds`。")
+                phrase!(
+                    "Raise `failureThreshold` or `periodSeconds` of the startup probe.",
+                    "调大启动探针的 `failureThreshold` 或 `periodSeconds`。"
+                )
             } else {
                 phrase!(
                     "Add a startup probe, or raise `initialDelaySeconds` and `failureThreshold` of the liveness probe.",

@@ -112,8 +112,10 @@ fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> 
         name = name
     ))
     .run(kubectl(format!("kubectl get svc{of}"), phrase!("which Services use the quota", "哪些 Service 占用了配额")))
-    .proof(Proof::new(span, phrase!("used and hard", "已用量与上限")).and(
-        workload.sightings.first().copied().unwrap_or_default(),
-        phrase!("the workload without a Service", "没有 Service 的工作负载"),
-    ))
+    .proof(
+        Proof::new(span, phrase!("used and hard", "已用量与上限")).and(
+            workload.sightings.first().copied().unwrap_or_default(),
+            phrase!("the workload without a Service", "没有 Service 的工作负载"),
+        ),
+    )
 }

@@ -1,9 +1,9 @@
 //! The API server refuses the pods of a controller, and neither a quota nor a limit range is the reason.
 
-use crate::diagnose::fields::condition;
 use crate::diagnose::families::refused_pods::{Refused, refused, workload};
-use crate::diagnose::rule::prelude::*;
 use crate::diagnose::families::termination::shorten_message;
+use crate::diagnose::fields::condition;
+use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 

@@ -34,7 +34,10 @@ fn not_its_labels(stuck: &Stuck<'_>) -> Option<Words> {
         (
             phrase!("the terms of its node affinity exclude each other", "它的节点亲和性条件相互矛盾"),
             phrase!("Its `matchFields` require different node names at once.", "它的 `matchFields` 同时要求不同的节点名称。"),
-            phrase!("Put each node name into a separate entry of `nodeSelectorTerms`.", "把每个节点名称写成 `nodeSelectorTerms` 中单独的一项。"),
+            phrase!(
+                "Put each node name into a separate entry of `nodeSelectorTerms`.",
+                "把每个节点名称写成 `nodeSelectorTerms` 中单独的一项。"
+            ),
         )
     } else {
         return None;

@@ -81,7 +81,10 @@ static OWN: &[(&str, Text, Text)] = &[
 /// The nodes that would take the pod are cordoned, or in old releases not ready.
 fn unschedulable(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
-    let next = vec![kubectl("kubectl get nodes", phrase!("which nodes are SchedulingDisabled or NotReady", "哪些节点为 SchedulingDisabled 或 NotReady"))];
+    let next = vec![kubectl(
+        "kubectl get nodes",
+        phrase!("which nodes are SchedulingDisabled or NotReady", "哪些节点为 SchedulingDisabled 或 NotReady"),
+    )];
     if !stuck.refusal.reasons.iter().any(Reason::is_cordon) {
         return Words {
             tail: phrase!("the nodes are not ready ({sum})", "节点未就绪（{sum}）", sum = sum),

@@ -65,8 +65,9 @@ fn replaced(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
     let lists = lists(seen);
     let mut gone = Set::default();
     for old in lists.iter().filter(|it| it.healthy.values().any(|healthy| !healthy)) {
-        let is_rerun =
-            |new: &&List<'_>| parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less);
+        let is_rerun = |new: &&List<'_>| {
+            parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less)
+        };
         let Some(new) = lists.iter().filter(is_rerun).max_by_key(|it| it.part) else { continue };
         for id in old.pods.keys().filter(|id| !new.pods.contains_key(**id) && new.healthy.get(&id.workload()) == Some(&true)) {
             gone.insert((*id).clone());
@@ -80,7 +81,8 @@ fn lists(seen: &[Observed]) -> Vec<List<'_>> {
         Observation::Listing(listing) if listing.complete && listing.kind == Kind::Pod => Some((it.part, &**listing)),
         _ => None,
     });
-    let mut lists: Vec<List<'_>> = complete.map(|(part, listing)| List { part, listing, pods: Map::default(), healthy: Map::default() }).collect();
+    let mut lists: Vec<List<'_>> =
+        complete.map(|(part, listing)| List { part, listing, pods: Map::default(), healthy: Map::default() }).collect();
     // One list tells of nothing that is gone.
     if lists.len() < 2 {
         return Vec::new();

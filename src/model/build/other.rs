@@ -19,7 +19,8 @@ pub(super) const CUSTOM: &str = "custom resource";
 pub(super) fn has_state_column(row: Row<'_>) -> bool {
     let said = ["MESSAGE", "REASON", "STATUS", "AGE"].iter().any(|it| row.has(it));
     let has_version = row.has("VERSION") && row.has("STATUS");
-    has_version || said && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
+    has_version
+        || said && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
 }
 
 /// A row of a table.

@@ -24,7 +24,8 @@ const WRONG: &[&str] = &[
     "stalled",
     "notready",
     "invalid",
-    "pending-", "uninstalling",
+    "pending-",
+    "uninstalling",
     "critical",
 ];
 /// Reasons of conditions that report no problem. Sources: openshift/library-go, pkg/operator/v1helpers; the HPA controller before 1.12,
@@ -46,7 +47,8 @@ pub(super) fn statements(it: &Other) -> Vec<Statement<'_>> {
 fn is_idle(it: &Other) -> bool {
     let mut states = STATES.iter().chain(&["status.printableStatus"]).filter_map(|name| it.fields.get(*name));
     let is_stopped = it.field_text(&["spec.running"]) == "false" || it.field_text(&["spec.runStrategy"]) == "Halted";
-    matches!(it.id.kind, Kind::Other(_)) && (is_stopped || states.any(|state| IDLE.iter().any(|idle| state.value.eq_ignore_ascii_case(idle))))
+    matches!(it.id.kind, Kind::Other(_))
+        && (is_stopped || states.any(|state| IDLE.iter().any(|idle| state.value.eq_ignore_ascii_case(idle))))
 }
 
 /// The message of the condition whose status is the field at `path`, if it reports a problem.
@@ -72,7 +74,8 @@ fn of_condition<'a>(it: &'a Other, path: &'a str, field: &'a Seen<String>) -> Op
         _ => !FINE.contains(&reason) && is_bad(&it.id.kind, name, status),
     };
     // Without a message, the reason or the bare status of the most important conditions still counts.
-    let needs_no_message = name == "Progressing" || matches!(it.id.kind, Kind::Other(_)) && matches!(name, "Ready" | "Available" | "Degraded");
+    let needs_no_message =
+        name == "Progressing" || matches!(it.id.kind, Kind::Other(_)) && matches!(name, "Ready" | "Available" | "Degraded");
     let (text, span) = match message.filter(|it| !it.value.is_empty()) {
         Some(message) => (message.value.as_str(), message.span),
         None if needs_no_message => (if reason.is_empty() { status } else { reason }, field.span),

@@ -45,7 +45,8 @@ impl AppState {
     pub fn headline(&self) -> Option<Headline> {
         let diagnosis = &self.analysis.as_ref().filter(|it| it.brief.understood())?.brief.diagnosis;
         let first = diagnosis.headline();
-        let (severity, title) = self.shown_incident().map_or((first.severity, first.title), |(_, it)| (Some(it.severity), it.headline.clone()));
+        let (severity, title) =
+            self.shown_incident().map_or((first.severity, first.title), |(_, it)| (Some(it.severity), it.headline.clone()));
         Some(Headline { verdict: first.verdict, severity, title, why: first.why })
     }
 

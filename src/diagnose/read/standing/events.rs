@@ -67,7 +67,8 @@ impl Timeline<'_> {
             return Some(Resolution::Succeeded);
         }
         // The scheduler checks all nodes again each time.
-        if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && other.age_secs != event.age_secs) {
+        if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && other.age_secs != event.age_secs)
+        {
             return Some(Resolution::Superseded);
         }
         // The events of a pod are about several containers and steps, so one does not replace another.
