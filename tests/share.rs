@@ -96,7 +96,7 @@ fn hostile() -> Report {
             looked_at: phrase(),
             not_judged: vec![Gap { what: phrase(), step: step() }],
             unexplained: Vec::new(),
-            troubled: false,
+            ..Diagnosis::default()
         },
         others: Vec::new(),
     }
