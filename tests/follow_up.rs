@@ -124,7 +124,7 @@ fn a_fault_in_the_answer_becomes_the_first_step() {
     let Shown { diagnosis, outcomes, .. } = after(&[NO_ETCD, &check("root@m-3:~#", true, 99)]);
     let [incident] = diagnosis.incidents.as_slice() else { panic!("{:#?}", diagnosis.incidents) };
     assert_eq!((diagnosis.findings[incident.root].rule.as_str(), outcomes.first()), ("filesystem-full", Some(&Outcome::Explained)));
-    assert!(incident.alternatives.is_empty() && !incident.still_works.is_empty());
+    assert!(incident.alternatives.is_empty() && !incident.still_works.is_empty() && incident.confidence == Confidence::Likely);
 }
 
 #[test]

@@ -95,7 +95,7 @@ fn more_output_never_shortens_the_duration() {
 #[test]
 fn applications_come_before_the_system() {
     let said = lost_node(&["pods_A_wide", "nodes_wide"]);
-    assert!(said.contains("Impact: postgres-0") && !said.contains("kube-system/"), "{said}");
+    assert!(said.contains("Impact: prometheus-k8s-0") && !said.contains("kube-system/"), "{said}");
 }
 
 #[test]

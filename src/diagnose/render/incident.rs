@@ -1,6 +1,7 @@
 //! A cascade of findings → an incident with its impact and its other possible causes.
 
-use crate::diagnose::finding::Finding;
+use crate::diagnose::candidate::Depth;
+use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::rank::Rank;
@@ -14,7 +15,8 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
     let story_of = |at: usize| Some((reasoned.candidates.get(at)?.rule?.story)(cluster, findings.get(at)?));
     let mut story = story_of(cascade.root).unwrap_or_default();
     // A message has no story of its own. What works despite its first effect still works.
-    if reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none()) {
+    let is_message = reasoned.candidates.get(cascade.root).is_some_and(|it| it.rule.is_none());
+    if is_message {
         story.still_works = cascade.effects.first().and_then(|at| story_of(*at)).unwrap_or_default().still_works;
     }
     let members: Vec<&Finding> = cascade.members().filter_map(|at| findings.get(at)).collect();
@@ -28,11 +30,14 @@ pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &
         story.alternatives.extend(sentence.filter(|it| !story.alternatives.contains(it)));
     }
     let edges = cascade.effects.iter().filter_map(|at| reasoned.causes.of.get(at));
+    // A fault that turns up while an unconfirmed cause is checked is real, but the text does not prove that it explains that cause.
+    let first_effect = cascade.effects.first().and_then(|at| reasoned.candidates.get(*at));
+    let is_unproved = is_message && first_effect.is_some_and(|it| it.depth == Depth::Cause && it.finding.confidence < Confidence::Certain);
     Some(Incident {
         root: cascade.root,
         effects: edges.map(|edge| Effect { finding: edge.effect, cause: edge.cause, because: edge.because.clone() }).collect(),
         severity: rank.severity,
-        confidence: root.confidence,
+        confidence: if is_unproved { root.confidence.min(Confidence::Likely) } else { root.confidence },
         headline: root.title.clone(),
         hit: story.hit,
         still_works: story.still_works,

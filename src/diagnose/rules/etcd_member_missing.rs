@@ -74,8 +74,8 @@ fn story(cluster: &Cluster, root: &Finding) -> Story {
     let has_lost_manifest = missing_manifest(cluster, node).is_some();
     // Removing a member on purpose also removes its manifest, but does not leave a failing API server behind.
     let alternatives = [
-        (manifest_removed, has_lost_manifest || has_run(cluster, node, "ls", "manifests")),
-        (disk_full, has_lost_manifest || has_run(cluster, node, "df", "df")),
+        (manifest_removed, has_lost_manifest || has_run(cluster, node, "manifests")),
+        (disk_full, has_lost_manifest || has_run(cluster, node, "df -")),
         (member_removed, has_lost_manifest && root.severity == Severity::Critical),
     ];
     let open = alternatives.into_iter().filter(|(_, is_settled)| !is_settled).map(|(alternative, _)| alternative);
@@ -89,10 +89,11 @@ fn is_from(cluster: &Cluster, node: &str, line: Span) -> bool {
     host.map_or_else(|| without_etcd.all(|it| it.node == node), |host| is_same_host(host, node))
 }
 
-/// Whether the text has the output of a program from that node, below a command with this word.
-fn has_run(cluster: &Cluster, node: &str, program: &str, word: &str) -> bool {
+/// Whether the text has output of `ls` or `df` from that node, below a command with this word. Of two calls in one line, all output
+/// is recorded for the first program.
+fn has_run(cluster: &Cluster, node: &str, word: &str) -> bool {
     let has_word = |line: Span| cluster.provenance.origin(line).is_some_and(|origin| origin.command.contains(word));
-    cluster.programs.iter().any(|it| it.value == program && has_word(it.span) && is_from(cluster, node, it.span))
+    cluster.programs.iter().any(|it| matches!(it.value.as_str(), "ls" | "df") && has_word(it.span) && is_from(cluster, node, it.span))
 }
 
 /// The listing of the node's static pod manifests, if it lacks that of etcd.
