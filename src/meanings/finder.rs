@@ -131,7 +131,10 @@ impl Search<'_> {
             return None;
         }
         slots.retain(|(_, value)| !value.is_empty());
-        Some(Match { meaning: Meaning { entry, slots }, weight: weight(entry, wording), literals, is_excluded: self.excludes(entry) })
+        // Of two entries with the same pattern, the one that names the event's reason is the more specific.
+        let names_reason = !entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it));
+        let weight = weight(entry, wording) + usize::from(names_reason);
+        Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry) })
     }
 }
 
