@@ -57,6 +57,20 @@ pub fn explain_start_error(message: &str) -> (Phrase, Phrase, Phrase) {
                 "在镜像中设置执行权限（`chmod +x`）；如果文件来自 ConfigMap，则设置 `defaultMode: 0755`。"
             ),
         ),
+        _ if has("not a directory") && has("/volume-subpaths/") => {
+            let path = between(&message, "to rootfs at \"", "\"").map_or_else(|| "mountPath".to_owned(), shorten_message);
+            (
+                phrase!("its subPath does not match {path}", "subPath 与 {path} 不匹配", path = path),
+                phrase!(
+                    "The mount already uses `subPath`. If the volume has no key or file of that name, the kubelet creates a directory instead.",
+                    "该挂载已经使用了 `subPath`。如果卷中没有同名的键或文件，kubelet 会改为创建一个目录。"
+                ),
+                phrase!(
+                    "Make `subPath` match a key of the ConfigMap or Secret exactly, and check that `mountPath` is the full path of the file.",
+                    "让 `subPath` 与 ConfigMap 或 Secret 中的键完全一致，并确认 `mountPath` 是文件的完整路径。"
+                ),
+            )
+        }
         _ if has("not a directory") => (
             phrase!("a volume and its mount path do not match", "卷与挂载路径不匹配"),
             phrase!("A file is mounted over a directory, or a directory over a file.", "把文件挂载到了目录上，或把目录挂载到了文件上。"),

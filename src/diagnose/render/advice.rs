@@ -127,6 +127,8 @@ pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<
         }
         (Kind::Cluster, Some(Speaker::Tool | Speaker::Installer), _) | (Kind::Cluster, _, Carrier::Answer) => None,
         (Kind::Cluster, ..) => Some(kubectl("kubectl get pods -A -o wide", phrase!("which pods fail", "哪些 Pod 有问题"))),
+        // There may be no cluster to ask yet.
+        (Kind::Node, Some(Speaker::Installer), _) => None,
         (Kind::Pod, ..) => Some(describe("pod")),
         // Lists of other programs have no API kind.
         (kind, ..) if kind.name().is_empty() || kind.name().contains(' ') => None,

@@ -4327,7 +4327,6 @@
     - 'Your Kubernetes control-plane has initialized successfully'
     - 'This node has joined the cluster'
     - 'Your cluster was upgraded to'
-    - '[preflight] Running pre-flight checks'
   samples:
     - 'Your Kubernetes control-plane has initialized successfully!'
 

@@ -1324,7 +1324,7 @@
   patterns:
     - 'the tool lists «{item}» as {states...}'
   en:
-    title: '{item} has the state {states}'
+    title: 'the state of {item} is {states}'
     why: 'The tool shows only the state. The reason is in the details of {item}.'
     fix: 'Show {item} in detail with the same tool, and read its conditions or events.'
   zh:

@@ -19,7 +19,7 @@ use crate::parse::unit::{UnitReader, active_state};
 use crate::phrase;
 use crate::span::Span;
 
-use failed_command::{FailedCommand, failed_command};
+use failed_command::{FailedCommand, failed_command, whole_line};
 
 pub(crate) const FORMAT: Installer = Installer;
 
@@ -47,7 +47,7 @@ fn piece(look: Lookahead<'_>) -> Option<Piece<'_>> {
         return Some(Piece::Step(lines));
     }
     // A retry, or the output of a host, adds nothing to the result that follows.
-    let rest = || (1..look.len()).map(|at| look.text(at));
+    let rest = || (1..look.len()).map(|at| whole_line(look, at));
     let is_retried = text.starts_with("FAILED - RETRYING: ")
         && rest().any(|it| ["ok: [", "changed: [", "fatal: ["].iter().any(|end| it.starts_with(end)));
     let output = text.split_once(":22: ").filter(|(host, _)| !host.contains(' ')).map(|(_, output)| output);
@@ -81,7 +81,7 @@ fn is_step(text: &str) -> bool {
 
 /// The number of lines of a failed Ansible task that the playbook ignores.
 fn ignored_lines(look: Lookahead<'_>) -> Option<usize> {
-    if !look.text(0).starts_with("fatal: [") && !look.text(0).starts_with("failed: [") {
+    if !whole_line(look, 0).starts_with("fatal: [") && !look.text(0).starts_with("failed: [") {
         return None;
     }
     let next = (1..look.len()).find(|at| !look.text(*at).starts_with([' ', '}']))?;

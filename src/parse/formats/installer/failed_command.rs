@@ -6,6 +6,7 @@ use crate::meanings::{Circumstances, find};
 use crate::parse::log::line::line;
 use crate::parse::log::said::unescape;
 use crate::parse::log::shapes::json::Pairs;
+use crate::parse::message::classify;
 use crate::strings::truncate;
 
 /// A longer command does not fit a title.
@@ -14,6 +15,9 @@ const MAX_COMMAND_CHARS: usize = 90;
 const MAX_OUTPUT_BYTES: usize = 700;
 /// The words with which the frames end or begin. Other lines are ruled out quickly.
 const MARKS: [&str; 4] = ["ailed", "FAILED", "exit", "run command"];
+
+/// Entries that know less about a report than its frame shows.
+const FRAME_ENTRIES: [&str; 2] = ["ansible-task-failed", "installer-step-failed"];
 
 /// A command that an installer ran.
 pub(super) struct FailedCommand<'a> {
@@ -48,16 +52,26 @@ const FRAMES: &[Frame] = &[
     Frame { tool: "installer", parts: &["rror running command '", "{command}", "': exit status ", "{}", "Output: ", "{output}"] },
 ];
 
+/// A line with Ansible's frame, of which cleaning leaves only the standard error.
+pub(super) fn whole_line(look: Lookahead<'_>, at: usize) -> &str {
+    Some(look.as_it_stands(at)).filter(|it| it.starts_with("fatal: [")).unwrap_or_else(|| look.text(at))
+}
+
 /// The report that begins at the first line ahead.
 pub(super) fn failed_command(look: Lookahead<'_>) -> Option<FailedCommand<'_>> {
-    let text = look.text(0).trim();
+    let text = whole_line(look, 0).trim();
     if !MARKS.iter().any(|mark| text.contains(mark)) {
         return None;
     }
     let mut found = of_ansible(look).or_else(|| FRAMES.iter().find_map(|frame| in_frame(frame, look)))?;
     // An entry for this very report knows more than the frame.
     let entry_of = |text: &str| find(text, Circumstances::default()).map(|it| it.entry);
-    let specific = entry_of(text).filter(|it| !it.general && !it.is_generic() && it.id != "ansible-task-failed");
+    let cleaned = look.text(0).trim();
+    let specific = entry_of(cleaned).filter(|it| !it.general && !it.is_generic() && !FRAME_ENTRIES.contains(&it.id));
+    // The rules about kubectl and kubeadm read the standard error alone.
+    if cleaned != text && (specific.is_some() || classify(cleaned).is_some() || cleaned.starts_with("error execution phase")) {
+        return None;
+    }
     let is_in_journal = line(text).is_some_and(|it| !it.host.is_empty());
     if is_in_journal || specific.is_some_and(|it| entry_of(&found.output).is_none_or(|inner| inner.id != it.id)) {
         return None;
@@ -95,7 +109,7 @@ fn in_frame<'a>(frame: &Frame, look: Lookahead<'a>) -> Option<FailedCommand<'a>>
 
 /// `fatal: [host]: FAILED! => {…}`, with the result on one line or on several, as JSON or as YAML.
 fn of_ansible(look: Lookahead<'_>) -> Option<FailedCommand<'_>> {
-    let text = look.text(0).trim();
+    let text = whole_line(look, 0).trim();
     let (host, rest) = text.strip_prefix("fatal: [").or_else(|| text.strip_prefix("failed: ["))?.split_once(']')?;
     let (_, result) = rest.split_once(" => ")?;
     let lines = 1 + (1..look.len()).take_while(|at| !result.ends_with('}') && look.text(*at).starts_with([' ', '}'])).count();
