@@ -99,8 +99,9 @@ fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     };
     let scene = app.state.analysis.as_ref().map(|it| it.scene.clone());
     // Where the class is to read a list for the answer, the picture would tell it, or has nothing to add.
-    let list = (class.uncovered == 0 || !asks(step)).then(|| rows(app, &step.rows, &step.title.en, class.uncovered > 0)).flatten();
-    let (listed, hidden) = (list.is_some(), list.is_some() && (asks(step) || step.lit.is_empty()));
+    let list =
+        (class.uncovered == 0 || !step.has_questions()).then(|| rows(app, &step.rows, &step.title.en, class.uncovered > 0)).flatten();
+    let (listed, hidden) = (list.is_some(), list.is_some() && (step.has_questions() || step.lit.is_empty()));
     html! {
         <div class={classes!("class-body", listed.then_some("has-rows"))}>
             <div class="class-shown">
@@ -127,7 +128,7 @@ fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> 
     let left = step.covered.len().saturating_sub(class.uncovered);
     let names = step.read_on.iter().filter_map(|id| Some((id, entry(id)?.name)));
     // Once there are answers, of what was read and asked only the question stays: all of it has to fit.
-    let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !asks(step));
+    let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !step.has_questions());
     // In two languages there is room for one answer.
     let before = if class.both { class.uncovered.saturating_sub(1) } else { 0 };
     html! {
