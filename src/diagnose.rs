@@ -59,6 +59,9 @@ pub mod unexplained;
 pub mod verdict;
 pub mod workload;
 
+// The stages see the list of rules, never a single rule.
+use self::rules::{DEPTHS, RULES};
+
 /// Diagnoses a cluster. What the user has dismissed is set aside, and explains nothing.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();

@@ -10,6 +10,7 @@ mod touched;
 
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
+use crate::diagnose::typed_command::is_same_host;
 use crate::link_codec::Payload;
 use crate::redact::MASK;
 use crate::redact::aliases::{AliasKind, Aliases, HideOptions, Names, Replacement};
@@ -17,6 +18,7 @@ use crate::redact::hit::totals;
 use crate::report::Report;
 use crate::session::Session;
 use crate::share::excerpt::Detail;
+use crate::share::excerpt::kept::prompt_hosts;
 use crate::share::link;
 use crate::share::notes::Notes;
 use crate::wire;
@@ -94,6 +96,11 @@ pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
         names.namespaces.extend(more.namespaces);
         names.registries.extend(more.registries);
         names.addresses.extend(more.addresses);
+    }
+    for host in prompt_hosts(report).into_iter().filter_map(|(_, host)| host) {
+        if !names.nodes.iter().any(|node| is_same_host(node, &host)) {
+            names.nodes.push(host);
+        }
     }
     Aliases::new(hide, names)
 }

@@ -48,8 +48,17 @@ fn diagnosis(text: String) -> Diagnosis {
 }
 
 /// Names of one kind, the short one first, as `shape` leaves them.
-const ALIKE: &[(&str, &str)] =
-    &[("svc", "service"), ("deploy", "deployment"), ("d", "daemonset"), ("n", "namespace"), ("st", "statefulset")];
+const ALIKE: &[(&str, &str)] = &[
+    ("svc", "service"),
+    ("deploy", "deployment"),
+    ("d", "daemonset"),
+    ("n", "namespace"),
+    ("st", "statefulset"),
+    ("pvc", "persistentvolumeclaim"),
+    ("pv", "persistentvolume"),
+    ("hpa", "horizontalpodautoscaler"),
+    ("pdb", "poddisruptionbudget"),
+];
 
 /// A command without names and numbers: `kubectl describe pod`.
 fn shape(command: &str) -> String {

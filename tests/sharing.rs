@@ -266,7 +266,8 @@ fn no_secret_is_handed_on() {
     let folder = std::path::Path::new("tests/secrets");
     for entry in std::fs::read_dir(folder).expect("planted secrets") {
         let path = entry.expect("a file").path();
-        if path.ends_with("silent.txt") {
+        // The second has a secret that only `--mask` can hide; `redact_exits` covers it.
+        if path.ends_with("silent.txt") || path.ends_with("silent-unrecognised.txt") {
             continue;
         }
         let bytes = std::fs::read(&path).expect("a text");

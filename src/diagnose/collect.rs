@@ -8,8 +8,8 @@ use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::rule::Rule;
-use crate::diagnose::rules::{DEPTHS, RULES};
 use crate::diagnose::trace::{Decision, Trace};
+use crate::diagnose::{DEPTHS, RULES};
 use crate::model::health::Health;
 
 /// The candidates of all rules, then one for each open message that has a meaning.

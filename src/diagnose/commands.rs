@@ -24,9 +24,12 @@ struct Pasted<'a> {
 pub fn complete_all(cluster: &Cluster, diagnosis: &mut Diagnosis) {
     // A finding can be about an object that the cluster lacks, such as a missing claim.
     let findings = || diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
-    let about = findings().flat_map(Finding::objects).chain(diagnosis.unexplained.iter().map(|it| &it.subject));
-    let own = about.flat_map(|id| [Some(id.name.as_str()), id.namespace.as_deref(), Some(id.kind.name())]).flatten();
+    let about = || findings().flat_map(Finding::objects).chain(diagnosis.unexplained.iter().map(|it| &it.subject));
+    let own = about().flat_map(|id| [Some(id.name.as_str()), id.namespace.as_deref()]).flatten();
+    // Kinds come from the text too, and commands may spell them in lower case.
+    let kinds = about().chain(cluster.others.keys()).map(|id| id.kind.name()).filter(|it| !is_plain(it));
     let mut names: Vec<String> = own.filter(|it| !is_plain(it)).map(str::to_owned).chain(cluster.odd_names.iter().cloned()).collect();
+    names.extend(kinds.flat_map(|it| [it.to_owned(), it.to_lowercase()]));
     order::sort_by(&mut names, |a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
     names.dedup();
     let pasted = Pasted { names: &names, access: &cluster.access, cluster };

@@ -17,6 +17,7 @@ pub(crate) mod shell;
 pub(crate) mod shell_quote;
 pub(crate) mod title;
 
+use crate::diagnose::RULES;
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::commands;
 use crate::diagnose::diagnosis::Diagnosis;
@@ -29,7 +30,6 @@ use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::replicas::Replicas;
-use crate::diagnose::rules::RULES;
 use crate::diagnose::trace::Trace;
 use crate::diagnose::unexplained::Unexplained;
 use crate::i18n::Phrase;

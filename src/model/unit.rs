@@ -119,7 +119,7 @@ impl Unit {
 
     /// Whether it may run on a host. An unknown host may be any.
     pub(crate) fn is_on(&self, host: Option<&str>) -> bool {
-        let is_address = |name: &str| name.parse::<std::net::IpAddr>().is_ok();
+        let is_address = |name: &str| name.parse::<core::net::IpAddr>().is_ok();
         self.host
             .as_deref()
             .zip(host)

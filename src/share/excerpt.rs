@@ -2,7 +2,7 @@
 //! links carry it instead of findings.
 
 pub mod cut;
-mod kept;
+pub(crate) mod kept;
 mod needless;
 mod objects;
 mod plain;
@@ -24,6 +24,9 @@ pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 
 /// A longer line of an object is JSON on one line.
 const LONG: usize = 1_000;
+
+/// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
+const HOST_PROMPT: &str = "root@";
 
 /// How much of a healthy cluster goes along.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -81,6 +84,8 @@ struct Text<'a> {
     blocks: &'a [BlockReport],
     open: Option<&'a BlockReport>,
     command: Option<&'a str>,
+    /// The host in the prompt of the command.
+    host: Option<String>,
     needless: Needless,
     spread: Spread,
     objects: Objects,
@@ -95,7 +100,7 @@ impl<'a> Writer<'a> {
         }
         let Some(block) = self.block(number) else { return };
         if self.text.open.is_none_or(|it| !std::ptr::eq(it, block)) {
-            self.text.begin(block);
+            self.text.begin(block, self.kept.host(source, number));
             let name = self.name();
             let blank = self.text.apart && !self.text.written.is_empty();
             self.excerpt.moved.push(((source, number), (name, self.text.lines + 1 + u32::from(blank))));
@@ -165,18 +170,22 @@ impl<'a> Writer<'a> {
 
 impl<'a> Text<'a> {
     /// Begins a block: with its command, or separated from the previous one.
-    fn begin(&mut self, block: &'a BlockReport) {
+    fn begin(&mut self, block: &'a BlockReport, host: Option<&str>) {
         self.end_block();
         let command = block.whole.as_deref().or(block.command.as_deref());
-        if command != self.command {
+        if command != self.command || command.is_some() && host != self.host.as_deref() {
+            let prompt = host.map_or_else(|| "$".to_owned(), |host| format!("{HOST_PROMPT}{host}:~#"));
             // A fence ends the output of the command before.
-            let line = command
-                .map_or_else(|| "```".to_owned(), |command| format!("$ {}", command.split_whitespace().collect::<Vec<_>>().join(" ")));
+            let line = command.map_or_else(
+                || "```".to_owned(),
+                |command| format!("{prompt} {}", command.split_whitespace().collect::<Vec<_>>().join(" ")),
+            );
             self.push(&line);
         } else if self.open.is_some() {
             self.push("");
         }
         self.command = command;
+        self.host = host.map(str::to_owned);
         self.open = Some(block);
         self.needless = Needless::default();
         self.spread = Spread::default();
@@ -193,11 +202,15 @@ impl<'a> Text<'a> {
             return;
         }
         // One blank line is enough, and none before a command.
-        if std::mem::take(&mut self.apart) && !line.starts_with("$ ") && !self.written.is_empty() {
+        if std::mem::take(&mut self.apart) && !is_prompt(line) && !self.written.is_empty() {
             push(&mut self.written, &mut self.lines, "");
         }
         push(&mut self.written, &mut self.lines, line);
     }
+}
+
+fn is_prompt(line: &str) -> bool {
+    line.starts_with("$ ") || line.starts_with(HOST_PROMPT)
 }
 
 /// A line without the ID of a container: only its runtime matters.

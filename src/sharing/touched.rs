@@ -8,9 +8,12 @@ use crate::link_codec::Payload;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{self, Set};
+use crate::order::{self, Map, Set};
 use crate::report::Report;
 use crate::share::excerpt::cut::{LeftOut, cut};
+
+/// Ready pods that stay of each affected workload. With only one, the workload would be reported as at risk.
+const READY_PODS_KEPT: usize = 2;
 
 /// What stays beside the pods that an incident is about.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -71,7 +74,19 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     let others = cluster.pods.values().filter(|pod| workloads.contains(&path(pod)));
     // When a pod was lost is known from the one that took its place.
     let instead = near.clone().filter_map(|pod| youngest_sibling(cluster, pod));
-    let touched: Set<&ObjectRef> = order::set(near.clone().chain(others).chain(instead).map(|pod| &pod.id));
+    let mut touched: Set<&ObjectRef> = order::set(near.clone().chain(others).chain(instead).map(|pod| &pod.id));
+    // Without a few ready pods, a workload that lost one would seem to be down, which changes the order of the incidents.
+    let mut kept: Map<String, usize> = Map::new();
+    for pod in cluster.pods.values().filter(|pod| beside >= Beside::Counted && pod.is_ready() == Some(true)) {
+        let workload = path(pod);
+        if once.contains(&workload) && !touched.contains(&pod.id) {
+            let count = kept.slot(workload, || 0);
+            if *count < READY_PODS_KEPT {
+                *count += 1;
+                touched.insert(&pod.id);
+            }
+        }
+    }
     let names: Set<&str> = order::set(touched.iter().map(|it| it.name.as_str()));
     LeftOut {
         pods: order::set(cluster.pods.keys().map(|it| it.name.as_str()).filter(|it| !names.contains(it))),

@@ -68,14 +68,7 @@ pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
         );
     }
     if !listed(&Kind::Event) && cluster.pods.values().all(|pod| pod.events.is_empty()) {
-        add(
-            phrase!(
-                "Events: why pods wait, fail or are killed. By default they are kept for one hour.",
-                "事件：Pod 等待、失败或被终止的原因。事件默认只保留一小时。"
-            ),
-            "kubectl get events -A --sort-by=.metadata.creationTimestamp".to_owned(),
-            phrase!("what happened in the last hour", "最近一小时发生了什么"),
-        );
+        gaps.push(events_gap());
     }
     gaps
 }
@@ -86,7 +79,7 @@ const MAX_DESCRIBED: usize = 2;
 /// For a text without pods and nodes: the live state of the objects in it, and of the pods in their namespace.
 fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
     let can_be_described = |it: &&Other| !it.id.kind.name().is_empty() && !it.id.kind.name().contains(' ') && !it.id.is_stand_in();
-    let lacks_events = |it: &&Other| !it.fields.contains_key("Events") && !matches!(it.id.kind, Kind::ConfigMap | Kind::Secret);
+    let lacks_events = |it: &&Other| !it.fields.contains_key("Events") && has_live_state(&it.id.kind);
     let mut objects: Vec<&Other> = cluster.others.values().filter(can_be_described).filter(lacks_events).collect();
     objects.dedup_by_key(|it| &it.id.kind);
     // These show their own faults; those of a workload show in its pods.
@@ -94,7 +87,7 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
     let describe = |it: &Other| Gap {
         what: phrase!("The live state of {kind} {name}.", "{kind} {name} 的实时状态。", kind = it.id.kind.name(), name = it.id.name),
         step: kubectl(
-            format!("kubectl describe {} {}{}", it.id.kind.plural(), it.id.name, in_namespace(&it.id)),
+            format!("kubectl describe {}{} {}", it.id.kind.name().to_lowercase(), in_namespace(&it.id), it.id.name),
             phrase!("its state and its events", "它的状态和事件"),
         ),
     };
@@ -103,5 +96,26 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
         what: phrase!("The pods.", "Pod 的状态。"),
         step: kubectl(format!("kubectl get pods{scope} -o wide"), phrase!("every pod with its node", "所有 Pod 及其所在节点")),
     };
-    objects.into_iter().take(MAX_DESCRIBED).map(describe).chain([pods]).collect()
+    // If pods cannot be created, only the events of the ReplicaSet say why.
+    let has_deployment = cluster.others_of(&Kind::Deployment).next().is_some();
+    let events = (has_deployment && !cluster.scope.listings.iter().any(|it| it.kind == Kind::Event)).then(events_gap);
+    objects.into_iter().take(MAX_DESCRIBED).map(describe).chain([pods]).chain(events).collect()
+}
+
+/// Whether `kubectl describe` shows conditions or events for this kind.
+fn has_live_state(kind: &Kind) -> bool {
+    !matches!(kind, Kind::ConfigMap | Kind::Secret | Kind::Endpoints | Kind::EndpointSlice | Kind::StorageClass)
+}
+
+fn events_gap() -> Gap {
+    Gap {
+        what: phrase!(
+            "Events: why pods wait, fail or are killed. By default they are kept for one hour.",
+            "事件：Pod 等待、失败或被终止的原因。事件默认只保留一小时。"
+        ),
+        step: kubectl(
+            "kubectl get events -A --sort-by=.metadata.creationTimestamp",
+            phrase!("what happened in the last hour", "最近一小时发生了什么"),
+        ),
+    }
 }

@@ -19,7 +19,7 @@
     why: '在程序所在的机器或容器中，路径 {path|（见消息）} 不存在。'
     fix: '更正路径，或创建、挂载该位置应有的内容。'
   samples:
-    - 'cannot stage the bundle: lstat /opt/bundle/bin: no such file or directory'
+    - 'cannot stage the bundle: The system cannot find the path specified'
 
 - id: errno-not-permitted
   severity: warning
@@ -239,7 +239,8 @@
   speakers: any
   fallback: true
   patterns:
-    - 'code = Unauthenticated'
+    - 'grpc_status:16'
+    - 'grpc-status: 16'
   en:
     title: 'the server does not accept the credentials'
     why: 'The token, key or password is missing, wrong or expired.'
@@ -249,7 +250,7 @@
     why: '令牌、密钥或密码缺失、有误或已过期。'
     fix: '更新调用方所用 Secret 或配置中的凭据。'
   samples:
-    - 'cannot take the copy: rpc error: code = Unauthenticated desc = bad ticket'
+    - 'cannot take the copy: {grpc_status:16, grpc_message:"bad ticket"}'
 
 - id: grpc-resource-exhausted
   severity: warning

@@ -537,24 +537,6 @@
   samples:
     - 'failed to provision volume with StorageClass "local": configuration error, no node was specified'
 
-- id: claim-node-gone
-  severity: critical
-  role: cause
-  speakers: any
-  patterns: 'failed to get target node: nodes "{machine}" not found'
-  en:
-    title: its volume was to be created for the node {machine}, which no longer exists
-    why: The scheduler had chosen this node for the pod before the node was removed. The claim still names it.
-    fix: Remove the annotation `volume.kubernetes.io/selected-node` from the claim, so that the scheduler chooses another node.
-  zh:
-    title: 卷原定为节点 {machine} 创建，而该节点已不存在
-    why: 调度器为 Pod 选定该节点后，节点被移除，而 PVC 仍记录着它。
-    fix: 删除 PVC 上的注解 `volume.kubernetes.io/selected-node`，调度器便会重新选择节点。
-  next:
-    - kubectl get nodes
-  samples:
-    - 'failed to get target node: nodes "spot-7" not found'
-
 - id: claim-parameter-missing
   severity: critical
   role: cause
@@ -830,7 +812,9 @@
   severity: critical
   role: cause
   speakers: any
-  patterns: 'Failed to get target node: node "{selected}" not found'
+  patterns:
+    - 'Failed to get target node: node "{selected}" not found'
+    - 'failed to get target node: nodes "{selected}" not found'
   en:
     title: the claim waits for a volume on node {selected}, which no longer exists
     why: The scheduler chose that node for the claim's pod, and the node was deleted before the volume was created.
@@ -843,6 +827,7 @@
     - kubectl describe {object}
   samples:
     - 'Failed to get target node: node "w-3" not found'
+    - 'failed to get target node: nodes "spot-7" not found'
 
 # Attaching.
 

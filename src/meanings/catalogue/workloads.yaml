@@ -1215,7 +1215,10 @@
   role: cause
   speakers: any
   event_reasons: [FailedGetScale]
-  patterns: '{kind}.apps "{target}" not found'
+  patterns:
+    - 'deployments.apps "{target}" not found'
+    - 'statefulsets.apps "{target}" not found'
+    - '{kind}.apps "{target}" not found'
   en:
     title: the autoscaler's target {target} does not exist
     why: scaleTargetRef names a workload that is not in the namespace of the autoscaler.

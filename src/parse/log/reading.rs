@@ -115,6 +115,10 @@ impl LogReading {
         if ["\t", "Error: ", "error: "].iter().any(|begin| text.starts_with(begin)) {
             return true;
         }
+        // `Active:` alone is another format, but here it is a field of the unit.
+        if self.how == LogEvidence::Status && text.starts_with(' ') && text.trim_start().starts_with("Active: ") {
+            return true;
+        }
         // The last line may have been cut off when it was copied.
         if look.len() == 1 && text.starts_with('{') && !text.ends_with('}') {
             return true;

@@ -4,6 +4,7 @@
 use crate::link_codec::named::Named;
 use crate::order::Set;
 use crate::report::SourceReport;
+use crate::share::excerpt::is_prompt;
 
 /// Ends the command of a cut list; `290 of 10048 lines` follows.
 const FILTER: &str = " | grep -f incidents # ";
@@ -39,7 +40,7 @@ pub fn cut(texts: &[Named], left_out: &LeftOut<'_>) -> Vec<Named> {
         let mut text = String::new();
         let mut rest = it.text.as_str();
         while !rest.is_empty() {
-            let end = ["\n$ ", "\n```\n"].iter().filter_map(|it| rest.find(it)).min();
+            let end = ["\n$ ", "\nroot@", "\n```\n"].iter().filter_map(|it| rest.find(it)).min();
             let (part, more) = rest.split_at(end.map_or(rest.len(), |at| at + 1));
             output(part, left_out, &mut text);
             rest = more;
@@ -59,7 +60,7 @@ pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
 
 /// One command with its output.
 fn output(part: &str, left_out: &LeftOut<'_>, out: &mut String) {
-    let (command, body) = part.split_once('\n').filter(|it| it.0.starts_with("$ ") || it.0 == "```").unwrap_or(("", part));
+    let (command, body) = part.split_once('\n').filter(|it| is_prompt(it.0) || it.0 == "```").unwrap_or(("", part));
     let header = body.lines().find(|line| line.contains("NAME")).unwrap_or_default();
     let kept: Vec<&str> = body.lines().filter(|it| !left_out.takes(it)).collect();
     let all = body.lines().count();
