@@ -5,9 +5,9 @@ mod implicit;
 pub(super) mod node_groups;
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::candidate::Candidate;
+use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::merge::index::Index;
@@ -54,7 +54,13 @@ pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes 
     let cluster = messages.cluster;
     let index = Index::new(cluster, candidates);
     let mut edges = declared(cluster, &index, candidates);
-    edges.extend(implicit::edges(messages, &index, candidates));
+    let known: BTreeSet<(usize, usize)> = edges.iter().map(|edge| (edge.cause, edge.effect)).collect();
+    // Only a deeper cause can reverse a link that a rule declares: a failed probe does not explain what it probes.
+    let is_allowed = |edge: &Edge| {
+        let depth = |at: usize| candidates.get(at).map(|it| it.depth);
+        !known.contains(&(edge.effect, edge.cause)) || depth(edge.cause) > depth(edge.effect).max(Some(Depth::Failure))
+    };
+    edges.extend(implicit::edges(messages, &index, candidates).into_iter().filter(is_allowed));
     edges.extend(answers::edges(messages, candidates));
     let strength = |at: usize| candidates.get(at).map(|it| (it.finding.confidence, it.finding.severity, it.depth));
     edges.sort_by_key(|edge| (edge.effect, Reverse(strength(edge.cause)), edge.cause));

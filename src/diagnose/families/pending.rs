@@ -130,7 +130,10 @@ pub fn cordoned_matches<'a>(cluster: &'a Cluster, pod: &Pod, refusal: &Refusal<'
     if !refusal.reasons.iter().any(Reason::is_cordon) || selector(pod).is_empty() && affinity(pod).is_empty() {
         return Vec::new();
     }
-    cluster.nodes.values().filter(|node| selected(pod, node) == Some(true) && is_only_cordoned(pod, node)).collect()
+    let matching = || cluster.nodes.values().filter(|node| selected(pod, node) == Some(true));
+    // A control-plane node is often kept cordoned. If a worker has the labels too, its taint is the reason.
+    let has_tainted_worker = matching().any(|node| !node.is_control_plane() && !node.is_cordoned() && !untolerated(pod, node).is_empty());
+    matching().filter(|node| is_only_cordoned(pod, node) && !(has_tainted_worker && node.is_control_plane())).collect()
 }
 
 fn is_only_cordoned(pod: &Pod, node: &Node) -> bool {

@@ -14,12 +14,19 @@ use crate::model::pod::Pod;
 use crate::order::Map;
 use crate::phrase;
 
-/// The links from rejected pods to the rollout and the Services that lack them.
+/// The links from rejected pods to the workload, its rollout and the Services that lack them.
 pub const LACKING_PODS: &[Link] = &[
     Link { effect: "deploy-rollout-stuck", because: rollout },
+    Link { effect: "workload-unavailable", because: same_workload },
     Link { effect: "svc-selector-no-pods", because: selects },
     Link { effect: "svc-no-endpoints", because: selects },
 ];
+
+/// The effect is only about the workload whose pods are rejected.
+fn same_workload(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let rejected = workload(&cause.subject);
+    effect.objects().all(|id| *id == rejected).then(|| phrase!("its pods cannot be created", "它的 Pod 无法创建"))
+}
 
 /// The Service selects the workload, by its labels or else by its name.
 fn selects(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {

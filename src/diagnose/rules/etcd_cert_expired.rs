@@ -9,7 +9,11 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A certificate between etcd and its peers or clients is rejected.", "etcd 与其他成员或客户端之间的证书被拒绝。"),
     needs: "kubectl logs -n kube-system etcd-…",
     check,
-    explains: &[Link { effect: "etcd-crashloop", because: SAME }, Link { effect: "x509-expired", because: ASKS }],
+    explains: &[
+        Link { effect: "etcd-crashloop", because: SAME },
+        Link { effect: "x509-expired", because: ASKS },
+        Link { effect: "apiserver-etcd-refused", because: ASKS },
+    ],
     ..Rule::DEFAULT
 };
 
@@ -62,7 +66,7 @@ const SAME: Because = |cluster, cause, effect| {
 
 const ASKS: Because = |cluster, _, effect| {
     let quoted = |at| effect.evidence.iter().any(|it| it.span == at);
-    let asks = cluster.logs.iter().any(|it| quoted(it.last_span) && it.message.contains(":2379"));
+    let asks = cluster.logs.iter().any(|it| quoted(it.last_span) && it.message.contains(":2379") && it.message.contains("certificate"));
     asks.then(|| phrase!("it meets this certificate when it asks etcd, on port 2379", "它在 2379 端口访问 etcd 时遇到的正是这个证书"))
 };
 

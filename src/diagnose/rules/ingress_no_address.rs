@@ -30,6 +30,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Finding> {
+    // The Ingress of config.openshift.io holds cluster settings. A bundle may store it without its API group.
+    if it.fields.contains_key("spec.domain") {
+        return None;
+    }
     let is_none = |it: &&Seen<String>| matches!(it.value.as_str(), "" | "<none>");
     let has_status = it.fields.keys().any(|path| path.starts_with("status.loadBalancer.ingress"));
     let line = match it.field(&["ADDRESS", "Address"]) {

@@ -7,6 +7,7 @@ use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 use crate::model::unit::{Activity, Unit, UnitState};
 use crate::span::Span;
+use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -17,6 +18,9 @@ pub(super) const RULE: Rule = Rule {
     explains: OF_UNIT,
     ..Rule::DEFAULT
 };
+
+/// Longest error in a title.
+const MAX_ERROR_CHARS: usize = 120;
 
 /// The title, reason and fix of a finding, and the command that shows more with its purpose.
 struct Words {
@@ -161,6 +165,11 @@ fn exited(service: &Phrase, name: &str, activity: Activity, last: Option<&LogFac
             phrase!("{service} exits with an error", "{service} 因错误退出", service = service),
             phrase!("The service failed.", "该服务运行失败。"),
         )
+    };
+    // An error that the catalogue knows has its own finding.
+    let title = match last.filter(|it| it.meaning().is_none()) {
+        Some(it) => phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = truncate(&it.message, MAX_ERROR_CHARS)),
+        None => title,
     };
     let reason = last.map_or_else(
         || phrase!("The reason is in its log, not in the state of the unit.", "退出的原因在它的日志里，而不在单元状态中。"),

@@ -114,6 +114,9 @@ fn declared<'a>(pod: &'a Pod, ending: &'a str) -> impl Iterator<Item = &'a Seen<
         .map(|(_, seen)| seen)
 }
 
+/// Ports that Istio and Linkerd declare for their proxies. They do not show where the application listens.
+const MESH_PORTS: [&str; 5] = ["15020", "15021", "15090", "4143", "4191"];
+
 /// The numbers that a pod declares, `80/TCP, 443/TCP` in a description.
 fn numbers(pod: &Pod) -> Set<&str> {
     let described = lasting(pod).filter_map(|it| it.fields.get("ports")).flat_map(|it| it.value.split(", "));
@@ -151,10 +154,12 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
                 // A declaration is informational, but a pod that declares ports seldom omits the one in use.
                 let have = numbers(pod);
                 // Some are omitted all the same: a ready pod that declares another port of the Service is the right one.
-                let right = pod.is_ready() == Some(true) && targets(service).any(|(other, _)| have.contains(other));
+                // In a bundle, where nobody chose the Service, a ready pod is enough.
+                let is_collected = cluster.provenance.origin(span).is_some_and(|it| it.collected);
+                let right = pod.is_ready() == Some(true) && (is_collected || targets(service).any(|(other, _)| have.contains(other)));
                 !headless
                     && pod.id.kind == Kind::Pod
-                    && !have.is_empty()
+                    && have.iter().any(|it| !MESH_PORTS.contains(it))
                     && !have.contains(port)
                     && !right
                     && !mentioned(pod, port)

@@ -37,7 +37,7 @@
   role: cause
   speakers: any
   signal: etcd-slow-fsync
-  superseded_by: etcd-slow-fsync
+  superseded_by: [etcd-slow-fsync, kernel-disk-full-node]
   patterns:
     - 'slow fdatasync'
     - 'sync duration of {time}, expected less than'
@@ -144,6 +144,7 @@
   severity: info
   role: state
   speakers: any
+  superseded_by: etcd-leader-changes
   matches_info: true
   patterns:
     - 'is starting a new election at term {term}'

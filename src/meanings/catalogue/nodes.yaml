@@ -2959,7 +2959,7 @@
   severity: critical
   role: generic
   speakers: any
-  superseded_by: [etcd-crashloop, etcd-nospace-alarm]
+  superseded_by: etcd-nospace-alarm
   programs: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
   patterns: 'no space left on device'
   en:

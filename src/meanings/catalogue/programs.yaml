@@ -1619,7 +1619,7 @@
     - 'kubeconfig'
     - 'AccessDeniedException: User'
   en:
-    title: no right to use {file|a file}
+    title: permission denied for {file|a file}
     why: The program runs as another user than the image was made for, or the volume belongs to root.
     fix: For a volume, set fsGroup in the pod's securityContext. For a directory of the image, give it to that user in the Dockerfile, or mount an emptyDir there.
   zh:
@@ -1798,11 +1798,11 @@
     - 'containers/storage'
     - 'kustomiz'
   en:
-    title: the file {file|it needs} does not exist in the container
+    title: the file {file|it needs} does not exist
     why: The path is misspelled or relative to another directory, the file is missing in the image, or a volume mounted there hides it.
     fix: 'Compare the path with the image and the volumeMounts: a ConfigMap or Secret mounted on a directory hides what the image has there.'
   zh:
-    title: 容器中不存在该文件：{file|所需文件}
+    title: 文件不存在：{file|所需文件}
     why: 路径写错或相对于其他目录，镜像中缺少该文件，或者挂载在那里的卷把它遮住。
     fix: 核对路径、镜像内容和 volumeMounts：把 ConfigMap 或 Secret 挂载到目录上，会遮住镜像中该目录的内容。
   next:

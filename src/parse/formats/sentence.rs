@@ -76,6 +76,10 @@ fn error_field(look: Lookahead<'_>) -> Option<(String, usize)> {
     let first = look.text(0);
     let field = first.trim_start_matches([' ', '-']);
     let (key, value) = field.split_once(": ").filter(|(key, _)| key.bytes().all(|byte| byte.is_ascii_alphabetic()))?;
+    // `ImportError:` is the class of an exception, and part of its message.
+    if key.starts_with(|c: char| c.is_ascii_uppercase()) && key.ends_with("Error") && key != "LastError" {
+        return None;
+    }
     let lower = key.to_ascii_lowercase();
     let names_failure = lower.contains("fail") || lower.contains("error");
     // `Error:` and `error:` begin the messages of programs.
