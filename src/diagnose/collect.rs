@@ -10,22 +10,40 @@ use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::rule::Rule;
 use crate::diagnose::trace::{Decision, Trace};
 use crate::diagnose::{DEPTHS, RULES};
+use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 
 /// The candidates of all rules, then one for each open message that has a meaning.
 pub(super) fn collect(messages: &Messages<'_>, trace: &mut Trace) -> Vec<Candidate> {
     let mut candidates = Vec::new();
+    let mut past = Vec::new();
     for (rule, depth) in RULES.iter().zip(DEPTHS) {
         for finding in rule.findings(messages.cluster) {
             let candidate = of_rule(messages, rule, *depth, finding);
             match resolution(messages, &candidate) {
-                Some(resolution) => trace.note(&candidate, Decision::Resolved(resolution)),
+                Some(resolution) => past.push((candidate, resolution)),
                 None => candidates.push(candidate),
             }
         }
     }
+    for (candidate, resolution) in past {
+        let is_disproved = matches!(resolution, Resolution::Succeeded | Resolution::Superseded | Resolution::Gone);
+        if !is_disproved && explains_any(messages.cluster, &candidate, &candidates) {
+            candidates.push(candidate);
+        } else {
+            trace.note(&candidate, Decision::Resolved(resolution));
+        }
+    }
     candidates.extend(from_messages::candidates(messages));
     candidates
+}
+
+/// A healthy program can report the cause of another object's fault, as an API server does for an expired client certificate.
+fn explains_any(cluster: &Cluster, cause: &Candidate, present: &[Candidate]) -> bool {
+    cause.rule.iter().flat_map(|rule| rule.explains).any(|link| {
+        let mut effects = present.iter().filter(|it| it.is_alarm() && it.finding.rule == link.effect);
+        effects.any(|effect| (link.because)(cluster, &cause.finding, &effect.finding).is_some())
+    })
 }
 
 fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, finding: Finding) -> Candidate {

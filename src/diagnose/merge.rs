@@ -14,7 +14,7 @@ use crate::diagnose::trace::{Decision, Trace};
 use crate::kind::Kind;
 use crate::meanings::entry::Harm;
 use crate::meanings::level::Level;
-use crate::meanings::schema::Speaker;
+use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 
@@ -58,12 +58,15 @@ fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
 /// Drops the entries about which a rule says more. An entry about the rule's own line stays with the rule as its reason.
 fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let index = Index::new(messages.cluster, of_rules);
+    let autoscalers: Vec<_> = messages.cluster.others_of(&Kind::HorizontalPodAutoscaler).take(2).collect();
+    let only_autoscaler = autoscalers.first().filter(|_| autoscalers.len() == 1).map(|it| it.id.clone());
     let mut kept = Vec::new();
     for mut candidate in of_entries {
         let Some((reading, message)) = candidate.reading.as_ref().and_then(|it| Some((it, messages.get(it.message)?))) else { continue };
         let Some(at) = better_rule(messages, &index, of_rules, &candidate, reading, message) else {
             // A rule about the same line may know the object that the line does not name.
             let subjects = index.quoting(reading.message).iter().filter_map(|at| of_rules.get(*at)).map(|it| &it.finding.subject);
+            let subjects = subjects.chain(only_autoscaler.as_ref().filter(|_| candidate.has_tag(Tag::OfAutoscaler)));
             let is_unnamed = candidate.finding.subject.kind == Kind::Cluster || candidate.finding.subject.is_stand_in();
             if let Some(subject) = subjects.into_iter().find(|id| is_unnamed && id.kind != Kind::Cluster) {
                 candidate.finding.subject = subject.clone();
@@ -110,9 +113,12 @@ fn better_rule(
     let outer = Some(&chain.outer).filter(|_| chain.inner.is_none() || candidate.depth < Depth::Cause);
     let ids: Vec<&str> = outer.into_iter().chain(&chain.inner).flat_map(|it| it.entry.rule.split_whitespace()).collect();
     let is_named = |it: &Candidate| it.finding.objects().any(|id| chain.outer.slots.iter().any(|(_, value)| *value == id.name));
+    let node = message.statement.object.as_ref().and_then(|id| messages.cluster.pods.get(id)?.node.as_ref());
+    let is_about_node =
+        |it: &Candidate| it.finding.objects().any(|id| id.kind == Kind::Node && node.is_some_and(|node| node.value == id.name));
     let mut declared = ids.iter().flat_map(|id| rules(index.with_id(id)));
     let applies = |(at, it): &(usize, &Candidate)| {
-        on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it)
+        on_line.contains(at) || on_workload.contains(at) || message.statement.object.is_none() || is_named(it) || is_about_node(it)
     };
     declared.find(applies).map(|(at, _)| at)
 }

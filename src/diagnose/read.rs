@@ -66,7 +66,7 @@ impl<'a> Messages<'a> {
                 statement.object = standing::object_of_log(cluster, fact).or(statement.object);
             }
             let chain = chain_of(cluster, &statement, speaker);
-            let standing = timeline.standing(&statement, record);
+            let standing = timeline.standing(&statement, record, chain.as_ref());
             Message { statement, record, origin, speaker, chain, standing }
         };
         let mut all: Vec<Message<'a>> = statements(cluster).into_iter().map(message).collect();

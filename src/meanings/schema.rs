@@ -122,6 +122,8 @@ pub(crate) enum Tag {
     NoPodNetwork,
     /// A pod waits for a claim, and the claim has the reason.
     WaitsForClaim,
+    /// Only an autoscaler says this, also if the line does not name it.
+    OfAutoscaler,
 }
 
 /// Other texts for an entry, which replace its own when all conditions hold.

@@ -299,7 +299,12 @@ impl Sink for Builder {
                 self.logs.add(line, part);
             }
             Record::LogAgain(times) => self.logs.repeat_last(times),
-            Record::LogRead(log) => self.logs.read(log, u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX)),
+            Record::LogRead(log) => {
+                if let Some(part) = self.parts.last_mut() {
+                    part.has_labelled_log |= log.of.namespace.is_some() && log.of.program.is_some();
+                }
+                self.logs.read(log, u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX));
+            }
             Record::Program(name, span) => self.see(Observation::Program(Box::new(Seen::new(name.to_owned(), span)))),
         }
     }

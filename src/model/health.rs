@@ -30,7 +30,7 @@ impl Cluster {
             // A host name in a journal can differ from its node's name.
             Kind::Node => return self.nodes.get(&id.name).and_then(|node| node.is_ready()).into(),
             Kind::Pod if self.pods.get(id).is_some_and(|pod| self.is_replaced(pod)) => return Health::Gone,
-            Kind::Pod => self.pods.get(id).map(pod_is_healthy),
+            Kind::Pod => self.pods.get(id).filter(|pod| !is_only_in_events(pod)).map(pod_is_healthy),
             _ => self.others.get(id).map(|other| self.other_is_healthy(other)),
         };
         match shown {
@@ -79,8 +79,15 @@ impl Cluster {
 
 /// `None` if only events show the pod's state, since those cannot contradict themselves.
 fn pod_is_healthy(pod: &Pod) -> Option<bool> {
-    let from_event = pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span));
-    pod.is_well().filter(|_| !from_event).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
+    pod.is_well().filter(|_| !has_status_from_event(pod)).map(|well| well && (pod.has_finished() || pod.unmet_readiness_gate().is_none()))
+}
+
+fn has_status_from_event(pod: &Pod) -> bool {
+    pod.status.as_ref().is_some_and(|status| pod.events.iter().any(|event| event.span == status.span))
+}
+
+fn is_only_in_events(pod: &Pod) -> bool {
+    has_status_from_event(pod) && pod.containers.is_empty() && pod.ready.is_none()
 }
 
 fn truth(text: &str) -> Option<bool> {

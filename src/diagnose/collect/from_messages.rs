@@ -51,6 +51,8 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
         // An object that is healthy loses nothing yet. In a bundle, its recurring warnings are ordinary.
         Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Info,
         Standing::Recurring => Severity::Warning,
+        // Nobody chose the line, and no state shows that it does harm.
+        Standing::Unknown if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Warning,
         _ if installer_went_on(messages, at, message) => Severity::Info,
         _ => Severity::Critical,
     };
@@ -75,6 +77,7 @@ fn confidence(message: &Message<'_>, chain: &Chain) -> Confidence {
         _ if chain.is_for_other_speaker => Confidence::Possible,
         Depth::Hearsay => Confidence::Possible,
         _ if is_bare_line || message.speaker == Some(Speaker::Person) || message.standing == Standing::Recurring => Confidence::Likely,
+        _ if message.standing == Standing::Unknown && message.is_collected() => Confidence::Likely,
         Depth::Cause if !chain.is_vague() => Confidence::Certain,
         _ => Confidence::Likely,
     }

@@ -11,13 +11,15 @@ pub(crate) use logs::{ends_log, object_of_log, of_log};
 use crate::diagnose::families::termination::ended_ago;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::workload::workload_name;
-use crate::meanings::schema::Speaker;
+use crate::meanings::chain::Chain;
+use crate::meanings::schema::{Role, Speaker};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Origin;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
+use crate::span::Span;
 use crate::strings::same_but_for_digits;
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
@@ -64,6 +66,7 @@ pub(super) struct Timeline<'a> {
     events: BTreeMap<Option<&'a ObjectRef>, Vec<&'a Event>>,
     /// The age of the newest event.
     newest_secs: Option<i64>,
+    shows_state: bool,
 }
 
 impl<'a> Timeline<'a> {
@@ -72,11 +75,16 @@ impl<'a> Timeline<'a> {
         for event in &cluster.events {
             events.entry(event.object.as_ref()).or_default().push(event);
         }
-        Self { cluster, events, newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min() }
+        Self {
+            cluster,
+            events,
+            newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min(),
+            shows_state: cluster.shows_state(),
+        }
     }
 
     /// The standing of any statement.
-    pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>) -> Standing {
+    pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
         match (record, &statement.object) {
             (Record::Event(event), _) => self.of_event(event),
             (Record::Log(fact), _) => of_log(self.cluster, fact),
@@ -88,8 +96,19 @@ impl<'a> Timeline<'a> {
                 _ => Standing::Current,
             },
             (Record::Other, Some(_)) => Standing::Current,
+            // A collector tries many commands, and some fail on every cluster.
+            (Record::Other, None)
+                if self.is_beside_state(statement.span) && chain.is_none_or(|it| it.outer.entry.role() == Role::Generic) =>
+            {
+                Standing::Resolved(Resolution::Unchosen)
+            }
             (Record::Other, None) => Standing::Unknown,
         }
+    }
+
+    /// Whether a line is in a bundle that also shows the state of objects.
+    fn is_beside_state(&self, line: Span) -> bool {
+        self.shows_state && self.cluster.provenance.origin(line).is_some_and(|it| it.collected)
     }
 }
 

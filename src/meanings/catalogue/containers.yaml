@@ -2419,7 +2419,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: node-evicts-pods
+  superseded_by: [node-evicts-pods, node-memory-pressure]
   patterns:
     - 'The node was low on resource: memory… Container {container} was using {used}, request is {request}'
     - 'The node was low on resource: memory'
@@ -2443,7 +2443,7 @@
   severity: warning
   role: cause
   speakers: any
-  superseded_by: node-evicts-pods
+  superseded_by: [node-evicts-pods, node-disk-pressure]
   patterns:
     - 'The node was low on resource: ephemeral-storage'
     - 'The node was low on resource: inodes'

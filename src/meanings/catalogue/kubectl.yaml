@@ -300,6 +300,7 @@
   superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull, metrics-server-kubelet-san]
   patterns:
     - 'x509: certificate signed by unknown authority'
+    - 'certificate signed by unknown authority'
     - 'x509: "{authority...}" certificate is not trusted'
     - 'x509: “{authority...}” certificate is not standards compliant'
   unless: ['Unable to authenticate the request', 'calling webhook']
@@ -998,7 +999,7 @@
 
 - id: kube-object-not-found
   severity: warning
-  role: cause
+  role: generic
   speakers: [tool, installer]
   programs: [kubectl, oc, helm, argocd, kustomize-controller, helm-controller]
   patterns:

@@ -453,6 +453,7 @@
   patterns:
     - 'to tcp://{address} timed out after'
     - 'dial tcp {address}: i/o timeout'
+    - '"{address}": net/http: request canceled while waiting for connection'
     - 'dial tcp {address}: connect: connection timed out'
     - 'connect ETIMEDOUT {address}'
     - 'ConnectTimeoutException: Connect to {address}'

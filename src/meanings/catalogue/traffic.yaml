@@ -1375,6 +1375,7 @@
   severity: critical
   role: cause
   speakers: any
+  superseded_by: ingress-backend-missing
   patterns:
     - 'Failed to process route rule … service {namespace}/{service} not found'
     - 'backend({service}) not found'

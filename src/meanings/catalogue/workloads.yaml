@@ -1049,6 +1049,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [of-autoscaler]
   patterns:
     - 'unable to get metrics for resource {resource}: unable to fetch metrics from resource metrics API: the server could not find the requested resource'
     - 'unable to fetch metrics from resource metrics API: the server could not find the requested resource'
@@ -1118,6 +1119,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [of-autoscaler]
   patterns:
     - 'missing request for {resource} in container {container} of Pod {pod}'
     - 'missing pod-level request for {resource} in Pod {pod}'
@@ -1142,6 +1144,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [of-autoscaler]
   patterns:
     - 'unable to fetch metrics from custom metrics API: {reason...}'
     - 'no custom metrics API (custom.metrics.k8s.io) registered'
@@ -1168,6 +1171,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [of-autoscaler]
   patterns:
     - 'unable to get external metric {metric}/&LabelSelector… {reason...}'
     - 'unable to fetch metrics from external metrics API: {reason...}'
@@ -1236,6 +1240,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [of-autoscaler]
   patterns: 'pods by selector {selector} are controlled by multiple HPAs: [{autoscalers...}]'
   en:
     title: 'two autoscalers want to scale the same pods, so neither acts'
@@ -1254,6 +1259,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [of-autoscaler]
   patterns:
     - "the HPA target's scale is missing a selector"
     - 'couldn''t convert selector into a corresponding internal selector object'

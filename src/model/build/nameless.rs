@@ -200,7 +200,7 @@ fn fitting(cluster: &Cluster, wanted: Sort, program: Option<&str>) -> Option<Obj
     let runs = |pod: &&Pod| program.is_none_or(|it| pod.id.name.contains(it));
     let waits = |pod: &&Pod| pod.is_well() == Some(false) && pod.status.as_ref().is_some_and(|it| sort(&it.value) == wanted);
     let mut ill = shown.filter(waits).filter(runs);
-    let first = ill.next()?;
+    let Some(first) = ill.next() else { return Some(ObjectRef::pod(None, POD)) };
     ill.all(|it| workload(it) == workload(first)).then(|| first.id.clone())
 }
 

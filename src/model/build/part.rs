@@ -24,6 +24,8 @@ pub(super) struct Part {
     pub nodes: Vec<String>,
     /// Whether it is a complete list of nodes.
     pub lists_nodes: bool,
+    /// Whether it has a log that names its namespace and container, as the start markers of a dump do.
+    pub has_labelled_log: bool,
     /// The cluster that it belongs to.
     pub cluster: usize,
     /// The pod of events without an object, once one of them has named it.
@@ -36,7 +38,16 @@ const NAMES: usize = 5_000;
 impl Part {
     /// A new part.
     pub fn new(first: Span, context: &Context) -> Self {
-        Self { first, context: context.clone(), newest: None, nodes: Vec::new(), lists_nodes: false, cluster: 0, about: None }
+        Self {
+            first,
+            context: context.clone(),
+            newest: None,
+            nodes: Vec::new(),
+            lists_nodes: false,
+            has_labelled_log: false,
+            cluster: 0,
+            about: None,
+        }
     }
 
     /// Whether it belongs to a dump of the cluster.

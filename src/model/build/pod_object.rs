@@ -42,7 +42,8 @@ fn below<'t>(value: Option<Value<'t>>, key: &str) -> impl Iterator<Item = Value<
 /// Reads the fields of an object.
 pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
     let (spec, status) = (it.value.get("spec"), it.value.get("status"));
-    let seen = |value: Value<'_>| Some(Seen::new(value.str()?.to_owned(), it.span(value)));
+    // Old releases of kubectl dump absent fields as empty strings.
+    let seen = |value: Value<'_>| Some(Seen::new(value.str().filter(|it| !it.is_empty())?.to_owned(), it.span(value)));
     let of_status = |key: &str| status.and_then(|status| seen(status.get(key)?));
     let stamp = |value: Option<Value<'_>>| value.and_then(|value| Some(Seen::new(Stamp::parse(value.str()?)?, it.span(value))));
     pod.created = stamp(it.metadata.get("creationTimestamp"));
@@ -155,7 +156,7 @@ fn container(
         runtime: of_status("containerID").and_then(|id| Some(Seen::new(id.str()?.split_once("://")?.0.to_owned(), it.span(id)))),
         command: list("command").chain(list("args")).collect(),
         state: state.map(|state| Seen::new(word(state.key()).to_owned(), it.span(state))),
-        reason: of_state("reason").and_then(seen),
+        reason: of_state("reason").and_then(seen).filter(|it| !it.value.is_empty()),
         message: of_state("message").and_then(seen),
         started,
         up: of_status("started").and_then(Value::bool),

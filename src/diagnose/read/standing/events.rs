@@ -33,6 +33,11 @@ impl Timeline<'_> {
         if let Some(resolution) = self.by_later_events(event, &later, state) {
             return Standing::Resolved(resolution);
         }
+        // Controllers also log their events. Such a copy has no age, and may be as old as the log.
+        let is_logged = || self.cluster.log_texts.iter().any(|log| log.contains_line(event.span));
+        if state != State::Harmed && event.age_secs.is_none() && self.is_beside_state(event.span) && is_logged() {
+            return Standing::Resolved(Resolution::Unchosen);
+        }
         let is_old = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > OLD_SECS);
         match state {
             State::Gone => Standing::Resolved(Resolution::Gone),

@@ -32,6 +32,9 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
     let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
     let exact_age = cluster.now.as_ref().zip(fact.last).map(|(now, last)| now.value.0.saturating_sub(last.0));
     let is_old = series.silent_secs.is_some_and(|secs| secs > if is_collected { RECENT_SECS } else { OLD_SECS });
+    let is_last_error = || fact.level >= Level::Error && series.lines_after < MIN_LINES_AFTER || fact.level == Level::Fatal;
+    let writer = || Some(ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref()?));
+    let writer_is_healthy = || writer().is_some_and(|id| state_of(cluster, &id) == State::Healthy);
     match object.as_ref().map_or(State::Unknown, |id| state_of(cluster, id)) {
         State::Gone => Standing::Resolved(Resolution::Gone),
         State::Harmed if object.as_ref().is_some_and(|id| was_replaced(cluster, id)) => Standing::Resolved(Resolution::Superseded),
@@ -41,6 +44,9 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
         State::Unknown if is_collected && cluster.shows_state() => Standing::Resolved(Resolution::Unchosen),
         State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
+        State::Unknown if is_collected && series.repeats < MIN_REPEATS && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
+        // It names another pod, but the pod that wrote it has been restarted and is healthy.
+        State::Unknown if origin.is_some_and(|it| it.previous_run) && writer_is_healthy() => Standing::Resolved(Resolution::Healthy),
         State::Unknown => Standing::Unknown,
         State::Restarting => Standing::Recurring,
         State::Healthy => {
