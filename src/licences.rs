@@ -1,4 +1,4 @@
-//! The notices of other people's software that is built in, as `licences/write.mjs` lists them. A leaf.
+//! The notices of other people's software that is built in, as `scripts/licences.mjs` lists them. A leaf.
 
 /// Of what the page contains.
 pub const PAGE: &str = include_str!("../licences/page.md");

@@ -71,9 +71,9 @@ impl Timeline<'_> {
         if succeeded && !still_waits(self.cluster, event) {
             return Some(Resolution::Succeeded);
         }
-        // The scheduler checks all nodes again each time.
-        if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && other.age_secs != event.age_secs)
-        {
+        // The scheduler checks all nodes again each time. Without ages, the order in the text counts.
+        let is_newer = |other: &Event| event.age_secs.is_none() || other.age_secs != event.age_secs;
+        if event.reason == "FailedScheduling" && later.iter().any(|other| other.reason == event.reason && is_newer(other)) {
             return Some(Resolution::Superseded);
         }
         // The events of a pod are about several containers and steps, so one does not replace another.
@@ -109,6 +109,9 @@ fn is_later(other: &Event, event: &Event) -> bool {
 }
 
 fn success_reasons(event: &Event) -> Option<&'static [&'static str]> {
+    if event.reason == "Failed" && event.message.starts_with("Failed to pull image") {
+        return Some(&["Pulled", "Started"]);
+    }
     // The kubelet backs off from pulls and from restarts with the same reason.
     let reason = if event.reason == "BackOff" && event.message.contains("pulling") { "Failed" } else { &event.reason };
     START_FAILURES.iter().find(|(failures, _)| failures.contains(&reason)).map(|(_, successes)| *successes)

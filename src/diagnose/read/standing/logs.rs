@@ -9,7 +9,7 @@ use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
-use crate::model::provenance::Series;
+use crate::model::provenance::{Origin, Series};
 use crate::time::Clock;
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
@@ -60,11 +60,17 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
             };
             match (is_present && !is_startup_noise(cluster, fact, &series), recurs) {
                 (true, true) => Standing::Recurring,
+                // Readiness shows few faults of a node, and the user searched its journal for this line.
+                (true, false) if is_searched_journal(&series, origin) => Standing::Recurring,
                 (true, false) if !is_collected => Standing::Resolved(Resolution::Isolated),
                 _ => Standing::Resolved(Resolution::Healthy),
             }
         }
     }
+}
+
+fn is_searched_journal(series: &Series, origin: Option<&Origin>) -> bool {
+    series.from_journal && origin.is_some_and(|it| it.command.split_whitespace().any(|word| word.ends_with("grep")))
 }
 
 /// Whether a log ends in the lines of a series.
