@@ -9,9 +9,9 @@ use crate::model::object_ref::ObjectRef;
 /// The indices of candidates, ascending in each list.
 #[derive(Default)]
 pub(crate) struct Index {
-    by_message: BTreeMap<usize, Vec<usize>>,
-    by_workload: BTreeMap<WorkloadKey, Vec<usize>>,
-    by_id: BTreeMap<String, Vec<usize>>,
+    messages: BTreeMap<usize, Vec<usize>>,
+    workloads: BTreeMap<WorkloadKey, Vec<usize>>,
+    ids: BTreeMap<String, Vec<usize>>,
 }
 
 impl Index {
@@ -19,23 +19,23 @@ impl Index {
         let mut index = Self::default();
         for (at, candidate) in candidates.iter().enumerate() {
             let add = |list: &mut Vec<usize>| list.extend(Some(at).filter(|at| list.last() != Some(at)));
-            candidate.messages.iter().for_each(|message| add(index.by_message.entry(*message).or_default()));
-            candidate.workloads(cluster).for_each(|workload| add(index.by_workload.entry(workload).or_default()));
-            add(index.by_id.entry(candidate.finding.rule.clone()).or_default());
+            candidate.messages.iter().for_each(|message| add(index.messages.entry(*message).or_default()));
+            candidate.workloads(cluster).for_each(|workload| add(index.workloads.entry(workload).or_default()));
+            add(index.ids.entry(candidate.finding.rule.clone()).or_default());
         }
         index
     }
 
     pub(crate) fn quoting(&self, message: usize) -> &[usize] {
-        self.by_message.get(&message).map_or(&[], Vec::as_slice)
+        self.messages.get(&message).map_or(&[], Vec::as_slice)
     }
 
     /// The candidates about an object or its workload.
     pub(crate) fn about(&self, cluster: &Cluster, object: &ObjectRef) -> &[usize] {
-        self.by_workload.get(&workload_key(cluster, object)).map_or(&[], Vec::as_slice)
+        self.workloads.get(&workload_key(cluster, object)).map_or(&[], Vec::as_slice)
     }
 
     pub(crate) fn with_id(&self, id: &str) -> &[usize] {
-        self.by_id.get(id).map_or(&[], Vec::as_slice)
+        self.ids.get(id).map_or(&[], Vec::as_slice)
     }
 }

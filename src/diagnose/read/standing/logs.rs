@@ -54,9 +54,10 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
             let age = cluster.now.as_ref().zip(series.last).and_then(|(now, last)| Clock::Exact(now.value).since(last));
             let is_present = ends_log(&series) && age <= Some(RECENT_SECS) && !stops_program && !origin.is_some_and(|it| it.previous_run);
             // Without times, nothing shows that the end of a collected log is recent.
-            let recurs = match is_collected {
-                true => series.repeats >= MIN_REPEATS_IN_BUNDLE && age.is_some() && series.lasted_secs >= Some(RECENT_SECS),
-                false => series.repeats >= MIN_REPEATS,
+            let recurs = if is_collected {
+                series.repeats >= MIN_REPEATS_IN_BUNDLE && age.is_some() && series.lasted_secs >= Some(RECENT_SECS)
+            } else {
+                series.repeats >= MIN_REPEATS
             };
             match (is_present && !is_startup_noise(cluster, fact, &series), recurs) {
                 (true, true) => Standing::Recurring,
