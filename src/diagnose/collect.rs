@@ -5,7 +5,7 @@ mod self_reported;
 
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::finding::{Finding, Severity};
-use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::rule::Rule;
 use crate::diagnose::trace::{Decision, Trace};
@@ -53,9 +53,12 @@ fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, finding: 
 /// Why a rule's alarm is history: its strongest evidence is a message, and every message that it quotes is resolved.
 fn resolution(messages: &Messages<'_>, candidate: &Candidate) -> Option<Resolution> {
     let finding = &candidate.finding;
+    if finding.objects().all(|id| is_leftover_pod(messages.cluster, id)) {
+        return Some(Resolution::Gone);
+    }
     let lead = finding.evidence.iter().next().filter(|_| finding.severity > Severity::Info)?;
     let lead = messages.get(*messages.on_line(lead.span, finding).first()?)?;
-    let is_harmed = finding.objects().any(|id| messages.cluster.health(id) == Health::Harmed);
+    let is_harmed = finding.objects().any(|id| messages.cluster.health(id) == Health::Harmed && !is_leftover_pod(messages.cluster, id));
     let resolution = |message: &Message<'_>| match message.standing {
         Standing::Resolved(Resolution::Isolated) => None,
         // Evicted pods are gone, but the pressure on their node may not be.

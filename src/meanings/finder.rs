@@ -42,7 +42,7 @@ impl Finder {
         let Some(search) = self.search(text) else { return known };
         let (mut most, mut most_of_sign) = (0, 0);
         for (entry, wording) in &search.wordings {
-            let weight = weight(entry, wording);
+            let weight = weight_in(entry, wording, circumstances);
             let means = !entry.id.is_empty() && weight > most;
             let signs = !entry.sign.is_empty() && weight > most_of_sign;
             if (means || signs)
@@ -131,11 +131,14 @@ impl Search<'_> {
             return None;
         }
         slots.retain(|(_, value)| !value.is_empty());
-        // Of two entries with the same pattern, the one that names the event's reason is the more specific.
-        let names_reason = !entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it));
-        let weight = weight(entry, wording) + usize::from(names_reason);
+        let weight = weight_in(entry, wording, circumstances);
         Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry) })
     }
+}
+
+/// Of two entries with the same pattern, the one that names the event's reason is the more specific.
+fn weight_in(entry: &Entry, wording: &Wording, circumstances: Circumstances<'_>) -> usize {
+    weight(entry, wording) + usize::from(!entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it)))
 }
 
 /// What one program says in its own sense counts before longer words of any.

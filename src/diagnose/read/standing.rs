@@ -11,7 +11,9 @@ pub(crate) use logs::{ends_log, object_of_log, of_log};
 use crate::diagnose::families::termination::ended_ago;
 use crate::diagnose::read::{Message, Record};
 use crate::diagnose::workload::workload_name;
+use crate::kind::Kind;
 use crate::meanings::chain::Chain;
+use crate::meanings::entry::Harm;
 use crate::meanings::schema::{Role, Speaker};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -28,6 +30,10 @@ pub(crate) const RECENT_SECS: i64 = 600;
 const OLD_SECS: i64 = 3_600;
 /// A message recurs if it appears this often.
 const MIN_REPEATS: u64 = 3;
+
+/// Conditions that speak for a whole object.
+const MAIN_CONDITIONS: [&str; 10] =
+    ["Ready", "Available", "Degraded", "Failed", "Stalled", "Healthy", "Synced", "Accepted", "Programmed", "ResolvedRefs"];
 
 /// Whether a message describes the present.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +60,7 @@ pub(crate) enum Resolution {
     Gone,
     /// It has not been repeated for a long time.
     Old,
-    /// It is recent, but its object is healthy and it does not recur. It still counts as evidence for a rule.
+    /// It may be recent, but nothing shows harm and it does not recur. It still counts as evidence for a rule.
     Isolated,
     /// It is in one of a bundle's files, and about nothing whose state the bundle shows.
     Unchosen,
@@ -95,15 +101,22 @@ impl<'a> Timeline<'a> {
                 State::Restarting => Standing::Recurring,
                 _ => Standing::Current,
             },
+            (Record::Other, Some(id)) if self.is_beside_state(statement.span) && self.is_side_remark(statement, id) => {
+                Standing::Resolved(Resolution::Isolated)
+            }
             (Record::Other, Some(_)) => Standing::Current,
             // A collector tries many commands, and some fail on every cluster.
-            (Record::Other, None)
-                if self.is_beside_state(statement.span) && chain.is_none_or(|it| it.outer.entry.role() == Role::Generic) =>
-            {
-                Standing::Resolved(Resolution::Unchosen)
+            (Record::Other, None) if self.is_beside_state(statement.span) && chain.is_none_or(is_minor) => {
+                Standing::Resolved(Resolution::Isolated)
             }
             (Record::Other, None) => Standing::Unknown,
         }
+    }
+
+    /// Whether a status message is about a detail of an object that is not harmed, or about no known object.
+    fn is_side_remark(&self, statement: &Statement<'_>, id: &ObjectRef) -> bool {
+        let is_detail = |(name, value): (&str, &str)| matches!(value, "True" | "False") && !MAIN_CONDITIONS.contains(&name);
+        id.is_stand_in() || id.kind != Kind::Node && statement.state.is_some_and(is_detail) && self.cluster.health(id) != Health::Harmed
     }
 
     /// Whether a line is in a bundle that also shows the state of objects.
@@ -123,8 +136,21 @@ enum State {
     Unknown,
 }
 
+fn is_minor(chain: &Chain) -> bool {
+    chain.outer.entry.role() == Role::Generic || chain.harm() != Harm::Critical
+}
+
+/// Whether it is a pod in a bundle that ran once, for no workload, and ended a while ago. Installers leave such pods behind.
+pub(crate) fn is_leftover_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
+    let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
+    let is_collected = pod.status.as_ref().and_then(|it| cluster.provenance.origin(it.span)).is_some_and(|it| it.collected);
+    let runs_once = pod.owner.as_ref().is_none_or(|it| it.value.kind == Kind::ConfigMap) && pod.created.is_some();
+    is_collected && runs_once && ended_ago(cluster, pod).or(pod.age_secs.as_ref().map(|it| it.value)) > Some(RECENT_SECS)
+}
+
 fn state_of(cluster: &Cluster, id: &ObjectRef) -> State {
     match cluster.health(id) {
+        Health::Harmed if is_leftover_pod(cluster, id) => State::Gone,
         Health::Healthy if keeps_restarting(cluster, id) => State::Restarting,
         Health::Healthy => State::Healthy,
         Health::Harmed => State::Harmed,

@@ -188,7 +188,7 @@ mod tests {
     #[test]
     fn the_item_that_differs_is_kept() {
         let refusals =
-            |names: &str| names.split(' ').map(|name| format!("policy \"{name}\": Forbidden: not granted, ")).collect::<String>();
+            |names: &str| names.split(' ').map(|name| format!("policy \"{name}\": Forbidden: not granted, ")).collect::<Vec<_>>().concat();
         let line =
             format!("Error creating: [{}spec.replicas: Invalid value: 77: must be below 9, {}]", refusals("a b c d"), refusals("e f g h"));
         let short = shorten_quote(&line, 160);
@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     fn the_error_between_fields_and_a_stack_trace_is_kept() {
-        let fields: String = ('a'..='t').map(|name| format!("\"{name}\":\"some value\",")).collect();
+        let fields = ('a'..='t').map(|name| format!("\"{name}\":\"some value\",")).collect::<Vec<_>>().concat();
         let trace = "main.run\\n\\t/src/main.go:12\\n".repeat(20);
         let short = shorten_quote(&format!("{{{fields}\"error\":\"open /etc/key: permission denied\",\"stacktrace\":\"{trace}\"}}"), 160);
         assert!(short.contains("open /etc/key: permission denied"), "{short}");

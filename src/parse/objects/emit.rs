@@ -155,9 +155,11 @@ impl Objects {
         }
         let list_kind = list_kind.or(self.empty.as_deref());
         let of_list = list_kind.and_then(|kind| kind.strip_suffix("List")).filter(|kind| !kind.is_empty()).map(plural);
+        // Old releases of kubectl dump an empty list without its kind.
+        let of_dump = (self.list && self.other == 0 && context.path.ends_with("/pods.json")).then_some("pods");
         let resource = match &self.resources {
             Common::Several => None,
-            resources => resources.one().map(plural).or(of_list).or_else(|| context.resource().map(plural)),
+            resources => resources.one().map(plural).or(of_list).or_else(|| context.resource().or(of_dump).map(plural)),
         };
         let several = self.namespaces == Common::Several;
         if self.list

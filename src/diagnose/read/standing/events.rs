@@ -5,6 +5,7 @@ use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolu
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
+use crate::model::health::Health;
 
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.
@@ -37,6 +38,17 @@ impl Timeline<'_> {
         let is_logged = || self.cluster.log_texts.iter().any(|log| log.contains_line(event.span));
         if state != State::Harmed && event.age_secs.is_none() && self.is_beside_state(event.span) && is_logged() {
             return Standing::Resolved(Resolution::Unchosen);
+        }
+        // A bundle keeps hours of events, also of objects that it no longer shows.
+        if self.is_beside_state(event.span)
+            && event.object.as_ref().is_none_or(|id| matches!(self.cluster.health(id), Health::Gone | Health::Unknown))
+        {
+            if event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > REPLACED_SECS) {
+                return Standing::Resolved(Resolution::Old);
+            }
+            if state == State::Unknown && event.kind == "Normal" && event.count < Some(MIN_REPEATS) {
+                return Standing::Resolved(Resolution::Isolated);
+            }
         }
         let is_old = event.age_secs.zip(self.newest_secs).is_some_and(|(age, newest)| age - newest > OLD_SECS);
         match state {
