@@ -100,7 +100,7 @@ fn a_link_says_the_same_as_the_files() {
 
 #[test]
 fn a_link_can_be_reviewed_and_masked() {
-    let path = root().join("tests/secrets/silent-unrecognised.txt").display().to_string();
+    let path = root().join("tests/masks/unrecognised.txt").display().to_string();
     let stderr = |output: &std::process::Output| String::from_utf8_lossy(&output.stderr).into_owned();
     assert!(out(&run(&["link", "--review", &path])).contains("LEAK_*open<sesame>"));
     let link = run(&["link", &path]);

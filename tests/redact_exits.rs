@@ -59,7 +59,7 @@ fn shared(desk: &WorkerState) -> Vec<(&'static str, String)> {
 #[test]
 fn text_that_the_user_masks_leaves_by_no_way() {
     let mut desk = WorkerState::default();
-    desk.add("leakcorp.txt", Box::new(include_bytes!("secrets/silent-unrecognised.txt").to_vec()));
+    desk.add("leakcorp.txt", Box::new(include_bytes!("masks/unrecognised.txt").to_vec()));
     let subject = desk.analyze(AnalysisOptions::default()).0.diagnosis.findings[0].subject.clone();
     let dismissal = Dismissal { rule: "none".to_owned(), subject: Some(subject), reason: "leakcorp knows".to_owned() };
     desk.analyze(AnalysisOptions { dismissals: vec![dismissal], ..AnalysisOptions::default() });

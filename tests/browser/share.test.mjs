@@ -135,7 +135,7 @@ test('a Porthole file and a pasted link open like any text', async (t) => {
 
 test('the shared text can be reviewed, and masked text is in neither link nor file', async (t) => {
   const { page } = await openPage(t);
-  await paste(page, await readFile(new URL('../secrets/silent-unrecognised.txt', import.meta.url), 'utf8'));
+  await paste(page, await readFile(new URL('../masks/unrecognised.txt', import.meta.url), 'utf8'));
   await opener(page).click();
   const shows = (/** @type {string} */ text) =>
     page.waitForFunction((it) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(it), text);
