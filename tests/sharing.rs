@@ -266,8 +266,7 @@ fn no_secret_is_handed_on() {
     let folder = std::path::Path::new("tests/secrets");
     for entry in std::fs::read_dir(folder).expect("planted secrets") {
         let path = entry.expect("a file").path();
-        // The second has a secret that only `--mask` can hide; `redact_exits` covers it.
-        if path.ends_with("silent.txt") || path.ends_with("silent-unrecognised.txt") {
+        if path.ends_with("silent.txt") {
             continue;
         }
         let bytes = std::fs::read(&path).expect("a text");
