@@ -108,3 +108,10 @@ export async function paste(page, text) {
   await page.evaluate((it) => navigator.clipboard.writeText(it), text);
   await page.keyboard.press('ControlOrMeta+V');
 }
+
+// Waits until a function that runs in the page resolves to true. Playwright's waitForFunction takes any promise for true and asks only once.
+export async function eventually(page, isTrue, argument) {
+  for (const end = Date.now() + 60_000; !(await page.evaluate(isTrue, argument)); await page.waitForTimeout(50)) {
+    assert.ok(Date.now() < end, `still false after 60 seconds: ${isTrue}`);
+  }
+}

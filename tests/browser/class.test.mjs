@@ -36,7 +36,7 @@ for (const [lang, begin] of [
       });
       assert.deepEqual(small, [], shown);
       await page.keyboard.press('PageDown');
-      await page.waitForFunction(() => new Promise((done) => requestAnimationFrame(() => done(true))));
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(true))));
       const now = await place();
       if (now !== shown) steps++;
       shown = now;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { foreign, openPage, watchedPage } from './browser.mjs';
+import { eventually, foreign, openPage, watchedPage } from './browser.mjs';
 import { together } from './lesson.mjs';
 import { page as pageFile, serve } from '../../scripts/serve.mjs';
 
@@ -37,7 +37,7 @@ test('under these headers and any path the page works, and no frame shows it', a
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.locator('.command-copy').first().click();
   const command = await page.locator('.command code').first().textContent();
-  await page.waitForFunction((it) => navigator.clipboard.readText().then((text) => text === it), command);
+  await eventually(page, (it) => navigator.clipboard.readText().then((text) => text === it), command);
 
   const framed = await watchedPage(t);
   await framed.page.goto(`${origin}frame`);

@@ -2,7 +2,7 @@
 // and one click wipes it all.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPage, paste, settled } from './browser.mjs';
+import { eventually, openPage, paste, settled } from './browser.mjs';
 import { choose, details, findings, language, linesCome, openLesson, part, parts, texts } from './lesson.mjs';
 
 const secret = 'aHVudGVyMi1odW50ZXIy';
@@ -221,7 +221,7 @@ test('a text too large for the tab’s own storage comes back too, in a duplicat
   await part(page, /^xos-hnbk692u, .*Ready/).waitFor();
   await page.waitForFunction(() => Object.entries(sessionStorage).some(([key, value]) => /^porthole \d+$/.test(key) && value[0] === '@'));
   // The key is there before the text is.
-  await page.waitForFunction(async () => {
+  await eventually(page, async () => {
     if (!(await indexedDB.databases()).length) return false;
     return new Promise((done) => {
       const opening = indexedDB.open('porthole');

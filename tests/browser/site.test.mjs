@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { foreign, paste, settled, watchedPage } from './browser.mjs';
+import { eventually, foreign, paste, settled, watchedPage } from './browser.mjs';
 import { together } from './lesson.mjs';
 import { serve } from '../../scripts/serve.mjs';
 
@@ -85,7 +85,7 @@ test('a new version comes by itself and is said to be there; one that is not who
   // A server in the middle of a change: the new list, the old page.
   site.files = { ...newer, 'index.html': built['index.html'] };
   await page.evaluate(() => navigator.serviceWorker.ready.then((it) => it.update()).catch(() => {}));
-  await page.waitForFunction(() => navigator.serviceWorker.ready.then((it) => !it.installing));
+  await eventually(page, () => navigator.serviceWorker.ready.then((it) => !it.installing));
   await page.reload();
   assert.equal(await newerIsShown(), false);
   assert.deepEqual(await copies(), [first]);
