@@ -27,6 +27,7 @@ mod collect;
 pub mod commands;
 pub mod diagnosis;
 pub mod dismissal;
+pub mod edit;
 pub mod effect;
 pub mod facts;
 mod families;

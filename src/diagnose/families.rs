@@ -29,3 +29,4 @@ pub(crate) mod termination;
 pub(crate) mod version_skew;
 pub(crate) mod volume_mounts;
 pub(crate) mod webhook;
+pub(crate) mod wiring;

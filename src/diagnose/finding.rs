@@ -1,5 +1,6 @@
 //! What a rule found, with its evidence.
 
+use crate::diagnose::edit::Edit;
 use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
 use crate::span::Span;
@@ -73,14 +74,15 @@ wire! { enum Place { Kubectl, Node(name) } }
 pub struct Proof {
     first: Evidence,
     rest: Vec<Evidence>,
+    edits: Vec<Edit>,
 }
 
-wire! { struct Proof { first, rest } }
+wire! { struct Proof { first, rest, edits } }
 
 impl Proof {
     /// A proof that starts with one line.
     pub fn new(span: Span, note: Phrase) -> Self {
-        Self { first: Evidence { span, note }, rest: Vec::new() }
+        Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new() }
     }
 
     /// The same with one more line.
@@ -100,6 +102,13 @@ impl Proof {
             let lead = self.rest.remove(at);
             self.rest.insert(0, std::mem::replace(&mut self.first, lead));
         }
+        self
+    }
+
+    /// The same with a change to the user's lines that fixes the fault. Only for a change that is evidently right.
+    #[must_use]
+    pub(crate) fn with_edit(mut self, edit: Option<Edit>) -> Self {
+        self.edits.extend(edit);
         self
     }
 
@@ -167,6 +176,11 @@ impl Finding {
             next: Vec::new(),
             evidence,
         })
+    }
+
+    /// Its fix as changes to the user's lines; empty unless they are evidently right.
+    pub fn edits(&self) -> &[Edit] {
+        &self.evidence.edits
     }
 
     /// All that it is about: the subject first.

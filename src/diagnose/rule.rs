@@ -7,6 +7,7 @@ use crate::model::cluster::Cluster;
 /// Imports for nearly every rule.
 pub mod prelude {
     pub(crate) use crate::diagnose::candidate::Depth;
+    pub(crate) use crate::diagnose::edit::Edit;
     pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
     pub use crate::diagnose::queries::{in_namespace, kubectl, on_node};
     pub use crate::diagnose::rule::{Because, Link, Rule, Story};
@@ -15,6 +16,7 @@ pub mod prelude {
     pub use crate::model::cluster::{Cluster, Other};
     pub use crate::model::object_ref::ObjectRef;
     pub use crate::model::pod::Pod;
+    pub(crate) use crate::model::spec::{Form, Spec};
     pub use crate::{phrase, text};
 }
 

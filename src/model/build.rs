@@ -34,6 +34,7 @@ mod pod_object;
 mod pod_printed;
 mod pod_row;
 mod scope;
+mod specs;
 mod topology;
 
 use crate::kind::{Kind, is_foreign};
@@ -59,6 +60,7 @@ pub struct Builder {
     parts: Vec<Part>,
     seen: Vec<Observed>,
     logs: Logs,
+    specs: specs::Specs,
     /// The reports about systemd units, each with its part.
     units: Vec<(u32, UnitReport)>,
     /// The program of the last command.
@@ -170,10 +172,16 @@ impl Builder {
                 let mut pod = Pod::new(id);
                 pod_described::read(&mut pod, it, part);
                 part.node_of(&pod);
+                if self.specs.wants(&pod) {
+                    self.specs.add_described(&pod.id, it);
+                }
                 Some(Observation::Pod(Box::new(pod)))
             }
             Kind::Event => Some(Observation::Event(Box::new(events::described_alone(it, part)))),
-            _ => other::described_object(id, it).map(|it| Observation::Other(Box::new(it))),
+            _ => {
+                self.specs.add_described(&id, it);
+                other::described_object(id, it).map(|it| Observation::Other(Box::new(it)))
+            }
         };
         if let Some(what) = what {
             self.see(what);
@@ -206,10 +214,16 @@ impl Builder {
                 let mut pod = Pod::new(id);
                 pod_object::read(&mut pod, it, part);
                 part.node_of(&pod);
+                if self.specs.wants(&pod) {
+                    self.specs.add_object(&pod.id, it);
+                }
                 Observation::Pod(Box::new(pod))
             }
             Kind::Event => Observation::Event(Box::new(events::api_event(it, part))),
-            _ => Observation::Other(Box::new(other::object(id, it, part))),
+            _ => {
+                self.specs.add_object(&id, it);
+                Observation::Other(Box::new(other::object(id, it, part)))
+            }
         };
         self.see(what);
     }

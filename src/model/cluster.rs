@@ -5,6 +5,7 @@ use crate::kind::Kind;
 use crate::model::change::Change;
 use crate::model::component::{Certainty, Role};
 use crate::model::event::Event;
+use crate::model::graph::Graph;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -75,6 +76,8 @@ pub struct Cluster {
     pub odd_names: Vec<String>,
     /// Where its lines came from.
     pub provenance: Provenance,
+    /// What its objects declare, and the references between them.
+    pub graph: Graph,
 }
 
 /// The sort key of a node: its first bytes as a number decide nearly every comparison.

@@ -62,6 +62,11 @@ impl Provenance {
         self.origins.get(self.origin_index(line)?)
     }
 
+    /// Whether a collector gathered a line, so that nobody chose it.
+    pub(crate) fn is_collected(&self, line: Span) -> bool {
+        self.origin(line).is_some_and(|it| it.collected)
+    }
+
     /// The origins that follow that of a line in the same source.
     pub(crate) fn origins_after(&self, line: Span) -> impl Iterator<Item = &Origin> {
         let from = self.origin_index(line).map_or(self.origins.len(), |at| at + 1);

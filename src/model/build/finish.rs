@@ -10,6 +10,7 @@ use crate::model::build::part::Parts;
 use crate::model::build::partition::partition;
 use crate::model::build::{by_events, by_path, gone, nameless, nameless_node, platform, scope, topology};
 use crate::model::cluster::Cluster;
+use crate::model::graph::Graph;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::provenance::{Provenance, Series};
@@ -61,7 +62,12 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
             cluster.log_texts.push(text);
         }
     }
-    clusters.iter_mut().for_each(platform::platform);
+    let mut specs = builder.specs;
+    for cluster in &mut clusters {
+        platform::platform(cluster);
+        let own = specs.take(cluster);
+        cluster.graph = Graph::new(cluster, own, specs.notes.clone());
+    }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
     order::sort_by(&mut clusters, |a, b| size(b).cmp(&size(a)));

@@ -1,0 +1,61 @@
+//! What the rules about declared objects share: wording, commands, and the symptoms that a fault in a spec explains.
+
+use crate::diagnose::candidate::workload_key;
+use crate::diagnose::rule::prelude::*;
+
+/// The links of a fault that keeps pods from being created, starting or becoming ready.
+pub(crate) const STOPS_PODS: &[Link] = &[
+    Link { effect: "config-error", because: SAME_WORKLOAD },
+    Link { effect: "mount-missing-secret-cm", because: SAME_WORKLOAD },
+    Link { effect: "volume-mount-failed", because: SAME_WORKLOAD },
+    Link { effect: "pod-held-up", because: SAME_WORKLOAD },
+    Link { effect: "rs-failedcreate", because: SAME_WORKLOAD },
+    Link { effect: "deploy-rollout-stuck", because: SAME_WORKLOAD },
+    Link { effect: "workload-unavailable", because: SAME_WORKLOAD },
+    Link { effect: "crashloop", because: SAME_WORKLOAD },
+    Link { effect: "running-not-ready", because: SAME_WORKLOAD },
+];
+
+/// The effect is about a workload of the cause.
+pub(crate) const SAME_WORKLOAD: Because = |cluster, cause, effect| {
+    let is_same = |id: &ObjectRef| cause.objects().any(|own| workload_key(cluster, own) == workload_key(cluster, id));
+    effect.objects().any(is_same).then(|| phrase!("its specification has this fault", "它的规约存在这个问题"))
+};
+
+/// `Deployment web`.
+pub(crate) fn described(id: &ObjectRef) -> String {
+    format!("{} {}", id.kind.name(), id.name)
+}
+
+/// Whether the text shows that a workload works now: it has ready pods, and none that is not ready.
+pub(crate) fn is_working(cluster: &Cluster, workload: &Spec) -> bool {
+    let states: Vec<bool> = cluster.graph.pods_of(cluster, workload).filter_map(Pod::is_well).collect();
+    let replicas = cluster.others.get(&workload.id).and_then(Other::replicas);
+    let is_short = replicas.is_some_and(|it| it.ready < it.wanted);
+    !is_short && states.iter().all(|it| *it) && (!states.is_empty() || replicas.is_some_and(|it| it.ready > 0))
+}
+
+/// Whether an object came in a dump or bundle of a live cluster, where nobody chose it. Only harm that the text shows counts there.
+pub(crate) fn is_unchosen(cluster: &Cluster, spec: &Spec) -> bool {
+    cluster.provenance.is_collected(spec.span) && (spec.form != Form::Manifest || cluster.shows_state())
+}
+
+/// The manifests that the user chose and that have not been applied, or not in this form.
+pub(crate) fn manifests(cluster: &Cluster) -> impl Iterator<Item = &Spec> {
+    cluster.graph.specs().iter().filter(|it| it.form == Form::Manifest && !is_unchosen(cluster, it))
+}
+
+/// `kubectl describe` for an object.
+pub(crate) fn describe(id: &ObjectRef, purpose: Phrase) -> Step {
+    kubectl(format!("kubectl describe {}{} {}", id.kind.name().to_ascii_lowercase(), in_namespace(id), id.name), purpose)
+}
+
+/// `kubectl get` for all objects of the kind and in the namespace of `id`.
+pub(crate) fn list(id: &ObjectRef, purpose: Phrase) -> Step {
+    kubectl(format!("kubectl get {}{}", id.kind.plural().to_ascii_lowercase(), in_namespace(id)), purpose)
+}
+
+/// Lets the API server check the user's file.
+pub(crate) fn dry_run() -> Step {
+    kubectl("kubectl apply --dry-run=server -f FILE", phrase!("whether the API server accepts the file", "API 服务器是否接受该文件"))
+}

@@ -1,0 +1,72 @@
+//! Collects what objects declare while the text is read, and gives each object of a cluster its most informative [`Spec`].
+
+mod described;
+mod mask;
+mod object;
+mod row;
+
+use std::collections::BTreeMap;
+
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::spec::{Form, ManifestNotes, Spec};
+use crate::parse::record::{Described, Object};
+use crate::span::Span;
+
+/// The specs of all clusters in the text.
+#[derive(Default)]
+pub(super) struct Specs {
+    /// By the line with the object's name, which stays among its sightings when observations are merged and named.
+    by_sighting: BTreeMap<Span, Spec>,
+    /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
+    first_pods: BTreeMap<ObjectRef, String>,
+    pub notes: ManifestNotes,
+}
+
+impl Specs {
+    /// Whether to keep the spec of this pod.
+    pub(super) fn wants(&mut self, pod: &Pod) -> bool {
+        let Some(owner) = &pod.owner else { return true };
+        if self.first_pods.get(&owner.value).is_some_and(|first| *first < pod.id.name) {
+            return false;
+        }
+        self.first_pods.insert(owner.value.clone(), pod.id.name.clone());
+        true
+    }
+
+    pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>) {
+        self.add(object::spec(id, object));
+    }
+
+    pub(super) fn add_described(&mut self, id: &ObjectRef, it: &Described) {
+        if let Some(root) = described::root(&id.kind, it) {
+            self.add(Spec { id: id.clone(), form: Form::Described, root, span: it.span, is_partial: false });
+        }
+    }
+
+    fn add(&mut self, mut spec: Spec) {
+        mask::mask(&mut spec);
+        self.by_sighting.insert(spec.span, spec);
+    }
+
+    /// The specs of a cluster's objects. Objects other than pods that only a table shows get one from their row.
+    pub(super) fn take(&mut self, cluster: &Cluster) -> Vec<Spec> {
+        let pods: Vec<Spec> = cluster.pods.values().filter_map(|pod| self.best(&pod.id, &pod.sightings)).collect();
+        let others = cluster.others.values().filter(|it| it.id.kind != Kind::Cluster);
+        let others: Vec<Spec> = others.map(|it| self.best(&it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
+        pods.into_iter().chain(others).collect()
+    }
+
+    /// The latest of the most informative specs of an object.
+    fn best(&mut self, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
+        let all: Vec<Spec> = sightings.iter().filter_map(|it| self.by_sighting.remove(it)).collect();
+        let is_repeated = all.iter().filter(|it| it.form == Form::Manifest).count() > 1;
+        let best = all.into_iter().max_by_key(|it| it.form)?;
+        // A second manifest of the same object may be a patch for the first.
+        let may_be_patch = best.form == Form::Manifest && (is_repeated || self.notes.kustomization.is_some());
+        let is_template = best.form == Form::Manifest && self.notes.template.is_some();
+        Some(Spec { id: id.clone(), is_partial: best.is_partial || may_be_patch || is_template, ..best })
+    }
+}

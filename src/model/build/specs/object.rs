@@ -1,0 +1,58 @@
+//! YAML or JSON → [`Spec`].
+
+use crate::kind::Kind;
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::{Content, Form, Node, Spec};
+use crate::parse::record::{Object, Places};
+use crate::strings::truncate;
+use crate::tree::{Sort, Value};
+
+/// Maximum number of values in one object. The rest is left out, and the spec is partial.
+const MAX_NODES: usize = 5_000;
+const MAX_DEPTH: usize = 32;
+/// Longer values, such as files and scripts, are cut.
+const MAX_CHARS: usize = 4_000;
+/// Large fields that no check reads.
+const SKIPPED: [&str; 3] = ["managedFields", "kubectl.kubernetes.io/last-applied-configuration", "openAPIV3Schema"];
+
+pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
+    let is_live = ["creationTimestamp", "uid", "resourceVersion"].iter().any(|key| object.metadata.get(key).is_some())
+        || object.value.get("status").is_some_and(|status| status.children().any(|it| it.str().is_some_and(|text| text != "0")));
+    // The ReplicaSets and Jobs of a controller repeat its template.
+    let is_copy = matches!(id.kind, Kind::ReplicaSet | Kind::Job) && object.metadata.get("ownerReferences").is_some();
+    let mut reader = Reader { places: object.places, left: MAX_NODES, is_cut: false };
+    let fields = object.value.children().filter(|it| it.key() != "status" && !(is_copy && it.key() == "spec"));
+    let fields = fields.filter_map(|it| reader.node(it, 0)).collect();
+    let root = Node::new("", object.span(object.value), Content::Map(fields));
+    let form = if is_live { Form::Live } else { Form::Manifest };
+    Spec { id: id.clone(), form, root, span: object.name_span(), is_partial: reader.is_cut || is_copy }
+}
+
+struct Reader<'a> {
+    places: &'a dyn Places,
+    left: usize,
+    is_cut: bool,
+}
+
+impl Reader<'_> {
+    fn node(&mut self, value: Value<'_>, depth: usize) -> Option<Node> {
+        if SKIPPED.contains(&value.key()) {
+            return None;
+        }
+        if self.left == 0 || depth > MAX_DEPTH {
+            self.is_cut = true;
+            return None;
+        }
+        self.left -= 1;
+        let text = || truncate(value.str().unwrap_or_default(), MAX_CHARS);
+        let mut children = || value.children().filter_map(|it| self.node(it, depth + 1)).collect();
+        let content = match value.sort() {
+            Sort::Map => Content::Map(children()),
+            Sort::List => Content::List(children()),
+            Sort::Text => Content::Text(text()),
+            Sort::Plain => Content::Plain(text()),
+            Sort::Null | Sort::Skipped => Content::Null,
+        };
+        Some(Node::new(value.key(), self.places.span(value.place()), content))
+    }
+}

@@ -1,0 +1,182 @@
+//! The dependency graph: every reference between the pasted objects, each resolved, broken or not pasted.
+//!
+//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve its three sorts of rows. Diagnosis follows
+//! broken links from effect to cause, and `dependents` follows them the other way.
+
+mod address;
+mod calls;
+mod dependents;
+mod link;
+mod names;
+mod references;
+mod selectors;
+mod similar;
+
+use std::collections::BTreeMap;
+
+pub(crate) use self::address::Address;
+pub(crate) use self::link::{Break, Link, Relation, State};
+pub(crate) use self::similar::{closest, edit_distance, is_similar};
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::spec::{ManifestNotes, Spec, may_be_same_namespace};
+
+/// The declared objects of a cluster and the links between them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Graph {
+    /// Sorted by kind, name and namespace.
+    specs: Vec<Spec>,
+    /// The index of the spec that stands for the pods of each controller or bare pod.
+    templates: BTreeMap<ObjectRef, usize>,
+    /// The distinct values of `templates`, sorted.
+    workloads: Vec<usize>,
+    /// The Service or node that has each IP address.
+    by_ip: BTreeMap<String, ObjectRef>,
+    /// Sorted by the object that holds them.
+    links: Vec<Link>,
+    /// The indices of the links that lead to each spec.
+    incoming: BTreeMap<ObjectRef, Vec<usize>>,
+    pub(crate) notes: ManifestNotes,
+}
+
+impl Graph {
+    pub(crate) fn new(cluster: &Cluster, mut specs: Vec<Spec>, notes: ManifestNotes) -> Self {
+        specs.sort_by(|a, b| (a.kind(), a.name(), a.namespace()).cmp(&(b.kind(), b.name(), b.namespace())));
+        let mut graph = Self { specs, notes, ..Self::default() };
+        graph.find_workloads(cluster);
+        graph.by_ip = calls::addresses(cluster, &graph);
+        let mut links = selectors::links(cluster, &graph);
+        let by_name = names::written(&graph).into_iter().chain(calls::declared(&graph));
+        links.extend(names::resolve(cluster, &graph, by_name.collect()));
+        links.sort_by(|a, b| a.from.cmp(&b.from));
+        let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();
+        for (at, link) in links.iter().enumerate() {
+            for target in link.targets.iter().filter(|it| graph.spec(it).is_some()) {
+                incoming.entry(target.clone()).or_default().push(at);
+            }
+        }
+        Self { links, incoming, ..graph }
+    }
+
+    /// A controller's template stands for its pods. Without it, the first pod stands for its siblings.
+    fn find_workloads(&mut self, cluster: &Cluster) {
+        let with_pods = self.specs.iter().enumerate().filter(|(_, it)| it.pod_spec().is_some());
+        let (pods, controllers): (Vec<_>, Vec<_>) = with_pods.partition(|(_, it)| it.id.kind == Kind::Pod);
+        let is_copy = |it: &Spec| matches!(it.id.kind, Kind::ReplicaSet | Kind::Job) && it.root.at("metadata.ownerReferences").is_some();
+        self.templates = controllers.into_iter().filter(|(_, it)| !is_copy(it)).map(|(at, it)| (it.id.clone(), at)).collect();
+        for (at, spec) in pods {
+            let owner = cluster.pods.get(&spec.id).and_then(controller);
+            self.templates.entry(owner.unwrap_or_else(|| spec.id.clone())).or_insert(at);
+        }
+        self.workloads = self.templates.values().copied().collect();
+        self.workloads.sort_unstable();
+    }
+
+    /// Every object, except pods that only a table shows or whose sibling stands for them.
+    pub(crate) fn specs(&self) -> &[Spec] {
+        &self.specs
+    }
+
+    /// The objects of a kind such as `Service` or `HTTPRoute`.
+    pub(crate) fn of_kind(&self, kind: &str) -> &[Spec] {
+        equal_range(&self.specs, |it| it.kind().cmp(kind))
+    }
+
+    /// The objects of a kind and name, in any namespace.
+    pub(crate) fn named(&self, kind: &str, name: &str) -> &[Spec] {
+        equal_range(&self.specs, |it| (it.kind(), it.name()).cmp(&(kind, name)))
+    }
+
+    pub(crate) fn spec(&self, id: &ObjectRef) -> Option<&Spec> {
+        equal_range(self.named(id.kind.name(), &id.name), |it| it.id.namespace.cmp(&id.namespace)).first()
+    }
+
+    /// The object that a name means in a namespace. An omitted namespace on either side may be any.
+    pub(crate) fn find(&self, kind: &str, namespace: Option<&str>, name: &str) -> Option<&Spec> {
+        let named = self.named(kind, name);
+        let exact = equal_range(named, |it| it.namespace().cmp(&namespace)).first();
+        exact.or_else(|| named.iter().find(|it| may_be_same_namespace(it.namespace(), namespace)))
+    }
+
+    /// One spec with a pod template for each controller and each bare pod.
+    pub(crate) fn workloads(&self) -> impl Iterator<Item = &Spec> {
+        self.workloads.iter().filter_map(|at| self.specs.get(*at))
+    }
+
+    /// The spec among [`Self::workloads`] that stands for a pod or a controller.
+    pub(crate) fn workload_of(&self, cluster: &Cluster, id: &ObjectRef) -> Option<&Spec> {
+        let of = |id: &ObjectRef| self.specs.get(*self.templates.get(id)?);
+        let by_name = || {
+            // A table does not show the owner, but the name of a pod begins with that of its controller.
+            let ordinal = id.name.rsplit_once('-').filter(|(_, last)| last.parse::<u32>().is_ok()).map(|(set, _)| (Kind::StatefulSet, set));
+            let generated = [Kind::Deployment, Kind::DaemonSet, Kind::Job].map(|kind| (kind, id.workload().1));
+            let mut owners = ordinal.into_iter().chain(generated).filter(|(_, name)| *name != id.name);
+            owners.find_map(|(kind, name)| of(&ObjectRef { kind, namespace: id.namespace.clone(), name: name.to_owned() }))
+        };
+        of(id).or_else(|| controller(cluster.pods.get(id)?).map_or_else(by_name, |owner| of(&owner)))
+    }
+
+    /// The pods in the text that a workload stands for.
+    pub(crate) fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
+        let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
+        let place = |id: &ObjectRef| {
+            let by_name = if id.name.starts_with(&stem) { std::cmp::Ordering::Equal } else { id.name.cmp(&stem) };
+            id.namespace.cmp(&workload.id.namespace).then(by_name)
+        };
+        let pods: Vec<&Pod> = cluster.pods.part(&place).map(|(_, pod)| pod).collect();
+        pods.into_iter().filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
+    }
+
+    pub(crate) fn links(&self) -> &[Link] {
+        &self.links
+    }
+
+    /// The references that an object holds.
+    pub(crate) fn links_from(&self, id: &ObjectRef) -> &[Link] {
+        equal_range(&self.links, |it| it.from.cmp(id))
+    }
+
+    /// The references that lead to an object that has a spec.
+    pub(crate) fn links_to(&self, id: &ObjectRef) -> impl Iterator<Item = &Link> + use<'_> {
+        self.incoming.get(id).into_iter().flatten().filter_map(|at| self.links.get(*at))
+    }
+
+    /// The selector of a Service, budget, policy or monitor, if the text shows one.
+    pub(crate) fn selection(&self, id: &ObjectRef) -> Option<&Link> {
+        self.links_from(id).iter().find(|it| it.relation == Relation::Selects)
+    }
+
+    /// The unfinished pods that the selector of an object matches.
+    pub(crate) fn selected_pods<'a>(&'a self, cluster: &'a Cluster, id: &ObjectRef) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        self.selection(id).into_iter().flat_map(|it| &it.targets).filter_map(|id| cluster.pods.get(id))
+    }
+
+    /// The workloads whose pods the selector of an object matches, each once.
+    pub(crate) fn selected_workloads(&self, cluster: &Cluster, id: &ObjectRef) -> Vec<&Spec> {
+        let targets = self.selection(id).into_iter().flat_map(|it| &it.targets);
+        let distinct: BTreeMap<&ObjectRef, &Spec> = targets.filter_map(|id| self.workload_of(cluster, id)).map(|it| (&it.id, it)).collect();
+        distinct.into_values().collect()
+    }
+}
+
+/// The controller of a pod: the Deployment instead of its ReplicaSet, and none for a static pod.
+fn controller(pod: &Pod) -> Option<ObjectRef> {
+    let owner = &pod.owner.as_ref()?.value;
+    let hash = pod.labels.get("pod-template-hash").map(|hash| format!("-{hash}"));
+    let deployment = hash.and_then(|hash| owner.name.strip_suffix(&hash)).unwrap_or_else(|| owner.workload().1);
+    match owner.kind {
+        Kind::Node => None,
+        Kind::ReplicaSet if deployment != owner.name => {
+            Some(ObjectRef { kind: Kind::Deployment, namespace: pod.id.namespace.clone(), name: deployment.to_owned() })
+        }
+        _ => Some(ObjectRef { namespace: pod.id.namespace.clone(), ..owner.clone() }),
+    }
+}
+
+/// The items of a sorted slice for which `place` is `Equal`.
+fn equal_range<T>(sorted: &[T], place: impl Fn(&T) -> std::cmp::Ordering) -> &[T] {
+    let (from, to) = (sorted.partition_point(|it| place(it).is_lt()), sorted.partition_point(|it| place(it).is_le()));
+    sorted.get(from..to).unwrap_or_default()
+}

@@ -1,0 +1,53 @@
+//! What depends on a Service, up to the hosts that users visit.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use crate::kind::Kind;
+use crate::model::graph::Graph;
+use crate::model::graph::link::{Link, Relation};
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::Node;
+
+/// A call or a route that depends on a failed Service.
+pub(crate) struct Dependent<'a> {
+    pub link: &'a Link,
+    /// Number of calls between its Service and the failed one.
+    pub distance: usize,
+}
+
+impl Graph {
+    /// The calls and routes that lead to these Services, directly or through other workloads, the nearest first.
+    pub(crate) fn dependents<'a>(&'a self, services: impl IntoIterator<Item = &'a ObjectRef>) -> Vec<Dependent<'a>> {
+        let mut seen: BTreeSet<&ObjectRef> = services.into_iter().collect();
+        let mut open: VecDeque<(&ObjectRef, usize)> = seen.iter().map(|id| (*id, 0)).collect();
+        let mut found = Vec::new();
+        while let Some((service, distance)) = open.pop_front() {
+            for link in self.links_to(service).filter(|it| matches!(it.relation, Relation::Calls | Relation::Routes)) {
+                // The members of a cluster, such as a database, call their own Service.
+                if self.services_of(&link.from).any(|own| own == service) {
+                    continue;
+                }
+                found.push(Dependent { link, distance });
+                open.extend(self.services_of(&link.from).filter(|id| seen.insert(id)).map(|id| (id, distance + 1)));
+            }
+        }
+        found
+    }
+
+    /// The Services that select one of [`Self::workloads`].
+    pub(crate) fn services_of(&self, workload: &ObjectRef) -> impl Iterator<Item = &ObjectRef> + use<'_> {
+        self.links_to(workload).filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from)
+    }
+
+    /// The hosts for which a route sends requests along this link.
+    pub(crate) fn hosts(&self, link: &Link) -> Vec<&str> {
+        let Some(route) = self.spec(&link.from).filter(|_| link.relation == Relation::Routes) else { return Vec::new() };
+        let rules = route.root.select("spec.rules.*").into_iter().filter(|rule| contains(rule, &link.field));
+        let hosts = rules.filter_map(|rule| rule.get("host")).chain(route.root.select("spec.hostnames|hosts.*")).chain(route.root.at("spec.host"));
+        hosts.filter_map(Node::literal).filter(|host| host.contains('.')).collect()
+    }
+}
+
+fn contains(node: &Node, field: &Node) -> bool {
+    node == field || node.children().iter().any(|it| contains(it, field))
+}

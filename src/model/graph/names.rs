@@ -1,0 +1,211 @@
+//! Resolves references by name.
+//!
+//! A name that finds nothing is a fault only if a complete list lacks it, or if an evident counterpart is left unused: a pair of loose ends.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::graph::Graph;
+use crate::model::graph::link::{Break, Link, Relation, State};
+use crate::model::graph::references::{BY_NAME, ByName, POD};
+use crate::model::graph::similar::{edit_distance, is_similar};
+use crate::model::object_ref::ObjectRef;
+use crate::model::spec::{Form, Node, Spec, is_placeholder, may_be_same_namespace};
+
+/// Among more candidates than this, none is evident.
+const MAX_CANDIDATES: usize = 200;
+
+/// The references that the table finds, still unresolved.
+pub(super) fn written(graph: &Graph) -> Vec<Link> {
+    let mut links = Vec::new();
+    for row in BY_NAME {
+        let specs: Vec<&Spec> =
+            if row.from == POD { graph.workloads().collect() } else { row.from.split('|').flat_map(|kind| graph.of_kind(kind)).collect() };
+        for spec in specs {
+            for holder in row.holders(spec) {
+                links.extend(holder.select(row.name).into_iter().filter_map(|field| link(row, spec, holder, field)));
+            }
+        }
+    }
+    links
+}
+
+fn link(row: &ByName, spec: &Spec, holder: &Node, field: &Node) -> Option<Link> {
+    let all = |path: &str| if path.is_empty() { Vec::new() } else { holder.select(path) };
+    let text = |path: &str| all(path).first().and_then(|it| it.text()).filter(|it| !it.is_empty());
+    let kind = Kind::parse(text(row.kind_field).unwrap_or(row.kind));
+    let (namespace, name) = split_namespace(spec, &kind, field.text()?)?;
+    let namespace = namespace.or(text(row.namespace)).or(spec.namespace()).filter(|_| kind.namespaced() != Some(false));
+    let wanted = ObjectRef { kind, namespace: namespace.map(str::to_owned), name: name.to_owned() };
+    let port = all(row.port).first().copied().cloned();
+    // The AWS load balancer controller takes such a backend from the annotations.
+    if is_built_in(&wanted) || port.as_ref().and_then(Node::text) == Some("use-annotation") {
+        return None;
+    }
+    let keys = all(row.keys).into_iter().chain(sub_paths(spec, holder)).cloned().collect();
+    Some(Link { port, keys, is_optional: holder.is_true("optional"), ..Link::new(&spec.id, row.relation, field, wanted) })
+}
+
+/// Istio writes the namespace into the name: `istio-system/edge`, `reviews.shop.svc.cluster.local`. `None` for a host outside the cluster.
+/// Source: istio, `ResolveShortnameToFQDN` and `resolveGatewayName`.
+fn split_namespace<'a>(holder: &Spec, kind: &Kind, name: &'a str) -> Option<(Option<&'a str>, &'a str)> {
+    if holder.kind() != "VirtualService" {
+        return Some((None, name));
+    }
+    if let Some((namespace, name)) = name.split_once('/') {
+        return Some((Some(namespace).filter(|it| *it != "."), name));
+    }
+    match name.split('.').collect::<Vec<_>>().as_slice() {
+        ["mesh"] if *kind != Kind::Service => None,
+        [name] => Some((None, *name)),
+        [name, namespace, "svc", ..] => Some((Some(*namespace), *name)),
+        _ => None,
+    }
+}
+
+/// Whether every cluster has it, or it is no object.
+fn is_built_in(id: &ObjectRef) -> bool {
+    let name = id.name.as_str();
+    name.is_empty()
+        || match id.kind.name() {
+            "ServiceAccount" => name == "default",
+            "ConfigMap" => matches!(name, "kube-root-ca.crt" | "openshift-service-ca.crt"),
+            "ClusterRole" => matches!(name, "view" | "edit" | "admin" | "cluster-admin") || name.starts_with("system:"),
+            "Role" => name == "extension-apiserver-authentication-reader",
+            "Service" => name == "kubernetes",
+            kind => matches!(kind, "User" | "Group"),
+        }
+}
+
+/// The `subPath` of each mount of a volume that holds a whole ConfigMap or Secret names one of its keys.
+fn sub_paths<'a>(spec: &'a Spec, source: &Node) -> Vec<&'a Node> {
+    if !matches!(source.key.as_str(), "configMap" | "secret") || source.get("items").is_some() {
+        return Vec::new();
+    }
+    let volumes = spec.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let volume = volumes.into_iter().find(|it| it.children().iter().any(|child| std::ptr::eq(child, source)));
+    let Some(name) = volume.and_then(|it| it.text_at("name")) else { return Vec::new() };
+    let mounts = spec.containers().into_iter().flat_map(|it| it.select("volumeMounts.*")).filter(|it| it.text_at("name") == Some(name));
+    mounts.filter_map(|it| it.get("subPath")).filter(|it| !matches!(it.text(), Some("" | "."))).collect()
+}
+
+/// Gives each link its target and its state.
+pub(super) fn resolve(cluster: &Cluster, graph: &Graph, mut links: Vec<Link>) -> Vec<Link> {
+    for link in &mut links {
+        if is_placeholder(&link.wanted.name) {
+            link.state = State::Undecided;
+        } else if let Some(target) = graph.find(link.wanted.kind.name(), link.wanted.namespace.as_deref(), &link.wanted.name) {
+            link.state = check(graph, link, target);
+            link.targets = vec![target.id.clone()];
+        }
+    }
+    let loose = LooseEnds::new(graph, &links);
+    for link in links.iter_mut().filter(|it| it.state == State::NotPasted && !it.is_optional) {
+        link.state = loose.explain(cluster, link).map_or(State::NotPasted, State::Broken);
+    }
+    links
+}
+
+/// Compares the keys and the port that a link names with those of its target.
+fn check(graph: &Graph, link: &Link, target: &Spec) -> State {
+    let keys = keys_of(target);
+    // A controller may fill an empty Secret later.
+    let knows_keys = target.form > Form::Row && !target.is_partial && !keys.is_empty() && !keys.iter().any(|it| is_placeholder(it));
+    let absent = link.keys.iter().find(|key| key.literal().is_some_and(|key| !keys.contains(&key)));
+    if let Some(key) = absent.filter(|_| knows_keys && !link.is_optional) {
+        return State::Broken(Break::NoKey(key.clone()));
+    }
+    let Some(port) = link.port.as_ref().and_then(Node::literal) else { return State::Resolved };
+    let ports = target.service_ports();
+    let is_direct = target.is_external_name() || target.is_headless() && link.relation == Relation::Calls;
+    let knows_ports = !ports.is_empty() && !target.is_partial && !ports.iter().any(|it| it.item.has_placeholder());
+    let knows_names = target.form > Form::Row || port.parse::<u16>().is_ok();
+    let by_target_port = graph.spec(&link.from).is_some_and(accepts_target_port)
+        && ports.iter().any(|it| it.target.is_none_or(|target| target.text() == Some(port)));
+    if is_direct || !knows_ports || !knows_names || by_target_port || ports.iter().any(|it| it.is(port)) {
+        State::Resolved
+    } else {
+        State::Broken(Break::NoPort)
+    }
+}
+
+/// Source: ingress-nginx, `serviceEndpoints`.
+fn accepts_target_port(holder: &Spec) -> bool {
+    let class = holder.root.at("spec.ingressClassName").or(holder.annotation("kubernetes.io/ingress.class"));
+    let annotations = holder.root.select("metadata.annotations.*");
+    class.and_then(Node::text).is_some_and(|it| it.contains("nginx")) || annotations.iter().any(|it| it.key.starts_with("nginx.ingress."))
+}
+
+impl Spec {
+    /// The entries of a ConfigMap or Secret.
+    pub(crate) fn data_entries(&self) -> Vec<&Node> {
+        self.root.select("data|stringData|binaryData.*")
+    }
+}
+
+fn keys_of(spec: &Spec) -> Vec<&str> {
+    spec.data_entries().into_iter().map(|it| it.key.as_str()).collect()
+}
+
+/// Finds the unused counterpart of a name that leads nowhere.
+struct LooseEnds<'a> {
+    graph: &'a Graph,
+    /// The targets of all links. A Service that is routed to may still lack its caller, so its uses are told apart.
+    used: BTreeSet<(ObjectRef, Option<Relation>)>,
+    by_namespace: BTreeMap<(&'a str, Option<&'a str>), Vec<&'a Spec>>,
+}
+
+impl<'a> LooseEnds<'a> {
+    fn new(graph: &'a Graph, links: &[Link]) -> Self {
+        let used = links.iter().flat_map(|link| link.targets.iter().map(|id| usage(id, link.relation))).collect();
+        let mut by_namespace: BTreeMap<_, Vec<&Spec>> = BTreeMap::new();
+        for spec in graph.specs() {
+            by_namespace.entry((spec.kind(), spec.namespace())).or_default().push(spec);
+        }
+        Self { graph, used, by_namespace }
+    }
+
+    fn explain(&self, cluster: &Cluster, link: &Link) -> Option<Break> {
+        let ObjectRef { kind, namespace, name } = &link.wanted;
+        let list = cluster.scope.covering(kind, namespace.as_deref());
+        let is_unused = |it: &&Spec| !self.used.contains(&usage(&it.id, link.relation));
+        let elsewhere = self.graph.named(kind.name(), name);
+        if let [only] = elsewhere
+            && is_unused(&only)
+        {
+            return Some(Break::OtherNamespace(only.id.clone()));
+        }
+        let counterparts = self.beside(link).into_iter().filter(|it| is_counterpart(link, it, is_unused(it), list.is_some()));
+        let nearest = counterparts.min_by_key(|it| edit_distance(name, it.name()));
+        nearest.map(|it| Break::NearMiss(it.id.clone())).or(list.map(|it| Break::Missing(it.span)))
+    }
+
+    /// The objects of the wanted kind that may be in the wanted namespace.
+    fn beside(&self, link: &Link) -> Vec<&'a Spec> {
+        let (kind, namespace) = (link.wanted.kind.name(), link.wanted.namespace.as_deref());
+        let all = self.graph.of_kind(kind);
+        if all.len() <= MAX_CANDIDATES {
+            return all.iter().filter(|it| may_be_same_namespace(it.namespace(), namespace)).collect();
+        }
+        let key = all.first().map(|it| (it.kind(), self.graph.spec(&link.from).and_then(Spec::namespace)));
+        key.filter(|it| it.1 == namespace).and_then(|it| self.by_namespace.get(&it)).filter(|it| it.len() <= MAX_CANDIDATES).cloned().unwrap_or_default()
+    }
+}
+
+fn usage(id: &ObjectRef, relation: Relation) -> (ObjectRef, Option<Relation>) {
+    (id.clone(), Some(relation).filter(|_| id.kind == Kind::Service))
+}
+
+/// Whether a link evidently means this object: by its name, or because it has every key that the link reads.
+fn is_counterpart(link: &Link, candidate: &Spec, is_unused: bool, is_listed: bool) -> bool {
+    let (wanted, name) = (link.wanted.name.as_str(), candidate.name());
+    let keys = keys_of(candidate);
+    let has_key = |key: &Node| key.text().is_some_and(|key| keys.contains(&key));
+    let has_keys = !link.keys.is_empty() && link.keys.iter().all(has_key);
+    let lacks_keys = !link.keys.is_empty() && !keys.is_empty() && !link.keys.iter().any(has_key);
+    // `httpbin-gateway-old` for `httpbin-gateway`. A name of one word, such as that of the release, begins many names.
+    let extends = name.contains('-') && wanted.strip_prefix(name).and_then(|rest| rest.strip_prefix('-')).is_some_and(|it| !it.contains('-'));
+    let is_alike = is_similar(wanted, name) && !lacks_keys;
+    !is_placeholder(name) && (is_alike && (is_unused || is_listed) || is_unused && (has_keys || extends && !lacks_keys))
+}

@@ -1,0 +1,65 @@
+//! Whether one name was evidently meant for another.
+
+/// Words that say what kind of object something is, and so do not tell two names apart.
+const KIND_WORDS: [&str; 20] = [
+    "svc", "service", "deploy", "deployment", "pod", "app", "cm", "config", "configmap", "conf", "secret", "secrets", "sa", "account", "pvc",
+    "claim", "gw", "gateway", "ingress", "my",
+];
+/// Longer texts are not names, and comparing them would take quadratic time.
+const MAX_CHARS: usize = 253;
+
+/// Number of characters to insert, delete, replace or swap to turn one text into the other.
+pub(crate) fn edit_distance(one: &str, other: &str) -> usize {
+    if one.len().max(other.len()) > MAX_CHARS { usize::MAX } else { strsim::osa_distance(one, other) }
+}
+
+/// Whether two names differ only by a typo, by case and punctuation, or by words such as `svc` and `service`.
+/// Names that differ in a number, such as `db-1` and `db-2`, are those of siblings.
+pub(crate) fn is_similar(one: &str, other: &str) -> bool {
+    let digits = |name: &str| name.chars().filter(char::is_ascii_digit).collect::<String>();
+    let (a, b) = (stem(one), stem(other));
+    let allowed = match a.len().min(b.len()) {
+        0..=3 => 0,
+        4..=6 => 1,
+        _ => 2,
+    };
+    digits(one) == digits(other) && (edit_distance(&a, &b) <= allowed || one.len() > 4 && edit_distance(one, other) <= 1)
+}
+
+/// The one among some names that is similar to `name` and nearest to it.
+pub(crate) fn closest<'a>(name: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    names.into_iter().filter(|it| is_similar(name, it)).min_by_key(|it| edit_distance(name, it))
+}
+
+/// The words of a name in lower case, without those for kinds unless it has no others.
+pub(super) fn words(name: &str) -> Vec<String> {
+    let all: Vec<String> = name.split(|c: char| !c.is_alphanumeric()).filter(|it| !it.is_empty()).map(str::to_lowercase).collect();
+    let own: Vec<String> = all.iter().filter(|it| !KIND_WORDS.contains(&it.as_str())).cloned().collect();
+    if own.is_empty() { all } else { own }
+}
+
+fn stem(name: &str) -> String {
+    words(name).concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_similar;
+
+    #[test]
+    fn typos_are_similar_and_siblings_are_not() {
+        for (one, other, expected) in [
+            ("catalog", "catalogue", true),
+            ("billing-svc", "billing-service", true),
+            ("api", "api-svc", true),
+            ("db_user", "DB_USER", true),
+            ("front-end", "frontend", true),
+            ("frontend", "backend", false),
+            ("db-1", "db-2", false),
+            ("api", "app", false),
+            ("redis-leader", "redis-follower", false),
+        ] {
+            assert_eq!(is_similar(one, other), expected, "{one} {other}");
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! What an object declares, as a tree in the shape of the API, whether it was pasted as a manifest, a live object, a description or a row.
+//! The dependency graph and the checks of manifests read only this, so they work alike on every form.
+
+mod node;
+mod pod;
+mod selector;
+mod service;
+
+pub(crate) use self::node::{Content, Node};
+pub(crate) use self::pod::ContainerPort;
+pub(crate) use self::selector::Selector;
+pub(crate) use self::service::ServicePort;
+use crate::model::object_ref::ObjectRef;
+use crate::span::Span;
+
+/// The declared fields of one object, with secrets masked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Spec {
+    pub id: ObjectRef,
+    pub form: Form,
+    /// The object without its `status`.
+    pub root: Node,
+    /// The line with its name.
+    pub span: Span,
+    /// Whether fields may be absent that the applied object has: it is a patch, a template, or was not read completely.
+    pub is_partial: bool,
+}
+
+/// How an object was pasted, the least informative first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Form {
+    /// A row of a table. An absent field proves nothing.
+    Row,
+    /// `kubectl describe`, which leaves out some fields, such as the names of container ports in older releases.
+    Described,
+    /// YAML or JSON that the API server has accepted, with its defaults filled in.
+    Live,
+    /// YAML or JSON as its author wrote it.
+    Manifest,
+}
+
+/// A line at which a manifest is not valid YAML.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct SyntaxError {
+    pub span: Span,
+    pub reason: crate::i18n::Phrase,
+}
+
+/// What the reader noticed about the manifests as a whole.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct ManifestNotes {
+    pub syntax_errors: Vec<SyntaxError>,
+    /// The first line of a Kustomization, beside which manifests may be patches.
+    pub kustomization: Option<Span>,
+    /// The first line with a Helm template action (`{{ … }}`) outside a quoted or block scalar.
+    pub template: Option<Span>,
+}
+
+impl Spec {
+    /// `Deployment`, `HTTPRoute`.
+    pub(crate) fn kind(&self) -> &str {
+        self.id.kind.name()
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        &self.id.name
+    }
+
+    /// `None` if it is omitted, which does not mean `default`.
+    pub(crate) fn namespace(&self) -> Option<&str> {
+        self.id.namespace.as_deref()
+    }
+
+    /// The API group, such as `networking.istio.io`; empty for the core group and if unknown.
+    pub(crate) fn group(&self) -> &str {
+        self.root.text_at("apiVersion").and_then(|it| it.split_once('/')).map_or("", |(group, _)| group)
+    }
+
+    /// Its own labels.
+    pub(crate) fn labels(&self) -> Option<&Node> {
+        self.root.at("metadata.labels")
+    }
+
+    /// An annotation by its full key.
+    pub(crate) fn annotation(&self, key: &str) -> Option<&Node> {
+        self.root.at("metadata.annotations")?.get(key)
+    }
+
+    /// Whether it is YAML or JSON, so that a fix can be shown as a change to its lines.
+    pub(crate) fn is_editable(&self) -> bool {
+        self.form >= Form::Live
+    }
+
+    /// Whether a field that is absent here is absent from the object.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.is_editable() && !self.is_partial
+    }
+
+    /// Whether both may be in one namespace. They differ only if both namespaces are written.
+    pub(crate) fn may_share_namespace(&self, other: &Self) -> bool {
+        may_be_same_namespace(self.namespace(), other.namespace())
+    }
+}
+
+/// Whether two namespaces may be the same. An omitted one or a placeholder may be any.
+pub(crate) fn may_be_same_namespace(one: Option<&str>, other: Option<&str>) -> bool {
+    one.zip(other).is_none_or(|(one, other)| one == other || is_placeholder(one) || is_placeholder(other))
+}
+
+/// Whether a text stands for a value that is filled in later, or was masked: `{{ .Values.x }}`, `${NAME}`, `<your domain>`, `__HOST__`.
+pub(crate) fn is_placeholder(text: &str) -> bool {
+    let is_wrapped = |mark: &str| text.len() > 2 * mark.len() && text.starts_with(mark) && text.ends_with(mark);
+    text.contains("{{") || text.contains('$') || text.contains('<') && text.contains('>') || is_wrapped("__") || is_wrapped("%")
+}

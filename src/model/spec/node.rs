@@ -1,0 +1,95 @@
+//! A value in an object, with its key and its line.
+
+use crate::model::spec::is_placeholder;
+use crate::span::Span;
+
+/// A value in an object.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Node {
+    /// Its key in its map; empty in a list.
+    pub key: String,
+    pub span: Span,
+    pub content: Content,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Content {
+    #[default]
+    Null,
+    Text(String),
+    /// A number or a boolean, as written.
+    Plain(String),
+    /// In the order of the text.
+    Map(Vec<Node>),
+    List(Vec<Node>),
+}
+
+impl Node {
+    pub(crate) fn new(key: impl Into<String>, span: Span, content: Content) -> Self {
+        Self { key: key.into(), span, content }
+    }
+
+    /// The entries of a map or the items of a list.
+    pub(crate) fn children(&self) -> &[Self] {
+        match &self.content {
+            Content::Map(children) | Content::List(children) => children,
+            _ => &[],
+        }
+    }
+
+    /// The value of a key, which may contain dots; `None` if it is absent or null. Case counts, and the last duplicate wins.
+    pub(crate) fn get(&self, key: &str) -> Option<&Self> {
+        self.children().iter().rfind(|it| it.key == key).filter(|it| it.content != Content::Null)
+    }
+
+    /// The value at a path such as `spec.template.spec`.
+    pub(crate) fn at(&self, path: &str) -> Option<&Self> {
+        path.split('.').try_fold(self, Self::get)
+    }
+
+    /// All values at a path in which `*` is every child and `a|b` either key: `spec.rules.*.http.paths.*`. An empty path is the node itself.
+    pub(crate) fn select(&self, path: &str) -> Vec<&Self> {
+        path.split('.').filter(|step| !step.is_empty()).fold(vec![self], |nodes, step| {
+            if step == "*" {
+                nodes.into_iter().flat_map(Self::children).collect()
+            } else {
+                nodes.into_iter().flat_map(|node| step.split('|').filter_map(move |key| node.get(key))).collect()
+            }
+        })
+    }
+
+    /// A scalar as text.
+    pub(crate) fn text(&self) -> Option<&str> {
+        match &self.content {
+            Content::Text(text) | Content::Plain(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    /// A scalar that can be compared: it is no placeholder, and was not masked.
+    pub(crate) fn literal(&self) -> Option<&str> {
+        self.text().filter(|it| !is_placeholder(it))
+    }
+
+    pub(crate) fn int(&self) -> Option<i64> {
+        self.text()?.parse().ok()
+    }
+
+    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
+        self.at(path)?.text()
+    }
+
+    pub(crate) fn is_true(&self, path: &str) -> bool {
+        self.text_at(path) == Some("true")
+    }
+
+    /// Whether it, or any key or value below it, is a placeholder.
+    pub(crate) fn has_placeholder(&self) -> bool {
+        is_placeholder(&self.key) || self.text().is_some_and(is_placeholder) || self.children().iter().any(Self::has_placeholder)
+    }
+
+    /// A map of labels as kubectl prints it: `app=web,tier=front`.
+    pub(crate) fn printed_labels(&self) -> String {
+        self.children().iter().map(|it| format!("{}={}", it.key, it.text().unwrap_or_default())).collect::<Vec<_>>().join(",")
+    }
+}
