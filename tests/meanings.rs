@@ -13,7 +13,7 @@ use crate::support::catalogue::{FOLDER, areas, definitions, parse};
 const OF_OBJECT: &[&str] = &["object", "pod", "in", "all", "name", "namespace", "node"];
 
 /// Entries for what no wording knows: the code names them.
-const WITHOUT_WORDING: &[&str] = &["own-state", "program-gives-up", "log-keeps-repeating"];
+const WITHOUT_WORDING: &[&str] = &["own-state", "program-gives-up", "command-ends-in-error", "log-keeps-repeating"];
 
 /// Fails with every breach at once, a line each.
 fn none(breaches: Vec<String>) {

@@ -1,4 +1,4 @@
-//! Single steps of the diagnosis as earlier releases offered them. Each runs the present pipeline and selects from its result.
+//! Single steps of the diagnosis as earlier releases offered them. Each runs the current pipeline and selects from its result.
 #![expect(deprecated, reason = "these items refer to each other")]
 
 use crate::diagnose::candidate::Depth;

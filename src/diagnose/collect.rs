@@ -1,6 +1,7 @@
 //! The second stage: rules and messages → candidates. Whatever rests only on resolved messages is set aside here.
 
 mod from_messages;
+mod last_error;
 mod self_reported;
 
 use crate::diagnose::candidate::{Candidate, Depth};
@@ -35,6 +36,8 @@ pub(super) fn collect(messages: &Messages<'_>, trace: &mut Trace) -> Vec<Candida
         }
     }
     candidates.extend(from_messages::candidates(messages));
+    let last_error = last_error::candidate(messages, &candidates);
+    candidates.extend(last_error);
     candidates
 }
 

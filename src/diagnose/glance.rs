@@ -11,6 +11,8 @@ use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::diagnose::typed_command::{is_same_host, was_run};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::catalogue::entry;
+use crate::meanings::schema::Tag;
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::ObjectRef;
@@ -23,16 +25,49 @@ const NAMED: usize = 2;
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
+/// Rules have no tags. These stand for [`Tag::BlocksKubectl`].
+const BLOCK_KUBECTL: &[&str] = &["kubectl-no-config", "kubectl-unauthorized", "scope-forbidden", "unknown-authority"];
+/// The rules that stand for [`Tag::BlocksApi`].
+const BLOCK_API: &[&str] = &[
+    "apiserver-advertise-address-conflict",
+    "apiserver-authorization-alwaysallow",
+    "apiserver-cert-expired",
+    "apiserver-cert-san-missing",
+    "apiserver-crashloop",
+    "apiserver-down",
+    "apiserver-etcd-local-missing",
+    "apiserver-etcd-unreachable",
+    "apiserver-flag-file-not-mounted",
+    "apiserver-inflight-limits",
+    "apiserver-not-tls",
+    "apiserver-request-timeout-etcd",
+    "apiserver-unavailable",
+    "etcd-cert-expired",
+    "etcd-clock-drift",
+    "etcd-crashloop",
+    "etcd-data-corrupt",
+    "etcd-endpoint-unhealthy",
+    "etcd-initial-cluster-state-existing-wrong",
+    "etcd-leader-changes",
+    "etcd-member-missing",
+    "etcd-nospace-alarm",
+    "etcd-quorum-at-risk",
+    "etcd-quorum-lost",
+    "etcd-slow-fsync",
+    "etcd-version-vs-k8s",
+    "readyz-check-failed",
+];
 
 /// Who is hit: what was counted, else what the incident is about; nothing where the text does not tell.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
     if root.subject.kind == Kind::Cluster {
         // A message that names no object may be about anything.
-        let begins = |with: &[&str]| with.iter().any(|it| root.rule.starts_with(it));
-        return if begins(&["kubectl-", "scope-forbidden", "unknown-authority"]) {
+        let is_tagged =
+            |tag: Tag, rules: &[&str]| rules.contains(&root.rule.as_str()) || entry(&root.rule).is_some_and(|it| it.has_tag(tag));
+        return if is_tagged(Tag::BlocksKubectl, BLOCK_KUBECTL) {
             vec![phrase!("whoever runs `kubectl` with this configuration", "使用这份配置运行 `kubectl` 的人")]
-        } else if begins(&["apiserver-", "etcd-", "readyz-"]) {
+        } else if is_tagged(Tag::BlocksApi, BLOCK_API) {
             vec![phrase!("everyone who works with this cluster", "使用这个集群的所有人")]
         } else {
             Vec::new()
@@ -116,5 +151,18 @@ fn stuck_secs(cluster: &Cluster, pod: &Pod) -> Option<i64> {
             pod.age_secs.as_ref().map(|age| age.value)
         }
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{BLOCK_API, BLOCK_KUBECTL};
+    use crate::diagnose::RULES;
+
+    #[test]
+    fn the_listed_rules_exist() {
+        for id in BLOCK_KUBECTL.iter().chain(BLOCK_API) {
+            assert!(RULES.iter().any(|rule| rule.id == *id), "{id}");
+        }
     }
 }

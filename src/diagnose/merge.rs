@@ -1,6 +1,7 @@
 //! The third stage: candidates about the same line or object become one. The deepest supplies the words, and the evidence is joined.
 
 mod duplicates;
+mod http_answers;
 pub(super) mod index;
 
 use std::cmp::Reverse;
@@ -12,6 +13,7 @@ use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
 use crate::kind::Kind;
+use crate::meanings::chain::Chain;
 use crate::meanings::entry::Harm;
 use crate::meanings::level::Level;
 use crate::meanings::schema::{Speaker, Tag};
@@ -29,6 +31,7 @@ pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: 
         is_passing.then(|| trace.note(it, Decision::Passing)).is_none()
     });
     let of_entries = yield_to_rules(messages, &mut of_rules, of_entries, trace);
+    let of_entries = http_answers::yield_to_bodies(messages, of_entries, trace);
     let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries), trace);
     let mut all = explain_failures(messages, of_rules, of_entries, trace);
     weigh_lone_messages(messages, &mut all, trace);
@@ -76,12 +79,28 @@ fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entrie
         };
         let Some(rule) = of_rules.get_mut(at) else { continue };
         trace.note(&candidate, Decision::MergedInto(rule.finding.rule.clone()));
-        let is_reason = rule.depth == Depth::Failure && rule.messages.contains(&reading.message) && !reading.chain.is_vague();
-        if is_reason && rule.reading.is_none() && candidate.depth > Depth::Failure && rule.is_alarm() {
+        if rule.reading.is_some() || !rule.is_alarm() || !rule.messages.contains(&reading.message) || reading.chain.is_vague() {
+            continue;
+        }
+        if rule.depth == Depth::Failure && candidate.depth > Depth::Failure || is_routine_disruption(&candidate, message) {
             rule.reading = Some(Reading { is_only_reason: true, ..reading.clone() });
+        } else if wrapper_knows_more(&reading.chain, &rule.finding.rule) {
+            rule.reading = Some(reading.clone());
+            rule.finding.severity = rule.finding.severity.max(candidate.finding.severity);
         }
     }
     kept
+}
+
+/// Whether a note says why a pod was stopped. It is the reason for what a rule finds about that condition.
+fn is_routine_disruption(candidate: &Candidate, message: &Message<'_>) -> bool {
+    !candidate.is_alarm() && candidate.depth == Depth::Cause && message.statement.state.is_some_and(|(name, _)| name == "DisruptionTarget")
+}
+
+/// Whether a wrapper was written for its cause, while a rule knows only that cause.
+fn wrapper_knows_more(chain: &Chain, rule: &str) -> bool {
+    let outer = chain.outer.entry;
+    chain.inner.as_ref().is_some_and(|inner| outer.covers(inner.entry)) && !outer.rule.split_whitespace().any(|id| id == rule)
 }
 
 fn better_rule(
@@ -98,6 +117,9 @@ fn better_rule(
     // A message that no entry knows yields to any alarm about its workload.
     if message.chain.is_none() {
         return on_line.first().copied().or_else(|| rules(on_workload).into_iter().find(|(_, it)| it.is_alarm()).map(|(at, _)| at));
+    }
+    if let Some(at) = on_line.first().filter(|_| is_routine_disruption(candidate, message)) {
+        return Some(*at);
     }
     if candidate.is_vague() {
         // A finding about several pods quotes the log of one.

@@ -1,7 +1,9 @@
 //! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its words and commands. It decides nothing.
 
 mod advice;
+mod checked_links;
 mod coverage;
+mod dependents;
 pub(crate) mod entry;
 mod errors;
 mod follow_up;
@@ -29,6 +31,7 @@ use crate::diagnose::merge::{is_possible_fault, shows_objects};
 use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
+use crate::diagnose::read::standing::Standing;
 use crate::diagnose::replicas::Replicas;
 use crate::diagnose::trace::Trace;
 use crate::diagnose::unexplained::Unexplained;
@@ -58,6 +61,9 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
     let unexplained = errors::unexplained(reasoned);
     let mut findings: Vec<Finding> = candidates.iter().map(|it| finding(messages, it)).collect();
     add_exit_reasons(&mut findings, candidates, &unexplained);
+    for it in &mut findings {
+        title::trim_end(&mut it.title);
+    }
     for group in &causes.node_groups {
         if let Some(first) = group.members.first().and_then(|at| findings.get_mut(*at)) {
             first.title = title_of_group(&first.title, group);
@@ -83,11 +89,21 @@ pub(super) fn render(reasoned: &Reasoned<'_>) -> Diagnosis {
         shell_commands: follow_up::shell_commands(cluster),
         unexplained,
         history: errors::history(reasoned),
-        troubled: reports_trouble || !shows_objects(cluster) && candidates.iter().any(is_possible_fault),
+        troubled: reports_trouble
+            || starts_with_wait(messages, candidates)
+            || !shows_objects(cluster) && candidates.iter().any(is_possible_fault),
     };
     commands::complete_all(cluster, &mut diagnosis);
     placeholders::spell_out(&mut diagnosis);
     diagnosis
+}
+
+/// Whether the first finding is a note that an object reports a wait in its own state. That note is the answer, not "No fault found".
+fn starts_with_wait(messages: &Messages<'_>, candidates: &[Candidate]) -> bool {
+    let first = candidates.iter().find(|it| !it.rule.is_some_and(|rule| rule.posture));
+    let wait = first.filter(|it| !it.is_alarm() && it.depth == Depth::State && is_possible_fault(it));
+    let message = wait.and_then(|it| messages.get(it.reading.as_ref()?.message));
+    message.is_some_and(|it| it.statement.state.is_some() && it.standing == Standing::Current && !it.is_collected())
 }
 
 fn finding(messages: &Messages<'_>, candidate: &Candidate) -> Finding {

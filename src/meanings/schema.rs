@@ -124,6 +124,10 @@ pub(crate) enum Tag {
     WaitsForClaim,
     /// Only an autoscaler says this, also if the line does not name it.
     OfAutoscaler,
+    /// Only those who run kubectl with this configuration are affected.
+    BlocksKubectl,
+    /// Every client of the API server is affected.
+    BlocksApi,
 }
 
 /// Other texts for an entry, which replace its own when all conditions hold.

@@ -136,7 +136,7 @@ impl Unit {
         fact.namespace.is_none() && self.is_on(fact.name.as_deref()) && fact.program.as_deref().is_some_and(is_own)
     }
 
-    /// Whether a log fact is about an earlier run of a unit that is running now. Errors of the present run are not.
+    /// Whether a log fact is about an earlier run of a unit that is running now. Errors of the current run are not.
     pub(crate) fn has_outlived(&self, fact: &LogFact) -> bool {
         let Some((UnitState::Running, status)) = self.status() else { return false };
         let precedes = |line: Span| line.source == fact.last_span.source && line.start > fact.last_span.start;

@@ -107,7 +107,7 @@ pub(super) fn typed(content: &str) -> Option<&str> {
     content.get(..end)
 }
 
-/// The value of a pair that takes the rest of the line: what stands between its quotes, or all.
+/// The value of a pair that takes the rest of the line: the text between its quotes, or all of it.
 pub(super) fn whole(content: &str, value: usize) -> (usize, usize) {
     let rest = content.get(value..).unwrap_or_default();
     if rest.starts_with(['"', '\'']) { extent(content, value) } else { (value, content.len()) }

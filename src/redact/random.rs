@@ -44,7 +44,7 @@ fn is_shuffled(run: &str) -> bool {
     count * if has_digit && run.len() >= 20 { 6 } else { 4 } >= run.len() && !is_camel_case(run)
 }
 
-/// Whether a run consists mostly of capitalised words, such as `TyphaK8sServiceName`.
+/// Whether most of a run is capitalised words, such as `TyphaK8sServiceName`.
 fn is_camel_case(run: &str) -> bool {
     let tails = run.split(|c: char| c.is_ascii_uppercase()).skip(1).map(|it| it.bytes().take_while(u8::is_ascii_lowercase).count());
     tails.filter(|length| *length >= 3).map(|length| length + 1).sum::<usize>() * 4 >= run.len() * 3

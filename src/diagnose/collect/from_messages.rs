@@ -23,7 +23,7 @@ pub(super) fn candidates<'a>(messages: &'a Messages<'_>) -> impl Iterator<Item =
     })
 }
 
-fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: Chain) -> Candidate {
+pub(super) fn candidate(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: Chain) -> Candidate {
     // "Normal for a minute" stops being normal when the text shows twenty.
     let is_wait = chain.harm() == Harm::Info && chain.outer.entry.role() == Role::State && message.standing != Standing::Recurring;
     let overdue_secs = message.lasted_secs(messages.cluster).filter(|secs| is_wait && *secs >= RECENT_SECS);

@@ -78,7 +78,7 @@ pub(crate) fn units_down(cluster: &Cluster) -> impl Iterator<Item = (&Unit, Acti
 
 fn matters(cluster: &Cluster, unit: &Unit, line: Span) -> bool {
     let node = node_of(cluster, unit);
-    let is_collected = cluster.provenance.origin(line).is_some_and(|it| it.collected);
+    let is_collected = cluster.provenance.is_collected(line);
     let has_status = unit.status().is_some();
     let Some(duty) = duty(&unit.name) else { return has_status && !is_collected };
     if is_collected && (!has_status || duty == Duty::Support) && cluster.shows_state() && cluster.health(&node) != Health::Harmed {

@@ -31,6 +31,8 @@ pub fn innermost(message: &str) -> Option<&str> {
     let inner = error_field(inner).unwrap_or(inner);
     // After a line break, also an escaped one, comes a trace or a hint.
     let inner = inner.trim().split(['\n', '\r']).next()?.split("\\n").next()?;
+    // The scheduler appends why preemption does not help, which is not why the pod fits no node.
+    let inner = inner.split(". preemption: ").next()?;
     // Log fields come after the message.
     let inner = inner.get(..fields(inner))?.trim_end();
     // Cloud SDKs append the request ID.
@@ -180,6 +182,7 @@ mod tests {
                 "rpc error: code = Unknown desc = [failed to set up the loom: no thread on the spool, failed to stop: no thread on the spool]",
                 Some("no thread on the spool, failed to stop: no thread on the spool"),
             ),
+            ("3 found no free loom in time. preemption: 0/3 nodes are available: 3 No victims", Some("3 found no free loom in time")),
             ("no such thing", None),
             ("", None),
         ] {

@@ -1,5 +1,6 @@
 //! Whether a message is still true. This is the only place that decides it, for rules and catalogue entries alike.
 
+mod drains;
 mod events;
 mod logs;
 
@@ -21,7 +22,7 @@ use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Origin;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
-use crate::span::Span;
+use crate::span::{SourceId, Span};
 use crate::strings::same_but_for_digits;
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
@@ -73,6 +74,9 @@ pub(super) struct Timeline<'a> {
     /// The age of the newest event.
     newest_secs: Option<i64>,
     shows_state: bool,
+    /// The byte ranges of all logs, sorted, with overlapping ones joined.
+    log_ranges: Vec<(SourceId, u32, u32)>,
+    drains: drains::Drains<'a>,
 }
 
 impl<'a> Timeline<'a> {
@@ -86,6 +90,8 @@ impl<'a> Timeline<'a> {
             events,
             newest_secs: cluster.events.iter().filter_map(|event| event.age_secs).min(),
             shows_state: cluster.shows_state(),
+            log_ranges: log_ranges(cluster),
+            drains: drains::Drains::new(cluster),
         }
     }
 
@@ -93,7 +99,8 @@ impl<'a> Timeline<'a> {
     pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
         match (record, &statement.object) {
             (Record::Event(event), _) => self.of_event(event),
-            (Record::Log(fact), _) => of_log(self.cluster, fact),
+            _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
+            (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, &|| self.shows_state),
             (Record::Other, Some(_)) if statement.state.is_some_and(|(name, _)| name == RESIZE_PENDING) => Standing::Current,
             // How a container last exited is history once its pod has recovered.
             (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {
@@ -119,9 +126,16 @@ impl<'a> Timeline<'a> {
         id.is_stand_in() || id.kind != Kind::Node && statement.state.is_some_and(is_detail) && self.cluster.health(id) != Health::Harmed
     }
 
+    /// Whether a line is part of a log.
+    fn is_logged(&self, line: Span) -> bool {
+        let after = self.log_ranges.partition_point(|(source, start, _)| (*source, *start) <= (line.source, line.start));
+        let range = after.checked_sub(1).and_then(|at| self.log_ranges.get(at));
+        range.is_some_and(|(source, _, end)| *source == line.source && line.start < *end)
+    }
+
     /// Whether a line is in a bundle that also shows the state of objects.
     fn is_beside_state(&self, line: Span) -> bool {
-        self.shows_state && self.cluster.provenance.origin(line).is_some_and(|it| it.collected)
+        self.shows_state && self.cluster.provenance.is_collected(line)
     }
 }
 
@@ -136,6 +150,20 @@ enum State {
     Unknown,
 }
 
+fn log_ranges(cluster: &Cluster) -> Vec<(SourceId, u32, u32)> {
+    let spans = cluster.log_texts.iter().map(|log| log.span);
+    let mut ranges: Vec<_> = spans.map(|it| (it.source, it.start, it.end.max(it.start.saturating_add(1)))).collect();
+    ranges.sort_unstable();
+    ranges.dedup_by(|next, kept| {
+        let overlaps = next.0 == kept.0 && next.1 <= kept.2;
+        if overlaps {
+            kept.2 = kept.2.max(next.2);
+        }
+        overlaps
+    });
+    ranges
+}
+
 fn is_minor(chain: &Chain) -> bool {
     chain.outer.entry.role() == Role::Generic || chain.harm() != Harm::Critical
 }
@@ -143,7 +171,7 @@ fn is_minor(chain: &Chain) -> bool {
 /// Whether it is a pod in a bundle that ran once, for no workload, and ended a while ago. Installers leave such pods behind.
 pub(crate) fn is_leftover_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
-    let is_collected = pod.status.as_ref().and_then(|it| cluster.provenance.origin(it.span)).is_some_and(|it| it.collected);
+    let is_collected = pod.status.as_ref().is_some_and(|it| cluster.provenance.is_collected(it.span));
     let runs_once = pod.owner.as_ref().is_none_or(|it| it.value.kind == Kind::ConfigMap) && pod.created.is_some();
     is_collected && runs_once && ended_ago(cluster, pod).or(pod.age_secs.as_ref().map(|it| it.value)) > Some(RECENT_SECS)
 }

@@ -15,7 +15,7 @@ use crate::meanings::Meaning;
 use crate::meanings::catalogue::entry;
 use crate::meanings::chain::Chain;
 use crate::meanings::entry::EntryText;
-use crate::meanings::schema::Speaker;
+use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::is_plain;
 use crate::model::statement::Carrier;
 use crate::phrase;
@@ -65,6 +65,11 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
     if let Some((sentence, span)) = value("address").and_then(|it| mentioned::holder(cluster, &it)) {
         finding.why = join_sentences(&finding.why, &sentence);
         finding.evidence = finding.evidence.and(span, phrase!("has this address", "该地址属于它"));
+    } else if advisor.entry.is_generic()
+        && advisor.entry.has_tag(Tag::Unreachable)
+        && let Some(sentence) = value("address").and_then(|it| mentioned::usual_server(&it))
+    {
+        finding.why = join_sentences(&finding.why, &sentence);
     }
     if let Some((sentence, span)) = mentioned::namesake(cluster, chain.cause(), subject) {
         finding.why = join_sentences(&finding.why, &sentence);

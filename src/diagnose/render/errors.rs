@@ -85,7 +85,7 @@ fn one(message: &Message<'_>, count: u64) -> Unexplained {
     let subject = subject(message);
     let plain = message.statement.text.replace("\\\"", "\"");
     Unexplained {
-        message: truncate(headline(&plain).trim(), MAX_MESSAGE_CHARS),
+        message: truncate(headline(&plain).trim().trim_end_matches(':'), MAX_MESSAGE_CHARS),
         next: ask_speaker(message, &subject).into_iter().collect(),
         evidence: Evidence { span: message.statement.span, note: phrase!("reported as an error", "文本中的报错") },
         subject,

@@ -9,6 +9,29 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::span::Span;
 
+/// Ports that are assigned to one server, or that nearly all of its installations use.
+const PORTS: [(&str, &str); 12] = [
+    ("53", "DNS"),
+    ("2379", "etcd"),
+    ("3306", "MySQL"),
+    ("5432", "PostgreSQL"),
+    ("5672", "RabbitMQ"),
+    ("6379", "Redis"),
+    ("6443", "kube-apiserver"),
+    ("9092", "Kafka"),
+    ("9200", "Elasticsearch"),
+    ("10250", "kubelet"),
+    ("15012", "istiod"),
+    ("27017", "MongoDB"),
+];
+
+/// Who was probably called, by the port of an address: `10.0.0.4:2379`, `db port 5432`.
+pub(super) fn usual_server(address: &str) -> Option<Phrase> {
+    let (_, port) = address.rsplit_once([':', ' '])?;
+    let (port, server) = *PORTS.iter().find(|(known, _)| *known == port)?;
+    Some(phrase!("Port {port} usually belongs to {server}.", "端口 {port} 通常属于 {server}。", port = port, server = server))
+}
+
 /// The pod or Service with an address, if the text shows one: `10.244.2.11:80`, `10.244.2.11 port 80`.
 pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)> {
     let host = address.split([':', ' ', ',']).next().filter(|it| it.contains('.'))?;

@@ -79,6 +79,15 @@ pub(crate) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
     if title.en.contains(&reason.en) { title } else { phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason) }
 }
 
+/// Removes the colon that is left where the text was cut before a reason: `… to server:`, `… (Init:)`.
+pub(super) fn trim_end(title: &mut Phrase) {
+    for text in [&mut title.en, &mut title.zh] {
+        let body = text.trim_end_matches([')', '）']);
+        let cut = body.trim_end_matches([':', '：', ' ']).len()..body.len();
+        text.replace_range(cut, "");
+    }
+}
+
 /// The innermost words of a message.
 fn quote(message: &Message<'_>) -> Phrase {
     Phrase::untranslated(truncate(brief(message.statement.text).trim(), MAX_QUOTE_CHARS))
@@ -115,5 +124,22 @@ fn capital(text: String) -> String {
             first.to_uppercase().chain(chars).collect()
         }
         _ => text,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::trim_end;
+    use crate::i18n::Phrase;
+
+    #[test]
+    fn no_title_ends_in_a_colon() {
+        for (raw, trimmed) in
+            [("No answer from db: ", "No answer from db"), ("web is stuck (Init:)", "web is stuck (Init)"), ("a: b", "a: b")]
+        {
+            let mut title = Phrase::untranslated(raw);
+            trim_end(&mut title);
+            assert_eq!(title.en, trimmed);
+        }
     }
 }

@@ -4,6 +4,7 @@ use crate::diagnose::families::service_lb::{link_own_pods, port_holder};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
+use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -11,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A load balancer has no address yet.", "负载均衡器还没有地址。"),
     needs: "kubectl get svc",
     check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
-    explains: &[Link { effect: "hostport-conflict", because: link_own_pods }, Link { effect: "sched-no-event", because: link_own_pods }],
+    explains: &[Link { effect: "hostport-conflict", because: own_pods }, Link { effect: "sched-no-event", because: own_pods }],
     ..Rule::DEFAULT
 };
 
@@ -27,8 +28,13 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
             matches!(it.reason.as_str(), "SyncLoadBalancerFailed" | "AllocationFailed" | "FailedBuildModel" | "FailedDeployModel")
         });
     let old = cluster.has_had_time(service, GRACE_SECS);
-    if !pending || !(old || event.is_some()) {
+    if !pending {
         return None;
+    }
+    if !old && event.is_none() {
+        // A manifest has no age, and waits for nothing.
+        let is_chosen = !cluster.provenance.is_collected(kind.span);
+        return cluster.age_of(service).filter(|_| is_chosen).map(|_| still_waits(service, kind.span));
     }
     let name = service.id.name.as_str();
     let gives = |role: Role| matches!(role, Role::LoadBalancer | Role::CloudControllerManager);
@@ -117,6 +123,29 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
             .run(kubectl(format!("kubectl describe svc{} {name}", in_namespace(&service.id)), phrase!("its events", "它的事件")))
             .proof(evidence),
     )
+}
+
+/// A wait that is still normal explains nothing.
+fn own_pods(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    link_own_pods(cluster, cause, effect).filter(|_| cause.severity > Severity::Info)
+}
+
+fn still_waits(service: &Other, line: Span) -> Finding {
+    let name = service.id.name.as_str();
+    let title = phrase!("Service {name} is waiting for its load balancer address", "Service {name} 正在等待负载均衡器地址", name = name);
+    Finding::with_severity(Severity::Info, title)
+        .likely()
+        .about(&service.id)
+        .why(phrase!(
+            "It is new, and a cloud needs a minute or two. Outside a cloud, it stays pending without MetalLB, kube-vip or the like.",
+            "它刚刚创建，云平台通常需要一两分钟。在云平台之外，如果没有 MetalLB、kube-vip 之类的组件，它会一直等待。"
+        ))
+        .fix(phrase!(
+            "Check again in a few minutes. If it is still pending, read its events.",
+            "几分钟后再次查看。如果仍在等待，请查看它的事件。"
+        ))
+        .run(kubectl(format!("kubectl describe svc{} {name}", in_namespace(&service.id)), phrase!("its events", "它的事件")))
+        .proof(Proof::new(line, phrase!("no address was given", "没有分配地址")))
 }
 
 /// On k3s, two Services of type `LoadBalancer` cannot use the same port on one node.

@@ -7,6 +7,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-nospace-alarm
   superseded_by: etcd-nospace-alarm
   matches_info: true
@@ -36,6 +37,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-slow-fsync
   superseded_by: [etcd-slow-fsync, kernel-disk-full-node]
   patterns:
@@ -63,6 +65,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [blocks-api]
   signal: etcd-slow-fsync
   programs: [etcd]
   superseded_by: etcd-slow-fsync
@@ -90,6 +93,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [blocks-api]
   signal: etcd-readindex-slow
   patterns:
     - 'waiting for ReadIndex response took too long, retrying'
@@ -114,6 +118,7 @@
   severity: critical
   role: state
   speakers: any
+  tags: [blocks-api]
   superseded_by: etcd-quorum-lost
   patterns:
     - 'serving /health false; no leader'
@@ -144,6 +149,7 @@
   severity: info
   role: state
   speakers: any
+  tags: [blocks-api]
   superseded_by: etcd-leader-changes
   matches_info: true
   patterns:
@@ -172,6 +178,7 @@
   severity: critical
   role: generic
   speakers: any
+  tags: [blocks-api]
   signal: apiserver-request-timeout-etcd
   superseded_by: apiserver-request-timeout-etcd
   patterns:
@@ -201,6 +208,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [connection-refused]
   superseded_by: etcd-cert-expired
   patterns:
@@ -230,6 +238,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -254,6 +263,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -280,6 +290,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-initial-cluster-state-existing-wrong
   superseded_by: etcd-initial-cluster-state-existing-wrong
   patterns:
@@ -301,6 +312,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-member-removed
   patterns:
     - 'the member has been permanently removed from the cluster'
@@ -321,6 +333,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-data-corrupt
   superseded_by: etcd-data-corrupt
   matches_info: true
@@ -355,6 +368,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: etcd-clock-drift
   superseded_by: etcd-clock-drift
   patterns:
@@ -379,6 +393,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   superseded_by: etcd-cert-expired
   patterns:
     - 'rejected connection … error="remote error: tls: bad certificate"'
@@ -433,6 +448,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'can only promote a learner member which is in sync with leader'
     - 'rejecting promote learner: learner is not ready'
@@ -453,6 +469,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 're-configuration failed due to not enough started members'
     - 'rejecting member add request; not enough healthy members'
@@ -480,6 +497,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [time-limit-passed]
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
@@ -512,6 +530,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: apiserver-etcd-unreachable
   superseded_by: apiserver-etcd-unreachable
   patterns:
@@ -537,6 +556,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'Unable to authenticate the request … service account token has expired'
     - 'invalid bearer token, service account token has expired'
@@ -557,6 +577,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'go-jose: error in cryptographic primitive'
     - 'square/go-jose: error in cryptographic primitive'
@@ -586,6 +607,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   signal: client-cert-expired
   superseded_by: client-cert-expired
   patterns: 'Unable to authenticate the request … x509: certificate has expired'
@@ -608,6 +630,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   patterns: 'PostStartHook "{hook}" failed: {reason...}'
   en:
     title: 'the API server ends while it starts: {hook} failed'
@@ -624,6 +647,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns: 'Unable to authenticate the request … x509: certificate signed by unknown authority'
   en:
     title: a client presents a certificate of another cluster or of an old CA
@@ -640,6 +664,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [connection-refused]
   superseded_by: apiservice-unavailable
   patterns:
@@ -667,6 +692,7 @@
   severity: info
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   superseded_by: apiservice-unavailable
   patterns:
     - 'loading OpenAPI spec for "{service}" failed with: {reason...}'
@@ -691,6 +717,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'data from the storage is not transformable'
     - 'no matching prefix found'
@@ -712,6 +739,7 @@
   severity: critical
   role: cause
   speakers: [pod, node]
+  tags: [blocks-api]
   patterns:
     - 'Error: unknown flag: {flag}'
     - '"command failed" err="unknown flag: {flag}'
@@ -734,6 +762,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - '-admission-plugins plugin "{plugin}" is unknown'
     - 'unknown admission plugin: {plugin}'
@@ -756,6 +785,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'service-account-issuer is a required flag'
     - 'service-account-key-file is a required flag'
@@ -774,6 +804,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'failed to create listener: failed to listen on {address}: listen tcp {again}: bind: address already in use'
     - 'failed to listen on {address}: listen tcp … address already in use'
@@ -796,6 +827,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'Unable to find suitable network address'
     - 'no default routes found in "/proc/net/route"'
@@ -820,6 +852,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   superseded_by: apiserver-flag-file-not-mounted
   patterns:
     - 'open /etc/kubernetes/pki/{file}: no such file or directory'
@@ -878,6 +911,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'failed to allocate a serviceIP: range is full'
     - 'failed to allocate a nodePort: range is full'
@@ -940,6 +974,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [connection-timed-out, time-limit-passed]
   patterns:
     - 'Unable to perform initial IP allocation check: {reason...}'
@@ -963,6 +998,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [blocks-api]
   superseded_by: readyz-check-failed
   patterns: '[-]{check} failed: reason withheld'
   en:
@@ -982,6 +1018,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'informers not started yet: [{types...}]'
     - 'informer 没有同步'
@@ -4003,6 +4040,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [access-refused, file-not-permitted]
   programs: [etcd]
   patterns:
@@ -4029,6 +4067,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   matches_info: true
   patterns:
     - 'db file is flocked by another process, or taking too long'
@@ -4050,6 +4089,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'data-dir "{directory}" not empty or could not be read'
     - 'snapshot missing hash but --skip-hash-check=false'
@@ -4069,6 +4109,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   programs: [etcd, etcdctl]
   patterns: 'flag provided but not defined: {flag}'
   en:
@@ -4090,6 +4131,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [connection-refused]
   patterns:
     - 'Failed to make webhook authenticator request: {reason...}'
@@ -4111,6 +4153,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-api]
   covers: [connection-timed-out, time-limit-passed]
   patterns: 'Error in audit plugin ''{plugin}'' affecting {count} audit events: {reason...}'
   en:
@@ -4128,6 +4171,7 @@
   severity: warning
   role: state
   speakers: any
+  tags: [blocks-api]
   matches_info: true
   patterns:
     - 'Timeout or abort while handling: method={method} URI="{path}"'
@@ -4241,6 +4285,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'etcdserver: user name is empty'
     - 'etcdserver: authentication failed, invalid user ID or password'
@@ -4261,6 +4306,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'etcdserver: Peer URLs already exists'
     - 'etcdserver: member ID already exist'
@@ -4861,6 +4907,7 @@
   severity: critical
   role: cause
   speakers: any
+  tags: [blocks-api]
   patterns:
     - 'request sent was ignored by remote peer due to server version incompatibility'
     - 'cluster version of remote member is not compatible; too low'

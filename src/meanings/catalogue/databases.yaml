@@ -3007,7 +3007,7 @@
   en:
     title: 'pgBackRest failed: {reason}'
     why: Until it works again, PostgreSQL has no new backup, and write logs that are not archived pile up on the volume.
-    fix: Fix the reason, then run `pgbackrest --stanza=NAME check` in the database container.
+    fix: Fix what the message names, then run `pgbackrest --stanza=NAME check` in the database container.
   zh:
     title: pgBackRest 失败：{reason}
     why: 在恢复正常之前，PostgreSQL 没有新的备份，未归档的写入日志会堆积在卷上。

@@ -124,18 +124,21 @@
   severity: critical
   role: cause
   speakers: any
-  patterns: 'application repo {repository} is not permitted in project ''{project}'''
+  patterns:
+    - 'application repo {repository} is not permitted in project ''{project}'''
+    - 'helm repos {repository...} are not permitted in project ''{project}'''
   en:
     title: the project {project} does not allow the repository {repository}
     why: An AppProject lists the repositories that its applications may use.
-    fix: Add the address to sourceRepos of the AppProject, exactly as the Application writes it.
+    fix: Add the address to sourceRepos of the AppProject, exactly as the Application or its chart writes it.
   zh:
     title: 项目 {project} 不允许使用仓库 {repository}
     why: AppProject 中列出了其应用可以使用的仓库。
-    fix: 将该地址加入 AppProject 的 sourceRepos，写法须与 Application 中完全一致。
+    fix: 将该地址加入 AppProject 的 sourceRepos，写法须与 Application 或其 Chart 中完全一致。
   next:
     - kubectl get appprojects.argoproj.io -A
   samples:
+    - 'helm repos https://charts.example.com are not permitted in project ''shop'''
     - 'application repo https://git.example.com/shop/deploy.git is not permitted in project ''shop'''
 
 - id: argo-destination-not-permitted
@@ -604,7 +607,7 @@
   en:
     title: auto-sync has given up on this revision after a failed sync
     why: 'Argo CD does not try the same commit again by itself: {reason|the sync result has the reason}.'
-    fix: Fix the reason, then push a commit or sync by hand.
+    fix: Fix what the message names, then push a commit or sync by hand.
   zh:
     title: 同步失败后，自动同步已放弃此版本
     why: Argo CD 不会自动重试同一提交：{reason|原因见同步结果}。
@@ -1173,7 +1176,7 @@
   en:
     title: 'the Helm {action} failed: {reason}'
     why: Flux tries again as often as its remediation allows, by default not at all, then it stops.
-    fix: Fix the reason, then push a change, or request a new try with `flux reconcile helmrelease NAME --reset`.
+    fix: Fix what the message names, then push a change, or request a new try with `flux reconcile helmrelease NAME --reset`.
   zh:
     title: Helm {action} 失败：{reason}
     why: Flux 按 remediation 的设置重试（默认不重试），然后停止。

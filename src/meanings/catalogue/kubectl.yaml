@@ -3658,6 +3658,7 @@
   severity: info
   role: state
   speakers: any
+  tags: [blocks-kubectl]
   patterns: 'No resources found in {space} namespace'
   en:
     title: there is nothing of this kind in the namespace {space}
@@ -3842,6 +3843,7 @@
   severity: warning
   role: wrapper
   speakers: any
+  tags: [blocks-kubectl]
   covers: [thing-missing]
   patterns:
     - 'unable to read URL "{url}", server reported {code}, status code={number}'
@@ -3861,6 +3863,7 @@
   severity: critical
   role: wrapper
   speakers: any
+  tags: [blocks-kubectl]
   covers: [connection-timed-out, time-limit-passed]
   superseded_by: [apiserver-down, kubectl-no-config]
   patterns: 'failed to download openapi: {reason...}'
@@ -3883,6 +3886,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-kubectl]
   patterns: 'SchemaError({type}): invalid object doesn''t have additional properties'
   en:
     title: this kubectl is much too old for the cluster
@@ -3903,6 +3907,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-kubectl]
   patterns:
     - 'unknown command "{command}" for "kubectl"'
     - 'unknown command "{command}" for "oc"'
@@ -3923,6 +3928,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-kubectl]
   patterns:
     - 'error: there is no need to specify a resource type as a separate argument when passing arguments in resource/name form'
     - 'error: a resource cannot be retrieved by name across all namespaces'
@@ -3968,6 +3974,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-kubectl]
   patterns:
     - 'error: error parsing jsonpath {expression...}'
     - 'error: error executing jsonpath "{expression}": {reason...}'
@@ -4072,6 +4079,7 @@
   severity: info
   role: generic
   speakers: [tool, installer]
+  tags: [blocks-kubectl]
   patterns:
     - 'watch closed before UntilWithoutRetry timeout'
     - 'error: unexpected EOF'
@@ -4094,6 +4102,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-kubectl]
   patterns: 'ephemeral containers are disabled for this cluster'
   en:
     title: this cluster is too old for `kubectl debug` in a running pod

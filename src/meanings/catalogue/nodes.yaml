@@ -3005,6 +3005,7 @@
   severity: warning
   role: cause
   speakers: any
+  tags: [blocks-api]
   programs: [ls]
   requires_program: true
   superseded_by: etcd-member-missing

@@ -1159,7 +1159,7 @@
   severity: critical
   role: wrapper
   speakers: any
-  covers: [connection-timed-out, time-limit-passed]
+  covers: [api-service-unreachable, connection-timed-out, time-limit-passed]
   patterns:
     - 'Unable to contact k8s api-server … /api/v1/namespaces/kube-system": dial tcp {server}:{port}: {reason...}'
     - 'Unable to contact k8s api-server'
@@ -1413,7 +1413,7 @@
   en:
     title: the node cannot create the pod's sandbox
     why: 'The container runtime gives this reason: {reason|see its events}.'
-    fix: Remove this reason. If it names a network plugin, look at the agent of the pod network on this node.
+    fix: Fix what the message names. If it names a network plugin, look at the agent of the pod network on this node.
   zh:
     title: 节点无法创建 Pod 的沙箱
     why: 容器运行时给出的原因：{reason|见其事件}。

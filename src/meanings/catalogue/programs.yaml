@@ -35,6 +35,19 @@
 
 # Names and connections: every runtime says it in its own words.
 
+- id: command-ends-in-error
+  severity: warning
+  role: outcome
+  speakers: any
+  en:
+    title: 'the command failed: {said}'
+    why: This error is the last thing that the command printed. Porthole has no explanation for it.
+    fix: Correct what the message names, or run the command again with verbose output.
+  zh:
+    title: '命令执行失败：{said}'
+    why: 这条报错是该命令最后的输出。Porthole 没有对应的解释。
+    fix: 修正消息中指出的问题，或开启详细输出后重新执行该命令。
+
 - id: log-keeps-repeating
   severity: warning
   role: state
@@ -162,6 +175,11 @@
     - 'lookup {host} on {server}: … connection refused'
     - 'lookup {host} on {server}: server misbehaving'
     - 'connection timed out; no servers could be reached'
+    - 'no servers could be reached'
+    - 'nslookup: … Connection refused'
+    - 'communications error to {server}#53: '
+    - ':53: connect: connection refused'
+    - ':53: read: connection refused'
     - 'dns does not work'
     - 'dns doesn''t work'
     - 'dns is not working'
@@ -182,6 +200,9 @@
       en: whether DNS runs
       zh: DNS 是否在运行
   samples:
+    - 'nslookup: write to ''10.96.0.10'': Connection refused'
+    - ';; communications error to 10.96.0.10#53: connection refused'
+    - 'dial tcp 10.96.0.10:53: connect: connection refused'
     - 'Error: getaddrinfo EAI_AGAIN db'
     - 'socket.gaierror: [Errno -3] Temporary failure in name resolution'
     - 'dial tcp: lookup db.shop on 10.96.0.10:53: read udp 10.244.1.7:40212->10.96.0.10:53: i/o timeout'
@@ -692,7 +713,7 @@
     - 'read tcp'
   en:
     title: 'access was refused: a right is missing'
-    why: The user, role or service account is known, but may not do this.
+    why: The user, role or service account is known, but a role or policy does not allow this.
     fix: Grant just the right that the message names, or use an account that has it.
   zh:
     title: 访问被拒绝：缺少权限
@@ -753,6 +774,9 @@
     - 'is not supported by'
     - 'is not supported on'
     - 'not supported in'
+    - 'to not support'
+    - 'driver does not support'
+    - 'plugin does not support'
     - 'unsupported {what} {reason...}'
   unless:
     - 'deprecated'
@@ -4246,18 +4270,33 @@
     - 'connect() to unix:{upstream} failed (2:'
     - 'connect() to unix:{upstream} failed (111:'
   en:
-    title: 'clients get 502 or 503: nothing listens at {upstream|the backend}'
-    why: The program behind the proxy is down or still starting, or the port is wrong.
-    fix: Check that the pods of the backend are ready, and compare the port with the one the program listens on.
+    title: 'clients get 502 or 503: the proxy cannot connect to {upstream|the backend}'
+    why: The backend may be down or on another port, a NetworkPolicy or firewall may block the connection, or only one side may use TLS.
+    fix: Check that the pods of the backend are ready and listen on that port, then the NetworkPolicies and the TLS settings of both sides.
   zh:
-    title: 客户端收到 502 或 503，后端没有程序监听：{upstream|见原文}
-    why: 代理后面的程序已停止或仍在启动，或端口写错。
-    fix: 确认后端 Pod 已就绪，并核对该端口与程序实际监听的端口。
+    title: 客户端收到 502 或 503，代理无法连接后端：{upstream|见原文}
+    why: 可能是后端已停止或端口不符，连接被 NetworkPolicy 或防火墙拦截，或只有一端使用 TLS。
+    fix: 确认后端 Pod 已就绪并监听该端口，再检查 NetworkPolicy 和两端的 TLS 设置。
+  variants:
+    - when: {contains: ['refused', 'error: 111', 'error:_111', '(111', 'failed (2:']}
+      en:
+        title: 'clients get 502 or 503: nothing listens at {upstream|the backend}'
+        why: The program behind the proxy is down or still starting, or the port is wrong.
+        fix: Check that the pods of the backend are ready, and compare the port with the one the program listens on.
+      zh:
+        title: 客户端收到 502 或 503，后端没有程序监听：{upstream|见原文}
+        why: 代理后面的程序已停止或仍在启动，或端口写错。
+        fix: 确认后端 Pod 已就绪，并核对该端口与程序实际监听的端口。
+      next:
+        - run: kubectl get pods,svc,endpoints{all}
+          en: whether the backend is ready
+          zh: 后端是否就绪
   next:
     - run: kubectl get pods,svc,endpoints{all}
       en: whether the backend is ready
       zh: 后端是否就绪
   samples:
+    - 'upstream connect error or disconnect/reset before headers. reset reason: remote connection failure'
     - 'connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.5, server: shop.example.com, request: "GET / HTTP/1.1", upstream: "http://10.244.1.17:8080/", host: "shop.example.com"'
 
 - id: upstream-none-left

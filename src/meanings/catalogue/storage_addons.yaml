@@ -169,7 +169,7 @@
   en:
     title: 'Longhorn cannot work on an object: {reason}'
     why: It tries again, but volumes that depend on the object may not start.
-    fix: Fix the reason; look at the Longhorn pods on that node first.
+    fix: Fix what the message names; look at the Longhorn pods on that node first.
   zh:
     title: Longhorn 无法处理某个对象：{reason}
     why: 它会重试，但依赖该对象的卷可能无法启动。
@@ -725,7 +725,7 @@
   en:
     title: 'the storage driver could not do what it was asked for: {reason}'
     why: Kubernetes asks again until it succeeds.
-    fix: Fix the reason.
+    fix: Fix what the message names.
   zh:
     title: 存储驱动未能完成请求：{reason}
     why: Kubernetes 会不断重试，直到成功。
@@ -836,7 +836,7 @@
   en:
     title: Rook cannot make an OSD of a disk
     why: 'The disk holds old data, is in use, or the monitors of Ceph do not answer. The job says: {reason}'
-    fix: Fix the reason. Wipe the disk only if nobody needs its data. Then restart the operator.
+    fix: Fix what the message names. Wipe the disk only if nobody needs its data. Then restart the operator.
   zh:
     title: Rook 无法用磁盘创建 OSD
     why: 磁盘上有旧数据或正在使用，或者 Ceph 的 Monitor 没有应答。Job 的消息：{reason}
@@ -2810,7 +2810,7 @@
   en:
     title: 'Velero left out an object or volume, so the backup or restore is incomplete: {reason}'
     why: The rest was done.
-    fix: Fix the reason, then run the backup or restore again.
+    fix: Fix what the message names, then run the backup or restore again.
   zh:
     title: Velero 跳过了某个对象或卷，备份或恢复不完整：{reason}
     why: 其余部分已完成。

@@ -1140,12 +1140,12 @@
     - 'upstream_reset_before_response_started{{immediate_connect_error'
     - '503 UF'
   en:
-    title: 'clients get 503: Envoy gets no connection to the program'
-    why: Nothing listens on the port that the Service names (delayed_connect_error:_111), or a NetworkPolicy or firewall drops the connection.
+    title: 'clients get 503: Envoy cannot connect to the backend'
+    why: The Service may name a port that is not open, a NetworkPolicy or firewall may drop the connection, or only one side may use TLS.
     fix: Compare the targetPort of the Service with the port on which the program listens; it must not listen on 127.0.0.1 only.
   zh:
     title: 客户端收到 503：Envoy 无法连接到程序
-    why: Service 指定的端口无程序监听（delayed_connect_error:_111），或者连接被 NetworkPolicy 或防火墙丢弃。
+    why: 可能是 Service 指定的端口未打开，连接被 NetworkPolicy 或防火墙丢弃，或只有一端使用 TLS。
     fix: 核对 Service 的 targetPort 与程序监听的端口；程序不能只监听 127.0.0.1。
   next:
     - run: kubectl get endpoints{all}
@@ -1871,7 +1871,7 @@
   en:
     title: 'no certificate was issued: {reason}'
     why: cert-manager tries again, after an hour at first, then more and more seldom.
-    fix: Fix the reason, then ask for a new try with `cmctl renew`.
+    fix: Fix what the message names, then ask for a new try with `cmctl renew`.
   zh:
     title: 证书未能签发：{reason}
     why: cert-manager 会重试，首次间隔一小时，之后逐渐拉长。
@@ -1978,7 +1978,7 @@
   en:
     title: 'the issuer cannot be used: {reason}'
     why: Until then, none of its certificates is issued or renewed.
-    fix: Fix the reason in the Issuer or in the Secret that it names.
+    fix: Correct the Issuer or its Secret, as the message says.
   zh:
     title: 签发者不可用：{reason}
     why: 在此之前，由它签发的证书都不会签发或续期。
@@ -2065,7 +2065,7 @@
   en:
     title: 'cert-manager cannot publish the proof for the domain: {reason}'
     why: For DNS-01, credentials are missing or lack rights; for HTTP-01, the solver's pod or Ingress was refused.
-    fix: Fix the reason. Secrets that a ClusterIssuer names must be in the namespace of cert-manager.
+    fix: Fix what the message names. Secrets that a ClusterIssuer names must be in the namespace of cert-manager.
   zh:
     title: cert-manager 无法发布域名验证信息：{reason}
     why: DNS-01：凭据缺失或权限不足；HTTP-01：求解器的 Pod 或 Ingress 被拒绝。
@@ -2322,7 +2322,7 @@
   en:
     title: 'external-dns did not update the DNS records: {reason|the record that it wants to change is gone}'
     why: It tries again every minute, but until the reason is gone no record is created or changed.
-    fix: 'Fix the reason: credentials, a right, or the connection to the DNS provider.'
+    fix: 'Fix what the message names: credentials, a right, or the connection to the DNS provider.'
   zh:
     title: external-dns 未能更新 DNS 记录：{reason|要修改的记录已不存在}
     why: 它每分钟重试一次，但在排除原因之前，不会创建或修改任何记录。

@@ -631,7 +631,7 @@
   en:
     title: no volume can be created for the claim
     why: 'The storage driver gives this reason: {reason|see the whole event}.'
-    fix: Remove this reason; the driver tries again by itself. "context deadline exceeded" means that the storage did not answer in time.
+    fix: Fix what the message names; the driver tries again by itself. "context deadline exceeded" means that the storage did not answer in time.
   zh:
     title: 无法为 PVC 创建卷
     why: 存储驱动给出的原因：{reason|见完整事件}。
@@ -953,7 +953,7 @@
   en:
     title: 'the disk {volume} cannot be detached from {machine}: {reason}'
     why: Until that succeeds, no pod on another node can use it.
-    fix: Remove this reason; Kubernetes tries again by itself.
+    fix: Fix what the message names; Kubernetes tries again by itself.
   zh:
     title: 磁盘 {volume} 无法从 {machine} 分离：{reason}
     why: 分离成功之前，其他节点上的 Pod 无法使用它。
@@ -1553,7 +1553,7 @@
   en:
     title: the volume {volume} cannot be attached or mounted
     why: 'The node or the storage gives this reason: {reason}.'
-    fix: Remove this reason; the kubelet tries again by itself.
+    fix: Fix what the message names; the kubelet tries again by itself.
   zh:
     title: 卷 {volume} 无法挂接或挂载
     why: 节点或存储给出的原因：{reason}。
@@ -1691,6 +1691,27 @@
     - kubectl get pvc{in}
   samples:
     - 'resize volume "pvc-2" by resizer "disks.example" failed: rpc error: code = DeadlineExceeded desc = context deadline exceeded'
+
+- id: resize-unsupported
+  severity: critical
+  role: cause
+  speakers: any
+  patterns:
+    - 'found CSI plugin {driver} to not support node expansion'
+  en:
+    title: the storage driver {driver} cannot resize a volume on the node
+    why: The size of the volume differs from the one in the status of its claim, so the kubelet tries to expand it before each mount.
+    fix: Make the capacity of the PersistentVolume and the size of the claim agree again. To get more space, copy the data to a larger claim.
+  zh:
+    title: 存储驱动 {driver} 无法在节点上为卷扩容
+    why: 卷的容量与 PVC 状态中的容量不一致，因此 kubelet 每次挂载前都会尝试扩容。
+    fix: 让 PersistentVolume 的容量与 PVC 的大小恢复一致。如需更多空间，请把数据复制到更大的 PVC。
+  next:
+    - run: kubectl get pv,pvc{all}
+      en: the sizes of the volume and its claim
+      zh: 卷及其 PVC 的容量
+  samples:
+    - 'Expander.NodeExpand found CSI plugin kubernetes.io/csi/files.example.com to not support node expansion'
 
 - id: resize-not-allowed
   severity: warning

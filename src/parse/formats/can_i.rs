@@ -10,7 +10,7 @@ use crate::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;
-use crate::parse::formats::rollout::deleted;
+use crate::parse::formats::rollout::{deleted, drain_success};
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::objects::emit::configuration;
 use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record};
@@ -192,9 +192,9 @@ impl Reading for Told {
         if text.starts_with("error when evicting ") {
             sink.record(Record::Message(Message { class: MessageClass::Other, text, namespace: None, span: look.span(0) }));
         }
-        if let Some((kind, name)) = deleted(text) {
+        let deletion = deleted(text).map(|(kind, name)| ("object-deleted", kind, name));
+        if let Some((signature, kind, name)) = deletion.or_else(|| drain_success(text)) {
             let of = LogOf { namespace: self.context.namespace(), name: Some(name), program: Some(kind) };
-            let signature = "object-deleted";
             sink.record(Record::Log(LogLine { of, signature, level: Level::Info, at: None, message: text, span: look.span(0) }));
         }
         1

@@ -103,9 +103,15 @@ impl Reading for Events {
         let length = |at: usize| look.text(at).chars().count();
         let mut wide = false;
         while lines < look.len() && !look.text(lines).trim().is_empty() && row(look.text(lines)).is_none() {
+            if let Some(gap) = cut_by_frame(look.as_it_stands(lines - 1), look.as_it_stands(lines)) {
+                whole.extend([gap, look.text(lines).trim()]);
+                lines += 1;
+                continue;
+            }
+            let is_framed = inside_frame(look.as_it_stands(lines)).is_some();
             let more = goes_on(&whole, look.text(lines));
             // A window breaks lines in mid-word: all but the last are as long as it is wide.
-            wide = length(lines - 1) == length(0) && (wide || more && length(lines) == length(0));
+            wide = !is_framed && length(lines - 1) == length(0) && (wide || more && length(lines) == length(0));
             match (wide, more) {
                 (true, _) => whole.push_str(look.text(lines)),
                 (false, true) => whole.extend([" ", look.text(lines).trim()]),
@@ -124,6 +130,22 @@ impl Reading for Events {
             resource: Some("events".to_owned()),
             ..Part::new("events", self.rows, count_phrase(self.rows, "events"))
         }
+    }
+}
+
+/// The text between the bars of a frame, such as that of k9s, with its padding.
+fn inside_frame(line: &str) -> Option<&str> {
+    const BARS: [char; 3] = ['│', '┃', '║'];
+    Some(line.trim().strip_suffix(BARS)?.trim_start_matches(BARS))
+}
+
+/// What joins a framed line to the one above, if that reaches the edge. A frame has one blank of padding, and cuts in mid-word.
+fn cut_by_frame(above: &str, line: &str) -> Option<&'static str> {
+    let (above, line) = (inside_frame(above)?, inside_frame(line)?);
+    match above.len() - above.trim_end().len() {
+        0 | 1 if !line.starts_with("  ") => Some(""),
+        0..=2 => Some(" "),
+        _ => None,
     }
 }
 

@@ -79,6 +79,20 @@ pub fn deleted(line: &str) -> Option<(&str, &str)> {
     said.split(" from ").next()?.ends_with("deleted").then_some((kind, name.trim_matches('"')))
 }
 
+/// Signature, kind and name of a success that a drain reports: `pod/web-1 evicted`, `node/node-a drained`.
+pub(super) fn drain_success(line: &str) -> Option<(&'static str, &str, &str)> {
+    let line = line.trim();
+    let said = object(line)?;
+    let (kind, name) = line.strip_suffix(said)?.trim_end().split_once([' ', '/'])?;
+    let signature = match (kind, said) {
+        ("pod", "evicted") => "eviction-done",
+        // Some releases report the node as evicted.
+        ("node", "drained" | "evicted") => "drain-done",
+        _ => return None,
+    };
+    Some((signature, kind, name.trim_matches('"')))
+}
+
 /// Whether a line reports that something was done to an object.
 fn is_done(line: &str) -> bool {
     let Some(said) = object(line.trim()) else { return false };

@@ -1,4 +1,4 @@
-//! What stands behind a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
+//! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
 use crate::diagnose::diagnosis::Resolved;
 use crate::i18n::{Phrase, Text};

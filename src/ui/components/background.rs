@@ -1,4 +1,4 @@
-//! What stands behind a verdict, folded: the errors that are over, the decisions of the diagnosis, and the files that were not read.
+//! The background of a verdict, folded: the errors that are over, the decisions of the diagnosis, and the files that were not read.
 
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub(super) fn reasoning(app: &App, reasoning: &[Phrase]) -> Html {
     }
 }
 
-/// Whether so many files were not read that they are folded into one line.
+/// Whether there are enough unread files to fold them into one line.
 pub(super) fn has_many_unread_files(sources: &[SourceReport]) -> bool {
     sources.iter().filter(|source| source.problem.is_some()).count() > MAX_UNFOLDED_FILES
 }

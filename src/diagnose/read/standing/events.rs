@@ -35,8 +35,7 @@ impl Timeline<'_> {
             return Standing::Resolved(resolution);
         }
         // Controllers also log their events. Such a copy has no age, and may be as old as the log.
-        let is_logged = || self.cluster.log_texts.iter().any(|log| log.contains_line(event.span));
-        if state != State::Harmed && event.age_secs.is_none() && self.is_beside_state(event.span) && is_logged() {
+        if state != State::Harmed && event.age_secs.is_none() && self.is_beside_state(event.span) && self.is_logged(event.span) {
             return Standing::Resolved(Resolution::Unchosen);
         }
         // A bundle keeps hours of events, also of objects that it no longer shows.

@@ -23,12 +23,17 @@ const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
 /// The standing of a log fact.
 pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
+    of_fact(cluster, fact, &|| cluster.shows_state())
+}
+
+/// The same for a caller that may already know whether the text shows the state of a pod or node.
+pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() -> bool) -> Standing {
     if let Some(resolution) = by_later_lines(cluster, fact) {
         return Standing::Resolved(resolution);
     }
     let object = object_of_log(cluster, fact);
     let origin = cluster.provenance.origin(fact.last_span);
-    let is_collected = origin.is_some_and(|it| it.collected);
+    let is_collected = cluster.provenance.is_collected(fact.last_span);
     let series = cluster.provenance.series(fact.span).cloned().unwrap_or_default();
     let exact_age = cluster.now.as_ref().zip(fact.last).map(|(now, last)| now.value.0.saturating_sub(last.0));
     let is_old = series.silent_secs.is_some_and(|secs| secs > if is_collected { RECENT_SECS } else { OLD_SECS });
@@ -41,7 +46,7 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
         // The last lines of a container that has exited are its reason, however old.
         State::Harmed if is_old || exact_age > Some(OLD_SECS) && !ends_log(&series) => Standing::Resolved(Resolution::Old),
         State::Harmed => Standing::Current,
-        State::Unknown if is_collected && cluster.shows_state() => Standing::Resolved(Resolution::Unchosen),
+        State::Unknown if is_collected && shows_state() => Standing::Resolved(Resolution::Unchosen),
         State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && series.repeats < MIN_REPEATS && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
@@ -130,7 +135,7 @@ fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool 
     series.lines_after >= MIN_LINES_AFTER && fact.count >= u64::from(lines) && starts_log()
 }
 
-/// Whether a pod has failed for good, and another pod of its workload is healthy or has completed.
+/// Whether a pod has failed permanently, and another pod of its workload is healthy or has completed.
 fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
     cluster.pods_in(id.namespace.as_deref()).any(|other| other.is_well() == Some(true) && workload_name(other) == workload_name(pod))

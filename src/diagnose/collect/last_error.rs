@@ -1,0 +1,37 @@
+//! An unknown error with which a typed command ends. The user pasted it to ask about it, so it is an incident if nothing else is.
+
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::collect::from_messages;
+use crate::diagnose::read::innermost_error::headline;
+use crate::diagnose::read::{Message, Messages};
+use crate::meanings::Meaning;
+use crate::meanings::catalogue::entry;
+use crate::meanings::chain::Chain;
+use crate::meanings::level::Level;
+use crate::meanings::schema::Speaker;
+use crate::model::provenance::Provenance;
+use crate::strings::truncate;
+
+/// Longest error in a title.
+const MAX_TITLE_CHARS: usize = 160;
+
+/// The candidate for the last message, unless another candidate is an alarm or quotes it.
+pub(super) fn candidate(messages: &Messages<'_>, others: &[Candidate]) -> Option<Candidate> {
+    let (at, message) = messages.all.iter().enumerate().next_back()?;
+    let is_unknown_error = message.chain.is_none() && message.is_open() && message.statement.level >= Level::Error;
+    let is_answered = others.iter().any(|it| it.is_alarm() || it.messages.contains(&at));
+    if !is_unknown_error || is_answered || !ends_last_command(&messages.cluster.provenance, message) {
+        return None;
+    }
+    let said = truncate(headline(&message.statement.text.replace("\\\"", "\"")).trim().trim_end_matches('.'), MAX_TITLE_CHARS);
+    let chain = Chain::of(Meaning { entry: entry("command-ends-in-error")?, slots: vec![("said", said)] });
+    Some(from_messages::candidate(messages, at, message, chain))
+}
+
+fn ends_last_command(provenance: &Provenance, message: &Message<'_>) -> bool {
+    let Some(origin) = message.origin.filter(|it| !it.command.is_empty() && !it.collected) else { return false };
+    let line = message.statement.span;
+    matches!(message.speaker, Some(Speaker::Tool | Speaker::Installer))
+        && provenance.origins_after(line).all(|later| later.command_line == origin.command_line)
+        && provenance.series(line).is_none_or(|series| series.lines_after == 0)
+}

@@ -1,0 +1,50 @@
+//! The status line of an HTTP answer only says that the request failed. Its headers or body can say who answered, and why.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::merge::duplicates::absorb;
+use crate::diagnose::read::{Message, Messages};
+use crate::diagnose::trace::{Decision, Trace};
+use crate::meanings::entry::Harm;
+
+/// The headers and the telling part of a body end within this many lines.
+const MAX_ANSWER_LINES: u32 = 40;
+
+/// Merges each status line into the specific cause in the same answer, which is then at least as severe.
+pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+    let is_specific = |it: &Candidate| it.depth == Depth::Cause && !it.is_vague() && it.chain().is_some_and(|it| it.harm() != Harm::None);
+    let by_message = |specific: bool| -> BTreeMap<usize, usize> {
+        let chosen = candidates.iter().enumerate().filter(|(_, it)| is_specific(it) == specific);
+        chosen.filter_map(|(at, it)| Some((it.reading.as_ref()?.message, at))).collect()
+    };
+    let (causes, others) = (by_message(true), by_message(false));
+    let mut merged = BTreeSet::new();
+    for (message, at) in others {
+        let Some(body) = rest_of_answer(messages, message).find_map(|it| causes.get(&it)) else { continue };
+        let Some(status) = candidates.get(at).cloned() else { continue };
+        let Some(body) = candidates.get_mut(*body) else { continue };
+        trace.note(&status, Decision::MergedInto(body.finding.rule.clone()));
+        absorb(body, &status);
+        body.finding.severity = body.finding.severity.max(status.finding.severity);
+        merged.insert(at);
+    }
+    candidates.into_iter().enumerate().filter(|(at, _)| !merged.contains(at)).map(|(_, it)| it).collect()
+}
+
+/// The indices of the messages that follow a status line in its answer; none after any other message.
+fn rest_of_answer(messages: &Messages<'_>, at: usize) -> std::ops::Range<usize> {
+    let Some(status) = messages.get(at).filter(|it| is_status_line(it.statement.text)) else { return 0..0 };
+    let run = |it: &Message<'_>| (it.statement.span.source, it.origin.map(|origin| origin.command_line));
+    let last_line = status.statement.span.line.saturating_add(MAX_ANSWER_LINES);
+    let later = messages.all.iter().skip(at + 1);
+    let count =
+        later.take_while(|it| run(it) == run(status) && it.statement.span.line <= last_line && !is_status_line(it.statement.text)).count();
+    at + 1..at + 1 + count
+}
+
+/// `HTTP/1.1 404 Not Found`, also as `curl -v` and wget print it.
+fn is_status_line(text: &str) -> bool {
+    let text = text.trim_start_matches(['<', ' ']);
+    text.starts_with("HTTP/") || text.starts_with("HTTP request sent, awaiting response")
+}
