@@ -13,6 +13,7 @@ mod assignments;
 mod columns;
 mod commands;
 mod directives;
+mod endpoints;
 mod escapes;
 pub mod hit;
 mod inline;
@@ -26,6 +27,7 @@ pub mod masks;
 mod program;
 mod random;
 pub mod scan;
+mod secret_data;
 mod shapes;
 mod siblings;
 mod triggers;
@@ -33,11 +35,14 @@ mod url;
 
 use std::borrow::Cow;
 
-use crate::redact::hit::Found;
+use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
 /// What stands in the place of a secret.
 pub const MASK: &str = "<redacted>";
+
+/// What replaces a value under `data` of a Secret that the API server cannot decode.
+pub(crate) const NOT_BASE64: &str = "<redacted: not base64>";
 
 /// A masked text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -66,7 +71,14 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
     if value.len() < 2 {
         return None;
     }
-    if keys::may_be_secret(key) && keys::of_path(key, value).is_some() || labels::is_secret(key, value) {
+    let kind = if keys::may_be_secret(key) { keys::of_path(key, value) } else { None };
+    if kind == Some(Secret::Env) {
+        let mut found = Vec::new();
+        endpoints::push(keys::variable_of_path(key), value, 0, Secret::Env, &mut Finds { all: &mut found, base: 0, line: 1 });
+        return Some(masked(value, 0, &found).into_owned()).filter(|it| it != value);
+    }
+    // The `key` of a `secretKeyRef` is a name, even if it looks generated.
+    if kind.is_some() || labels::is_secret(key, value) && !key.ends_with("KeyRef.key") {
         return Some(MASK.to_owned());
     }
     if !triggers::has_trigger(value) {
@@ -78,6 +90,16 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
         Cow::Owned(masked) => Some(masked),
         Cow::Borrowed(_) => None,
     }
+}
+
+/// Whether the name of an environment variable says that its value is a host: `DB_HOST`, `cartAddr`. Only then does a bare word stay.
+pub(crate) fn is_host_variable(name: &str) -> bool {
+    endpoints::names_host(name)
+}
+
+/// The mask for a value under `data` of a Secret: [`NOT_BASE64`] if the API server would refuse it, else [`MASK`].
+pub(crate) fn mask_of_secret_data(value: &str) -> &'static str {
+    if value != NOT_BASE64 && (secret_data::is_base64(value) || secret_data::is_hidden(value)) { MASK } else { NOT_BASE64 }
 }
 
 /// The key by which to mask the `value` beside a `name`. `item` is the path of their object, such as `env.0`.

@@ -59,6 +59,88 @@ fn what_is_no_secret_stays() {
     }
 }
 
+#[test]
+fn a_variable_keeps_only_hosts_and_ports_in_every_format() {
+    let formats: [fn(&str, &str) -> String; 7] = [
+        |name, value| format!("env:\n- name: {name}\n  value: {value}\n"),
+        |name, value| format!("env:\n- name: {name} # a\n  value: \"{value}\"\n"),
+        |name, value| format!("env:\n- name: {name}\n  value: {value} #{MASK}\n"),
+        |name, value| format!("env:\n- {{name: {name}, value: \"{value}\"}}\n"),
+        |name, value| format!("env: [{{name: {name}, value: \"{value}\"}}]\n"),
+        |name, value| format!("{{\"env\": [{{\"name\": \"{name}\", \"value\": \"{value}\"}}]}}\n"),
+        |name, value| format!("    Environment:\n      {name}:  {value}\n"),
+    ];
+    for (name, value, expected) in [
+        ("CART", "cart:7070", "cart:7070"),
+        ("AUTH_ADDR", "sso:8080", "sso:8080"),
+        ("DB_HOST", "db.shop", "db.shop"),
+        ("PEERS", "kafka-0.kafka:9092,kafka-1.kafka:9092", "kafka-0.kafka:9092,kafka-1.kafka:9092"),
+        ("DB", "postgres://app:hunter2@db:5432/shop?x=1", "postgres://<redacted>@db:5432/<redacted>"),
+        ("DB", "jdbc:mysql://db:3306/shop", "jdbc:mysql://db:3306/<redacted>"),
+        ("DB", "mongodb://app:a,b@one:1,two:2/shop", "mongodb://<redacted>@one:1,two:2/<redacted>"),
+        ("DB", "app:hunter2@tcp(db:3306)/shop", "<redacted>@tcp(db:3306)/<redacted>"),
+        ("API", "http://api/v1,http://web", "http://api/<redacted>,http://web"),
+        ("API", "http://api?next=a,http://web", "http://api?<redacted>"),
+        ("DB", "postgres://app:12/ab@db/shop", MASK),
+        ("BUCKET", "s3://private/a", MASK),
+        ("GREETING", "hello", MASK),
+        ("DB_HOST", "Hunter2", MASK),
+        ("DB_HOST", "9f86d081884c7d659a2feaa0c55ad015", MASK),
+        ("CART", "cart:70700", MASK),
+        ("CART", "admin:1234", MASK),
+        ("AUTH", "alice:1234", MASK),
+        ("DB_LOGIN", "alice:1234", MASK),
+        ("DB_PASSWORD", "cart:7070", MASK),
+        ("SECRET_HOST", "cart", MASK),
+    ] {
+        for text in [value, expected] {
+            assert_eq!(redact::value(&format!("env.{name}"), text), expected, "{name}");
+            for format in formats {
+                assert_eq!(redact::mask_text(&format(name, text)).text, format(name, expected));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_value_before_its_name_is_not_judged_by_the_name_above() {
+    let masked = redact::mask_text("env:\n- name: DB_HOST\n  value: db\n- value: hunter2\n  name: DB_PASSWORD\n").text;
+    assert_eq!(masked, "env:\n- name: DB_HOST\n  value: db\n- value: <redacted>\n  name: DB_PASSWORD\n");
+}
+
+#[test]
+fn references_to_secrets_stay() {
+    let text = "\
+env:
+- name: DB_PASSWORD
+  valueFrom:
+    secretKeyRef: {name: db-secret, key: password}
+- name: API_TOKEN
+  valueFrom: {secretKeyRef: {name: api, key: token}}
+- {name: MODE, valueFrom: {configMapKeyRef: {name: settings, key: mode}}}
+volumeMounts:
+- {name: tls, subPath: password, mountPath: /etc/db}
+volumes:
+- name: tls
+  secret: {secretName: web-tls, items: [{key: password, path: db}]}
+tls:
+  credentialName: web-tls
+labels: {app: token-service, env: prod}
+";
+    assert_eq!(redact::mask_text(text).text, text);
+    for key in [
+        "spec.containers.0.env.0.valueFrom.secretKeyRef.key",
+        "spec.containers.0.env.0.valueFrom.configMapKeyRef.name",
+        "spec.containers.0.volumeMounts.0.subPath",
+        "spec.volumes.0.secret.secretName",
+        "spec.volumes.0.secret.items.0.key",
+        "spec.servers.0.tls.credentialName",
+        "metadata.labels.env",
+    ] {
+        assert_eq!(redact::changed(key, "db-password"), None, "{key}");
+    }
+}
+
 /// Words that matter to the masker, between others.
 fn pieces() -> impl Strategy<Value = String> {
     let words = [

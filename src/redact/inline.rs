@@ -6,6 +6,7 @@
 //! Env:[]EnvVar{EnvVar{Name:DB_URL,Value:…,},}     stringData:map[port:5432 db:…]     [{name: X-Api-Key, value: …}]
 //! ```
 
+use crate::redact::endpoints;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, collection, entry, is_harmless_value, named_value, variable};
 use crate::redact::loose::extent;
@@ -27,7 +28,15 @@ struct Reader<'a> {
 
 /// Finds the values of environment variables, Secret data, and values whose `name` field names a secret.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
-    let mut reader = Reader::default();
+    read(Reader::default(), text, finds);
+}
+
+/// The same for an item below `env:` in flow style: `- {name: A, value: b}`.
+pub(super) fn find_in_variable(text: &str, finds: &mut Finds<'_>) {
+    read(Reader { inside: Some((Collection::Env, 1)), ..Reader::default() }, text, finds);
+}
+
+fn read<'a>(mut reader: Reader<'a>, text: &'a str, finds: &mut Finds<'_>) {
     let mut at = 0;
     while let Some(byte) = text.as_bytes().get(at) {
         at = match byte {
@@ -88,7 +97,7 @@ impl<'a> Reader<'a> {
             None => named_value(std::mem::take(&mut self.name), value),
         };
         if let Some(kind) = kind {
-            finds.push(from, to, kind);
+            endpoints::push(if is_value { self.name } else { key }, value, from, kind, finds);
         }
         to
     }

@@ -3,6 +3,7 @@
 use crate::tree::bytes::pass_strings;
 use memchr::memchr_iter;
 
+use crate::redact::endpoints;
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::is_flag;
@@ -160,8 +161,8 @@ impl Json {
             _ => secret(key, value),
         };
         if let Some(kind) = kind {
-            finds.push(0, value.len(), kind);
-            return;
+            let name = if is("value") { self.name.as_str() } else { key };
+            return endpoints::push(if self.hide.is_some() { name } else { "" }, value, 0, kind, finds);
         }
         if key == "kind" {
             resolve(value, finds.all);

@@ -295,7 +295,7 @@ pub(super) fn of_path(path: &str, value: &str) -> Option<Secret> {
             return (!(is_system_file(key) && value.contains('\n')) && !is_harmless_value(value)).then_some(Secret::Data);
         }
     }
-    if let Some(rest) = path.strip_prefix("env.").or_else(|| path.rsplit_once(".env.").map(|(_, rest)| rest)) {
+    if let Some(rest) = below_env(path) {
         return match rest.trim_start_matches(|c: char| c.is_ascii_digit()) {
             ".value" => (!is_plain_value(value)).then_some(Secret::Env),
             name if name.len() == rest.len() => variable(name, value),
@@ -303,6 +303,16 @@ pub(super) fn of_path(path: &str, value: &str) -> Option<Secret> {
         };
     }
     parent_collection(path).map_or_else(|| secret(path, value), |(collection, key)| entry(collection, key, value))
+}
+
+fn below_env(path: &str) -> Option<&str> {
+    path.strip_prefix("env.").or_else(|| path.rsplit_once(".env.").map(|(_, rest)| rest))
+}
+
+/// The name of the variable that a path leads to; empty if the path has only its index.
+pub(super) fn variable_of_path(path: &str) -> &str {
+    let name = below_env(path).or_else(|| parent_collection(path).map(|(_, key)| key));
+    name.filter(|it| !it.starts_with(|c: char| c.is_ascii_digit())).unwrap_or_default()
 }
 
 /// The map of variables or secrets that a path leads into, and the key in it: `values.extraEnv.DSN`, `values.secrets.db`.

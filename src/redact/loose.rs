@@ -80,7 +80,8 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     }
     let right = text.get(at + 1..).unwrap_or_default();
     let begins = text.len() - right.trim_start_matches([' ', '=', '>', '\t']).len();
-    if is_harmless_value(text.get(begins..).unwrap_or_default()) {
+    let rest = text.get(begins..).unwrap_or_default();
+    if is_harmless_value(rest) || key == "secret" && is_secret_volume(rest) {
         return None;
     }
     let (from, to) = if text.as_bytes().get(at) == Some(&b'=') { word_of(text, begins) } else { extent(text, begins) };
@@ -92,6 +93,12 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };
     finds.push(from, to, kind);
     Some(to)
+}
+
+/// Whether a value is the source of a volume in flow style, which only names a Secret: `{secretName: tls}`.
+fn is_secret_volume(value: &str) -> bool {
+    let fields = ["secretName: ", "name: ", "defaultMode: ", "items: ", "optional: "];
+    value.strip_prefix('{').is_some_and(|rest| fields.iter().any(|it| rest.starts_with(it)))
 }
 
 /// Where the `; name=value` pairs end that follow the first cookie of a header.

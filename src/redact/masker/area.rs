@@ -4,6 +4,10 @@ use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, entry, is_harmless_value, is_system_file, variable};
 use crate::redact::line::{Pair, leading_pair, whole};
 use crate::redact::masker::Masker;
+use crate::redact::{endpoints, inline};
+
+/// The fields of a variable that refer to a value elsewhere.
+const SOURCES: [&str; 5] = ["valueFrom", "secretKeyRef", "configMapKeyRef", "fieldRef", "resourceFieldRef"];
 
 /// The kind of block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,21 +29,31 @@ pub(super) enum Area {
 impl Masker {
     /// A line of a map whose values are masked.
     pub(super) fn within(&mut self, area: Area, column: usize, content: &str, finds: &mut Finds<'_>) {
+        if area == Area::Env && content.starts_with('-') {
+            // The name of the item above says nothing about this one.
+            self.name.clear();
+            if is_flow_variable(content) {
+                inline::find_in_variable(content, finds);
+                return self.free(content, finds);
+            }
+        }
         let found = if area == Area::Printed {
             content.split_once('=').map(|(key, _)| Pair { key, at: 0, value: key.len() + 1 })
         } else {
             leading_pair(content)
         };
         let Some(Pair { key, at, value }) = found else {
-            // A value that goes on.
+            // A value that goes on, or a comment, which keeps its mark so that the YAML stays valid.
             let kind = if area == Area::Data { Secret::Data } else { Secret::Env };
             if !is_harmless_value(content) {
-                finds.push(0, content.len(), kind);
+                finds.push(usize::from(content.starts_with('#')), content.len(), kind);
             }
             return;
         };
         let (from, to) = whole(content, value);
         let text = content.get(from..to).unwrap_or_default();
+        let is_plain = area == Area::Env && from == value;
+        let (text, comment) = text.split_once(" #").filter(|_| is_plain).map_or((text, ""), |(text, comment)| (text.trim_end(), comment));
         let kind = match (area, key) {
             (Area::Data, "spec") if text.is_empty() => {
                 // The data of a ControllerRevision is the template of a pod.
@@ -55,15 +69,23 @@ impl Masker {
             }
             (Area::Env, "value" | "Value") => variable(&self.name, text),
             (Area::Env, "key" | "Key" | "apiVersion" | "fieldPath" | "optional" | "resource" | "divisor" | "containerName") => return,
+            (Area::Env, _) if SOURCES.contains(&key) && text.starts_with('{') => None,
             _ => variable(key, text),
         };
         if text.starts_with(['|', '>']) && text.len() < 4 {
             self.block = Some((column + at, kind.or_else(|| (!is_system_file(key)).then_some(Secret::Data))));
         } else if let Some(kind) = kind {
-            finds.push(from, to, kind);
+            let name = match (area, key) {
+                (Area::Env, "value" | "Value") => self.name.as_str(),
+                (Area::Env | Area::Environment, _) => key,
+                _ => "",
+            };
+            endpoints::push(name, text, from, kind, finds);
         } else if !text.is_empty() {
             self.free(content, finds);
         }
+        // A comment may quote an earlier value.
+        finds.push(to - comment.len(), to, kind.unwrap_or(Secret::Env));
     }
 
     /// A line below `Data` of describe: a name, its underline, then the value.
@@ -87,4 +109,10 @@ impl Masker {
             }
         }
     }
+}
+
+/// Whether a line is one whole variable in flow style.
+fn is_flow_variable(content: &str) -> bool {
+    let fields = content.strip_prefix("- {").map(str::trim_start);
+    fields.is_some_and(|it| it.starts_with("name: ") && it.ends_with('}') && it.matches('{').count() == it.matches('}').count() - 1)
 }
