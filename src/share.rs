@@ -7,6 +7,7 @@ pub mod compared;
 pub mod compose;
 mod composer;
 pub mod counts;
+pub(crate) mod diff;
 pub mod document;
 pub mod drawio;
 pub mod excerpt;

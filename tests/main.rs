@@ -36,6 +36,7 @@ mod compare;
 mod conversation;
 mod cuts;
 mod desk;
+mod diffs;
 mod drawings;
 mod drill;
 mod examples;

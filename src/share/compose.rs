@@ -160,6 +160,7 @@ impl Composer<'_> {
             self.paragraph(&finding.why);
             self.quotes(finding.evidence.iter(), MOST_QUOTES_OF_A_NOTE);
             self.paragraph(&finding.fix);
+            self.diff(finding);
             self.commands(self.open_steps(diagnosis, finding.next.iter()).into_iter());
         }
     }
@@ -244,6 +245,7 @@ impl Composer<'_> {
         if !root.fix.get(self.lang).is_empty() {
             self.label(words::FIX);
             self.paragraph(&root.fix);
+            self.diff(root);
         }
         let mut steps = self.open_steps(diagnosis, incident.settle.iter().chain(&root.next));
         if steps.is_empty() && !incident.settle.is_empty() {

@@ -1,9 +1,11 @@
 //! Builds the blocks of a report or a comparison from printable text.
 
+use crate::diagnose::finding::Finding;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::i18n::{Lang, Phrase, Text};
 use crate::report::SourceReport;
 use crate::share::clean::printable;
+use crate::share::diff::{Hunk, hunks};
 use crate::share::document::{Block, Quotation};
 use crate::share::line::Quote;
 use crate::span::Span;
@@ -49,6 +51,18 @@ impl<'a> Composer<'a> {
     pub fn item(&mut self, depth: usize, phrase: &Phrase) {
         let text = self.translate(phrase);
         self.blocks.push(Block::Item { depth, text });
+    }
+
+    /// The fix of a finding as a diff, if it has one.
+    pub fn diff(&mut self, finding: &Finding) {
+        let quotation = |hunk: &Hunk| {
+            let rows = hunk.rows().into_iter().map(|(sign, text)| printable(&format!("{sign} {text}"), SPOKEN_CHARS) + "\n");
+            Quotation { place: printable(&hunk.place(), QUOTED_CHARS), text: rows.collect(), note: String::new() }
+        };
+        let quotations: Vec<Quotation> = hunks(finding, self.quote).iter().map(quotation).collect();
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
     }
 
     /// The line at which a span begins; `note` is printable already.

@@ -46,10 +46,17 @@ pub enum Block {
 pub struct Quotation {
     /// `pods.txt:14`.
     pub place: String,
-    /// The line.
+    /// The line. A diff has signed lines instead, each with a line break at its end.
     pub text: String,
     /// What it shows.
     pub note: String,
+}
+
+impl Quotation {
+    /// Whether it is a diff. A quoted line never contains a line break.
+    pub(super) fn is_diff(&self) -> bool {
+        self.text.ends_with('\n')
+    }
 }
 
 /// A command.

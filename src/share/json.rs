@@ -12,10 +12,11 @@ use crate::model::cluster::{Cluster, Inference};
 use crate::model::object_ref::ObjectRef;
 use crate::report::{BlockReport, Report, SourceReport};
 use crate::share::counts::{NodeCounts, objects_by_kind, pods_by_status};
+use crate::share::diff::hunks;
 pub use crate::share::json::schema::Document;
 use crate::share::json::schema::{
-    BlockJson, ChangeJson, ClusterJson, EvidenceJson, FindingJson, GapJson, IncidentJson, IssueJson, ObjectJson, PodsJson, ResolvedJson,
-    SourceJson, StepJson, UnexplainedJson, ValueJson,
+    BlockJson, ChangeJson, ClusterJson, EvidenceJson, FindingJson, GapJson, HunkJson, IncidentJson, IssueJson, ObjectJson, PodsJson,
+    ResolvedJson, SourceJson, StepJson, UnexplainedJson, ValueJson,
 };
 use crate::share::line::Quote;
 use crate::share::words::{confidence_id, severity_id};
@@ -125,6 +126,10 @@ fn finding<'a>(at: usize, cluster: Option<usize>, finding: &'a Finding, lang: La
         title: finding.title.get(lang),
         why: finding.why.get(lang),
         fix: finding.fix.get(lang),
+        diff: hunks(finding, quote)
+            .into_iter()
+            .map(|it| HunkJson { source: it.before.source, line: it.before.number, before: it.before.text, after: it.after })
+            .collect(),
         next: finding.next.iter().map(|step| step.command.as_str()).collect(),
         steps: finding
             .next

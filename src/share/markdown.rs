@@ -34,6 +34,10 @@ fn render(block: &Block, lang: Lang) -> String {
         Block::Statement { text, tag, .. } => format!("**{}** · {}", spoken(text), spoken(tag)),
         Block::Paragraph(text) => spoken(text),
         Block::Item { depth, text } => format!("{}- {}", "  ".repeat(*depth), spoken(text)),
+        Block::Quotes(quotations) if quotations.iter().any(Quotation::is_diff) => fenced(
+            "diff",
+            &quotations.iter().map(|it| format!("@@ {} @@\n{}", it.place, it.text.trim_end())).collect::<Vec<_>>().join("\n"),
+        ),
         Block::Quotes(quotations) => fenced("text", &quotations.iter().map(quotation).collect::<Vec<_>>().join("\n")),
         Block::Commands(commands) => fenced("sh", &commands.iter().map(command).collect::<Vec<_>>().join("\n")),
     }

@@ -100,10 +100,26 @@ impl Page {
 
     fn quotation(&mut self, it: &Quotation) {
         self.put(Tone::Dim, format!("      {}", it.place));
+        if it.is_diff() {
+            return self.diff(&it.text);
+        }
         if !it.note.is_empty() {
             self.put(Tone::Dim, format!("  {}", it.note));
         }
         self.put(Tone::Quoted, format!("\n      │ {}\n", it.text));
+    }
+
+    /// Removed lines have the red of a critical finding, added lines the green of a command.
+    fn diff(&mut self, rows: &str) {
+        self.put(Tone::Plain, "\n");
+        for row in rows.lines() {
+            let tone = match row.chars().next() {
+                Some('-') => Tone::Rank(Severity::Critical),
+                Some('+') => Tone::Command,
+                _ => Tone::Quoted,
+            };
+            self.put(tone, format!("      {row}\n"));
+        }
     }
 
     fn command(&mut self, it: &Command) {

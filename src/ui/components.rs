@@ -14,6 +14,7 @@ pub mod command;
 pub mod compared;
 pub mod correction;
 pub mod details;
+mod diff;
 pub mod dismissal;
 pub mod drawer;
 pub mod drill;

@@ -1,4 +1,4 @@
-//! Lines that an excerpt must keep: those that findings quote, and log lines with a meaning.
+//! Lines that an excerpt must keep: those that findings quote or edit, and log lines with a meaning.
 
 use crate::diagnose::finding::Place;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
@@ -25,7 +25,10 @@ impl Kept {
         let mut said = Vec::new();
         for (cluster, diagnosis) in report.clusters() {
             let findings = diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
-            cited.extend(findings.flat_map(|it| it.evidence.iter()).map(|it| place(it.span)));
+            for finding in findings {
+                cited.extend(finding.evidence.iter().map(|it| place(it.span)));
+                cited.extend(finding.edits().iter().map(|it| place(it.span)));
+            }
             for fact in &cluster.logs {
                 said.push((place(fact.span), 0));
                 // The first and last line are enough; the others are the same.

@@ -99,12 +99,25 @@ pub(super) struct FindingJson<'a> {
     pub(super) title: &'a str,
     pub(super) why: &'a str,
     pub(super) fix: &'a str,
+    /// The fix as changes to lines of the input.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) diff: Vec<HunkJson>,
     pub(super) next: Vec<&'a str>,
     /// The same commands with purpose and node (`null` for kubectl).
     pub(super) steps: Vec<StepJson<'a>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) also: Vec<ObjectJson<'a>>,
     pub(super) evidence: Vec<EvidenceJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct HunkJson {
+    pub(super) source: String,
+    pub(super) line: u32,
+    /// The line, with its secrets masked.
+    pub(super) before: String,
+    /// The lines that replace it; empty if it is removed.
+    pub(super) after: Vec<String>,
 }
 
 #[derive(Debug, Serialize)]

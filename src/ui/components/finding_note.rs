@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::diagnose::finding::Evidence;
 use crate::ui::components::command::steps;
+use crate::ui::components::diff::diff;
 use crate::ui::components::dismissal::dismiss;
 use crate::ui::components::evidence::evidence_list;
 use crate::ui::components::prose::{Seen, linked, prose};
@@ -35,6 +36,7 @@ pub fn finding_note(app: &App, column: Column, index: usize) -> Html {
                     { evidence_list(app, &evidence, 3, true) }
                     <h4>{ app.t(incidents::FIX) }</h4>
                     <p>{ prose(&app.p(&finding.fix)) }</p>
+                    { diff(app, finding) }
                     if !finding.next.is_empty() { { steps(app, &finding.next) } }
                     if column == Column::Findings { { dismiss(app, index, finding) } }
                     if let Some((part, drawn)) = part {

@@ -7,6 +7,7 @@ use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::i18n::Phrase;
 use crate::ui::components::command::steps;
+use crate::ui::components::diff::diff;
 use crate::ui::components::dismissal::dismiss;
 use crate::ui::components::evidence::evidence_list;
 use crate::ui::components::prose::prose;
@@ -119,6 +120,7 @@ fn reason(app: &App, index: usize, incident: &Incident, whole: bool) -> Html {
                 <h4>{ app.t(incidents::FIX) }</h4>
                 <p>{ prose(&app.p(&root.fix)) }</p>
             }
+            if let Some(root) = root { { diff(app, root) } }
             if !incident.alternatives.is_empty() {
                 <h4>{ app.t(incidents::ALTERNATIVES) }</h4>
                 <ul class="plain-list">{ for incident.alternatives.iter().map(|it| html! { <li>{ prose(&app.p(it)) }</li> }) }</ul>

@@ -9,6 +9,11 @@ pub use crate::share::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };
 
+/// Heading of a fix that is shown as a diff.
+pub(crate) const DIFF: Text = text!("Suggested change", "建议的修改");
+/// Copies the lines that replace the user's line.
+pub(crate) const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
+
 /// Name of the column.
 pub const COLUMN: Text = text!("Findings", "诊断结果");
 /// Numbers the steps of an incident over the picture.
