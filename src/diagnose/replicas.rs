@@ -1,12 +1,28 @@
 //! The pods of each workload and Service, looked up by one of them.
 
-use crate::diagnose::services;
 use crate::diagnose::workload::workload_name;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::spec::Selector;
 use crate::order::{Map, Set};
+
+/// The selector of a Service or budget, if the text shows one with requirements.
+pub(crate) fn shown_selector<'a>(cluster: &'a Cluster, holder: &ObjectRef) -> Option<Selector<'a>> {
+    cluster.graph.selection(holder).map(|it| Selector::new(&it.field)).filter(|it| !it.is_empty())
+}
+
+/// Whether the selector of a Service or budget matches the labels of a pod, even a finished one; `None` unless both are shown.
+pub(crate) fn selects(cluster: &Cluster, holder: &ObjectRef, pod: &Pod) -> Option<bool> {
+    let selector = shown_selector(cluster, holder).filter(|_| !pod.labels.is_empty())?;
+    Some(selector.matches(&|key| pod.labels.get(key).map(String::as_str)))
+}
+
+/// The unfinished pods that a Service selects, without those that only may be in its namespace.
+pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
+    cluster.graph.selected_pods(cluster, service).filter(|pod| pod.id.namespace == service.namespace).collect()
+}
 
 /// The pods of a cluster by workload and Service.
 pub struct Replicas<'a> {
@@ -37,24 +53,17 @@ impl<'a> Replicas<'a> {
     /// Reads all pods of a cluster once.
     pub fn new(cluster: &'a Cluster) -> Self {
         let mut res = Self { cluster, workloads: Map::new(), services: Vec::new(), services_of: Map::new(), unready: 0 };
-        let mut by_namespace: Map<Option<&str>, Vec<&Pod>> = Map::new();
         for pod in cluster.pods.values().filter(|pod| !pod.is_over()) {
             let namespace = pod.id.namespace.as_deref();
             res.workloads.slot((namespace, workload_name(pod)), Vec::new).push(pod);
             res.unready += usize::from(pod.is_ready() != Some(true));
-            // A pod without labels cannot be selected.
-            if !pod.labels.is_empty() {
-                by_namespace.slot(namespace, Vec::new).push(pod);
-            }
         }
         let silent = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
         res.unready +=
             silent.flat_map(|node| cluster.pods_on(&node.id.name)).filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).count();
         let mut pairs: Vec<(&ObjectRef, usize)> = Vec::new();
-        for service in cluster.others_of(&Kind::Service) {
-            let beside = by_namespace.get(&service.id.namespace.as_deref());
-            let Some((selector, _)) = services::selector(service).filter(|(selector, _)| !selector.is_empty()) else { continue };
-            let pods: Vec<&Pod> = beside.into_iter().flatten().copied().filter(|pod| services::matches(pod, &selector)).collect();
+        for service in cluster.others_of(&Kind::Service).filter(|it| cluster.graph.selection(&it.id).is_some()) {
+            let pods: Vec<&Pod> = pods_behind(cluster, &service.id).into_iter().filter(|pod| !pod.is_over()).collect();
             pairs.extend(pods.iter().map(|pod| (&pod.id, res.services.len())));
             res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods });
         }

@@ -1,7 +1,7 @@
 //! What a pod is made from, with what of it is missing, and who needs the pod.
 
 use crate::diagnose::queries::{in_namespace, kubectl, pod_reason};
-use crate::diagnose::services::{matches, selector};
+use crate::diagnose::replicas::selects;
 use crate::diagnose::workload::workload_name;
 use crate::fault::start::Stage;
 use crate::fault::{Form, Group, Item, State};
@@ -141,10 +141,8 @@ fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
             None => item,
         });
     }
-    let selects = |it: &&crate::model::cluster::Other| {
-        it.id.namespace.as_deref() == namespace && selector(it).is_some_and(|(pairs, _)| !pairs.is_empty() && matches(pod, &pairs))
-    };
-    for service in cluster.others_of(&Kind::Service).filter(selects) {
+    let beside = cluster.others_of(&Kind::Service).filter(|it| it.id.namespace == pod.id.namespace);
+    for service in beside.filter(|it| selects(cluster, &it.id, pod) == Some(true)) {
         let none = cluster.no_endpoints(service).is_some();
         let item = Item::of(if none { State::Failed } else { State::Done }, &service.id).note(Phrase::untranslated("Service"));
         items.push(if none { item.note(phrase!("answers nobody", "无法应答")) } else { item });

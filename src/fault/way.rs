@@ -4,7 +4,7 @@
 use crate::diagnose::finding::Finding;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::queries::{in_namespace, kubectl};
-use crate::diagnose::services::{matches, selector};
+use crate::diagnose::replicas::{pods_behind, shown_selector};
 use crate::diagnose::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
 use crate::fault::{Form, Group, Item, State};
 use crate::i18n::Phrase;
@@ -125,12 +125,10 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let service = cluster.others.get(id);
     let of = in_namespace(id);
     let mut first = Item::of(if service.is_some() { State::Done } else { State::NotShown }, id).note(Phrase::untranslated("Service"));
-    let selected = service.and_then(selector).map(|(pairs, _)| pairs).filter(|it| !it.is_empty());
     let mut behind = Item::new(State::NotShown, phrase!("Pods behind it", "后端 Pod"));
-    if let Some(pairs) = &selected {
-        first =
-            first.note(Phrase::untranslated(pairs.iter().map(|(key, value)| [*key, "=", *value].concat()).collect::<Vec<_>>().join(",")));
-        let pods = cluster.pods_in(id.namespace.as_deref()).filter(|pod| !pod.has_finished() && matches(pod, pairs));
+    if let Some(selector) = shown_selector(cluster, id) {
+        first = first.note(Phrase::untranslated(selector.to_string()));
+        let pods = pods_behind(cluster, id).into_iter();
         behind.then =
             pods.take(8).map(|pod| Item::of(if pod.is_ready() == Some(true) { State::Done } else { State::Failed }, &pod.id)).collect();
     }

@@ -1,8 +1,7 @@
 //! What `kubectl drain` does: which budget holds it up, and where the pods go.
 
-use crate::diagnose::pdb;
 use crate::diagnose::queries::{kubectl, list_names};
-use crate::diagnose::services::matches;
+use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::storage::storage_field;
 use crate::diagnose::workload::workload_name;
 use crate::i18n::Phrase;
@@ -115,13 +114,13 @@ pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
 fn budgets<'a>(cluster: &'a Cluster, all: &[Left<'a>], course: &mut Course) -> Vec<&'a ObjectRef> {
     let mut held = Vec::new();
     for budget in cluster.others_of(&Kind::PodDisruptionBudget) {
-        let own: Vec<&'a Pod> = all.iter().filter(|it| it.end != End::Bound && covers(budget, it.pod)).map(|it| it.pod).collect();
+        let own: Vec<&'a Pod> = all.iter().filter(|it| it.end != End::Bound && covers(cluster, budget, it.pod)).map(|it| it.pod).collect();
         let allowed = storage_field(budget, ["ALLOWED DISRUPTIONS", "Status.Allowed disruptions", "status.disruptionsAllowed"])
             .or_else(|| budget.fields.get("ALLOWED-DISRUPTIONS"))
             .and_then(|it| it.value.parse::<usize>().ok());
         let Some(allowed) = allowed.filter(|it| *it < own.len()) else { continue };
         let (name, pods) = (budget.id.name.as_str(), names(own.iter().copied()));
-        if pdb::selector(budget).is_empty() {
+        if shown_selector(cluster, &budget.id).is_none() {
             course.assume(
                 phrase!(
                     "The budget {name} is for {pods}, as its name says.",
@@ -171,18 +170,14 @@ fn budgets<'a>(cluster: &'a Cluster, all: &[Left<'a>], course: &mut Course) -> V
 }
 
 /// Whether a budget is for a pod: by its selector, else by its name.
-fn covers(budget: &Other, pod: &Pod) -> bool {
+fn covers(cluster: &Cluster, budget: &Other, pod: &Pod) -> bool {
     if budget.id.namespace != pod.id.namespace {
         return false;
     }
-    let selector = pdb::selector(budget);
-    if selector.is_empty() || pod.labels.is_empty() {
-        let own = workload_name(pod);
-        return budget.id.name == own
-            || budget.id.name.strip_suffix("-pdb") == Some(own)
-            || budget.id.name.strip_prefix("pdb-") == Some(own);
-    }
-    matches(pod, &selector)
+    selects(cluster, &budget.id, pod).unwrap_or_else(|| {
+        let (name, own) = (budget.id.name.as_str(), workload_name(pod));
+        name == own || name.strip_suffix("-pdb") == Some(own) || name.strip_prefix("pdb-") == Some(own)
+    })
 }
 
 /// The pods that go elsewhere, and those that cannot.

@@ -8,7 +8,7 @@ use crate::diagnose::families::webhook::{any_pod_behind, is_pod_behind, selector
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::{on_lost_node, pods_of};
-use crate::diagnose::services::matches;
+use crate::diagnose::replicas::selects;
 use crate::diagnose::workload::workload_of;
 use crate::diagnose::{pdb, storage};
 use crate::i18n::Phrase;
@@ -146,10 +146,9 @@ pub fn guarded(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<P
     if pdb::demands_all(budget) {
         return None;
     }
-    let selector = pdb::selector(budget);
     let name = budget.id.name.trim_start_matches("pdb-").trim_end_matches("-pdb");
     let counted = |pod: &Pod| {
-        let fits = if selector.is_empty() || pod.labels.is_empty() { workload_of(pod) == name } else { matches(pod, &selector) };
+        let fits = selects(cluster, &budget.id, pod).unwrap_or_else(|| workload_of(pod) == name);
         fits && pod.id.namespace == budget.id.namespace && pod.is_ready() == Some(false)
     };
     pods(cluster, cause).any(counted).then(|| phrase!("it covers these pods, and they are not ready", "它保护的正是这些 Pod，而它们未就绪"))

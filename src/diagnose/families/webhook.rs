@@ -3,7 +3,7 @@
 use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::finding::{Finding, Proof, Severity};
 use crate::diagnose::queries::kubectl;
-use crate::diagnose::services;
+use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -158,19 +158,15 @@ pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase,
 
 /// The selector of a Service, if the text shows it.
 pub fn selector_of<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Option<Vec<(&'a str, &'a str)>> {
-    let (pairs, _) = services::selector(cluster.others.get(service)?)?;
-    Some(pairs).filter(|pairs| !pairs.is_empty())
+    let pairs = shown_selector(cluster, service)?.pairs;
+    Some(pairs.into_iter().map(|it| (it.key.as_str(), it.text().unwrap_or_default())).collect())
 }
 
 /// Whether a pod belongs to a Service: by selector and labels, else probably by namespace and the first part of its name.
 pub fn is_pod_behind(cluster: &Cluster, pod: &Pod, service: &ObjectRef) -> bool {
     let beside = pod.id.namespace.is_some() && pod.id.namespace == service.namespace;
     let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
-    beside
-        && match selector_of(cluster, service) {
-            Some(selector) if !pod.labels.is_empty() => services::matches(pod, &selector),
-            _ => first(&workload_of(pod)) == first(&service.name),
-        }
+    beside && selects(cluster, service, pod).unwrap_or_else(|| first(&workload_of(pod)) == first(&service.name))
 }
 
 /// The cause is about the Service that the API server calls, or about a workload behind it that has no ready pod.

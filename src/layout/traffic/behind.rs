@@ -1,7 +1,8 @@
 //! The pods behind a Service: by its selector and their labels, else by the addresses of its endpoints. Never claims more than the text
 //! shows.
 
-use crate::diagnose::services::{is_external_name, matches, selector};
+use crate::diagnose::replicas::pods_behind;
+use crate::diagnose::services::is_external_name;
 use crate::kind::Kind;
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
@@ -28,7 +29,6 @@ pub enum Behind<'a> {
 /// Pods and `EndpointSlices` indexed for look-up, built once for each picture.
 pub struct Index<'a> {
     report: &'a Report,
-    by_namespace: Map<&'a str, Vec<&'a Pod>>,
     by_address: Vec<(&'a str, &'a Pod)>,
     slices: Map<(&'a str, &'a str), Vec<&'a Other>>,
 }
@@ -36,11 +36,8 @@ pub struct Index<'a> {
 impl<'a> Index<'a> {
     /// Indexes a report.
     pub fn new(report: &'a Report) -> Self {
-        let mut res = Self { report, by_namespace: Map::new(), by_address: Vec::new(), slices: Map::new() };
+        let mut res = Self { report, by_address: Vec::new(), slices: Map::new() };
         for pod in report.cluster.pods.values().filter(|pod| !pod.has_finished()) {
-            if !pod.labels.is_empty() {
-                res.by_namespace.slot(pod.id.namespace.as_deref().unwrap_or_default(), Vec::new).push(pod);
-            }
             if let Some(ip) = &pod.ip {
                 res.by_address.push((&ip.value, pod));
             }
@@ -64,16 +61,11 @@ impl<'a> Index<'a> {
             return Behind::Elsewhere;
         }
         let namespace = service.id.namespace.as_deref();
-        let told = selector(service).map(|(pairs, _)| pairs);
-        let labelled = self.by_namespace.get(namespace.unwrap_or_default());
-        let addresses = self.addresses(service);
-        if let (Some(pairs), Some(pods)) = (told.as_ref().filter(|it| !it.is_empty()), labelled) {
-            let chosen: Vec<&Pod> = pods.iter().copied().filter(|pod| matches(pod, pairs)).collect();
-            if !chosen.is_empty() {
-                return Behind::Pods(chosen);
-            }
+        let chosen = pods_behind(&self.report.cluster, &service.id);
+        if !chosen.is_empty() {
+            return Behind::Pods(chosen);
         }
-        match addresses {
+        match self.addresses(service) {
             Some(all) if !all.is_empty() => return self.at(&all),
             Some(_) => return Behind::Nothing,
             None => {}
@@ -81,10 +73,8 @@ impl<'a> Index<'a> {
         // That no pod matches the selector means something only if all pods are shown with their labels.
         let listed = self.report.cluster.scope.covering(&Kind::Pod, namespace).is_some() && namespace.is_some();
         let all = || self.report.cluster.pods.values().filter(|pod| pod.id.namespace.as_deref() == namespace && !pod.has_finished());
-        match told {
-            Some(pairs) if !pairs.is_empty() && listed && all().all(|pod| !pod.labels.is_empty()) => Behind::Nothing,
-            _ => Behind::NotShown,
-        }
+        let has_selector = self.report.cluster.graph.selection(&service.id).is_some();
+        if has_selector && listed && all().all(|pod| !pod.labels.is_empty()) { Behind::Nothing } else { Behind::NotShown }
     }
 
     fn at(&self, addresses: &[&str]) -> Behind<'a> {

@@ -1,6 +1,7 @@
 //! Autoscalers and disruption budgets → the workloads that they apply to. Knows no coordinates.
 
-use crate::diagnose::services::{matches, selector};
+use crate::diagnose::pdb;
+use crate::diagnose::services::matches;
 use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
@@ -55,17 +56,7 @@ fn card(report: &Ranked<'_>, it: &Other, captions: Vec<Caption>) -> Card {
 
 /// Whether a budget applies to a workload with these pods, and how that is known: by selector and labels if both are shown, else by name.
 pub fn guards(budget: &Other, workload: &str, pod: Option<&Pod>) -> Option<Drawn> {
-    let told = selector(budget).map(|(pairs, _)| pairs).unwrap_or_default();
-    let of_api = || {
-        let path = |path: &str| path.strip_prefix("spec.selector.matchLabels.").map(str::to_owned);
-        budget.fields.iter().filter_map(move |(at, seen)| Some((path(at)?, seen.value.clone())))
-    };
-    let of_api: Vec<(String, String)> = of_api().collect();
-    let pairs: Vec<(&str, &str)> = if of_api.is_empty() {
-        told.into_iter().filter(|(key, _)| !key.starts_with("match")).collect()
-    } else {
-        of_api.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect()
-    };
+    let pairs = pdb::selector(budget);
     match pod.filter(|it| !pairs.is_empty() && !it.labels.is_empty()) {
         Some(pod) => matches(pod, &pairs).then_some(Drawn::Seen),
         None => (budget.id.name == workload).then_some(Drawn::Inferred),

@@ -1,7 +1,8 @@
 //! Questions about Services and addresses.
 
 use crate::diagnose::queries::{on_lost_node, pod_line, pods_of};
-use crate::diagnose::services::{matches, pods_beside, selector};
+use crate::diagnose::replicas::pods_behind;
+use crate::diagnose::services::pods_beside;
 use crate::diagnose::workload::workload_name;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -40,8 +41,7 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
         let own = |pod: &&Pod| pod.ip.as_ref().is_some_and(|it| addresses.contains(&it.value.as_str())) && !of_node(look, pod);
         return pods_beside(look.cluster, service).filter(own).collect();
     }
-    let Some((pairs, _)) = selector(service).filter(|(pairs, _)| !pairs.is_empty()) else { return Vec::new() };
-    pods_beside(look.cluster, service).filter(|pod| matches(pod, &pairs)).collect()
+    pods_behind(look.cluster, &service.id)
 }
 
 /// Which pod answers for a Service?
@@ -59,7 +59,7 @@ pub fn leads_to(look: &Look<'_>) -> Option<Case> {
     let case = case.show(pod_line(pod), Phrase::untranslated(&pod.id.name));
     let case = match endpoints(look, service).and_then(|it| it.fields.get("ENDPOINTS")) {
         Some(cell) => case.cell("ENDPOINTS", cell),
-        None => case.show(selector(service)?.1, Phrase::untranslated("SELECTOR")),
+        None => case.show(look.cluster.graph.selection(&service.id)?.field.children().first()?.span, Phrase::untranslated("SELECTOR")),
     };
     let mut told = vec![workload_name(pod)];
     // Those of its namespace are the more tempting.
