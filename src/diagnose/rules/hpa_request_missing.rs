@@ -1,0 +1,121 @@
+//! An autoscaler has a utilization target for a resource that a container of its workload does not request.
+
+use crate::diagnose::families::wiring::{describe, described, is_unchosen};
+use crate::diagnose::rule::prelude::*;
+use crate::model::graph::Relation;
+use crate::model::spec::Node;
+use crate::span::Span;
+use crate::strings::truncate;
+
+pub(super) const DEPTH: Depth = Depth::Cause;
+
+pub(super) const RULE: Rule = Rule {
+    summary: text!("An HPA needs a request that its pods do not set.", "HPA 需要的 request 没有在 Pod 中设置。"),
+    needs: "kubectl get hpa,deploy -o yaml",
+    check,
+    explains: &[Link { effect: "hpa-unknown-metric", because: SAME_AUTOSCALER }],
+    ..Rule::DEFAULT
+};
+
+const SAME_AUTOSCALER: Because = |_, cause, effect| {
+    effect.objects().all(|id| *id == cause.subject).then(|| phrase!("utilization needs a request", "计算利用率需要 request"))
+};
+
+/// A target that is a percentage of the request.
+struct Target<'a> {
+    resource: &'a str,
+    /// `None` for all containers.
+    container: Option<&'a str>,
+    span: Span,
+}
+
+fn check(cluster: &Cluster) -> Vec<Finding> {
+    // The controller's own message names the container, and the catalogue reports it.
+    if cluster.events.iter().any(|it| it.message.contains("missing request for")) {
+        return Vec::new();
+    }
+    cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect()
+}
+
+/// Source: kubernetes/kubernetes pkg/apis/autoscaling/v2/defaults.go: without metrics, the target is 80% of the CPU request.
+fn targets(hpa: &Spec) -> Vec<Target<'_>> {
+    if hpa.root.select("spec.metrics.*").is_empty() {
+        let stated = hpa.root.at("spec.targetCPUUtilizationPercentage").map(|it| it.span);
+        let is_default = hpa.is_complete() && hpa.annotation("autoscaling.alpha.kubernetes.io/metrics").is_none();
+        let span = stated.or(is_default.then_some(hpa.span));
+        return span.map(|span| Target { resource: "cpu", container: None, span }).into_iter().collect();
+    }
+    let metrics = hpa.root.select("spec.metrics.*.resource|containerResource").into_iter();
+    let found = metrics.filter_map(|metric| {
+        let percent = metric.at("target.averageUtilization").or(metric.get("targetAverageUtilization"))?;
+        Some(Target { resource: metric.get("name")?.literal()?, container: metric.text_at("container"), span: percent.span })
+    });
+    found.collect()
+}
+
+/// Whether its state is unknown or shows a failure. An autoscaler that reads its metric got the request from somewhere else.
+fn may_fail(cluster: &Cluster, hpa: &Spec) -> bool {
+    let Some(other) = cluster.others.get(&hpa.id) else { return false };
+    let has = |text: &str| other.fields.iter().any(|(_, it)| it.value.contains(text));
+    let shows_state = hpa.form != Form::Manifest || other.fields.contains_key("TARGETS") || is_unchosen(cluster, hpa);
+    !has("missing request for") && (!shows_state || has("<unknown>") || has("FailedGetResourceMetric"))
+}
+
+/// A request defaults to the limit.
+fn has_request(holder: &Node, resource: &str) -> bool {
+    holder
+        .get("resources")
+        .is_some_and(|it| it.has_placeholder() || it.select("requests|limits").iter().any(|it| it.get(resource).is_some()))
+}
+
+fn may_get_default(cluster: &Cluster, workload: &Spec, resource: &str) -> bool {
+    let supplies = |item: &&Node| {
+        item.text_at("type") == Some("Container")
+            && item.select("defaultRequest|default|max|min").iter().any(|it| it.get(resource).is_some())
+    };
+    let mut ranges = cluster.graph.of_kind("LimitRange").iter().filter(|it| it.may_share_namespace(workload));
+    ranges.any(|it| !it.is_complete() || it.root.select("spec.limits.*").iter().any(supplies))
+}
+
+/// Source: kubernetes/kubernetes pkg/controller/podautoscaler/replica_calculator.go, `calculatePodRequests`.
+fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Finding> {
+    let link = cluster.graph.links_from(&hpa.id).iter().find(|it| it.relation == Relation::Scales)?;
+    let workload = cluster.graph.spec(link.targets.first()?).filter(|it| it.is_complete() && may_fail(cluster, hpa))?;
+    let pod = workload.pod_spec()?;
+    let (target, name) = targets(hpa).into_iter().find_map(|target| {
+        let is_measured = |it: &&Node| target.container.is_none_or(|name| it.text_at("name") == Some(name));
+        let container = workload.running_containers().into_iter().filter(is_measured).find(|it| !has_request(it, target.resource))?;
+        let is_supplied = has_request(pod, target.resource) || may_get_default(cluster, workload, target.resource);
+        container.get("name").filter(|_| !is_supplied).map(|name| (target, name))
+    })?;
+    let (resource, container) = (truncate(target.resource, 80), truncate(name.text()?, 80));
+    Some(
+        Finding::warning(phrase!(
+            "HPA {hpa} scales on {resource} utilization, but container {container} of {workload} has no {resource} request",
+            "HPA {hpa} 按 {resource} 利用率扩缩，但 {workload} 的容器 {container} 没有设置 {resource} request",
+            hpa = hpa.name(),
+            resource = resource,
+            container = container,
+            workload = described(&workload.id)
+        ))
+        .likely()
+        .about(&hpa.id)
+        .also(vec![workload.id.clone()])
+        .why(phrase!(
+            "Utilization is a percentage of the request. Unless a LimitRange supplies one, the metric stays `<unknown>` and the \
+            autoscaler cannot scale on it.",
+            "利用率是相对于 request 的百分比。除非 LimitRange 提供默认值，否则该指标会一直是 `<unknown>`，HPA 无法据此扩缩。"
+        ))
+        .fix(phrase!(
+            "Set `resources.requests.{resource}` in container {container}, or use an `AverageValue` target.",
+            "为容器 {container} 设置 `resources.requests.{resource}`，或改用 `AverageValue` 类型的目标。",
+            resource = resource,
+            container = container
+        ))
+        .run(describe(&hpa.id, phrase!("the message of ScalingActive", "ScalingActive 的消息")))
+        .proof(
+            Proof::new(name.span, phrase!("the container without a request", "没有 request 的容器"))
+                .and(target.span, phrase!("the utilization target", "利用率目标")),
+        ),
+    )
+}
