@@ -1,0 +1,67 @@
+//! Known traps: values that look right and do not work. To add one, add a row to a table in `spec_trap/` and an input to
+//! `tests/rules/spec-trap/`.
+
+mod listing;
+mod pods;
+mod routes;
+mod services;
+mod trap;
+
+use self::trap::{Context, POD, Site, Trap};
+use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working};
+use crate::diagnose::rule::prelude::*;
+use crate::model::spec::is_placeholder;
+use crate::strings::truncate;
+
+pub(super) const DEPTH: Depth = Depth::Cause;
+
+pub(super) const RULE: Rule = Rule {
+    summary: text!("A field has a value that is known not to work.", "某个字段的取值已知无法正常工作。"),
+    needs: "kubectl get ingress,svc,deploy -o yaml",
+    check,
+    explains: STOPS_PODS,
+    ..Rule::DEFAULT
+};
+
+fn check(cluster: &Cluster) -> Vec<Finding> {
+    let context = Context::new(cluster);
+    let is_checked = |it: &&Spec| it.is_complete() && !is_unchosen(cluster, it);
+    let workloads: Vec<&Spec> = cluster.graph.workloads().filter(is_checked).collect();
+    let mut found = listing::findings(cluster);
+    for trap in [routes::TRAPS, services::TRAPS, pods::TRAPS].into_iter().flatten() {
+        let specs: Vec<&Spec> = if trap.kinds == POD {
+            workloads.clone()
+        } else {
+            trap.kinds.split('|').flat_map(|kind| cluster.graph.of_kind(kind)).filter(is_checked).collect()
+        };
+        let sites = specs.into_iter().filter_map(|spec| first_site(&context, trap, spec));
+        found.extend(sites.filter(|it| trap.kinds != POD || !is_working(cluster, it.spec)).map(|it| finding(trap, &it)));
+    }
+    found
+}
+
+/// The first field of an object that is in this trap.
+fn first_site<'a>(context: &'a Context<'a>, trap: &Trap, spec: &'a Spec) -> Option<Site<'a>> {
+    let root = if trap.kinds == POD { spec.pod_spec()? } else { &spec.root };
+    root.select(trap.holder).into_iter().find_map(|holder| {
+        holder.select(trap.field).into_iter().find_map(|field| {
+            // The `$` that ends a regular expression is no placeholder.
+            let value = field.text().filter(|it| !is_placeholder(it.replace("$)", ")").trim_end_matches('$')))?;
+            Some(Site { context, spec, holder, field, value }).filter(|it| (trap.when)(it) && !(trap.unless)(it))
+        })
+    })
+}
+
+fn finding(trap: &Trap, site: &Site<'_>) -> Finding {
+    let mut proof = Proof::new(site.field.span, phrase!("the value", "该取值")).with_edit((trap.edit)(site));
+    if let Some(span) = (trap.other_end)(site) {
+        proof = proof.and(span, phrase!("the setting that it does not work with", "与之冲突的设置"));
+    }
+    Finding::with_severity(trap.severity, (trap.title)(&described(&site.spec.id), &truncate(site.value, 80)))
+        .likely()
+        .about(&site.spec.id)
+        .why(trap.why.phrase())
+        .fix(trap.fix.phrase())
+        .run(describe(&site.spec.id, phrase!("its current settings and events", "它当前的设置和事件")))
+        .proof(proof)
+}
