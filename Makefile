@@ -13,7 +13,7 @@ HOST := --locked --workspace --no-default-features --features porthole/cli
 RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 
-.PHONY: help serve dev dist reproducible check test bench docs core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist reproducible check test bench docs api-fields core fmt lint browser build-tools lint-tools test-tools
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -57,6 +57,9 @@ bench: test-tools dist ## measures the reader beside JSON.parse, layouts, and th
 docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet --no-default-features --features cli -- rules --format markdown --lang en > target/rules.md
 	@mv target/rules.md docs/rules.md
+
+api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout or its swagger.json, RELEASE=1.37.0)
+	@node scripts/api-fields.mjs "$(SCHEMA)" "$(RELEASE)"
 
 fmt: lint-tools ## formats the code
 	@scripts/rustfmt.sh

@@ -1,4 +1,6 @@
 //! Facts with a date, each with its source.
 
+pub(crate) mod api_fields;
+pub(crate) mod api_versions;
 pub mod releases;
 pub mod removals;

@@ -37,6 +37,7 @@ mod scope;
 mod specs;
 mod topology;
 
+use crate::i18n::Phrase;
 use crate::kind::{Kind, is_foreign};
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
@@ -45,6 +46,7 @@ use crate::model::cluster::{Check, Cluster, KubectlMessage};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::spec::SyntaxError;
 use crate::order::Map;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Sink};
@@ -253,6 +255,28 @@ impl Sink for Builder {
     fn unit(&mut self, report: UnitReport) {
         if !self.ignored() {
             self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));
+        }
+    }
+
+    fn yaml_error(&mut self, line: Span, reason: Phrase) {
+        if !self.ignored() {
+            self.specs.notes.syntax_errors.push(SyntaxError { span: line, reason });
+        }
+    }
+
+    fn incomplete_yaml(&mut self, lines: Span) {
+        self.specs.incomplete = Some(lines);
+    }
+
+    fn kustomization(&mut self, line: Span) {
+        if !self.ignored() {
+            self.specs.notes.kustomization.get_or_insert(line);
+        }
+    }
+
+    fn template(&mut self, line: Span) {
+        if !self.ignored() {
+            self.specs.notes.template.get_or_insert(line);
         }
     }
 

@@ -73,6 +73,18 @@ pub trait Sink {
 
     /// systemd reports a state of a unit.
     fn unit(&mut self, _report: UnitReport) {}
+
+    /// A hand-written manifest is not valid YAML at this line.
+    fn yaml_error(&mut self, _line: Span, _reason: Phrase) {}
+
+    /// The objects on these lines, whose records follow, may lack fields: lines were left out or not understood.
+    fn incomplete_yaml(&mut self, _lines: Span) {}
+
+    /// A Kustomization starts at this line.
+    fn kustomization(&mut self, _line: Span) {}
+
+    /// This line of a manifest has a template action that was not rendered.
+    fn template(&mut self, _line: Span) {}
 }
 
 /// How certain the recognition of a block is.

@@ -9,3 +9,5 @@ pub mod of_path;
 pub mod shape;
 pub(crate) mod yaml_comments;
 pub mod yaml_lines;
+pub(crate) mod yaml_manifest;
+mod yaml_syntax;

@@ -23,6 +23,8 @@ pub(super) struct Specs {
     /// The alphabetically first pod of each controller so far. Its siblings declare the same, and may number in the thousands.
     first_pods: BTreeMap<ObjectRef, String>,
     pub notes: ManifestNotes,
+    /// The lines of the last YAML document that was not read completely.
+    pub incomplete: Option<Span>,
 }
 
 impl Specs {
@@ -37,7 +39,9 @@ impl Specs {
     }
 
     pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>) {
-        self.add(object::spec(id, object));
+        let mut spec = object::spec(id, object);
+        spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));
+        self.add(spec);
     }
 
     pub(super) fn add_described(&mut self, id: &ObjectRef, it: &Described) {

@@ -12,6 +12,7 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
 use crate::parse::objects::answer::holds_error;
 use crate::parse::objects::yaml_lines::{YamlLines, split_yaml_key};
+use crate::parse::objects::yaml_manifest::is_mistyped_key;
 
 /// YAML.
 pub const FORMAT: Yaml = Yaml;
@@ -45,6 +46,10 @@ impl Format for Yaml {
         }
         let mark = look.text(0).trim_end() == "---";
         let first = look.text(usize::from(mark)).trim_start();
+        let second = look.text(usize::from(mark) + 1);
+        if first.starts_with("api") && second.trim_start().starts_with("kind: ") && is_mistyped_key(first, second) {
+            return true;
+        }
         let first = first.strip_prefix("- ").unwrap_or(first);
         let Some((name, value)) = split_yaml_key(first) else { return false };
         if !BEGIN.contains(&name) {

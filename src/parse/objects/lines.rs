@@ -38,6 +38,11 @@ impl Lines {
         self.spans.drain(..lines.min(self.spans.len()));
     }
 
+    /// The span of a line, counted from 0.
+    pub(super) fn line(&self, at: usize) -> Span {
+        self.spans.get(at).copied().unwrap_or_else(|| self.last())
+    }
+
     /// The last one.
     pub fn last(&self) -> Span {
         self.spans.last().copied().unwrap_or_default()

@@ -8,6 +8,7 @@ use crate::parse::issue::Issue;
 use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
+use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission};
 use crate::phrase;
 use crate::span::Span;
 use crate::tree::{Place, Tree, yaml};
@@ -33,6 +34,8 @@ pub struct YamlLines {
     block: Option<usize>,
     span: Span,
     fragment: bool,
+    /// Whether the document at hand ends at an omission, or continues below a line that is not YAML.
+    is_interrupted: bool,
 }
 
 impl YamlLines {
@@ -52,6 +55,7 @@ impl YamlLines {
             block: None,
             span: look.span(0),
             fragment,
+            is_interrupted: false,
         }
     }
 
@@ -64,6 +68,23 @@ impl YamlLines {
         }
         let dash = inner.starts_with("- ") || inner == "-";
         (depth == self.base && (split_yaml_key(inner).is_some_and(is_of_object) || dash || inner.starts_with('#'))) || is_mark(text)
+    }
+
+    /// Whether a line ahead goes on with the document, if only as a key with a typo.
+    fn continues(&self, look: Lookahead<'_>) -> bool {
+        let text = look.text(0);
+        self.belongs(text) || self.items.is_none() && indent(text) == self.base && is_mistyped_key(text, look.text(1))
+    }
+
+    /// Notes why the document ends before the first line ahead.
+    fn stop_at(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) {
+        let (text, next) = (look.text(0), look.text(1));
+        if text.trim_start().starts_with("{{") {
+            sink.template(look.span(0));
+        }
+        let is_field = |(key, _): (&str, &str)| key.starts_with(char::is_lowercase) && !matches!(key, "apiVersion" | "kind");
+        let goes_on = indent(next) > self.base && split_yaml_key(next.trim_start().trim_start_matches("- ")).is_some_and(is_field);
+        self.is_interrupted = goes_on || is_omission(text);
     }
 
     /// Whether a line is part of the open block scalar.
@@ -93,7 +114,12 @@ impl YamlLines {
             let span = crate::parse::record::Places::span(&self.lines, Place { line, ..Place::default() });
             self.objects.issues.push(Issue { span, message: not_yaml() });
         }
-        if let Some(root) = self.tree.root(&self.lines.text) {
+        let root = self.tree.root(&self.lines.text);
+        let may_lack_fields = self.items.is_none() && inspect(&self.lines, root, sink);
+        if std::mem::take(&mut self.is_interrupted) || may_lack_fields || outcome.unread_lines > 0 {
+            sink.incomplete_yaml(self.lines.line(0).to(self.lines.last()));
+        }
+        if let Some(root) = root {
             let value = if self.items.is_some() { root.children().next().unwrap_or(root) } else { root };
             let kind = self.list_kind.clone();
             if kind.is_none() && self.items.is_some() && !ended && Objects::awaits(value, &self.context) {
@@ -159,13 +185,15 @@ impl Reading for YamlLines {
         let text = look.text(0);
         if text.trim().is_empty() {
             let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 1 };
-            if !self.belongs(look.text(next)) || self.lines.is_empty() && self.items.is_none() && !self.objects.list {
+            if !self.continues(look.from(next)) || self.lines.is_empty() && self.items.is_none() && !self.objects.list {
+                self.stop_at(look.from(next), sink);
                 return 0;
             }
             self.lines.push(look);
             return 1;
         }
-        if !self.belongs(text) && !(self.lines.is_empty() && self.objects.count == 0) {
+        if !self.continues(look) && !(self.lines.is_empty() && self.objects.count == 0) {
+            self.stop_at(look, sink);
             return 0;
         }
         if !self.is_in_block(text) {
@@ -177,6 +205,8 @@ impl Reading for YamlLines {
         }
         self.span = self.span.to(look.span(0));
         if is_mark(text) {
+            // `...` ends a document, but people write it for what they left out.
+            self.is_interrupted = text.starts_with('.') && !self.lines.is_empty();
             self.end(sink);
             (self.items, self.list_kind) = (None, None);
             return 1;
