@@ -46,6 +46,7 @@ pub mod pdb;
 pub mod pod_placement;
 pub mod queries;
 mod rank;
+pub mod reach;
 pub(crate) mod read;
 pub mod read_back;
 pub(crate) mod render;

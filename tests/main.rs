@@ -62,6 +62,7 @@ mod meanings;
 mod parcel;
 mod printers;
 mod properties;
+mod reach;
 mod reading;
 mod redact;
 mod redact_exits;

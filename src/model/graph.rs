@@ -8,6 +8,7 @@ mod calls;
 mod dependents;
 mod link;
 mod names;
+mod policy;
 mod references;
 mod selectors;
 mod similar;
@@ -16,6 +17,7 @@ use std::collections::BTreeMap;
 
 pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
+pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;

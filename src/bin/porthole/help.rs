@@ -1,11 +1,13 @@
 //! The help texts.
 
 mod link;
+mod reach;
 
 use porthole::i18n::Text;
 use porthole::text;
 
 pub use link::LINK;
+pub use reach::REACH;
 
 /// `porthole --help`.
 pub const HELP: Text = text!(
@@ -19,13 +21,14 @@ Usage:
   porthole draw [OPTIONS] PATH...        draw the cluster, for Mermaid or draw.io
   porthole lesson [OPTIONS] PATH...      print a lesson about this cluster, and a work sheet
   porthole whatif [OPTIONS] PATH...      say what happens if a node or another part fails
+  porthole reach FROM TO PATH...         say whether one workload can connect to another
   porthole drill PATH...|LINK            find the fault yourself: kubectl, answered from the outputs
   porthole link [OPTIONS] PATH...        print the part of a link after its address, to open in the page
   porthole open LINK                     show the diagnosis in a link; options as for diagnose
   porthole rules                         list what it looks for
   porthole explain NAME                  explain a component, a kind, a state, a rule or a flag
   porthole licenses                      print the licences of Porthole and the software in it
-  porthole help [diagnose|diff|draw|lesson|whatif|drill|link]
+  porthole help [diagnose|diff|draw|lesson|whatif|reach|drill|link]
   porthole --version
 
 Options:
@@ -44,13 +47,14 @@ Porthole 只凭 kubectl 的输出，就能指出 Kubernetes 集群哪里出了�
   porthole draw [选项] 路径...        画出集群，供 Mermaid 或 draw.io 使用
   porthole lesson [选项] 路径...      输出关于该集群的课程和练习题
   porthole whatif [选项] 路径...      说明节点或其他部分故障后会发生什么
+  porthole reach 来源 目标 路径...    判断一个工作负载能否连接另一个
   porthole drill 路径...|链接         自己找出故障：kubectl 的命令由这些输出来回答
   porthole link [选项] 路径...        输出链接中地址之后的部分，在页面中打开即可看到同样的诊断
   porthole open 链接              显示链接中的诊断；选项与 diagnose 相同
   porthole rules                  列出检查的所有问题
   porthole explain 名称           说明一个组件、资源类型、状态、规则或参数
   porthole licenses               显示 Porthole 及其所含软件的许可证
-  porthole help [diagnose|diff|draw|lesson|whatif|drill|link]
+  porthole help [diagnose|diff|draw|lesson|whatif|reach|drill|link]
   porthole --version
 
 选项：

@@ -10,6 +10,7 @@ mod lesson;
 mod link;
 mod options;
 mod paint;
+mod reach;
 mod whatif;
 
 use std::io::{self, Write};
@@ -55,7 +56,7 @@ const WIDTH: usize = 100;
 const FAILED: u8 = 1;
 /// Exit code: nothing in the input was output of kubectl.
 const NOT_KUBECTL: u8 = 2;
-/// Exit code: a finding has the severity of `--fail-on` or a higher one.
+/// Exit code: a finding has the severity of `--fail-on` or a higher one, or `reach` found a hop that fails.
 const FOUND: u8 = 3;
 
 fn main() -> ExitCode {
@@ -78,6 +79,8 @@ fn main() -> ExitCode {
         Ok(Request::Lesson(options, set, key)) => lesson::lesson(&options, set, key, lang),
         Ok(Request::HelpWhatif) => print(help::WHATIF.get(lang), ColorChoice::Never, 0),
         Ok(Request::Whatif(options, failures)) => whatif::whatif(&options, &failures, lang),
+        Ok(Request::HelpReach) => print(help::REACH.get(lang), ColorChoice::Never, 0),
+        Ok(Request::Reach(options, from, to)) => reach::reach(&options, &from, &to, lang),
         Ok(Request::HelpDrill) => print(help::DRILL.get(lang), ColorChoice::Never, 0),
         Ok(Request::Drill(paths, masks)) => drill::drill(&paths, &masks, lang),
         Ok(Request::Rules(format)) => look_up(&handbook::rules(lang), format, lang),

@@ -49,6 +49,10 @@ pub enum Request {
     Whatif(Diagnose, String),
     /// `help whatif`, `whatif --help`.
     HelpWhatif,
+    /// `reach`: the options of a report, the caller and the callee.
+    Reach(Diagnose, String, String),
+    /// `help reach`, `reach --help`.
+    HelpReach,
     /// `drill`: the paths, and the text to mask.
     Drill(Vec<PathBuf>, Masks),
     /// `help drill`, `drill --help`.

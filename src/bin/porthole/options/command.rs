@@ -53,6 +53,7 @@ pub fn request(given: Given) -> Result<Request, Phrase> {
         Some("licenses" | "licences") => Ok(Request::Licences),
         Some("lesson") => Ok(Request::Lesson(Diagnose { paths: paths("lesson", words)?, ..report }, given.set, given.key)),
         Some("whatif") => Ok(Request::Whatif(Diagnose { paths: paths("whatif", words)?, ..report }, given.failures.join(","))),
+        Some("reach") => reach(words, report),
         Some("drill") => Ok(Request::Drill(paths("drill", words)?, report.masks)),
         Some("rules") => Ok(Request::Rules(report.format)),
         Some("explain") if words.is_empty() => Err(phrase!(
@@ -71,6 +72,19 @@ pub fn request(given: Given) -> Result<Request, Phrase> {
     }
 }
 
+/// Two names, then the paths.
+fn reach(words: Vec<OsString>, report: Diagnose) -> Result<Request, Phrase> {
+    let mut words = words.into_iter();
+    let mut name = || words.next().map(|word| word.to_string_lossy().into_owned());
+    let (Some(from), Some(to)) = (name(), name()) else {
+        return Err(phrase!(
+            "reach needs the caller, the callee and a path; see: porthole help reach",
+            "reach 需要来源、目标和路径；参见：porthole help reach",
+        ));
+    };
+    Ok(Request::Reach(Diagnose { paths: paths("reach", words.collect())?, ..report }, from, to))
+}
+
 /// The help for a command; the general help if it has none.
 fn help(command: Option<&OsString>) -> Request {
     match command.map(OsString::as_os_str).and_then(OsStr::to_str) {
@@ -80,6 +94,7 @@ fn help(command: Option<&OsString>) -> Request {
         Some("link") => Request::HelpLink,
         Some("lesson") => Request::HelpLesson,
         Some("whatif") => Request::HelpWhatif,
+        Some("reach") => Request::HelpReach,
         Some("drill") => Request::HelpDrill,
         _ => Request::Help,
     }

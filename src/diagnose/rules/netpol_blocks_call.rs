@@ -1,0 +1,256 @@
+//! A `NetworkPolicy` blocks a call that a workload declares, or a client that it was evidently written for.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::candidate::workload_key;
+use crate::diagnose::families::log_findings::worst_line;
+use crate::diagnose::families::wiring::{is_unchosen, is_working};
+use crate::diagnose::queries::pod_reason;
+use crate::diagnose::reach::wording::{allows_instead, nearest_line};
+use crate::diagnose::rule::prelude::*;
+use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_similar};
+use crate::model::spec::{Node, Selector};
+use crate::strings::truncate;
+
+pub(super) const DEPTH: Depth = Depth::Cause;
+
+pub(super) const RULE: Rule = Rule {
+    summary: text!("A NetworkPolicy blocks a call between two workloads.", "NetworkPolicy 阻断了两个工作负载之间的调用。"),
+    needs: "the manifests of both workloads, the Service and the NetworkPolicies",
+    check: findings,
+    explains: &[
+        Link { effect: "crashloop", because: IS_CALLER },
+        Link { effect: "init-blocking", because: IS_CALLER },
+        Link { effect: "readiness-failing", because: IS_CALLER },
+        Link { effect: "running-not-ready", because: IS_CALLER },
+    ],
+    ..Rule::DEFAULT
+};
+
+const IS_CALLER: Because = |cluster, cause, effect| {
+    let caller = cause.also.first().filter(|_| cause.severity > Severity::Info)?;
+    let is_same = effect.objects().any(|id| workload_key(cluster, id) == workload_key(cluster, caller));
+    is_same.then(|| phrase!("the policy drops its connections", "该策略丢弃了它的连接"))
+};
+
+/// Among more workloads in a namespace than this, no client is evident.
+const MAX_CANDIDATES: usize = 50;
+
+/// A call that no pod behind the Service receives.
+struct Blocked<'a> {
+    link: &'a graph::Link,
+    caller: End<'a>,
+    callee: End<'a>,
+    port: Port<'a>,
+    block: Block<'a>,
+}
+
+fn findings(cluster: &Cluster) -> Vec<Finding> {
+    if Policies::all(cluster).next().is_none() {
+        return Vec::new();
+    }
+    let policies = Policies::new(cluster);
+    let mut backends = BTreeMap::new();
+    let mut found: Vec<Finding> = Vec::new();
+    for link in cluster.graph.links().iter().filter(|it| it.relation == Relation::Calls && it.state == State::Resolved) {
+        let Some(service) = link.targets.first().and_then(|id| cluster.graph.spec(id)) else { continue };
+        let callees: &Vec<End<'_>> = backends.entry(&service.id).or_insert_with(|| End::all_selected(cluster, &service.id));
+        found.extend(blocked(cluster, &policies, link, service, callees).and_then(|it| blocked_call(cluster, &it)));
+    }
+    let mut by_namespace: BTreeMap<Option<&str>, Vec<End<'_>>> = BTreeMap::new();
+    for workload in cluster.graph.workloads() {
+        by_namespace.entry(workload.namespace()).or_default().push(End::new(cluster, &workload.id));
+    }
+    let reported: BTreeSet<ObjectRef> = found.iter().map(|it| it.subject.clone()).collect();
+    for policy in Policies::all(cluster).filter(|it| !reported.contains(&it.id) && !is_unchosen(cluster, it)) {
+        let beside = by_namespace.get(&policy.namespace()).filter(|it| it.len() <= MAX_CANDIDATES);
+        found.extend(beside.and_then(|it| missed_client(cluster, &policies, policy, it)));
+    }
+    found
+}
+
+fn blocked<'a>(
+    cluster: &'a Cluster,
+    policies: &Policies<'a>,
+    link: &'a graph::Link,
+    service: &'a Spec,
+    callees: &[End<'a>],
+) -> Option<Blocked<'a>> {
+    let caller = End::new(cluster, &link.from);
+    let written = link.port.as_ref().and_then(Node::literal);
+    let mut service_ports = service.service_ports();
+    service_ports.retain(|it| written.is_none_or(|port| it.is(port)));
+    let mut first = None;
+    for callee in callees {
+        let mut ports: Vec<Port<'a>> = service_ports.iter().map(|it| callee.port_behind(service, it)).collect();
+        if ports.is_empty() {
+            ports.push(callee.port(written?, "TCP"));
+        }
+        // A workload often has its own address in a variable, only to announce it.
+        if callee.id == caller.id {
+            return None;
+        }
+        for port in ports {
+            let verdicts = [Direction::Egress, Direction::Ingress].map(|direction| policies.check(direction, &caller, callee, port));
+            let blocks = verdicts.into_iter().filter_map(|it| if let Verdict::Blocked(block) = it { Some(block) } else { None });
+            let block = blocks.min_by_key(|it| matches!(it.miss, Miss::NoRules))?;
+            first = first.or(Some((callee, port, block)));
+        }
+    }
+    let (callee, port, block) = first?;
+    Some(Blocked { link, caller, callee: callee.clone(), port, block })
+}
+
+/// Whether a pod has started, and is not ready or logs an error.
+fn is_failing(cluster: &Cluster, pod: &Pod) -> bool {
+    let has_started = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") || pod_reason(pod).contains('/');
+    has_started && pod.is_well() == Some(false) || worst_line(cluster, &pod.id).is_some()
+}
+
+fn blocked_call(cluster: &Cluster, call: &Blocked<'_>) -> Option<Finding> {
+    let Blocked { link, caller, callee, port, block } = call;
+    let (from, to, policy) = (caller.id?, callee.id?, block.policy);
+    // A lone deny-all is usually pasted without the policies that open it again.
+    let is_doubtful =
+        matches!(block.miss, Miss::NoRules) || is_unchosen(cluster, policy) || caller.spec.is_some_and(|it| is_working(cluster, it));
+    let is_harmful = !is_doubtful || caller.pods.iter().any(|it| is_failing(cluster, it));
+    let title = phrase!(
+        "NetworkPolicy {policy} blocks the call from {from} to {to} on {port}",
+        "NetworkPolicy {policy} 阻断了 {from} 对 {to}（{port}）的调用",
+        policy = policy.name(),
+        from = from.name,
+        to = to.name,
+        port = port
+    );
+    let peer = if block.direction == Direction::Ingress { caller } else { callee };
+    let (fix, edit) = fix(call, peer, &from.name, &to.name);
+    let mut proof = Proof::new(nearest_line(block), phrase!("the policy does not allow the call", "该策略没有放行这个调用"))
+        .and(link.field.span, phrase!("{from} calls this address", "{from} 调用这个地址", from = from.name));
+    if let Some(label) =
+        peer.spec.and_then(Spec::pod_labels).and_then(|it| it.children().first()).filter(|_| matches!(block.miss, Miss::Peer(_)))
+    {
+        proof = proof.and(label.span, phrase!("the labels of the pods that are not allowed", "未被放行的 Pod 的标签"));
+    }
+    let finding = Finding::with_severity(if is_harmful { Severity::Warning } else { Severity::Info }, title)
+        .likely()
+        .about(&policy.id)
+        .also(vec![from.clone(), to.clone()])
+        .why(phrase!(
+            "{instead} Connections from {from} to Service {service} will time out, unless a policy that was not pasted allows them.",
+            "{instead}除非有未粘贴的策略放行，否则 {from} 到 Service {service} 的连接会超时。",
+            instead = allows_instead(block),
+            from = from.name,
+            service = link.wanted.name
+        ))
+        .fix(fix)
+        .run(list_policies(policy))
+        .proof(proof.with_edit(edit));
+    Some(finding)
+}
+
+fn fix(call: &Blocked<'_>, peer: &End<'_>, from: &str, to: &str) -> (Phrase, Option<Edit>) {
+    let Blocked { link, port, block, .. } = call;
+    if let (Miss::Port(item), Some(number)) = (block.miss, port.number)
+        && let Some(field) = item.get("port").filter(|it| it.int().is_some_and(|own| own != number))
+        && field.int() == link.port.as_ref().and_then(Node::int)
+    {
+        let fix = phrase!(
+            "Allow port {number}: a policy sees the targetPort of the pods, not the port of the Service.",
+            "放行端口 {number}：策略看到的是 Pod 的 targetPort，而不是 Service 的端口。",
+            number = number
+        );
+        return (fix, Edit::set(block.policy, field, &number.to_string()).filter(|_| item.get("endPort").is_none()));
+    }
+    let edit = if let Miss::Peer(item) = block.miss { typo(block.policy, item, peer) } else { None };
+    let labels = truncate(&peer.printed_labels(), 80);
+    let labels = if labels.is_empty() { phrase!("no labels", "没有标签") } else { Phrase::untranslated(labels) };
+    let fix = if block.direction == Direction::Ingress {
+        phrase!(
+            "Allow ingress to {to} from {from} ({labels}) on {port}.",
+            "为 {to} 放行来自 {from}（{labels}）、端口为 {port} 的入站流量。",
+            to = to,
+            from = from,
+            labels = labels,
+            port = port
+        )
+    } else {
+        phrase!(
+            "Allow egress from {from} to {to} ({labels}) on {port}.",
+            "为 {from} 放行发往 {to}（{labels}）、端口为 {port} 的出站流量。",
+            from = from,
+            to = to,
+            labels = labels,
+            port = port
+        )
+    };
+    (fix, edit)
+}
+
+/// Corrects the only label of a peer that differs, if it is misspelt and the namespace is not at fault too.
+fn typo(policy: &Spec, item: &Node, peer: &End<'_>) -> Option<Edit> {
+    let mut differing = item.select("podSelector.matchLabels.*");
+    differing.retain(|it| peer.label(&it.key) != it.text());
+    let [pair] = differing.as_slice() else { return None };
+    let value = peer.label(&pair.key).filter(|own| pair.text().is_some_and(|it| is_similar(it, own)))?;
+    Edit::set(policy, pair, value).filter(|_| item.get("namespaceSelector").is_none() && policy.namespace() == peer.namespace)
+}
+
+/// An ingress rule for pods that nothing here matches, beside a blocked workload that the policy is named after or whose label is nearly right.
+fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a Spec, beside: &[End<'a>]) -> Option<Finding> {
+    let matches = |selector: &Selector<'_>, end: &End<'a>| selector.matches(&|key| end.label(key));
+    let own = Selector::new(policy.root.at("spec.podSelector")?);
+    let server = beside.iter().find(|it| matches(&own, it))?;
+    let mut peers = policy.root.select("spec.ingress.*.from.*").into_iter().filter(|it| it.get("namespaceSelector").is_none());
+    let (item, pair, client) = peers.find_map(|item| {
+        let selector = Selector::new(item.get("podSelector").filter(|it| !it.has_placeholder())?);
+        if beside.iter().any(|it| matches(&selector, it)) {
+            return None;
+        }
+        beside.iter().filter(|it| !matches(&own, it)).find_map(|client| {
+            let pair = selector.pairs.iter().copied().find(|it| client.label(&it.key).is_some_and(|own| Some(own) != it.text()))?;
+            let is_named = format!("-{}-", policy.name()).contains(&format!("-{}-", client.id?.workload().1));
+            let is_evident = is_named || is_similar(pair.text()?, client.label(&pair.key)?);
+            let verdict = || policies.check(Direction::Ingress, client, server, Port { number: None, name: None, protocol: "TCP" });
+            (is_evident && matches!(verdict(), Verdict::Blocked(_))).then_some((item, pair, client))
+        })
+    })?;
+    let (from, to, spec) = (client.id?, server.id?, client.spec.filter(|it| !is_working(cluster, it))?);
+    let wanted = truncate(&format!("{}={}", pair.key, pair.text()?), 80);
+    let actual = truncate(&format!("{}={}", pair.key, client.label(&pair.key)?), 80);
+    let label = spec.pod_labels().and_then(|it| it.get(&pair.key)).map_or(spec.span, |it| it.span);
+    let proof = Proof::new(pair.span, phrase!("no pasted pod matches this peer", "粘贴的 Pod 都不匹配这个对端"))
+        .and(label, phrase!("the label of {from}", "{from} 的标签", from = from.name));
+    let finding = Finding::info(phrase!(
+        "NetworkPolicy {policy} allows ingress from {wanted}, but {from} has {actual}",
+        "NetworkPolicy {policy} 放行来自 {wanted} 的入站流量，但 {from} 的标签是 {actual}",
+        policy = policy.name(),
+        wanted = wanted,
+        from = from.name,
+        actual = actual
+    ))
+    .likely()
+    .about(&policy.id)
+    .also(vec![from.clone(), to.clone()])
+    .why(phrase!(
+        "No pasted pod matches the rule, so the policy blocks connections from {from} to {to}.",
+        "粘贴的 Pod 都不匹配这条规则，因此该策略会阻断 {from} 到 {to} 的连接。",
+        from = from.name,
+        to = to.name
+    ))
+    .fix(phrase!(
+        "Change the rule to {actual}, if {from} is the intended client.",
+        "如果 {from} 就是预期的客户端，把该规则改为 {actual}。",
+        actual = actual,
+        from = from.name
+    ))
+    .run(list_policies(policy))
+    .proof(proof.with_edit(typo(policy, item, client)));
+    Some(finding)
+}
+
+fn list_policies(policy: &Spec) -> Step {
+    kubectl(
+        format!("kubectl get networkpolicies{} -o yaml", in_namespace(&policy.id)),
+        phrase!("whether another policy allows the connection", "是否有其他策略放行该连接"),
+    )
+}

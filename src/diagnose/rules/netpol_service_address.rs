@@ -1,0 +1,109 @@
+//! An egress rule names the cluster IP of a Service, which is usually replaced by the address of an endpoint before policies apply.
+//! Source: kubernetes.io, "Network Policies", on `ipBlock`.
+
+use std::collections::BTreeMap;
+
+use crate::diagnose::families::wiring::{is_unchosen, is_working};
+use crate::diagnose::rule::prelude::*;
+use crate::model::graph::{Direction, Policies};
+use crate::model::spec::Node;
+
+pub(super) const DEPTH: Depth = Depth::Cause;
+
+pub(super) const RULE: Rule = Rule {
+    summary: text!(
+        "An ipBlock of a NetworkPolicy names the cluster IP of a Service.",
+        "NetworkPolicy 的 ipBlock 写的是 Service 的集群 IP。"
+    ),
+    needs: "kubectl get networkpolicies,services -o yaml",
+    check: findings,
+    ..Rule::DEFAULT
+};
+
+/// The Service `kubernetes` has the first address of the Service range. These are the defaults of kubeadm, k3s, EKS (two), OpenShift, Kubespray,
+/// `MicroK8s` and GKE. That of AKS, 10.0.0.1, is too often a router.
+const API_ADDRESSES: [&str; 8] =
+    ["10.96.0.1", "10.43.0.1", "10.100.0.1", "172.20.0.1", "172.30.0.1", "10.233.0.1", "10.152.183.1", "34.118.224.1"];
+
+/// Each Service with the field that shows its cluster IP.
+type Services<'a> = BTreeMap<&'a str, (&'a Spec, &'a Node)>;
+
+fn findings(cluster: &Cluster) -> Vec<Finding> {
+    let fields = cluster.graph.of_kind("Service").iter().filter_map(|it| Some((it, it.root.at("spec.clusterIP")?)));
+    let services: Services<'_> = fields.filter_map(|(service, field)| Some((field.text()?, (service, field)))).collect();
+    let policies = Policies::all(cluster).filter(|it| Direction::Egress.declared_in(it).is_some() && !is_unchosen(cluster, it));
+    policies.filter_map(|it| finding(cluster, &services, it)).collect()
+}
+
+/// The `cidr` field and the address of a peer that is one cluster IP.
+fn cluster_ip<'a>(services: &Services<'_>, peer: &'a Node) -> Option<(&'a Node, &'a str)> {
+    let cidr = peer.at("ipBlock.cidr")?;
+    let address = cidr.text()?.strip_suffix("/32").or(cidr.text()?.strip_suffix("/128"))?;
+    (services.contains_key(address) || API_ADDRESSES.contains(&address)).then_some((cidr, address))
+}
+
+/// A node-local DNS cache answers on the cluster IP itself, so rules for DNS may name it.
+fn is_for_dns(rule: &Node) -> bool {
+    let ports = rule.select("ports.*.port");
+    !ports.is_empty() && ports.iter().all(|it| it.text() == Some("53"))
+}
+
+fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<Finding> {
+    let mut rules = Direction::Egress.rules(policy);
+    rules.retain(|it| !is_for_dns(it));
+    let peers: Vec<&Node> = rules.iter().flat_map(|it| it.select("to.*")).collect();
+    let (cidr, address) = peers.iter().find_map(|it| cluster_ip(services, it))?;
+    let pasted = services.get(address).copied();
+    // Portable policies name both the cluster IP and the endpoints. Those of the API server are not pods.
+    let has_pods = pasted.is_some_and(|(service, _)| service.name() != "kubernetes");
+    let may_be_endpoint = |peer: &&Node| if peer.get("ipBlock").is_some() { cluster_ip(services, peer).is_none() } else { has_pods };
+    if peers.iter().any(may_be_endpoint) || rules.iter().any(|it| it.select("to.*").is_empty()) {
+        return None;
+    }
+    let service = pasted.map_or_else(|| ObjectRef::namespaced(Kind::Service, "default", "kubernetes"), |(it, _)| it.id.clone());
+    let workloads = cluster.graph.selected_workloads(cluster, &policy.id);
+    let works = !workloads.is_empty() && workloads.iter().all(|it| is_working(cluster, it));
+    let mut proof = Proof::new(cidr.span, phrase!("the policy allows this address", "该策略放行这个地址"));
+    if let Some((_, field)) = pasted {
+        proof = proof.and(field.span, phrase!("the cluster IP of the Service", "该 Service 的集群 IP"));
+    }
+    let whose = if pasted.is_some() {
+        phrase!("the cluster IP of Service {name}", "Service {name} 的集群 IP", name = service.name)
+    } else {
+        phrase!("usually the cluster IP of Service kubernetes", "通常是 Service kubernetes 的集群 IP")
+    };
+    let title = phrase!(
+        "NetworkPolicy {policy} allows {address}, {whose}, instead of its endpoints",
+        "NetworkPolicy {policy} 放行的是 {address}（{whose}），而不是它的端点",
+        policy = policy.name(),
+        address = address,
+        whose = whose
+    );
+    let fix = if has_pods {
+        phrase!(
+            "Replace the ipBlock with a podSelector for the pods of the Service, and allow their targetPort.",
+            "把 ipBlock 换成选中该 Service 的 Pod 的 podSelector，并放行它们的 targetPort。"
+        )
+    } else {
+        phrase!(
+            "Allow the addresses and the port of the API server's endpoints instead; the port is often 6443.",
+            "改为放行 API 服务器各端点的地址和端口；端口通常是 6443。"
+        )
+    };
+    let finding = Finding::with_severity(if works { Severity::Info } else { Severity::Warning }, title)
+        .likely()
+        .about(&policy.id)
+        .also(pasted.map(|(it, _)| it.id.clone()).into_iter().collect())
+        .why(phrase!(
+            "Most network plugins apply policies after the cluster IP has been replaced by the address of an endpoint. The rule then \
+             never matches, and connections time out.",
+            "多数网络插件在集群 IP 被替换为端点地址之后才应用策略。这条规则因此永远不会匹配，连接会超时。"
+        ))
+        .fix(fix)
+        .run(kubectl(
+            format!("kubectl get endpointslices{} -l kubernetes.io/service-name={}", in_namespace(&service), service.name),
+            phrase!("the addresses and ports that the policy must allow", "策略需要放行的地址和端口"),
+        ))
+        .proof(proof);
+    Some(finding)
+}
