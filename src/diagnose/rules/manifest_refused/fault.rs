@@ -1,0 +1,106 @@
+//! One reason to refuse an object, and the wordings that several checks share.
+
+use crate::diagnose::rule::prelude::*;
+use crate::model::graph::edit_distance;
+use crate::model::spec::{Content, Node, is_placeholder};
+use crate::strings::truncate;
+
+/// One reason to refuse an object.
+pub(super) struct Fault {
+    /// What follows "The API server refuses Deployment api:".
+    pub title: Phrase,
+    /// The rule that is broken, as a sentence.
+    pub reason: Phrase,
+    pub fix: Phrase,
+    pub proof: Proof,
+    pub confidence: Confidence,
+}
+
+impl Fault {
+    pub(super) fn new(field: &Node, title: Phrase, reason: Phrase, fix: Phrase) -> Self {
+        let proof = Proof::new(field.span, phrase!("refused here", "此处被拒绝"));
+        Self { title, reason, fix, proof, confidence: Confidence::Certain }
+    }
+
+    /// The map `parent`, which sentences call `owner`, lacks a required field.
+    pub(super) fn missing(parent: &Node, owner: &str, key: &str) -> Self {
+        let name = parent.get("name").filter(|it| it.literal().is_some_and(|name| !name.is_empty()));
+        let owner = name.map_or_else(|| owner.to_owned(), |name| format!("{owner} {}", shown(name)));
+        let proof = Proof::new(parent.span, phrase!("`{key}` is missing here", "此处缺少 `{key}`", key = key));
+        Self {
+            title: phrase!("{owner} has no {key}", "{owner} 缺少 {key}", owner = owner, key = key),
+            reason: phrase!("`{key}` is required here and has no default.", "`{key}` 在此处是必填字段，且没有默认值。", key = key),
+            fix: phrase!("Add `{key}` to {owner}.", "为 {owner} 添加 `{key}`。", owner = owner, key = key),
+            proof,
+            confidence: Confidence::Certain,
+        }
+    }
+
+    /// `field` is only allowed while its sibling `key` has one of the values `needed`.
+    pub(super) fn needs(field: &Node, parent: &Node, key: &str, needed: &str) -> Self {
+        let (name, other) = (field.key.as_str(), parent.get(key));
+        let title = match other {
+            Some(other) => {
+                phrase!(
+                    "{name} is set, but {key} is {value}",
+                    "设置了 {name}，但 {key} 是 {value}",
+                    name = name,
+                    key = key,
+                    value = shown(other)
+                )
+            }
+            None => phrase!(
+                "{name} is set, but {key} is not {needed}",
+                "设置了 {name}，但 {key} 不是 {needed}",
+                name = name,
+                key = key,
+                needed = needed
+            ),
+        };
+        let reason = phrase!(
+            "`{name}` is only allowed if `{key}` is {needed}.",
+            "只有 `{key}` 为 {needed} 时才能设置 `{name}`。",
+            name = name,
+            key = key,
+            needed = needed
+        );
+        let fix = phrase!(
+            "Remove `{name}`, or set `{key}` to {needed}.",
+            "删除 `{name}`，或将 `{key}` 设为 {needed}。",
+            name = name,
+            key = key,
+            needed = needed
+        );
+        Self::new(field, title, reason, fix).against(other)
+    }
+
+    /// Also quotes the field that the refused one conflicts with.
+    pub(super) fn against(self, other: Option<&Node>) -> Self {
+        let Some(other) = other else { return self };
+        Self { proof: self.proof.and(other.span, phrase!("conflicts with this", "与此处冲突")), ..self }
+    }
+
+    pub(super) fn with_edit(self, edit: Option<Edit>) -> Self {
+        Self { proof: self.proof.with_edit(edit), ..self }
+    }
+}
+
+/// A scalar for a sentence.
+pub(super) fn shown(field: &Node) -> String {
+    truncate(field.text().unwrap_or_default(), 80)
+}
+
+/// A field that is set. The API server treats an empty string or list like an absent field.
+pub(super) fn given<'a>(parent: &'a Node, key: &str) -> Option<&'a Node> {
+    parent.get(key).filter(|it| it.text() != Some("") && !matches!(&it.content, Content::List(items) if items.is_empty()))
+}
+
+/// Whether a map lacks a field, and does not have it misspelt or indented too far, which is another fault.
+pub(super) fn lacks(parent: &Node, key: &str) -> bool {
+    let allowed = if key.len() > 5 && key != "maxReplicas" { 2 } else { 1 };
+    let is_misspelt = |it: &Node| it.key != key && edit_distance(&it.key.to_ascii_lowercase(), &key.to_ascii_lowercase()) <= allowed;
+    let is_too_deep = |it: &Node| key != "name" && it.get(key).is_some();
+    matches!(parent.content, Content::Map(_))
+        && given(parent, key).is_none()
+        && !parent.children().iter().any(|it| is_misspelt(it) || is_too_deep(it) || is_placeholder(&it.key) || it.key == "<<")
+}

@@ -1,0 +1,146 @@
+//! Fields of a pod that contradict each other.
+
+use std::collections::BTreeSet;
+
+use super::fault::{Fault, given, lacks, shown};
+use super::scope::Scope::{Container, LabelSelector, NodeTerm, PodSpec, Probe};
+use crate::diagnose::rule::prelude::*;
+use crate::model::graph::closest;
+use crate::model::quantity::milli;
+use crate::model::spec::{Content, Node};
+use crate::strings::truncate;
+
+pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    faults.extend(mount_without_volume(spec));
+    faults.extend(Container.select(spec, "resources").into_iter().flat_map(requests_above_limits));
+    faults.extend(Probe.select(spec, "").into_iter().filter_map(|it| no_handler(it).or_else(|| success_threshold(spec, it))));
+    faults.extend(PodSpec.select(spec, "initContainers.*").into_iter().filter_map(probe_of_init_container));
+    faults.extend(PodSpec.select(spec, "tolerations.*").into_iter().filter_map(toleration));
+    faults.extend([LabelSelector, NodeTerm].into_iter().flat_map(|it| it.select(spec, "matchExpressions.*")).filter_map(expression));
+    faults
+}
+
+fn mount_without_volume(spec: &Spec) -> Option<Fault> {
+    let pod = PodSpec.select(spec, "").into_iter().next()?;
+    let volumes = [pod.select("volumes.*"), spec.root.select("spec.volumeClaimTemplates.*.metadata")].concat();
+    let names = volumes.iter().map(|it| it.get("name")?.literal()).collect::<Option<BTreeSet<&str>>>()?;
+    let mounts = Container.select(spec, "volumeMounts.*.name");
+    let mount = *mounts.iter().find(|it| it.literal().is_some_and(|name| !name.is_empty() && !names.contains(name)))?;
+    if has_stray_volumes(spec, pod) {
+        return None;
+    }
+    let mounted: BTreeSet<&str> = mounts.iter().filter_map(|it| it.text()).collect();
+    let unused: Vec<&str> = names.difference(&mounted).copied().collect();
+    let meant = closest(mount.text()?, unused.iter().copied());
+    let candidate = meant.or(unused.first().copied());
+    let name = shown(mount);
+    let fix = match candidate {
+        Some(candidate) => phrase!(
+            "Change the mount to the unused volume `{candidate}`, or add a volume named `{name}`.",
+            "将挂载改为未使用的卷 `{candidate}`，或添加名为 `{name}` 的卷。",
+            candidate = truncate(candidate, 80),
+            name = name
+        ),
+        None => phrase!(
+            "Add a volume named `{name}` to `volumes`, or remove the mount.",
+            "在 `volumes` 中添加名为 `{name}` 的卷，或删除该挂载。",
+            name = name
+        ),
+    };
+    let title = phrase!("a container mounts {name}, but no volume has that name", "容器挂载了 {name}，但没有同名的卷", name = name);
+    let reason =
+        phrase!("Every entry of `volumeMounts` must name a volume of the pod.", "`volumeMounts` 中的每一项都必须对应 Pod 的一个卷。");
+    let volume = volumes.iter().filter_map(|it| it.get("name")).find(|it| it.text() == candidate);
+    Some(Fault::new(mount, title, reason, fix).against(volume).with_edit(meant.and_then(|it| Edit::set(spec, mount, it))))
+}
+
+/// Whether the volumes are misspelt or at the wrong depth, which is another fault.
+fn has_stray_volumes(spec: &Spec, pod: &Node) -> bool {
+    let is_misspelt = |parent: &Node, key: &str| given(parent, key).map_or_else(|| !lacks(parent, key), |it| it.text().is_some());
+    let above = if spec.id.kind == Kind::Pod { None } else { spec.root.get("spec") };
+    is_misspelt(pod, "volumes")
+        || above.is_some_and(|it| is_misspelt(it, "volumeClaimTemplates"))
+        || above.into_iter().chain(spec.pod_template()).chain(spec.containers()).any(|it| it.get("volumes").is_some())
+}
+
+fn requests_above_limits(resources: &Node) -> Vec<Fault> {
+    let fault = |request: &Node| {
+        let limit = resources.get("limits")?.get(&request.key)?;
+        (milli(request.literal()?)? > milli(limit.literal()?)?).then(|| {
+            let title = phrase!(
+                "the {resource} request {request} is above the limit {limit}",
+                "{resource} 的请求 {request} 大于限制 {limit}",
+                resource = truncate(&request.key, 80),
+                request = shown(request),
+                limit = shown(limit)
+            );
+            let reason = phrase!("A container's request must not exceed its limit.", "容器的资源请求不能超过其限制。");
+            Fault::new(request, title, reason, phrase!("Lower the request or raise the limit.", "调低请求，或调高限制。"))
+                .against(Some(limit))
+        })
+    };
+    resources.select("requests.*").into_iter().filter_map(fault).collect()
+}
+
+/// Any key other than a timing may be a misspelt handler.
+fn no_handler(probe: &Node) -> Option<Fault> {
+    let is_timing = |it: &Node| it.key.ends_with("Seconds") || it.key.ends_with("Threshold");
+    (matches!(probe.content, Content::Map(_)) && probe.children().iter().all(is_timing)).then(|| {
+        Fault::new(
+            probe,
+            phrase!("{probe} has no handler", "{probe} 没有指定检查方式", probe = probe.key),
+            phrase!("A probe needs exactly one handler.", "探针必须指定且只能指定一种检查方式。"),
+            phrase!(
+                "Add `httpGet`, `tcpSocket`, `exec` or `grpc`, or remove the probe.",
+                "添加 `httpGet`、`tcpSocket`、`exec` 或 `grpc`，或删除该探针。"
+            ),
+        )
+    })
+}
+
+fn success_threshold(spec: &Spec, probe: &Node) -> Option<Fault> {
+    let field = probe.get("successThreshold").filter(|it| probe.key != "readinessProbe" && it.int().is_some_and(|count| count > 1))?;
+    let fault = Fault::new(
+        field,
+        phrase!(
+            "successThreshold of {probe} is {value}",
+            "{probe} 的 successThreshold 是 {value}",
+            probe = probe.key,
+            value = shown(field)
+        ),
+        phrase!("`successThreshold` must be 1 for liveness and startup probes.", "存活探针和启动探针的 `successThreshold` 必须为 1。"),
+        phrase!("Set `successThreshold` to 1.", "将 `successThreshold` 设为 1。"),
+    );
+    Some(fault.with_edit(Edit::set(spec, field, "1")))
+}
+
+fn probe_of_init_container(container: &Node) -> Option<Fault> {
+    let probe = container.select("livenessProbe|readinessProbe|startupProbe|lifecycle").into_iter().next()?;
+    container.get("restartPolicy").is_none().then(|| Fault::needs(probe, container, "restartPolicy", "Always"))
+}
+
+fn toleration(item: &Node) -> Option<Fault> {
+    let operator = item.text_at("operator").unwrap_or("Equal");
+    if let Some(value) = given(item, "value").filter(|_| operator == "Exists") {
+        return Some(Fault::needs(value, item, "operator", "Equal"));
+    }
+    if operator == "Equal" && lacks(item, "key") {
+        let fix = phrase!(
+            "Add `key`, or set `operator: Exists` to tolerate every taint.",
+            "添加 `key`，或设置 `operator: Exists` 以容忍所有污点。"
+        );
+        return Some(Fault { fix, ..Fault::missing(item, "toleration", "key") });
+    }
+    let seconds = item.get("tolerationSeconds")?;
+    matches!(item.text_at("effect"), None | Some("NoSchedule" | "PreferNoSchedule"))
+        .then(|| Fault::needs(seconds, item, "effect", "NoExecute"))
+}
+
+fn expression(item: &Node) -> Option<Fault> {
+    match item.text_at("operator")? {
+        "In" | "NotIn" => lacks(item, "values").then(|| Fault::missing(item, "matchExpressions", "values")),
+        "Exists" | "DoesNotExist" => given(item, "values").map(|it| Fault::needs(it, item, "operator", "In/NotIn")),
+        _ => None,
+    }
+}
