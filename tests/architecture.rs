@@ -172,8 +172,11 @@ fn a_rule_imports_no_rule() {
     let mut breaches = Vec::new();
     for source in sources("src/diagnose") {
         let code = source.product_code();
-        let rule = source.path.starts_with("src/diagnose/rules/");
-        let ways = ["diagnose::rules::", "super::"];
+        let inside = source.path.strip_prefix("src/diagnose/rules/");
+        let rule = inside.is_some();
+        // In the folder of a large rule, `super` is that rule.
+        let up = "super::".repeat(inside.map_or(1, |path| path.split('/').count()));
+        let ways = ["diagnose::rules::", up.as_str()];
         for at in ways.iter().take(if rule { 2 } else { 1 }).flat_map(|way| code.match_indices(way)).map(|(at, _)| at) {
             breaches.push(format!("{}:{}: only the list of rules knows a rule", source.path, source.line(at)));
         }

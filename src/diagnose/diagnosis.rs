@@ -64,9 +64,11 @@ pub enum Limit {
     NoState,
     /// Lines of its objects could not be read.
     PartlyRead,
+    /// It has manifests, which were checked, and no live state.
+    OnlyManifests,
 }
 
-wire! { enum Limit { NoState, PartlyRead } }
+wire! { enum Limit { NoState, PartlyRead, OnlyManifests } }
 
 wire! {
     struct Diagnosis {

@@ -1,5 +1,6 @@
 //! What several rules share, one file for each family of faults.
 
+pub(crate) mod broken_names;
 pub(crate) mod causal_links;
 pub(crate) mod container_start;
 pub(crate) mod dns;
@@ -22,6 +23,7 @@ pub(crate) mod probes;
 pub(crate) mod rbac_grant;
 pub(crate) mod refused_pods;
 pub(crate) mod scheduler;
+pub(crate) mod selection;
 pub(crate) mod service_lb;
 pub(crate) mod service_log;
 pub(crate) mod static_pod;

@@ -35,6 +35,11 @@ const NO_STATE_WHY: Text = text!(
     "It has no live state of pods, nodes or workloads. Add the output of the commands below.",
     "其中没有 Pod、节点或工作负载的实时状态。请添加下面命令的输出。"
 );
+const ONLY_MANIFESTS: Text = text!("No broken link or invalid field found in these manifests", "这些清单中没有发现失效的引用或无效的字段");
+const ONLY_MANIFESTS_WHY: Text = text!(
+    "Manifests show no live state, so they do not show whether anything runs. Add the output of the commands below.",
+    "清单不包含实时状态，因此看不出运行是否正常。请添加下面命令的输出。"
+);
 const PARTLY_READ: Text = text!("Part of this text could not be read; the rest shows no fault", "部分文本无法读取；其余部分没有显示故障");
 const PARTLY_READ_WHY: Text = text!(
     "A fault may be in the unread lines. Save the output to a file and open that, so that no line is wrapped or cut.",
@@ -73,6 +78,7 @@ impl Diagnosis {
             (_, Some(note), _) => quote(note.severity, note.title.clone(), None),
             _ if self.looked_at == Phrase::default() => state(NOTHING_JUDGED, NOTHING_JUDGED_WHY),
             _ if self.troubled => state(NOT_SHOWN, NOT_SHOWN_WHY),
+            (_, _, Some(Limit::OnlyManifests)) => state(ONLY_MANIFESTS, ONLY_MANIFESTS_WHY),
             _ => state(NO_STATE, NO_STATE_WHY),
         }
     }

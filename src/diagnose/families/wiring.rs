@@ -2,6 +2,7 @@
 
 use crate::diagnose::candidate::workload_key;
 use crate::diagnose::rule::prelude::*;
+use crate::model::spec::Node;
 
 /// The links of a fault that keeps pods from being created, starting or becoming ready.
 pub(crate) const STOPS_PODS: &[Link] = &[
@@ -58,4 +59,20 @@ pub(crate) fn list(id: &ObjectRef, purpose: Phrase) -> Step {
 /// Lets the API server check the user's file.
 pub(crate) fn dry_run() -> Step {
     kubectl("kubectl apply --dry-run=server -f FILE", phrase!("whether the API server accepts the file", "API 服务器是否接受该文件"))
+}
+
+/// Whether a port number appears in or below a field, so that a program may listen there without declaring it.
+pub(crate) fn mentions_port(field: &Node, port: &str) -> bool {
+    field.text().is_some_and(|text| text.split(|c: char| !c.is_ascii_digit()).any(|it| it == port))
+        || field.children().iter().any(|it| mentions_port(it, port))
+}
+
+/// Whether a container takes settings from a ConfigMap or Secret. Their values are masked, and may set its port.
+pub(crate) fn has_hidden_settings(workload: &Spec, container: &Node) -> bool {
+    let volumes = workload.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
+    let is_mounted = |name: Option<&str>| container.select("volumeMounts.*.name").iter().any(|it| it.text() == name);
+    let variables = container.select("env.*");
+    container.get("envFrom").is_some()
+        || volumes.iter().any(|it| it.get("configMap").is_some() && is_mounted(it.text_at("name")))
+        || variables.iter().any(|it| it.get("valueFrom").is_some() && it.text_at("name").is_some_and(|name| name.contains("PORT")))
 }

@@ -1,8 +1,10 @@
 //! What was checked, and what keeps the checks from proving that nothing is wrong.
 
 use crate::diagnose::diagnosis::Limit;
+use crate::diagnose::families::wiring::manifests;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::standing::{Resolution, Standing};
+use crate::diagnose::render::checked_links;
 use crate::i18n::{Phrase, thousands};
 use crate::kind::Kind;
 use crate::meanings::PEOPLE;
@@ -34,6 +36,7 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
         1 => all.push(phrase!("1 log message", "1 条日志消息")),
         n => all.push(phrase!("{n} log messages", "{n} 条日志消息", n = n)),
     }
+    all.extend(checked_links::checked(cluster));
     let join = |say: fn(&Phrase) -> &String| all.iter().map(|it| say(it).as_str()).collect::<Vec<_>>().join(" · ");
     Phrase { en: join(|it| &it.en), zh: join(|it| &it.zh) }
 }
@@ -46,7 +49,11 @@ pub(crate) fn limit(messages: &Messages<'_>) -> Option<Limit> {
         || !cluster.events.is_empty()
         || !cluster.checks.is_empty()
         || messages.all.iter().any(|it| it.standing == Standing::Resolved(Resolution::Succeeded));
-    if cluster.provenance.unread_lines > 0 { Some(Limit::PartlyRead) } else { (!shows_state).then_some(Limit::NoState) }
+    if cluster.provenance.unread_lines > 0 {
+        return Some(Limit::PartlyRead);
+    }
+    let is_checked = manifests(cluster).any(|it| !it.is_partial);
+    (!shows_state).then_some(if is_checked { Limit::OnlyManifests } else { Limit::NoState })
 }
 
 fn has_live_state(cluster: &Cluster, it: &Other) -> bool {

@@ -6,6 +6,7 @@ use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::queries::{list_names, on_lost_node};
+use crate::diagnose::render::dependents;
 use crate::diagnose::replicas::{Replicas, Serving};
 use crate::diagnose::rule::Story;
 use crate::i18n::Phrase;
@@ -83,7 +84,9 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
     let down = down(cluster, members);
+    let dependents = dependents::sentences(cluster, members, &down).into_iter().map(|phrase| hit(Topic::Other, phrase));
     if down.is_empty() {
+        all.extend(dependents);
         return all;
     }
     let mut workloads = replicas.workloads_of(&down);
@@ -104,6 +107,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
         );
         all.push(hit(Topic::Other, phrase));
     }
+    all.extend(dependents);
     all.extend(other_pods(cluster, replicas, &down));
     all
 }

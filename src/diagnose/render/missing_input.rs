@@ -2,6 +2,7 @@
 
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::queries::{in_namespace, kubectl, pods_of};
+use crate::diagnose::render::checked_links;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
@@ -9,6 +10,12 @@ use crate::phrase;
 
 /// The gaps, most useful first.
 pub(crate) fn gaps(cluster: &Cluster) -> Vec<Gap> {
+    let mut gaps = of_state(cluster);
+    gaps.extend(checked_links::not_pasted(cluster));
+    gaps
+}
+
+fn of_state(cluster: &Cluster) -> Vec<Gap> {
     let mut gaps = Vec::new();
     if cluster.pods.is_empty() && cluster.nodes.is_empty() && cluster.others.is_empty() && cluster.endpoints.is_empty() {
         return gaps;

@@ -77,7 +77,7 @@ fn may_get_default(cluster: &Cluster, workload: &Spec, resource: &str) -> bool {
     ranges.any(|it| !it.is_complete() || it.root.select("spec.limits.*").iter().any(supplies))
 }
 
-/// Source: kubernetes/kubernetes pkg/controller/podautoscaler/replica_calculator.go, `calculatePodRequests`.
+/// Source: kubernetes/kubernetes `pkg/controller/podautoscaler/replica_calculator.go`, `calculatePodRequests`.
 fn finding(cluster: &Cluster, hpa: &Spec) -> Option<Finding> {
     let link = cluster.graph.links_from(&hpa.id).iter().find(|it| it.relation == Relation::Scales)?;
     let workload = cluster.graph.spec(link.targets.first()?).filter(|it| it.is_complete() && may_fail(cluster, hpa))?;

@@ -1,10 +1,12 @@
 //! A program's log says "connection refused", and the Service that it calls has no ready pod.
 
 use crate::diagnose::families::log_findings::{current_facts, is_about, log_note, log_object};
+use crate::diagnose::families::wiring::describe;
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{matches, pods_beside, selector};
+use crate::diagnose::services::{pods_beside, selector};
 use crate::diagnose::workload::workload_of;
+use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -27,40 +29,59 @@ const CALLER: Because = |_, cause, effect| {
         .then(|| phrase!("its log says that the Service it calls refuses connections", "日志显示它调用的服务拒绝连接"))
 };
 
-/// The Service that a message names: by its address, or by `name:port`, `name.namespace.svc:port`.
-fn called<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a Other> {
-    let words =
-        || fact.message.split(|c: char| !(c.is_ascii_alphanumeric() || matches!(c, '.' | ':' | '-'))).map(|it| it.trim_matches([':', '.']));
-    let named = |service: &Other, word: &str| {
-        let Some((host, port)) = word.split_once(':') else {
-            return service.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|it| it.value == word);
-        };
-        if service.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|it| it.value == host) {
-            return true;
-        }
-        let mut labels = host.split('.');
-        let own = labels.next() == Some(service.id.name.as_str()) && port.parse::<u16>().is_ok();
-        own && service.id.namespace.as_deref() == labels.next().or(fact.namespace.as_deref())
-    };
-    cluster.others_of(&Kind::Service).find(|service| words().any(|word| word.contains(['.', ':']) && named(service, word)))
+/// The Service or pod that a message names by its address or DNS name. The innermost error is last in the message.
+fn called<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a ObjectRef> {
+    let bare = fact.message.split(|c: char| !c.is_ascii_digit() && c != '.').filter_map(Address::host).filter(Address::is_ip);
+    let addresses = Address::all_in(&fact.message).chain(bare);
+    let targets: Vec<&ObjectRef> = addresses.filter_map(|it| cluster.graph.resolve(cluster, fact.namespace.as_deref(), &it)).collect();
+    targets.iter().find(|id| id.kind == Kind::Service).or(targets.iter().rfind(|id| id.kind == Kind::Pod)).copied()
+}
+
+/// A program calls a pod directly, and that pod is not ready.
+fn of_pod(cluster: &Cluster, fact: &LogFact, id: &ObjectRef) -> Option<Finding> {
+    let subject = log_object(cluster, fact);
+    let pod = cluster.pods.get(id).filter(|pod| pod.is_ready() == Some(false) && pod.id != subject && pod.component.is_none())?;
+    let title = phrase!(
+        "{caller} cannot connect to pod {name}, which is not ready",
+        "{caller} 无法连接 Pod {name}：后者未就绪",
+        caller = cluster.pods.get(&subject)?.id.name,
+        name = id.name
+    );
+    Some(
+        Finding::warning(title)
+            .likely()
+            .about(&subject)
+            .also(vec![id.clone()])
+            .why(phrase!("The address in its log is that of {name}.", "日志中的地址属于 {name}。", name = id.name))
+            .fix(phrase!(
+                "Fix {name} first; most callers then recover by themselves.",
+                "先修复 {name}；之后多数调用方会自行恢复。",
+                name = id.name
+            ))
+            .run(describe(id, phrase!("why it is not ready", "它为什么未就绪")))
+            .proof(Proof::new(fact.last_span, log_note(fact)).and(pod_line(pod), phrase!("the pod it calls", "它调用的 Pod"))),
+    )
 }
 
 fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
-    let service = called(cluster, fact)?;
+    let target = called(cluster, fact)?;
+    let Some(service) = cluster.others.get(target) else { return of_pod(cluster, fact, target) };
     let pairs = selector(service).map(|(pairs, _)| pairs);
     // Without a selector, as for the API server, endpoints are not made from pods.
     if pairs.as_ref().is_some_and(Vec::is_empty) {
         return None;
     }
     let name = service.id.name.as_str();
+    let selected: Vec<&ObjectRef> = cluster.graph.selected_pods(cluster, target).map(|pod| &pod.id).collect();
     let behind = |pod: &&Pod| match &pairs {
-        Some(pairs) if !pod.labels.is_empty() => matches(pod, pairs),
+        Some(_) if !pod.labels.is_empty() => selected.contains(&&pod.id),
         _ => workload_of(pod)
             .strip_prefix(name)
             .is_some_and(|rest| rest.is_empty() || rest.strip_prefix('-').is_some_and(|it| it.parse::<u32>().is_ok())),
     };
     let pods: Vec<&Pod> = pods_beside(cluster, service).filter(behind).collect();
-    let empty = cluster.no_endpoints(service);
+    let selects_nothing = || cluster.graph.selection(target).filter(|it| it.broken().is_some()).map(|it| it.field.span);
+    let empty = cluster.no_endpoints(service).or_else(selects_nothing);
     if pods.iter().any(|pod| pod.is_ready() != Some(false)) || pods.is_empty() && empty.is_none() {
         return None;
     }

@@ -2,6 +2,7 @@
 
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{selector, selects_workload};
+use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
 use crate::span::Span;
 
@@ -11,8 +12,20 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A quota is nearly used up.", "配额即将用尽。"),
     needs: "kubectl get quota -A, kubectl describe quota …",
     check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(cluster, quota)).collect(),
-    explains: &[Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service }],
+    explains: &[
+        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "call-target-broken", because: NO_SERVICE },
+        Link { effect: "ingress-backend-missing", because: NO_SERVICE },
+    ],
     ..Rule::DEFAULT
+};
+
+/// The effect holds a reference to a missing Service, in a namespace whose quota allows no more of them.
+const NO_SERVICE: Because = |cluster, cause, effect| {
+    let is_missing = |it: &Reference| it.wanted.kind == Kind::Service && matches!(it.broken(), Some(Break::Missing(_)));
+    let is_refused = |it: &Reference| is_missing(it) && it.wanted.namespace == cause.subject.namespace;
+    (cause.severity > Severity::Info && cluster.graph.links_from(&effect.subject).iter().any(is_refused))
+        .then(|| phrase!("the quota allows no further Service", "配额不允许再创建 Service"))
 };
 
 fn finding(cluster: &Cluster, quota: &Other) -> Option<Finding> {

@@ -1,14 +1,17 @@
-//! The selector of a Service matches no pod, though all pods of its namespace are shown with their labels.
+//! The selector of a Service matches no pod: all pods of its namespace are shown with their labels, or an evident target is left unused.
 
+use crate::diagnose::families::selection::mismatch;
+use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{is_external_name, matches, pods_beside, scaled_to_zero, selector};
+use crate::diagnose::services::scaled_to_zero;
+use crate::model::health::Health;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service selects no pod.", "Service 的选择算符没有匹配到任何 Pod。"),
-    needs: "kubectl get svc,pods -o yaml; kubectl get pods --show-labels",
-    check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
+    needs: "manifests; kubectl get svc,pods -o yaml; kubectl get pods --show-labels",
+    check: |cluster| cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service)).collect(),
     explains: &[
         Link { effect: "svc-no-endpoints", because: SAME },
         Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
@@ -21,62 +24,44 @@ const SAME: Because = |_, cause, effect| {
     (effect.subject == cause.subject).then(|| phrase!("a Service that selects nothing has no endpoints", "选不到 Pod 的 Service 没有端点"))
 };
 
-fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
-    let namespace = service.id.namespace.as_deref();
-    let (selector, span) = selector(service)?;
-    let pods: Vec<&Pod> = pods_beside(cluster, service).collect();
-    let listed = namespace.is_some() && cluster.scope.covering(&Kind::Pod, namespace).is_some();
-    // The labels of every pod must be known.
-    let known = !pods.is_empty() && pods.iter().all(|pod| !pod.labels.is_empty());
-    let none = listed && known && !selector.is_empty() && !pods.iter().any(|pod| matches(pod, &selector));
-    if !none || is_external_name(service) || scaled_to_zero(cluster, service) {
+fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
+    let it = mismatch(cluster, service, cluster.graph.selection(&service.id)?)?;
+    let other = cluster.others.get(&service.id)?;
+    let endpoints = ObjectRef { kind: Kind::Endpoints, ..service.id.clone() };
+    let has_endpoints =
+        cluster.health(&endpoints) == Health::Healthy || other.field(&["Endpoints"]).is_some() && cluster.no_endpoints(other).is_none();
+    if has_endpoints || it.target.is_none() && scaled_to_zero(cluster, other) {
         return None;
     }
-    let name = service.id.name.as_str();
-    let wanted = selector.iter().map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join(",");
-    let mut evidence = Proof::new(span, phrase!("its selector", "它的选择算符"));
-    // The closest match: a pod with the same key, and another label of the selector or a similar name.
-    let nearest = pods.iter().find_map(|pod| {
-        let (key, _) = selector.iter().find(|(key, _)| pod.labels.contains_key(*key))?;
-        let close = pod.id.name.starts_with(name) || selector.iter().any(|(key, value)| pod.labels.get(*key).is_some_and(|it| it == value));
-        close.then(|| Some((*pod, format!("{key}={}", pod.labels.get(*key)?))))?
-    });
-    let why = match &nearest {
-        Some((pod, label)) => {
-            evidence = evidence.and(pod.sightings.last().copied().unwrap_or_default(), phrase!("the closest match", "最接近的 Pod"));
-            phrase!(
-                "It selects {wanted}, and no pod in the namespace has these labels. The closest match, {pod}, has \
-                {label}.",
-                "它选择 {wanted}，而该命名空间中没有 Pod 带有这些标签；最接近的 {pod} 带有 {label}。",
-                wanted = wanted,
-                pod = pod.id.name,
-                label = label
-            )
-        }
-        None => phrase!(
-            "It selects {wanted}, and no pod in the namespace has these labels.",
-            "它选择 {wanted}，而该命名空间中没有 Pod 带有这些标签。",
-            wanted = wanted
-        ),
-    };
+    // Operators leave Services behind for components that are switched off.
+    let is_leftover = is_unchosen(cluster, service) && (it.target.is_none() || it.confidence < Confidence::Certain);
+    let (name, of) = (service.name(), in_namespace(&service.id));
+    let title = phrase!(
+        "Service {name} selects no pod: it selects {wanted}, but {but}",
+        "Service {name} 没有选中任何 Pod：它选择 {wanted}，但{but}",
+        name = name,
+        wanted = it.wanted,
+        but = it.but
+    );
     Some(
-        Finding::warning(phrase!("Service {name} selects no pod", "Service {name} 没有选中任何 Pod", name = name))
+        Finding::with_severity(if is_leftover { Severity::Info } else { Severity::Warning }, title)
+            .confidence(it.confidence)
             .about(&service.id)
-            .also(nearest.iter().map(|(pod, _)| pod.id.clone()).collect())
-            .why(why)
+            .also(it.target.into_iter().collect())
+            .why(phrase!(
+                "A Service sends traffic only to pods in its own namespace that have every label of its selector. Without one it has no \
+                endpoints, and clients get \"connection refused\".",
+                "Service 只把流量发给同一命名空间中带有选择算符全部标签的 Pod。没有这样的 Pod 就没有端点，客户端会得到 \"connection refused\"。"
+            ))
             .fix(phrase!(
-                "Make the selector match the labels of the pod template. Until then, clients of the Service get \
-                \"connection refused\".",
-                "让选择算符与 Pod 模板的标签一致。在此之前，访问该 Service 会得到 \"connection refused\"。"
+                "Make the selector match the labels of the pod template, in the same namespace.",
+                "让选择算符与同一命名空间中 Pod 模板的标签一致。"
             ))
+            .run(kubectl(format!("kubectl get pods{of} --show-labels"), phrase!("the labels of the pods", "Pod 实际的标签")))
             .run(kubectl(
-                format!("kubectl get pods{} --show-labels", in_namespace(&service.id)),
-                phrase!("the labels of the pods", "Pod 实际的标签"),
-            ))
-            .run(kubectl(
-                format!("kubectl get svc{} {name} -o jsonpath='{{.spec.selector}}'", in_namespace(&service.id)),
+                format!("kubectl get svc{of} {name} -o jsonpath='{{.spec.selector}}'"),
                 phrase!("the selector of the Service", "Service 的选择算符"),
             ))
-            .proof(evidence),
+            .proof(it.proof),
     )
 }

@@ -12,6 +12,7 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{Form, ManifestNotes, Spec};
+use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
 use crate::span::Span;
 
@@ -46,7 +47,10 @@ impl Specs {
 
     pub(super) fn add_described(&mut self, id: &ObjectRef, it: &Described) {
         if let Some(root) = described::root(&id.kind, it) {
-            self.add(Spec { id: id.clone(), form: Form::Described, root, span: it.span, is_partial: false });
+            // Labels come first in a description, so without them its beginning is lost. A policy that is cut seems to deny everything.
+            let has = |key: &str| find(&it.fields, key).is_some();
+            let is_cut = id.kind == Kind::NetworkPolicy && root.at("spec.policyTypes").is_none() || id.kind == Kind::Pod && !has("Labels");
+            self.add(Spec { id: id.clone(), form: Form::Described, root, span: it.span, is_partial: is_cut });
         }
     }
 

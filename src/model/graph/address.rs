@@ -65,7 +65,7 @@ impl<'a> Address<'a> {
     }
 
     pub(crate) fn is_ip(&self) -> bool {
-        self.host.parse::<std::net::Ipv4Addr>().is_ok()
+        self.host.parse::<core::net::Ipv4Addr>().is_ok()
     }
 
     /// The port that is written, else that of a web URL.

@@ -43,7 +43,8 @@ impl Graph {
     pub(crate) fn hosts(&self, link: &Link) -> Vec<&str> {
         let Some(route) = self.spec(&link.from).filter(|_| link.relation == Relation::Routes) else { return Vec::new() };
         let rules = route.root.select("spec.rules.*").into_iter().filter(|rule| contains(rule, &link.field));
-        let hosts = rules.filter_map(|rule| rule.get("host")).chain(route.root.select("spec.hostnames|hosts.*")).chain(route.root.at("spec.host"));
+        let hosts =
+            rules.filter_map(|rule| rule.get("host")).chain(route.root.select("spec.hostnames|hosts.*")).chain(route.root.at("spec.host"));
         hosts.filter_map(Node::literal).filter(|host| host.contains('.')).collect()
     }
 }

@@ -80,7 +80,8 @@ fn is_built_in(id: &ObjectRef) -> bool {
 
 /// The `subPath` of each mount of a volume that holds a whole ConfigMap or Secret names one of its keys.
 fn sub_paths<'a>(spec: &'a Spec, source: &Node) -> Vec<&'a Node> {
-    if !matches!(source.key.as_str(), "configMap" | "secret") || source.get("items").is_some() {
+    // A description does not show `items`.
+    if !spec.is_editable() || !matches!(source.key.as_str(), "configMap" | "secret") || source.get("items").is_some() {
         return Vec::new();
     }
     let volumes = spec.pod_spec().map(|pod| pod.select("volumes.*")).unwrap_or_default();
@@ -176,7 +177,10 @@ impl<'a> LooseEnds<'a> {
         {
             return Some(Break::OtherNamespace(only.id.clone()));
         }
-        let counterparts = self.beside(link).into_iter().filter(|it| is_counterpart(link, it, is_unused(it), list.is_some()));
+        let counterparts = self
+            .beside(link)
+            .into_iter()
+            .filter(|it| is_counterpart(link, it, is_unused(it)) || list.is_some() && is_similar(name, it.name()));
         let nearest = counterparts.min_by_key(|it| edit_distance(name, it.name()));
         nearest.map(|it| Break::NearMiss(it.id.clone())).or(list.map(|it| Break::Missing(it.span)))
     }
@@ -189,7 +193,11 @@ impl<'a> LooseEnds<'a> {
             return all.iter().filter(|it| may_be_same_namespace(it.namespace(), namespace)).collect();
         }
         let key = all.first().map(|it| (it.kind(), self.graph.spec(&link.from).and_then(Spec::namespace)));
-        key.filter(|it| it.1 == namespace).and_then(|it| self.by_namespace.get(&it)).filter(|it| it.len() <= MAX_CANDIDATES).cloned().unwrap_or_default()
+        key.filter(|it| it.1 == namespace)
+            .and_then(|it| self.by_namespace.get(&it))
+            .filter(|it| it.len() <= MAX_CANDIDATES)
+            .cloned()
+            .unwrap_or_default()
     }
 }
 
@@ -198,14 +206,14 @@ fn usage(id: &ObjectRef, relation: Relation) -> (ObjectRef, Option<Relation>) {
 }
 
 /// Whether a link evidently means this object: by its name, or because it has every key that the link reads.
-fn is_counterpart(link: &Link, candidate: &Spec, is_unused: bool, is_listed: bool) -> bool {
+fn is_counterpart(link: &Link, candidate: &Spec, is_unused: bool) -> bool {
     let (wanted, name) = (link.wanted.name.as_str(), candidate.name());
     let keys = keys_of(candidate);
     let has_key = |key: &Node| key.text().is_some_and(|key| keys.contains(&key));
     let has_keys = !link.keys.is_empty() && link.keys.iter().all(has_key);
     let lacks_keys = !link.keys.is_empty() && !keys.is_empty() && !link.keys.iter().any(has_key);
     // `httpbin-gateway-old` for `httpbin-gateway`. A name of one word, such as that of the release, begins many names.
-    let extends = name.contains('-') && wanted.strip_prefix(name).and_then(|rest| rest.strip_prefix('-')).is_some_and(|it| !it.contains('-'));
-    let is_alike = is_similar(wanted, name) && !lacks_keys;
-    !is_placeholder(name) && (is_alike && (is_unused || is_listed) || is_unused && (has_keys || extends && !lacks_keys))
+    let extends =
+        name.contains('-') && wanted.strip_prefix(name).and_then(|rest| rest.strip_prefix('-')).is_some_and(|it| !it.contains('-'));
+    is_unused && !is_placeholder(name) && (has_keys || (is_similar(wanted, name) || extends) && !lacks_keys)
 }

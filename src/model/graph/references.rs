@@ -58,7 +58,10 @@ pub(super) const BY_NAME: &[ByName] = &[
     row(ROUTES, "spec.rules.*.backendRefs.*", "name", Routes, "Service").kind_in("kind").namespace("namespace").port("port"),
     row(ROUTES, "spec.parentRefs.*", "name", Attaches, "Gateway").kind_in("kind").namespace("namespace"),
     row("Gateway", "spec.listeners.*.tls.certificateRefs.*", "name", Uses, "Secret").kind_in("kind").namespace("namespace"),
-    row("IngressRoute|IngressRouteTCP", "spec.routes.*.services.*", "name", Routes, "Service").kind_in("kind").namespace("namespace").port("port"),
+    row("IngressRoute|IngressRouteTCP", "spec.routes.*.services.*", "name", Routes, "Service")
+        .kind_in("kind")
+        .namespace("namespace")
+        .port("port"),
     row("Route", "spec.to", "name", Routes, "Service").kind_in("kind"),
     row("VirtualService", "spec.http|tcp|tls.*.route.*.destination", "host", Routes, "Service").port("port.number"),
     row("VirtualService", "spec", "gateways.*", Attaches, "Gateway"),

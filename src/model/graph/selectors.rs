@@ -46,7 +46,9 @@ impl<'a> Member<'a> {
     fn labels(self) -> Vec<(&'a str, &'a str)> {
         match self {
             Self::Pod(pod) => pod.labels.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect(),
-            Self::Spec(_, labels) => labels.into_iter().flat_map(Node::children).filter_map(|it| Some((it.key.as_str(), it.text()?))).collect(),
+            Self::Spec(_, labels) => {
+                labels.into_iter().flat_map(Node::children).filter_map(|it| Some((it.key.as_str(), it.text()?))).collect()
+            }
         }
     }
 
@@ -61,7 +63,9 @@ impl<'a> Member<'a> {
     fn is_known(self, graph: &Graph) -> bool {
         let is_whole = |spec: &Spec| spec.form > Form::Row && !spec.is_partial;
         match self {
-            Self::Pod(pod) => graph.spec(&pod.id).map_or(!pod.labels.is_empty(), |it| is_whole(it) && !it.labels().is_some_and(Node::has_placeholder)),
+            Self::Pod(pod) => {
+                graph.spec(&pod.id).map_or(!pod.labels.is_empty(), |it| is_whole(it) && !it.labels().is_some_and(Node::has_placeholder))
+            }
             Self::Spec(spec, labels) => is_whole(spec) && !labels.is_some_and(Node::has_placeholder),
         }
     }
@@ -128,7 +132,8 @@ fn members<'a>(cluster: &'a Cluster, graph: &'a Graph, kind: &Kind) -> Vec<Membe
     }
     let pods = cluster.pods.values().filter(|pod| !pod.has_finished()).map(Member::Pod);
     // A table shows only the selector of a controller, which is a part of the labels of its pods.
-    let by_selector = |it: &'a Spec| it.root.at("spec.selector.matchLabels").filter(|_| it.form == Form::Row && it.id.kind != Kind::ReplicaSet);
+    let by_selector =
+        |it: &'a Spec| it.root.at("spec.selector.matchLabels").filter(|_| it.form == Form::Row && it.id.kind != Kind::ReplicaSet);
     let controllers = graph.specs().iter().filter(|it| !matches!(it.id.kind, Kind::Pod | Kind::PodDisruptionBudget));
     let controllers = controllers.filter_map(|it| {
         let has_template = graph.templates.contains_key(&it.id) || it.pod_labels().is_some() && it.pod_spec().is_none();

@@ -2,8 +2,26 @@
 
 /// Words that say what kind of object something is, and so do not tell two names apart.
 const KIND_WORDS: [&str; 20] = [
-    "svc", "service", "deploy", "deployment", "pod", "app", "cm", "config", "configmap", "conf", "secret", "secrets", "sa", "account", "pvc",
-    "claim", "gw", "gateway", "ingress", "my",
+    "svc",
+    "service",
+    "deploy",
+    "deployment",
+    "pod",
+    "app",
+    "cm",
+    "config",
+    "configmap",
+    "conf",
+    "secret",
+    "secrets",
+    "sa",
+    "account",
+    "pvc",
+    "claim",
+    "gw",
+    "gateway",
+    "ingress",
+    "my",
 ];
 /// Longer texts are not names, and comparing them would take quadratic time.
 const MAX_CHARS: usize = 253;

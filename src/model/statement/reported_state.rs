@@ -71,6 +71,7 @@ fn of_condition<'a>(it: &'a Other, path: &'a str, field: &'a Seen<String>) -> Op
         (Kind::HorizontalPodAutoscaler, "ScalingLimited") => {
             reason == "TooManyReplicas" && it.field(&["MAXPODS", "Max replicas", "spec.maxReplicas"]).is_none()
         }
+        (Kind::Job, "Suspended") => status == "True",
         _ => !FINE.contains(&reason) && is_bad(&it.id.kind, name, status),
     };
     // Without a message, the reason or the bare status of the most important conditions still counts.

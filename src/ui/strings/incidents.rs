@@ -10,9 +10,9 @@ pub use crate::share::words::{
 };
 
 /// Heading of a fix that is shown as a diff.
-pub(crate) const DIFF: Text = text!("Suggested change", "建议的修改");
+pub const DIFF: Text = text!("Suggested change", "建议的修改");
 /// Copies the lines that replace the user's line.
-pub(crate) const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
+pub const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
 
 /// Name of the column.
 pub const COLUMN: Text = text!("Findings", "诊断结果");

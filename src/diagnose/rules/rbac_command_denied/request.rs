@@ -61,7 +61,7 @@ impl Request {
         requests.collect()
     }
 
-    /// Whether an item of a role's `rules` may allow it. Source: kubernetes/kubernetes pkg/apis/rbac/v1/evaluation_helpers.go.
+    /// Whether an item of a role's `rules` may allow it. Source: kubernetes/kubernetes `pkg/apis/rbac/v1/evaluation_helpers.go`.
     pub(super) fn is_allowed_by(&self, rule: &Node) -> bool {
         let has = |key: &str, value: &str| {
             rule.get(key)

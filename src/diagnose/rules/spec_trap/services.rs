@@ -36,7 +36,7 @@ pub(super) const TRAPS: &[Trap] = &[
     Trap {
         kinds: "Service",
         field: "spec.externalName",
-        when: |it| it.spec.is_external_name() && it.value.parse::<std::net::Ipv4Addr>().is_ok(),
+        when: |it| it.spec.is_external_name() && it.value.parse::<core::net::Ipv4Addr>().is_ok(),
         // Ingress controllers read the field themselves, and accept an address.
         unless: |it| it.context.cluster.graph.links_to(&it.spec.id).any(|link| link.relation == Relation::Routes),
         title: |object, value| {

@@ -39,7 +39,7 @@ fn below(node: &mut Node, path: &str) {
         Content::Null => {}
         Content::Text(text) | Content::Plain(text) => {
             if let Some(masked) = redact::changed(path, text) {
-                node.content = Content::Text(masked);
+                *text = masked;
             }
         }
         Content::Map(entries) => {

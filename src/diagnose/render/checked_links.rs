@@ -1,0 +1,60 @@
+//! Which references between manifests were followed, and which lead to objects that were not pasted.
+
+use std::collections::BTreeSet;
+
+use crate::diagnose::diagnosis::Gap;
+use crate::diagnose::families::wiring::{described, manifests};
+use crate::diagnose::queries::{in_namespace, kubectl, list_names};
+use crate::i18n::Phrase;
+use crate::model::cluster::{Cluster, is_plain};
+use crate::model::graph::{Link, Relation, State};
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+
+/// How many links are named, and how many kinds of absent objects are asked for.
+const MAX_NAMED: usize = 4;
+
+fn links(cluster: &Cluster) -> impl Iterator<Item = &Link> {
+    manifests(cluster).flat_map(|it| cluster.graph.links_from(&it.id))
+}
+
+/// `3 sound links: Ingress shop → Service web, …`; `None` if there are none.
+pub(super) fn checked(cluster: &Cluster) -> Option<Phrase> {
+    let sound = links(cluster).filter(|it| it.state == State::Resolved);
+    let ends: BTreeSet<(Relation, &ObjectRef, &ObjectRef)> =
+        sound.filter_map(|it| Some((it.relation, &it.from, it.targets.last()?))).collect();
+    let named: Vec<String> = ends.iter().take(MAX_NAMED).map(|(_, from, to)| format!("{} → {}", described(from), described(to))).collect();
+    let list = named.join(", ") + if ends.len() > MAX_NAMED { " …" } else { "" };
+    match ends.len() {
+        0 => None,
+        1 => Some(phrase!("1 sound link ({list})", "1 个正常的引用（{list}）", list = list)),
+        n => Some(phrase!("{n} sound links ({list})", "{n} 个正常的引用（{list}）", n = n, list = list)),
+    }
+}
+
+/// The objects that manifests need and that were not pasted, by kind and namespace.
+pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
+    let is_needed =
+        |it: &&Link| it.state == State::NotPasted && !it.is_optional && !matches!(it.relation, Relation::Selects | Relation::Calls);
+    let is_askable = |id: &&ObjectRef| [id.kind.name(), &id.name].into_iter().chain(id.namespace.as_deref()).all(is_word);
+    let wanted: BTreeSet<&ObjectRef> = links(cluster).filter(is_needed).map(|it| &it.wanted).filter(is_askable).collect();
+    let wanted: Vec<&ObjectRef> = wanted.into_iter().collect();
+    let gap = |group: &[&ObjectRef]| {
+        let (first, names) = (group.first()?, || group.iter().map(|id| id.name.as_str()));
+        let command = format!("kubectl get {}{}", first.kind.plural().to_ascii_lowercase(), in_namespace(first));
+        Some(Gap {
+            what: phrase!(
+                "Referred to, but not pasted: {kind} {names}.",
+                "被引用但未粘贴：{kind} {names}。",
+                kind = first.kind.name(),
+                names = list_names(names())
+            ),
+            step: kubectl(command, phrase!("whether these names exist", "这些名称是否存在")),
+        })
+    };
+    wanted.chunk_by(|a, b| (&a.kind, &a.namespace) == (&b.kind, &b.namespace)).filter_map(gap).take(MAX_NAMED).collect()
+}
+
+fn is_word(text: &str) -> bool {
+    is_plain(text) && !text.starts_with('-')
+}

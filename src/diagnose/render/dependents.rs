@@ -1,0 +1,87 @@
+//! The impact of an incident along the dependency graph: who calls the Services that fail, and which hosts stop answering.
+
+use std::collections::BTreeSet;
+
+use crate::diagnose::families::wiring::described;
+use crate::diagnose::finding::{Finding, Severity};
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::graph::{Link, Relation};
+use crate::model::object_ref::ObjectRef;
+use crate::order::Set;
+use crate::phrase;
+
+/// How many callers, and how many hosts, are named.
+const MAX_NAMED: usize = 3;
+
+/// The callers first, then the hosts. `down` are the pods that the incident takes down.
+pub(super) fn sentences(cluster: &Cluster, members: &[&Finding], down: &Set<&ObjectRef>) -> Vec<Phrase> {
+    let graph = &cluster.graph;
+    let alarms = || members.iter().filter(|it| it.severity >= Severity::Warning);
+    let quoted = |finding: &&Finding| {
+        let is_quoted = |link: &&Link| link.broken().is_some() && is_evidence(finding, link);
+        graph.links_from(&finding.subject).iter().filter(is_quoted).collect::<Vec<_>>()
+    };
+    let broken: Vec<&Link> = alarms().flat_map(quoted).collect();
+    let workloads: BTreeSet<&ObjectRef> = down.iter().filter_map(|id| graph.workload_of(cluster, id)).map(|it| &it.id).collect();
+    let has_ready_pod =
+        |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| pod.is_ready() == Some(true) && !down.contains(&&pod.id));
+    let stopped = broken.iter().filter(|it| it.relation == Relation::Needs).map(|it| &it.from);
+    let of_pods = workloads.into_iter().chain(stopped).flat_map(|id| graph.services_of(id)).filter(|id| !has_ready_pod(id));
+    let is_empty =
+        |id: &&ObjectRef| cluster.others.get(id).is_some_and(|it| id.kind == Kind::Service && cluster.no_endpoints(it).is_some());
+    let unselecting = broken.iter().filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from);
+    let failed: BTreeSet<&ObjectRef> = of_pods.chain(alarms().flat_map(|it| it.objects()).filter(is_empty)).chain(unselecting).collect();
+    // A workload with a broken call still answers, but not the requests that need that call.
+    let callers = broken.iter().filter(|it| it.relation == Relation::Calls).flat_map(|it| graph.services_of(&it.from));
+    let direct = broken.iter().filter(|it| it.relation == Relation::Routes).map(|link| (*link, true));
+    let further = graph.dependents(failed).into_iter().map(|it| (it.link, it.distance == 0));
+    let all: Vec<(&Link, bool)> = direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.link, false))).collect();
+
+    let mut named = BTreeSet::new();
+    let calls = all.iter().filter(|(link, is_direct)| link.relation == Relation::Calls && *is_direct && named.insert(&link.from));
+    let mut sentences: Vec<Phrase> = calls.take(MAX_NAMED).map(|(link, _)| of_call(link)).collect();
+    let mut named = BTreeSet::new();
+    let hosts = all.iter().flat_map(|&(link, is_direct)| graph.hosts(link).into_iter().map(move |host| (host, link, is_direct)));
+    sentences.extend(
+        hosts.filter(|(host, ..)| named.insert(*host)).take(MAX_NAMED).map(|(host, link, is_direct)| of_host(host, link, is_direct)),
+    );
+    sentences
+}
+
+/// Whether a finding quotes a line of a link.
+fn is_evidence(finding: &Finding, link: &Link) -> bool {
+    let fields = || [&link.field].into_iter().chain(link.field.children()).chain(&link.port).chain(&link.keys);
+    finding.evidence.iter().any(|evidence| fields().any(|it| it.span == evidence.span))
+}
+
+fn of_call(link: &Link) -> Phrase {
+    phrase!(
+        "{caller} calls Service {service} and cannot connect.",
+        "{caller} 调用 Service {service}，因此无法连接。",
+        caller = described(&link.from),
+        service = link.wanted.name
+    )
+}
+
+fn of_host(host: &str, link: &Link, is_direct: bool) -> Phrase {
+    let (route, service) = (described(&link.from), &link.wanted.name);
+    if is_direct {
+        phrase!(
+            "Requests to {host} that {route} sends to Service {service} fail.",
+            "访问 {host} 且由 {route} 转发到 Service {service} 的请求会失败。",
+            host = host,
+            route = route,
+            service = service
+        )
+    } else {
+        phrase!(
+            "Requests to {host} probably fail: {route} sends them to Service {service}, whose pods depend on what is broken.",
+            "访问 {host} 的请求很可能失败：{route} 把它们转发到 Service {service}，而后者的 Pod 依赖出故障的部分。",
+            host = host,
+            route = route,
+            service = service
+        )
+    }
+}
