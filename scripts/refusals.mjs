@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { path, start } from './gallery/servers.mjs';
 
 const INPUTS = fileURLToPath(new URL('../tests/rules', import.meta.url));
-const RULES = ['manifest-refused', 'manifest-unknown-field', 'manifest-api-removed'];
+const RULES = ['manifest-refused', 'manifest-field-unknown', 'manifest-api-removed'];
 
 /**
  * Why the API server cannot judge an input, if it cannot.

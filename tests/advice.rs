@@ -103,7 +103,7 @@ const CHANGING: &[&str] = &[
 
 fn changes(command: &str) -> bool {
     let command = format!(" {command} ").replace("&& ", " ").replace("; ", " ").replace("can-i ", "can-i-");
-    CHANGING.iter().any(|it| command.contains(it))
+    !command.contains(" --dry-run=server ") && CHANGING.iter().any(|it| command.contains(it))
 }
 
 #[test]

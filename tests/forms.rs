@@ -18,9 +18,10 @@ fn report(forms: &[&str]) -> Report {
     session.analyze()
 }
 
-/// Severity, rule and subject of what needs attention. An Ingress does not show its backends in a table.
+/// Severity, rule and subject of what needs attention. A table shows neither the backends of an Ingress nor the requests of a container.
 fn verdicts(report: &Report) -> BTreeSet<String> {
-    let found = report.diagnosis.findings.iter().filter(|it| it.severity > Severity::Info && it.rule != "ingress-backend-missing");
+    const NOT_IN_TABLES: [&str; 2] = ["ingress-backend-missing", "hpa-container-without-request"];
+    let found = report.diagnosis.findings.iter().filter(|it| it.severity > Severity::Info && !NOT_IN_TABLES.contains(&it.rule.as_str()));
     found.map(|it| format!("{:?} {} {}", it.severity, it.rule, it.subject)).collect()
 }
 

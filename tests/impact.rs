@@ -56,3 +56,18 @@ fn pods_that_have_ended_and_what_is_well_are_not_hit() {
         web-7d4b9c6f5d-9q8wz   1/1     Running            0             40m\n";
     assert_eq!(told(text)[..2], [vec![], vec!["The other 3 listed pods are ready."]]);
 }
+
+#[test]
+fn the_impact_reaches_the_hosts_that_users_visit() {
+    for (input, host) in [
+        (
+            "log-refused-joined/fires-chain-to-the-host",
+            "Requests to shop.example.com probably fail: Ingress shop sends them to Service api",
+        ),
+        ("svc-selector-no-pods/fires-manifests", "Requests to shop.example.com that Ingress shop sends to Service catalog fail."),
+    ] {
+        let text = crate::support::fixture::fixture(std::path::Path::new(&format!("tests/rules/{input}.txt"))).0;
+        let [hit, ..] = told(&text);
+        assert!(hit[0].starts_with(host), "{input}: {hit:?}");
+    }
+}

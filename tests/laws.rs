@@ -174,6 +174,10 @@ fn renaming_objects_does_not_change_the_diagnosis() {
         [("shop", "when"), ("shop", "stop"), ("cart", "e401"), ("cart", "hang"), ("web", "404"), ("web", "err")];
     let inputs: Vec<_> = faults().into_iter().filter(|(_, text)| text.contains("shop")).collect();
     check(&inputs, select(&NAMES[..]), |text, (from, to)| {
+        // In a manifest, an unquoted number is no name, and the API server refuses it.
+        if to.parse::<u32>().is_ok() && text.contains("apiVersion:") && !text.contains("status:") {
+            return None;
+        }
         let sorted = |mut all: Vec<String>| {
             all.sort();
             all

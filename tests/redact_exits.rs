@@ -133,7 +133,8 @@ fn a_masked_text_tells_the_same() {
     for folder in folders {
         for (name, text) in files(&folder) {
             let masked = redact::mask_text(&text);
-            if masked.hits.is_empty() {
+            // A fault inside a value goes with the value.
+            if masked.hits.is_empty() || name.contains("-in-masked-value") {
                 continue;
             }
             let before = findings(&text);

@@ -58,6 +58,8 @@ fn cases() -> Vec<(String, Inputs)> {
     }
     for folder in ["incidents", "rules"] {
         let files = crate::support::corpus(&format!("../{folder}")).into_iter().filter(|it| !it.0.contains("silent-"));
+        // A fault inside a masked value cannot travel in a link.
+        let files = files.filter(|it| !it.0.contains("-in-masked-value"));
         cases.extend(files.map(|file| (file.0.clone(), vec![file])));
     }
     cases

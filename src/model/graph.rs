@@ -49,8 +49,9 @@ impl Graph {
         let mut graph = Self { specs, notes, ..Self::default() };
         graph.find_workloads(cluster);
         graph.by_ip = calls::addresses(cluster, &graph);
-        let mut links = selectors::links(cluster, &graph);
-        let by_name = names::written(&graph).into_iter().chain(calls::declared(&graph));
+        let calls = calls::declared(&graph);
+        let mut links = selectors::links(cluster, &graph, &calls);
+        let by_name = names::written(&graph).into_iter().chain(calls);
         links.extend(names::resolve(cluster, &graph, by_name.collect()));
         links.sort_by(|a, b| a.from.cmp(&b.from));
         let mut incoming: BTreeMap<ObjectRef, Vec<usize>> = BTreeMap::new();

@@ -11,6 +11,7 @@ pub(crate) use self::pod::ContainerPort;
 pub(crate) use self::selector::Selector;
 pub(crate) use self::service::ServicePort;
 use crate::model::object_ref::ObjectRef;
+pub(crate) use crate::redact::NOT_BASE64;
 use crate::span::Span;
 
 /// The declared fields of one object, with secrets masked.

@@ -6,7 +6,7 @@ pub mod summary;
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Place, Step};
 use crate::diagnose::incident::Incident;
@@ -130,6 +130,9 @@ impl Composer<'_> {
         match headline.why.filter(|_| headline.verdict == Verdict::NothingJudged) {
             Some(why) => self.paragraph(&why.into()),
             None => self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at)),
+        }
+        if diagnosis.limit == Some(Limit::OnlyManifests) {
+            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
         }
     }
 

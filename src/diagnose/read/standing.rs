@@ -106,6 +106,7 @@ impl<'a> Timeline<'a> {
             (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {
                 State::Healthy => Standing::Resolved(Resolution::Healthy),
                 State::Restarting => Standing::Recurring,
+                State::Gone if is_leftover_pod(self.cluster, id) => Standing::Resolved(Resolution::Old),
                 _ => Standing::Current,
             },
             (Record::Other, Some(id)) if self.is_beside_state(statement.span) && self.is_side_remark(statement, id) => {

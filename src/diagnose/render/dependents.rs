@@ -9,14 +9,13 @@ use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Link, Relation};
 use crate::model::object_ref::ObjectRef;
-use crate::order::Set;
 use crate::phrase;
 
 /// How many callers, and how many hosts, are named.
 const MAX_NAMED: usize = 3;
 
-/// The callers first, then the hosts. `down` are the pods that the incident takes down.
-pub(super) fn sentences(cluster: &Cluster, members: &[&Finding], down: &Set<&ObjectRef>) -> Vec<Phrase> {
+/// The hosts first, then the callers. `stopped` are the Services whose pods the incident takes down.
+pub(super) fn sentences<'a>(cluster: &'a Cluster, members: &[&'a Finding], stopped: &[&'a ObjectRef]) -> Vec<Phrase> {
     let graph = &cluster.graph;
     let alarms = || members.iter().filter(|it| it.severity >= Severity::Warning);
     let quoted = |finding: &&Finding| {
@@ -24,30 +23,29 @@ pub(super) fn sentences(cluster: &Cluster, members: &[&Finding], down: &Set<&Obj
         graph.links_from(&finding.subject).iter().filter(is_quoted).collect::<Vec<_>>()
     };
     let broken: Vec<&Link> = alarms().flat_map(quoted).collect();
-    let workloads: BTreeSet<&ObjectRef> = down.iter().filter_map(|id| graph.workload_of(cluster, id)).map(|it| &it.id).collect();
-    let has_ready_pod =
-        |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| pod.is_ready() == Some(true) && !down.contains(&&pod.id));
-    let stopped = broken.iter().filter(|it| it.relation == Relation::Needs).map(|it| &it.from);
-    let of_pods = workloads.into_iter().chain(stopped).flat_map(|id| graph.services_of(id)).filter(|id| !has_ready_pod(id));
+    let unstarted = broken.iter().filter(|it| it.relation == Relation::Needs).flat_map(|it| graph.services_of(&it.from));
+    let has_ready_pod = |id: &ObjectRef| graph.selected_pods(cluster, id).any(|pod| pod.is_ready() == Some(true));
+    let of_pods = unstarted.filter(|id| !has_ready_pod(id)).chain(stopped.iter().copied());
     let is_empty =
         |id: &&ObjectRef| cluster.others.get(id).is_some_and(|it| id.kind == Kind::Service && cluster.no_endpoints(it).is_some());
     let unselecting = broken.iter().filter(|it| it.relation == Relation::Selects && it.from.kind == Kind::Service).map(|it| &it.from);
     let failed: BTreeSet<&ObjectRef> = of_pods.chain(alarms().flat_map(|it| it.objects()).filter(is_empty)).chain(unselecting).collect();
     // A workload with a broken call still answers, but not the requests that need that call.
-    let callers = broken.iter().filter(|it| it.relation == Relation::Calls).flat_map(|it| graph.services_of(&it.from));
+    let declared = broken.iter().filter(|it| it.relation == Relation::Calls).map(|it| &it.from);
+    let reports_failure = |it: &&&Finding| it.subject.kind == Kind::Pod && it.also.iter().any(|id| failed.contains(id));
+    let observed = alarms().filter(reports_failure).filter_map(|it| graph.workload_of(cluster, &it.subject)).map(|it| &it.id);
+    let callers: Vec<&ObjectRef> = declared.chain(observed).flat_map(|id| graph.services_of(id)).collect();
     let direct = broken.iter().filter(|it| it.relation == Relation::Routes).map(|link| (*link, true));
     let further = graph.dependents(failed).into_iter().map(|it| (it.link, it.distance == 0));
     let all: Vec<(&Link, bool)> = direct.chain(further).chain(graph.dependents(callers).into_iter().map(|it| (it.link, false))).collect();
 
     let mut named = BTreeSet::new();
-    let calls = all.iter().filter(|(link, is_direct)| link.relation == Relation::Calls && *is_direct && named.insert(&link.from));
-    let mut sentences: Vec<Phrase> = calls.take(MAX_NAMED).map(|(link, _)| of_call(link)).collect();
-    let mut named = BTreeSet::new();
     let hosts = all.iter().flat_map(|&(link, is_direct)| graph.hosts(link).into_iter().map(move |host| (host, link, is_direct)));
-    sentences.extend(
-        hosts.filter(|(host, ..)| named.insert(*host)).take(MAX_NAMED).map(|(host, link, is_direct)| of_host(host, link, is_direct)),
-    );
-    sentences
+    let hosts =
+        hosts.filter(|(host, ..)| named.insert(*host)).take(MAX_NAMED).map(|(host, link, is_direct)| of_host(host, link, is_direct));
+    let mut named = BTreeSet::new();
+    let calls = all.iter().filter(|(link, is_direct)| link.relation == Relation::Calls && *is_direct && named.insert(&link.from));
+    hosts.chain(calls.take(MAX_NAMED).map(|(link, _)| of_call(link))).collect()
 }
 
 /// Whether a finding quotes a line of a link.

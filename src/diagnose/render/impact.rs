@@ -84,9 +84,14 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
     let down = down(cluster, members);
-    let dependents = dependents::sentences(cluster, members, &down).into_iter().map(|phrase| hit(Topic::Other, phrase));
+    let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
+    let id_of = |service: &&Serving<'_>| {
+        let name = service.name.rsplit('/').next()?;
+        cluster.graph.find("Service", service.pods.first()?.id.namespace.as_deref(), name).map(|it| &it.id)
+    };
+    let stopped: Vec<&ObjectRef> = services.iter().filter_map(id_of).collect();
+    all.extend(dependents::sentences(cluster, members, &stopped).into_iter().map(|phrase| hit(Topic::Other, phrase)));
     if down.is_empty() {
-        all.extend(dependents);
         return all;
     }
     let mut workloads = replicas.workloads_of(&down);
@@ -96,7 +101,6 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
         all.push(hit(Topic::AllPods, summary(cluster, workloads.len(), &down)));
     }
     all.extend(of_workloads(&workloads, &down));
-    let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
     services.sort_by_key(|it| tier_of(it));
     for service in services.into_iter().take(MOST) {
         let name = &service.name;
@@ -107,7 +111,6 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
         );
         all.push(hit(Topic::Other, phrase));
     }
-    all.extend(dependents);
     all.extend(other_pods(cluster, replicas, &down));
     all
 }

@@ -28,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             first.evidence = first.evidence.clone().and(image.span, phrase!("the same", "同上"));
             continue;
         }
-        let found = Finding::warning(phrase!(
+        let found = Finding::info(phrase!(
             "etcd {version} may corrupt its data when it is killed",
             "etcd {version} 被强制终止时可能损坏数据",
             version = version

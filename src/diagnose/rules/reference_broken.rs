@@ -58,11 +58,11 @@ fn is_reported(cluster: &Cluster, link: &Reference) -> bool {
 
 fn of_name(cluster: &Cluster, holder: &Spec, link: &Reference) -> Option<Finding> {
     let is_missing = matches!(link.broken(), Some(Break::Missing(_)));
-    // Governing Services, classes and certificates have rules of their own, which know when the absence does harm.
+    // Governing Services, classes, scale targets and certificates have rules of their own, which know when the absence does harm.
     let has_own_rule = match link.wanted.kind {
         Kind::Service => true,
-        Kind::StorageClass => holder.form != Form::Manifest,
-        _ => is_missing && (link.relation == Relation::Uses || link.relation == Relation::Scales || is_reported(cluster, link)),
+        _ if link.wanted.kind == Kind::StorageClass || link.relation == Relation::Scales => holder.form != Form::Manifest || is_missing,
+        _ => is_missing && (link.relation == Relation::Uses || is_reported(cluster, link)),
     };
     let has_run = cluster.graph.pods_of(cluster, holder).any(|pod| pod.restarts.as_ref().is_some_and(|it| it.value.count > 0));
     let it = misnamed(cluster, holder, link).filter(|_| !has_own_rule && !has_run)?;

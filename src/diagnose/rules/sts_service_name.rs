@@ -1,5 +1,6 @@
 //! A `StatefulSet` does not name the headless Service of its pods, so DNS has no names for them.
 
+use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::{selector, selects_workload};
 
@@ -33,13 +34,18 @@ fn finding(cluster: &Cluster, set: &Other) -> Option<Finding> {
     let (name, service_name) = (set.id.name.as_str(), service.id.name.as_str());
     let proof = service.sightings.first().copied().unwrap_or_default();
     let place = stated.map(|it| it.span).or(set.sightings.first().copied())?;
+    // The Service that it names may exist unpasted, and no pod fails without one unless it looks up its peers.
+    let severity = if certain || !current_facts(cluster, "host-unknown").is_empty() { Severity::Warning } else { Severity::Info };
     Some(
-        Finding::warning(phrase!(
-            "The pods of StatefulSet {name} have no DNS names: its serviceName is not {service}",
-            "StatefulSet {name} 的 Pod 没有 DNS 名称：它的 serviceName 不是 {service}",
-            name = name,
-            service = service_name
-        ))
+        Finding::with_severity(
+            severity,
+            phrase!(
+                "The pods of StatefulSet {name} have no DNS names: its serviceName is not {service}",
+                "StatefulSet {name} 的 Pod 没有 DNS 名称：它的 serviceName 不是 {service}",
+                name = name,
+                service = service_name
+            ),
+        )
         .confidence(if certain { Confidence::Certain } else { Confidence::Possible })
         .about(&set.id)
         .also(vec![service.id.clone()])

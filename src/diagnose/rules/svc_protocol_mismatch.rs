@@ -1,4 +1,4 @@
-//! A Service offers a port with another protocol than its pods declare for it.
+//! A Service and its pods declare different protocols for a port.
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;

@@ -9,7 +9,7 @@ pub(super) const DEPTH: Depth = Depth::Cause;
 pub(super) const RULE: Rule = Rule {
     summary: text!("A Service selects a workload that is scaled to zero.", "Service 指向的工作负载被缩容到了 0。"),
     needs: "kubectl get svc,deploy,sts -o wide",
-    check: |cluster| cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).collect(),
+    check,
     explains: &[
         Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
         Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
@@ -17,13 +17,19 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
+fn check(cluster: &Cluster) -> Vec<Finding> {
+    let kinds = [Kind::Deployment, Kind::ReplicationController, Kind::StatefulSet];
+    let stopped: Vec<&Other> = kinds.iter().flat_map(|kind| cluster.others_of(kind)).filter(|it| is_zero(it)).collect();
+    cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service, &stopped)).collect()
+}
+
+fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Finding> {
     let (pairs, span) = selector(service).filter(|(pairs, _)| !pairs.is_empty())?;
     let name = service.id.name.as_str();
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
     let told = |it: &Other| selects_workload(&pairs, it);
-    let zero = workloads_beside(cluster, service).find(|it| is_zero(it) && told(it).unwrap_or_else(|| named(it)))?;
+    let zero = stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && told(it).unwrap_or_else(|| named(it)))?;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);

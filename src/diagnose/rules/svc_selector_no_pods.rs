@@ -33,8 +33,9 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
     if has_endpoints || it.target.is_none() && scaled_to_zero(cluster, other) {
         return None;
     }
-    // Operators leave Services behind for components that are switched off.
-    let is_leftover = is_unchosen(cluster, service) && (it.target.is_none() || it.confidence < Confidence::Certain);
+    // Support bundles leave pods out, which `cluster-info dump` does not.
+    let is_leftover =
+        is_unchosen(cluster, service) && cluster.scope.dumps.is_empty() && (it.target.is_none() || it.confidence < Confidence::Certain);
     let (name, of) = (service.name(), in_namespace(&service.id));
     let title = phrase!(
         "Service {name} selects no pod: it selects {wanted}, but {but}",

@@ -156,6 +156,10 @@ fn is_typo(name: &str, known: &str) -> bool {
     }
     let words = |text: &str| text.split(|c: char| !c.is_ascii_alphanumeric()).map(str::to_ascii_lowercase).collect::<Vec<_>>();
     let (written, right) = (words(name), words(known));
+    // Prometheus turns all punctuation in an annotation's name into underscores.
+    if written == right && known.starts_with("prometheus.io/") {
+        return false;
+    }
     let is_near = written.len() == right.len() && written.iter().zip(&right).all(|(one, other)| is_same_word(one, other));
     (is_near || written.concat() == right.concat()) && edit_distance(name, known) <= 2
 }

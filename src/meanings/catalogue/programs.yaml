@@ -177,6 +177,7 @@
     - 'connection timed out; no servers could be reached'
     - 'no servers could be reached'
     - 'nslookup: … Connection refused'
+    - 'communications error to {server}#53: connection refused'
     - 'communications error to {server}#53: '
     - ':53: connect: connection refused'
     - ':53: read: connection refused'

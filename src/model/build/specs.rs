@@ -61,15 +61,19 @@ impl Specs {
 
     /// The specs of a cluster's objects. Objects other than pods that only a table shows get one from their row.
     pub(super) fn take(&mut self, cluster: &Cluster) -> Vec<Spec> {
-        let pods: Vec<Spec> = cluster.pods.values().filter_map(|pod| self.best(&pod.id, &pod.sightings)).collect();
+        let pods: Vec<Spec> = cluster.pods.values().filter_map(|pod| self.best(cluster, &pod.id, &pod.sightings)).collect();
         let others = cluster.others.values().filter(|it| it.id.kind != Kind::Cluster);
-        let others: Vec<Spec> = others.map(|it| self.best(&it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
+        let others: Vec<Spec> = others.map(|it| self.best(cluster, &it.id, &it.sightings).unwrap_or_else(|| row::spec(it))).collect();
         pods.into_iter().chain(others).collect()
     }
 
     /// The latest of the most informative specs of an object.
-    fn best(&mut self, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
-        let all: Vec<Spec> = sightings.iter().filter_map(|it| self.by_sighting.remove(it)).collect();
+    fn best(&mut self, cluster: &Cluster, id: &ObjectRef, sightings: &[Span]) -> Option<Spec> {
+        let mut all: Vec<Spec> = sightings.iter().filter_map(|it| self.by_sighting.remove(it)).collect();
+        // What `kubectl get` printed is live, even if its status and its timestamps were removed.
+        for spec in all.iter_mut().filter(|it| cluster.provenance.origin(it.span).is_some_and(|origin| origin.verb == "get")) {
+            spec.form = spec.form.min(Form::Live);
+        }
         let is_repeated = all.iter().filter(|it| it.form == Form::Manifest).count() > 1;
         let best = all.into_iter().max_by_key(|it| it.form)?;
         // A second manifest of the same object may be a patch for the first.

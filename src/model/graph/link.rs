@@ -61,7 +61,7 @@ pub(crate) enum Break {
     Missing(Span),
     /// The target is not in the text, but this evident counterpart is, and nothing else refers to it.
     NearMiss(ObjectRef),
-    /// The target is in another namespace than the one in which it is looked up.
+    /// The target exists, but not in the namespace in which it is looked up.
     OtherNamespace(ObjectRef),
     /// The target lacks this one of [`Link::keys`].
     NoKey(Node),

@@ -98,7 +98,8 @@ impl Query<'_> {
 }
 
 /// The link of every selector.
-pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
+pub(super) fn links(cluster: &Cluster, graph: &Graph, calls: &[Link]) -> Vec<Link> {
+    let calls: BTreeSet<(&ObjectRef, &str)> = calls.iter().map(|it| (&it.from, it.wanted.name.as_str())).collect();
     let mut links = Vec::new();
     for kind in [Kind::Pod, Kind::Service] {
         let queries = queries(graph, &kind);
@@ -110,7 +111,7 @@ pub(super) fn links(cluster: &Cluster, graph: &Graph) -> Vec<Link> {
         let loose = LooseEnds::new(cluster, graph, &queries, &members, &matched);
         for (query, targets) in queries.iter().zip(&matched) {
             let wanted = ObjectRef { kind: kind.clone(), namespace: query.holder.id.namespace.clone(), name: String::new() };
-            let state = if targets.is_empty() { loose.explain(query, &kind) } else { State::Resolved };
+            let state = if targets.is_empty() { loose.explain(query, &kind, &calls) } else { State::Resolved };
             let targets = targets.iter().map(|it| it.id().clone()).collect();
             links.push(Link { targets, state, ..Link::new(&query.holder.id, Relation::Selects, query.field, wanted) });
         }
@@ -200,7 +201,8 @@ impl<'a> LooseEnds<'a> {
         loose
     }
 
-    fn explain(&self, query: &Query<'a>, kind: &Kind) -> State {
+    /// `calls` are the workloads with the names of the Services that they call.
+    fn explain(&self, query: &Query<'a>, kind: &Kind, calls: &BTreeSet<(&ObjectRef, &str)>) -> State {
         if query.field.has_placeholder() || query.holder.is_partial {
             return State::Undecided;
         }
@@ -217,7 +219,9 @@ impl<'a> LooseEnds<'a> {
             return State::Broken(Break::OtherNamespace(member.id().clone()));
         }
         let is_only_pair = reached.len() == 1 && self.unmatched.get(&query.holder.id.kind) == Some(&1);
-        let scored = reached.iter().map(|it| (self.affinity(query, *it, is_only_pair), it.id()));
+        // People paste a client together with the Service that it calls.
+        let is_client = |it: &Member<'_>| query.holder.id.kind == Kind::Service && calls.contains(&(it.id(), query.holder.name()));
+        let scored = reached.iter().map(|it| (self.affinity(query, *it, is_only_pair && !is_client(it)), it.id()));
         // The template is where the labels are written, so it is preferred to its pods.
         let best = scored.filter(|(score, _)| *score >= 2).max_by_key(|(score, id)| (*score, id.kind != Kind::Pod, std::cmp::Reverse(*id)));
         if let Some((_, id)) = best {
@@ -248,6 +252,6 @@ impl<'a> LooseEnds<'a> {
             + 2 * usize::from(typos > 0 && typos == differing)
             + usize::from(has_port && is_only_pair)
             + usize::from(is_lone && shares_key && (has_port || ports.is_empty() || targets.is_empty()))
-            + usize::from(is_lone && targets.is_empty())
+            + usize::from(is_lone && (targets.is_empty() || differing < query.selector.pairs.len()))
     }
 }

@@ -105,6 +105,11 @@ impl Objects {
         !told && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
     }
 
+    /// Whether no value of any sort has been read.
+    pub(super) fn is_empty(&self) -> bool {
+        self.count == 0 && self.other == 0
+    }
+
     fn note(&mut self, kind: &str, namespace: Option<&str>) {
         self.count += 1;
         self.resources.note(Some(kind));

@@ -87,6 +87,8 @@ impl JsonText {
                     }
                 }
                 Step::ListEnd => {
+                    // An empty list has no item to say that it is one.
+                    self.objects.list |= self.objects.is_empty();
                     // What follows is a list of its own.
                     self.list_kind = self.documents.head().kind.clone();
                     self.end(sink);

@@ -34,7 +34,7 @@ pub struct YamlLines {
     block: Option<usize>,
     span: Span,
     fragment: bool,
-    /// Whether the document at hand ends at an omission, or continues below a line that is not YAML.
+    /// Whether the current document ends at an omission, or continues below a line that is not YAML.
     is_interrupted: bool,
 }
 

@@ -5,6 +5,7 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
 use crate::i18n::{Lang, Phrase};
 use crate::model::change::Change;
+use crate::model::cluster::Cluster;
 use crate::report::Report;
 use crate::share::compose::background::Answer;
 use crate::share::compose::compose;
@@ -36,7 +37,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     let mut left = Left::default();
     page.clusters(report, |page, cluster, diagnosis| {
-        page.short(diagnosis, &mut left);
+        page.short(cluster, diagnosis, &mut left);
         page.few_changes(&cluster.changes, &mut left);
     });
     let clusters = report.clusters();
@@ -90,7 +91,7 @@ impl Left {
 }
 
 impl Composer<'_> {
-    fn short(&mut self, diagnosis: &Diagnosis, left: &mut Left) {
+    fn short(&mut self, cluster: &Cluster, diagnosis: &Diagnosis, left: &mut Left) {
         let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
         let (posture, notes) = diagnosis.of_no_incident();
         left.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
@@ -105,10 +106,16 @@ impl Composer<'_> {
         left.errors += unexplained.len();
         let named = notes.len() <= MOST_NOTES;
         left.notes += posture.len() + if named { 0 } else { notes.len() };
+        let has_routes = cluster.graph.links().iter().any(|link| !cluster.graph.hosts(link).is_empty());
         for incident in incidents.iter().take(MOST_INCIDENTS) {
             let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
             self.root(incident, diagnosis, lines, (MOST_LINES, MOST_LINES));
             self.effects(incident, diagnosis);
+            // Where the text shows the hosts that users visit, the impact begins with them.
+            if let Some(first) = incident.hit.first().filter(|_| has_routes) {
+                self.label(words::HIT);
+                self.item(0, first);
+            }
         }
         for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MOST_INCIDENTS).enumerate() {
             if at == 0 {

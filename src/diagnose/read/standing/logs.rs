@@ -18,6 +18,8 @@ const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
 const TAIL_LINES: u32 = 30;
 /// This many lines after a complaint show that the program went on.
 const MIN_LINES_AFTER: u32 = 3;
+/// Repetitions within less than this are one burst.
+const MIN_LASTED_SECS: i64 = 10;
 /// In a log that nobody chose, a message of a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
@@ -49,7 +51,7 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() 
         State::Unknown if is_collected && shows_state() => Standing::Resolved(Resolution::Unchosen),
         State::Unknown | State::Restarting if is_old || exact_age > Some(OLD_SECS) => Standing::Resolved(Resolution::Old),
         State::Unknown if is_collected && !ends_log(&series) => Standing::Resolved(Resolution::Old),
-        State::Unknown if is_collected && series.repeats < MIN_REPEATS && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
+        State::Unknown if is_collected && !keeps_failing(fact, &series) && !is_last_error() => Standing::Resolved(Resolution::Unchosen),
         // It names another pod, but the pod that wrote it has been restarted and is healthy.
         State::Unknown if origin.is_some_and(|it| it.previous_run) && writer_is_healthy() => Standing::Resolved(Resolution::Healthy),
         State::Unknown => Standing::Unknown,
@@ -73,6 +75,11 @@ pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() 
             }
         }
     }
+}
+
+/// Whether a line is repeated, other than in the burst of warnings with which many programs start.
+fn keeps_failing(fact: &LogFact, series: &Series) -> bool {
+    series.repeats >= MIN_REPEATS && series.lasted_secs.map_or(fact.level >= Level::Error, |secs| secs >= MIN_LASTED_SECS)
 }
 
 fn is_searched_journal(series: &Series, origin: Option<&Origin>) -> bool {

@@ -6,8 +6,8 @@ use super::formats::Format::{self, Cidr, DataKey, DnsLabel, DnsName, Host, Label
 use super::scope::Scope::{self, Claim, Container, LabelSelector, Metadata, NodeTerm, Of, Peer, PodSpec, Probe};
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::closest;
+use crate::model::spec::NOT_BASE64;
 use crate::model::spec::{Content, Node, is_placeholder};
-use crate::redact::NOT_BASE64;
 use crate::strings::truncate;
 
 #[derive(Clone, Copy)]

@@ -17,7 +17,7 @@ const SKIPPED: [&str; 3] = ["managedFields", "kubectl.kubernetes.io/last-applied
 
 pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
     let is_live = ["creationTimestamp", "uid", "resourceVersion"].iter().any(|key| object.metadata.get(key).is_some())
-        || object.value.get("status").is_some_and(|status| status.children().any(|it| it.str().is_some_and(|text| text != "0")));
+        || object.value.get("status").is_some_and(|status| has_state(status, 0));
     // The ReplicaSets and Jobs of a controller repeat its template.
     let is_copy = matches!(id.kind, Kind::ReplicaSet | Kind::Job) && object.metadata.get("ownerReferences").is_some();
     let mut reader = Reader { places: object.places, left: MAX_NODES, is_cut: false };
@@ -26,6 +26,11 @@ pub(super) fn spec(id: &ObjectRef, object: Object<'_>) -> Spec {
     let root = Node::new("", object.span(object.value), Content::Map(fields));
     let form = if is_live { Form::Live } else { Form::Manifest };
     Spec { id: id.clone(), form, root, span: object.name_span(), is_partial: reader.is_cut || is_copy }
+}
+
+/// Generators write a status with nothing but empty maps and zeros.
+fn has_state(value: Value<'_>, depth: usize) -> bool {
+    value.str().is_some_and(|it| !matches!(it, "" | "0")) || depth < MAX_DEPTH && value.children().any(|it| has_state(it, depth + 1))
 }
 
 struct Reader<'a> {

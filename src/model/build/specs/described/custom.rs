@@ -30,7 +30,7 @@ fn lists_of(kind: &str) -> Option<&'static [&'static str]> {
     })
 }
 
-/// The `spec`, or the `webhooks` that stand in its place.
+/// The `spec`, or the `webhooks` of a webhook configuration, which has none.
 pub(super) fn body(kind: &Kind, fields: &[Field]) -> Option<Node> {
     let lists = lists_of(kind.name())?;
     Some(node(find(fields, "Spec").or_else(|| find(fields, "Webhooks"))?, lists, 0))
