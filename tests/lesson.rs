@@ -18,6 +18,9 @@ use serde_json::Value;
 use crate::support::prose;
 use crate::support::seed::{SEED, report};
 
+/// Recordings of more clusters, with what is so in each; not part of the repository.
+const MORE: &str = "../shared/corpus";
+
 /// The largest text that is read here.
 const MOST_BYTES: u64 = 3_000_000;
 
@@ -276,14 +279,20 @@ fn texts(folder: &Path) -> Vec<PathBuf> {
 /// Every cluster: several texts of one, or a text that stands alone.
 fn clusters() -> Vec<(String, Vec<PathBuf>)> {
     let mut found = Vec::new();
-    let root = Path::new("tests/corpus");
-    let real = std::fs::read_dir(root.join("real")).unwrap().map(|it| it.unwrap().path()).filter(|it| it.is_dir());
-    for folder in real.chain([root.join("seed")]) {
-        let (name, files) = (folder.to_string_lossy().into_owned(), texts(&folder));
-        if !name.ends_with("mangled") && !name.ends_with("client-errors") {
-            found.push((name, files.clone()));
+    for root in ["tests/corpus", MORE] {
+        let root = Path::new(root);
+        if !root.exists() {
+            continue;
         }
-        found.extend(files.into_iter().map(|file| (file.to_string_lossy().into_owned(), vec![file])));
+        let real = std::fs::read_dir(root.join("real")).unwrap().map(|it| it.unwrap().path()).filter(|it| it.is_dir());
+        for folder in real.chain([root.join("seed")]) {
+            let (name, files) = (folder.to_string_lossy().into_owned(), texts(&folder));
+            if !name.ends_with("mangled") && !name.ends_with("client-errors") {
+                found.push((name, files.clone()));
+            }
+            let alone = files.into_iter().filter(|_| root != Path::new(MORE));
+            found.extend(alone.map(|file| (file.to_string_lossy().into_owned(), vec![file])));
+        }
     }
     found
 }
