@@ -19,7 +19,7 @@ use crate::support::prose;
 use crate::support::seed::{SEED, report};
 
 /// Recordings of more clusters, with what is so in each; not part of the repository.
-const MORE: &str = "/work/shared/corpus";
+const MORE: &str = "../shared/corpus";
 
 /// The largest text that is read here.
 const MOST_BYTES: u64 = 3_000_000;

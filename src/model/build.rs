@@ -34,8 +34,10 @@ mod pod_object;
 mod pod_printed;
 mod pod_row;
 mod scope;
+mod specs;
 mod topology;
 
+use crate::i18n::Phrase;
 use crate::kind::{Kind, is_foreign};
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
@@ -44,6 +46,7 @@ use crate::model::cluster::{Check, Cluster, KubectlMessage};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::spec::SyntaxError;
 use crate::order::Map;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Sink};
@@ -59,6 +62,7 @@ pub struct Builder {
     parts: Vec<Part>,
     seen: Vec<Observed>,
     logs: Logs,
+    specs: specs::Specs,
     /// The reports about systemd units, each with its part.
     units: Vec<(u32, UnitReport)>,
     /// The program of the last command.
@@ -170,10 +174,16 @@ impl Builder {
                 let mut pod = Pod::new(id);
                 pod_described::read(&mut pod, it, part);
                 part.node_of(&pod);
+                if self.specs.wants(&pod) {
+                    self.specs.add_described(&pod.id, it);
+                }
                 Some(Observation::Pod(Box::new(pod)))
             }
             Kind::Event => Some(Observation::Event(Box::new(events::described_alone(it, part)))),
-            _ => other::described_object(id, it).map(|it| Observation::Other(Box::new(it))),
+            _ => {
+                self.specs.add_described(&id, it);
+                other::described_object(id, it).map(|it| Observation::Other(Box::new(it)))
+            }
         };
         if let Some(what) = what {
             self.see(what);
@@ -206,10 +216,16 @@ impl Builder {
                 let mut pod = Pod::new(id);
                 pod_object::read(&mut pod, it, part);
                 part.node_of(&pod);
+                if self.specs.wants(&pod) {
+                    self.specs.add_object(&pod.id, it);
+                }
                 Observation::Pod(Box::new(pod))
             }
             Kind::Event => Observation::Event(Box::new(events::api_event(it, part))),
-            _ => Observation::Other(Box::new(other::object(id, it, part))),
+            _ => {
+                self.specs.add_object(&id, it);
+                Observation::Other(Box::new(other::object(id, it, part)))
+            }
         };
         self.see(what);
     }
@@ -239,6 +255,28 @@ impl Sink for Builder {
     fn unit(&mut self, report: UnitReport) {
         if !self.ignored() {
             self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));
+        }
+    }
+
+    fn yaml_error(&mut self, line: Span, reason: Phrase) {
+        if !self.ignored() {
+            self.specs.notes.syntax_errors.push(SyntaxError { span: line, reason });
+        }
+    }
+
+    fn incomplete_yaml(&mut self, lines: Span) {
+        self.specs.incomplete = Some(lines);
+    }
+
+    fn kustomization(&mut self, line: Span) {
+        if !self.ignored() {
+            self.specs.notes.kustomization.get_or_insert(line);
+        }
+    }
+
+    fn template(&mut self, line: Span) {
+        if !self.ignored() {
+            self.specs.notes.template.get_or_insert(line);
         }
     }
 

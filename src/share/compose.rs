@@ -6,7 +6,7 @@ pub mod summary;
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Place, Step};
 use crate::diagnose::incident::Incident;
@@ -131,6 +131,9 @@ impl Composer<'_> {
             Some(why) => self.paragraph(&why.into()),
             None => self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at)),
         }
+        if diagnosis.limit == Some(Limit::OnlyManifests) {
+            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
+        }
     }
 
     fn unexplained(&mut self, diagnosis: &Diagnosis, most: usize) {
@@ -160,6 +163,7 @@ impl Composer<'_> {
             self.paragraph(&finding.why);
             self.quotes(finding.evidence.iter(), MOST_QUOTES_OF_A_NOTE);
             self.paragraph(&finding.fix);
+            self.diff(finding);
             self.commands(self.open_steps(diagnosis, finding.next.iter()).into_iter());
         }
     }
@@ -244,6 +248,7 @@ impl Composer<'_> {
         if !root.fix.get(self.lang).is_empty() {
             self.label(words::FIX);
             self.paragraph(&root.fix);
+            self.diff(root);
         }
         let mut steps = self.open_steps(diagnosis, incident.settle.iter().chain(&root.next));
         if steps.is_empty() && !incident.settle.is_empty() {
