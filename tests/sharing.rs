@@ -311,3 +311,13 @@ fn hidden_names_leave_the_report_as_it_is() {
         assert_eq!(same.diagnosis.incidents.len(), report.diagnosis.incidents.len(), "{name}");
     }
 }
+
+#[test]
+fn hiding_hosts_replaces_those_in_variables() {
+    let pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: redis:7\n    env:\n    \
+        - name: CACHE_ADDR\n      value: redis.acme-corp.net:6379\n";
+    let (session, report) = read(&vec![("pod.yaml".to_owned(), pod.as_bytes().to_vec())]);
+    let shared = for_file(&session, &report, &Notes::default(), HideOptions { hosts: true, ..HideOptions::default() });
+    let text = format!("{:?}", shared.parcel.texts);
+    assert!(text.contains("host-1.example:6379") && text.contains("image: redis:7") && !text.contains("acme-corp"), "{text}");
+}

@@ -139,10 +139,11 @@ impl Aliases {
         let width = names.len().to_string().len();
         for (at, name) in names.into_iter().enumerate() {
             let is = format!("{before}{:0width$}{after}", at + 1);
-            // `cp-1.example.com` is `cp-1` in a prompt.
+            // `cp-1.example.com` is `cp-1` in a prompt, but `redis` alone is not `redis.example.com`.
             if let Some((short, _)) = name.split_once('.')
                 && kind == AliasKind::Host
                 && short.len() > 3
+                && (before == "node-" || !short.bytes().all(|it| it.is_ascii_alphabetic()))
                 && !COMMON.contains(&format!(" {short} "))
             {
                 self.names.slot(short.to_owned(), || self.all.len());

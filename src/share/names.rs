@@ -66,6 +66,7 @@ impl Names {
                 names.hosts.push(host.clone());
             }
         }
+        names.hosts.extend(cluster.graph.external_hosts().into_iter().map(str::to_owned));
         names
     }
 }

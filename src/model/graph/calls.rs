@@ -30,6 +30,16 @@ impl Graph {
         service.map(|it| &it.id).or_else(|| cluster.nodes.get(address.host).map(|it| &it.id))
     }
 
+    /// The names outside the cluster that environment variables hold.
+    pub(crate) fn external_hosts(&self) -> Vec<&str> {
+        let mut hosts = Vec::new();
+        for spec in self.specs() {
+            let addresses = spec.containers().into_iter().flat_map(of_variables).map(|(_, address)| address);
+            hosts.extend(addresses.filter(|it| !it.is_ip() && self.service_name(spec.namespace(), it.host).is_none()).map(|it| it.host));
+        }
+        hosts
+    }
+
     /// The Service that a DNS name asks for; `None` for a name outside the cluster.
     pub(crate) fn service_name(&self, namespace: Option<&str>, host: &str) -> Option<ObjectRef> {
         let labels: Vec<&str> = host.split('.').collect();
