@@ -51,12 +51,36 @@ export const details = (page) => page.getByRole('complementary', { name: /^(Deta
 export const findings = (page) => page.getByRole('region', { name: /^(Findings|诊断结果)$/ });
 export const drawer = (page) => page.getByRole('region', { name: /^(Your text|原文)$/ });
 export const refusal = (page) => page.getByRole('heading', { level: 1, name: /^(No kubectl output was found in this|没有找到 kubectl 的输出)$/ });
-export const language = (page, name) => page.getByRole('button', { name, exact: true });
 
-// Turns to the architecture, which begins with its fault, and has all of it shown.
+// What to click to have the page in 'English' or '中文'. Its one button names the other language; if the page already speaks this one, it is the
+// empty middle of the top bar.
+export const language = (page, name) =>
+  page.getByRole('button', { name, exact: true }).or(page.locator(`.top-bar:not(:has(.lang-switch:text-is("${name}"))) .top-gap`));
+
+// Presses the button or link of that accessible name (a whole string, or a pattern), and first opens the menu that holds it, if any.
+export async function press(page, name) {
+  const named = (within, includeHidden) =>
+    within.getByRole('button', { name, exact: true, includeHidden }).or(within.getByRole('link', { name, exact: true, includeHidden }));
+  const inSight = named(page, false);
+  const menu = page.locator('.menu:not([open])').filter({ has: named(page, true) });
+  await inSight.or(menu).first().waitFor();
+  if ((await inSight.count()) === 0) await menu.first().locator('summary').click();
+  await inSight.first().click();
+}
+
+// The list of what was pasted. It is in a menu: use it to count and to wait for `attached`, or open it with `openOutputs`.
+export const outputs = (page) => page.locator('#outputs .chips');
+
+// Opens the menu of what was pasted, and resolves to its list.
+export async function openOutputs(page) {
+  if ((await page.locator('#outputs[open]').count()) === 0) await page.locator('#outputs-open').click();
+  return page.getByRole('list', { name: /^(What was read|已读取的内容)$/ });
+}
+
+// Turns to the architecture, which is shown whole.
 export async function wholePicture(page) {
   await page.locator('#tab-architecture').click();
-  await page.getByRole('button', { name: /^(Show everything|显示全部) \(0\)$/ }).click();
+  await page.locator('.stage-view .dg-canvas').waitFor();
 }
 
 // Opens the page, gives it the whole lesson and turns to its architecture; resolves when that is there.
