@@ -2,6 +2,7 @@
 
 pub mod article;
 pub mod articles;
+pub mod connection;
 pub mod explanation;
 pub mod find;
 pub mod flags;

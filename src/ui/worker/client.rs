@@ -15,8 +15,11 @@ use gloo_events::EventListener;
 
 use crate::drill::exercise::Reply;
 use crate::drill::sheet::Opened;
+use crate::explain::connection::Connection;
 use crate::explain::explanation::Explanation;
 use crate::fault::Group;
+use crate::i18n::Phrase;
+use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::lesson::{Question, Step};
@@ -150,6 +153,23 @@ impl Client {
     pub async fn scene(&self, request: &LayoutRequest) -> Result<Scene, Fault> {
         let request = Uint8Array::from(wire::encode(request).as_slice());
         read::<Option<_>>(&self.ask("worker_scene", &[request.into()]).await?)?.ok_or_else(lost)
+    }
+
+    /// Fetches the architecture, laid out for a room.
+    pub async fn diagram(&self, request: &DiagramRequest) -> Result<Scene, Fault> {
+        let request = Uint8Array::from(wire::encode(request).as_slice());
+        read::<Option<_>>(&self.ask("worker_diagram", &[request.into()]).await?)?.ok_or_else(lost)
+    }
+
+    /// Fetches the headline and the diagram of a text. The worker's inputs are not touched.
+    pub async fn sample(&self, text: &str, request: &DiagramRequest) -> Result<(Phrase, Scene), Fault> {
+        let request = Uint8Array::from(wire::encode(request).as_slice());
+        read(&self.ask("worker_sample", &[text.into(), request.into()]).await?)
+    }
+
+    /// Checks whether a pod or workload can connect to `to`.
+    pub async fn reach(&self, from: &str, to: &str) -> Result<Connection, Fault> {
+        read::<Option<_>>(&self.ask("worker_reach", &[from.into(), to.into()]).await?)?.ok_or_else(lost)
     }
 
     /// Has objects looked for.

@@ -12,7 +12,7 @@ use crate::redact::masks::Masks;
 use crate::session::Session;
 use crate::ui::worker::browser_file::BrowserFile;
 use crate::ui::worker::gb18030::decoder;
-use crate::ui::worker::state::WorkerState;
+use crate::ui::worker::state::{WorkerState, sample};
 use crate::wire::{decode, encode};
 
 thread_local! {
@@ -58,6 +58,27 @@ pub fn worker_analyze(wish: Vec<u8>) -> Vec<u8> {
 #[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned bytes")]
 pub fn worker_scene(request: Vec<u8>) -> Vec<u8> {
     DESK.with_borrow(|desk| encode(&desk.scene(&decode(&request).unwrap_or_default())))
+}
+
+/// The architecture, if anything was read. The room for it comes in the bytes of a `DiagramRequest`.
+#[wasm_bindgen]
+#[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned bytes")]
+pub fn worker_diagram(request: Vec<u8>) -> Vec<u8> {
+    DESK.with_borrow(|desk| encode(&desk.diagram(&decode(&request).unwrap_or_default())))
+}
+
+/// The headline and the diagram of a text. The worker's inputs are not touched.
+#[wasm_bindgen]
+#[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned strings")]
+pub fn worker_sample(text: String, request: Vec<u8>) -> Vec<u8> {
+    encode(&sample(&text, &decode(&request).unwrap_or_default()))
+}
+
+/// Whether one workload can connect to another, if anything was read.
+#[wasm_bindgen]
+#[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned strings")]
+pub fn worker_reach(from: String, to: String) -> Vec<u8> {
+    DESK.with_borrow(|desk| encode(&desk.reach(&from, &to)))
 }
 
 /// The objects that a query finds, if anything was read.

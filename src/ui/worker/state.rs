@@ -7,12 +7,14 @@ use crate::conversation::Conversation;
 use crate::diagnose::dismissal::Dismissal;
 use crate::drill::make::make;
 use crate::drill::sheet::Made;
+use crate::explain::connection::{Connection, connection};
 use crate::explain::explanation::Explanation;
 use crate::explain::find::find;
 use crate::explain::panel::explain;
 use crate::fault::{self, Group};
-use crate::i18n::Lang;
+use crate::i18n::{Lang, Phrase};
 use crate::ingest::origin::Origin;
+use crate::layout::diagram::{DiagramRequest, draw};
 use crate::layout::layout;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
@@ -169,6 +171,16 @@ impl WorkerState {
         self.report.as_ref().map(|report| layout(report, request))
     }
 
+    /// The architecture, laid out for a room; `None` where nothing was read.
+    pub fn diagram(&self, request: &DiagramRequest) -> Option<Scene> {
+        self.report.as_ref().map(|report| draw(report, request))
+    }
+
+    /// Whether a pod or workload can connect to `to`; `None` where nothing was read.
+    pub fn reach(&self, from: &str, to: &str) -> Option<Connection> {
+        self.report.as_ref().map(|report| connection(&report.cluster, from, to))
+    }
+
     /// The objects that a query finds; `None` where nothing was read.
     pub fn find(&self, query: &str) -> Option<Vec<ObjectRef>> {
         self.report.as_ref().map(|report| find(report, query))
@@ -305,6 +317,16 @@ impl WorkerState {
     fn session_of(&self, source: u32) -> &Session {
         self.beside.as_ref().filter(|it| it.contains_source(source)).map_or(&self.session, |it| &it.session)
     }
+}
+
+/// The headline and the diagram of a text that is analysed on its own, apart from the user's inputs.
+pub fn sample(text: &str, request: &DiagramRequest) -> (Phrase, Scene) {
+    let mut session = Session::default();
+    session.add("sample", text.as_bytes().to_vec());
+    let report = session.analyze();
+    let diagnosis = &report.diagnosis;
+    let headline = diagnosis.incidents.first().map_or_else(|| diagnosis.headline().title, |it| it.headline.clone());
+    (headline, draw(&report, request))
 }
 
 fn cut(mut line: String) -> String {

@@ -1,0 +1,55 @@
+//! The answer to "Can it reach …?", as the inspector shows it.
+
+use crate::diagnose::reach::{Hop, Outcome, reach};
+use crate::i18n::Phrase;
+use crate::model::cluster::Cluster;
+use crate::span::Span;
+use crate::wire;
+
+/// Whether one workload can connect to another.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Connection {
+    /// The answer in one line, or why the question was not understood.
+    pub title: Phrase,
+    /// Whether the connection gets through; `None` if the text does not show it.
+    pub passes: Option<bool>,
+    /// In the order in which a connection passes them; empty if the question was not understood.
+    pub checks: Vec<Check>,
+    /// What the answer assumes because the text does not show it.
+    pub assumptions: Vec<Phrase>,
+}
+
+wire! { struct Connection { title, passes, checks, assumptions } }
+
+/// One thing that a connection needs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Check {
+    /// What is checked: "Service port".
+    pub name: Phrase,
+    /// The result; `None` if the text does not show it.
+    pub passes: Option<bool>,
+    /// The reason, as a sentence.
+    pub reason: Phrase,
+    /// The line that shows it.
+    pub line: Option<Span>,
+}
+
+wire! { struct Check { name, passes, reason, line } }
+
+/// Follows a connection. Both ends are written as for [`reach`].
+pub fn connection(cluster: &Cluster, from: &str, to: &str) -> Connection {
+    let check = |hop: Hop| Check { name: hop.stage.label().phrase(), passes: passes(hop.outcome), reason: hop.what, line: hop.line };
+    match reach(cluster, from, to.trim()) {
+        Ok(it) => Connection {
+            title: it.title,
+            passes: passes(it.outcome),
+            checks: it.hops.into_iter().map(check).collect(),
+            assumptions: it.assumptions,
+        },
+        Err(title) => Connection { title, ..Connection::default() },
+    }
+}
+
+fn passes(outcome: Outcome) -> Option<bool> {
+    (outcome != Outcome::Unknown).then_some(outcome == Outcome::Passes)
+}
