@@ -54,6 +54,7 @@ pub mod replicas;
 pub mod rule;
 pub mod rules;
 pub mod services;
+pub(crate) mod site;
 pub mod storage;
 mod trace;
 pub(crate) mod typed_command;
