@@ -62,6 +62,8 @@ pub mod unexplained;
 pub mod verdict;
 pub mod workload;
 
+pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
+
 // The stages see the list of rules, never a single rule.
 use self::rules::{DEPTHS, RULES};
 

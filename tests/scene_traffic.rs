@@ -196,3 +196,31 @@ fn nothing_gives_nothing() {
 fn a_shop_in_full() {
     insta::assert_snapshot!(print::print(&draw(&read(format!("{INGRESS}{SERVICES}{PODS}")))));
 }
+
+const ON_A_LOST_NODE: &str = "\
+$ kubectl get nodes
+NAME   STATUS     ROLES    AGE   VERSION
+w-1    Ready      <none>   9d    v1.33.1
+w-2    NotReady   <none>   9d    v1.33.1
+$ kubectl get pods -n shop -o wide --show-labels
+NAME                    READY   STATUS    RESTARTS   AGE   IP           NODE   LABELS
+cart-6679c96677-4f4gj   1/1     Running   0          5d    10.244.2.3   w-2    app=cart
+web-6d65484798-96zdb    1/1     Running   0          5d    10.244.1.4   w-1    app=web
+web-6d65484798-x7k2p    1/1     Running   0          5d    10.244.2.4   w-2    app=web
+";
+
+#[test]
+fn pods_on_a_lost_node_do_not_answer() {
+    let report = read(format!("{SERVICES}{ON_A_LOST_NODE}"));
+    let scene = draw(&report);
+    assert_eq!(behind(&scene, "cart").0.health, Health::Broken);
+    let (line, web) = behind(&scene, "web");
+    assert_eq!(line.health, Health::Look);
+    assert!(web.captions.iter().any(|it| matches!(it, Caption::Words(words) if words.en == "1 of 2 ready, 1 unreachable")));
+    let has = |scene: &Scene, id: &PartId, caption: Caption| part(scene, id).captions.contains(&caption);
+    let other = |picture| layout(&report, &LayoutRequest { picture, ..LayoutRequest::default() });
+    let shop = PartId::Group { by: "namespace".to_owned(), name: "shop".to_owned() };
+    assert!(has(&scene, &shop, Caption::PodsReady(1, 3)));
+    assert!(has(&other(Picture::Workloads), &shop, Caption::PodsReady(1, 3)), "every picture counts alike");
+    assert!(has(&other(Picture::Nodes), &PartId::Node("w-2".to_owned()), Caption::PodsReady(0, 2)));
+}

@@ -2,12 +2,14 @@
 
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
-use crate::layout::scene::Health;
+use crate::diagnose::{Trouble, node_trouble};
+use crate::layout::scene::{Caption, Health};
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::Presence;
+use crate::phrase;
 use crate::report::Report;
 
 /// A report with its findings indexed by object, because pictures look up every pod.
@@ -60,24 +62,87 @@ pub fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
         (Some(Severity::Critical), Some(true)) | (Some(Severity::Warning), _) => Health::Look,
         (Some(Severity::Critical), _) => Health::Broken,
         // On an unreachable node, the last known state of a pod may be long out of date.
-        (Some(Severity::Info) | None, Some(true)) if on_silent_node(report, pod) => Health::Unknown,
+        (Some(Severity::Info) | None, Some(true)) if is_cut_off(report, pod) => Health::Unknown,
         (Some(Severity::Info) | None, Some(true)) => Health::Ok,
         (Some(Severity::Info) | None, Some(false)) => Health::Look,
         (Some(Severity::Info) | None, None) => Health::Unknown,
     }
 }
 
-/// Whether the pod's node is not ready. A static pod's node is known from its name.
-fn on_silent_node(report: &Report, pod: &Pod) -> bool {
+/// Whether a pod takes requests now, whatever READY last said; `None` if unknown. Every count of ready pods uses this.
+pub(crate) fn is_serving(report: &Report, pod: &Pod) -> Option<bool> {
+    if pod.is_over() || pod.unmet_readiness_gate().is_some() || is_cut_off(report, pod) { Some(false) } else { pod.is_well() }
+}
+
+/// Whether the pod's node is lost, as the verdict counts it. A kubelet that only lacks the pod network still reports on its pods.
+fn is_cut_off(report: &Report, pod: &Pod) -> bool {
+    node_of(report, pod).and_then(|node| node_trouble(&report.cluster, node)).is_some_and(|(trouble, _)| trouble != Trouble::Network)
+}
+
+/// The node of a pod. That of a static pod is known from its name.
+fn node_of<'a>(report: &'a Report, pod: &Pod) -> Option<&'a Node> {
     let cluster = &report.cluster;
+    if let Some(node) = &pod.node {
+        return cluster.nodes.get(&node.value);
+    }
     let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
-    let member = cluster
-        .topology
-        .control_plane
-        .iter()
-        .find(|it| roles.iter().any(|role| it.presence(*role).and_then(Presence::pod) == Some(&pod.id)));
-    let node = pod.node.as_ref().map(|it| &it.value).or(member.map(|it| &it.node));
-    node.and_then(|name| cluster.nodes.get(name)).and_then(Node::is_ready) == Some(false)
+    let mut members = cluster.topology.control_plane.iter();
+    let member = members.find(|it| roles.iter().any(|role| it.presence(*role).and_then(Presence::pod) == Some(&pod.id)))?;
+    cluster.nodes.get(&member.node)
+}
+
+/// A count of pods, without those that have finished.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Readiness {
+    /// Those that serve.
+    pub ready: u32,
+    /// Those that were last reported as ready, on a node that is lost.
+    pub unreachable: u32,
+    pub all: u32,
+}
+
+impl Readiness {
+    pub(crate) fn of<'a>(report: &Report, pods: impl Iterator<Item = &'a Pod>) -> Self {
+        let mut count = Self::default();
+        for pod in pods.filter(|pod| !pod.has_finished()) {
+            count.all += 1;
+            if is_serving(report, pod) == Some(true) {
+                count.ready += 1;
+            } else if pod.is_well() == Some(true) && is_cut_off(report, pod) {
+                count.unreachable += 1;
+            }
+        }
+        count
+    }
+
+    /// The count that a controller reports. It lags behind a lost node, so the pods correct it.
+    pub(crate) fn against(self, ready: u32, wanted: u32) -> Self {
+        Self { ready: if self.unreachable > 0 { ready.min(self.ready) } else { ready }, all: wanted, ..self }
+    }
+
+    pub(crate) fn caption(self) -> Caption {
+        let Self { ready, unreachable, all } = self;
+        if unreachable == 0 {
+            return Caption::ReadyOf(ready, all);
+        }
+        Caption::Words(phrase!(
+            "{ready} of {all} ready, {unreachable} unreachable",
+            "{ready}/{all} 就绪，{unreachable} 个失联",
+            ready = ready,
+            all = all,
+            unreachable = unreachable
+        ))
+    }
+}
+
+/// "2 of 4 ready", with the number of unreachable pods if there are any. If all have finished, how many of them completed.
+pub(crate) fn pods_ready(report: &Report, pods: &[&Pod]) -> Caption {
+    let count = Readiness::of(report, pods.iter().copied());
+    if count.all > 0 || pods.is_empty() {
+        return count.caption();
+    }
+    let small = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
+    Caption::Completed(small(pods.iter().filter(|pod| pod.is_well() == Some(true)).count()), small(pods.len()))
 }
 
 /// The health of a node itself, without its pods.

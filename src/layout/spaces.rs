@@ -67,7 +67,12 @@ pub struct Area {
     pub size: Size,
 }
 
-/// How many trees or rows are drawn in each namespace; `None` if it is folded.
+/// Whether the namespace filter lets a namespace through. What has no known namespace is shown only without a filter.
+pub(crate) fn is_wanted(request: &LayoutRequest, namespace: Option<&str>) -> bool {
+    request.namespace().is_none_or(|wanted| namespace == Some(wanted))
+}
+
+/// How many trees or rows are drawn in each namespace; `None` if it is folded. The namespace of the filter is always open.
 pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Option<usize>> {
     let all: usize = spaces.iter().map(|it| it.cost).sum();
     let large = spaces.len() > FEW.0 && all > FEW.1;
@@ -75,7 +80,7 @@ pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Opti
     let folded = |space: &Space| {
         let well = space.health <= Health::Unknown;
         begun += usize::from(!well);
-        (large && (well || begun > OPEN_CAP)) != request.toggled.contains(&space.id())
+        request.namespace().is_none() && (large && (well || begun > OPEN_CAP)) != request.toggled.contains(&space.id())
     };
     let folded: Vec<bool> = spaces.iter().map(folded).collect();
     let open = || spaces.iter().zip(&folded).filter(|(_, folded)| !**folded).map(|(it, _)| it.cost);

@@ -34,8 +34,8 @@ const LINE: f32 = 20.0;
 const GAP: f32 = 4.0;
 
 /// Draws the timeline; empty if the text has no times.
-pub fn layout(report: &Report, _request: &LayoutRequest) -> Scene {
-    let (lanes, more) = lanes::lanes(report);
+pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
+    let (lanes, more) = lanes::lanes(report, request);
     if lanes.is_empty() {
         return Scene::default();
     }

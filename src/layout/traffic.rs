@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 
 use crate::kind::Kind;
 use crate::layout::card::Card;
-use crate::layout::health::Ranked;
+use crate::layout::health::{Ranked, is_serving};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Drawn, Health, Scene};
 use crate::layout::spaces::{self, Space};
@@ -23,7 +23,8 @@ use crate::report::Report;
 /// Draws the picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let ranked = Ranked::new(report);
-    let mut all: Vec<(Space, Paths<'_>)> = gather::gather(&ranked).into_iter().map(|(name, paths)| (space(name, &paths), paths)).collect();
+    let wanted = gather::gather(&ranked).into_iter().filter(|(name, _)| spaces::is_wanted(request, Some(*name)));
+    let mut all: Vec<(Space, Paths<'_>)> = wanted.map(|(name, paths)| (space(report, name, &paths), paths)).collect();
     spaces::sort_faults_first(&mut all);
     // Services that are reachable from outside come first.
     order::sort_by_key(&mut all, |it| it.1.ways.is_empty());
@@ -38,12 +39,12 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     spaces::arrange(areas, &folded, note.as_ref()).finish()
 }
 
-fn space(name: &str, paths: &Paths<'_>) -> Space {
+fn space(report: &Report, name: &str, paths: &Paths<'_>) -> Space {
     let ways = paths.ways.iter().map(|it| it.card.health);
     let rows = paths.rows.iter().map(row_health);
     // Two Services may have pods in common. Only their number matters, so comparing addresses in memory is enough, and fast.
     let pods = paths.rows.iter().flat_map(|it| &it.pods);
-    let mut pods: Vec<(usize, bool)> = pods.map(|pod| (std::ptr::from_ref(*pod).addr(), pod.is_well() == Some(true))).collect();
+    let mut pods: Vec<(usize, bool)> = pods.map(|pod| (std::ptr::from_ref(*pod).addr(), is_serving(report, pod) == Some(true))).collect();
     order::sort(&mut pods);
     pods.dedup();
     let small = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);

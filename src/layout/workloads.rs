@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 
 use crate::kind::Kind;
 use crate::layout::card::Card;
-use crate::layout::health::Ranked;
+use crate::layout::health::{Ranked, Readiness};
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Drawn, Health, Scene};
 use crate::layout::spaces::{self, Space};
@@ -38,6 +38,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     }
     let mut all: Vec<(Space, Vec<Tree<'_>>)> = drafts.iter().map(|(name, drafts)| grown(&ranked, name, drafts, &mut lone)).collect();
     all.extend(lone.into_iter().map(|(name, trees)| (space(&name, 0, (0, 0), &trees), trees)));
+    all.retain(|(space, _)| spaces::is_wanted(request, Some(space.name.as_str())));
     spaces::sort_faults_first(&mut all);
     let (spaces, trees): (Vec<Space>, Vec<Vec<Tree<'_>>>) = all.into_iter().unzip();
     let room = spaces::rows_per_namespace(&spaces, request);
@@ -68,8 +69,8 @@ fn grown<'a>(report: &Ranked<'_>, name: &str, drafts: &Drafts<'a>, lone: &mut Ma
     let namespace = (!name.is_empty()).then_some(name);
     let pods = drafts.values().fold((0, 0), |(ready, all), draft: &Draft<'_>| {
         let of_sets = draft.sets.values().flat_map(|it| &it.pods);
-        let (more, of) = grow::ready(draft.direct.iter().chain(of_sets).copied());
-        (ready + more, all + of)
+        let count = Readiness::of(report, draft.direct.iter().chain(of_sets).copied());
+        (ready + count.ready, all + count.all)
     });
     let count = drafts.len();
     let mut trees: Vec<Tree<'a>> = drafts.values().map(|draft| grow::tree(report, namespace, draft)).collect();

@@ -4,11 +4,12 @@ use std::cmp::Reverse;
 
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
-use crate::layout::health::{Ranked, pod_health};
+use crate::layout::health::{Ranked, is_serving, pod_health, pods_ready};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::part::PartId;
 use crate::model::pod::{Pod, Restarts};
 use crate::order;
+use crate::text;
 
 /// What the card of a healthy pod shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -33,7 +34,11 @@ pub fn pod_card(report: &Ranked<'_>, pod: &Pod, detail: Detail) -> Card {
         captions.push(Caption::Role(component.role));
     }
     let runs = pod.status.as_ref().is_none_or(|it| it.value == "Running");
-    captions.extend(state(pod).filter(|_| detail != Detail::Name || health > Health::Ok || !runs));
+    if runs && pod.is_well() == Some(true) && is_serving(report, pod) == Some(false) {
+        captions.push(Caption::Words(text!("not serving", "无法提供服务").phrase()));
+    } else {
+        captions.extend(state(pod).filter(|_| detail != Detail::Name || health > Health::Ok || !runs));
+    }
     Card { health, objects: vec![pod.id.clone()], ..Card::new(PartId::Pod(pod.id.clone()), captions) }
 }
 
@@ -47,7 +52,6 @@ pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail
         return Some(pod_card(report, worst, detail));
     }
     let count = u32::try_from(counted.len()).unwrap_or(u32::MAX);
-    let well = u32::try_from(counted.iter().filter(|pod| pod.is_well() == Some(true)).count()).unwrap_or(u32::MAX);
     let title = match &worst.component {
         Some(component) => Caption::ProductCount(component.product.clone(), count),
         None => Caption::Name(workload::name(worst).to_owned()),
@@ -56,7 +60,7 @@ pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail
     if let (Detail::Job, Some(component)) = (detail, &worst.component) {
         captions.push(Caption::Role(component.role));
     }
-    captions.push(Caption::ReadyOf(well, count));
+    captions.push(pods_ready(report, counted));
     if worst.is_well() == Some(false) {
         captions.extend(state(worst));
     }

@@ -1,11 +1,12 @@
 //! Nodes → columns and tiles. Knows what runs on a node; knows no coordinates.
 
+use crate::diagnose::{Trouble, node_trouble};
 use crate::kind::Kind;
 use crate::layout::architecture::cards::{self, Detail};
 use crate::layout::architecture::placement::Placed;
 use crate::layout::architecture::plan::Column;
 use crate::layout::card::Card;
-use crate::layout::health::{Ranked, node_health};
+use crate::layout::health::{Ranked, is_serving, node_health, pods_ready};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -15,6 +16,7 @@ use crate::model::products;
 use crate::model::topology::{ControlPlaneNode, Presence};
 use crate::order::{Map, Set};
 use crate::report::Report;
+use crate::text;
 
 const EVERY_NODE_CAP: usize = 9;
 const WORKLOADS_CAP: usize = 7;
@@ -41,7 +43,7 @@ pub fn heading(report: &Ranked<'_>, name: &str) -> Card {
 pub fn column(report: &Ranked<'_>, name: &str, placed: &mut Placed) -> Column {
     let member = report.cluster.topology.control_plane.iter().find(|it| it.node == name);
     let node = heading(report, name);
-    let mut every_node = vec![kubelet(name, node.health)];
+    let mut every_node = vec![kubelet(report, name, node.health)];
     every_node.extend(placed.every_node.remove(name).unwrap_or_default());
     every_node.extend(unseen_network(report, name));
     let workloads = placed.workloads.remove(name).unwrap_or_default();
@@ -61,16 +63,12 @@ pub fn tile(report: &Ranked<'_>, name: &str, pods: &Map<String, Vec<&ObjectRef>>
     // The icon already says Ready, so only another STATUS is written out.
     card.captions.retain(|it| !matches!(it, Caption::NodeLine { .. }) && *it != Caption::Verbatim("Ready".to_owned()));
     if let Some(pods) = pods.get(name) {
-        let ended = |id: &ObjectRef| report.cluster.pods.get(id).is_some_and(Pod::has_finished);
-        let pods: Vec<&ObjectRef> = pods.iter().copied().filter(|id| !ended(id)).collect();
-        let well = pods.iter().filter(|id| report.cluster.pods.get(id).and_then(Pod::is_well) == Some(true)).count();
-        let count = |n| u32::try_from(n).unwrap_or(u32::MAX);
-        card.captions.push(Caption::ReadyOf(count(well), count(pods.len())));
-        if well < pods.len() {
+        let pods: Vec<&Pod> = pods.iter().copied().filter_map(|id| report.cluster.pods.get(id)).filter(|pod| !pod.has_finished()).collect();
+        card.captions.push(pods_ready(report, &pods));
+        // Findings about its pods lead to this node.
+        for pod in pods.iter().filter(|pod| is_serving(report, pod) != Some(true)) {
             card.health = card.health.max(Health::Look);
-            // Findings about its pods lead to this node.
-            let ill = pods.iter().filter(|id| report.cluster.pods.get(id).and_then(Pod::is_well) != Some(true));
-            card.objects.extend(ill.copied().cloned());
+            card.objects.push(pod.id.clone());
         }
     }
     card
@@ -103,15 +101,20 @@ fn control_plane(report: &Ranked<'_>, member: &ControlPlaneNode) -> Vec<(Role, C
 }
 
 /// The kubelet has no pod. It is inferred from the node, whose state it reports.
-fn kubelet(node: &str, health: Health) -> Card {
+fn kubelet(report: &Report, node: &str, of_node: Health) -> Card {
     let id = PartId::Component { product: "kubelet".to_owned(), node: node.to_owned() };
-    let health = if health == Health::Broken { Health::Look } else { Health::Ok };
-    Card {
-        health,
-        presence: Drawn::Inferred,
-        objects: vec![ObjectRef::node(node)],
-        ..Card::new(id, vec![Caption::Product("kubelet".to_owned())])
-    }
+    let trouble = report.cluster.nodes.get(node).and_then(|it| node_trouble(&report.cluster, it)).map(|it| it.0);
+    let (health, detail) = match trouble {
+        Some(Trouble::Silent) => (Health::Broken, Some(text!("stopped reporting", "已停止上报"))),
+        Some(Trouble::Network | Trouble::NetworkAgent) => (Health::Look, Some(text!("no pod network", "没有 Pod 网络"))),
+        Some(Trouble::Runtime) => (Health::Look, Some(text!("runtime does not answer", "容器运行时无响应"))),
+        Some(Trouble::Untold) => (Health::Look, Some(text!("no healthy status", "未上报健康状态"))),
+        None if of_node == Health::Broken => (Health::Look, None),
+        None => (Health::Ok, None),
+    };
+    let mut captions = vec![Caption::Product("kubelet".to_owned())];
+    captions.extend(detail.map(|it| Caption::Words(it.phrase())));
+    Card { health, presence: Drawn::Inferred, objects: vec![ObjectRef::node(node)], ..Card::new(id, captions) }
 }
 
 /// The agent of a known pod network, if no list could have shown its pods.

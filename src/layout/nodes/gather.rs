@@ -8,6 +8,7 @@ use crate::layout::nodes::level::Level;
 use crate::layout::nodes::tile::{self, Tile, count_pods};
 use crate::layout::request::{Grouping, LayoutRequest};
 use crate::layout::scene::{Caption, Drawn, Health};
+use crate::layout::spaces::is_wanted;
 use crate::model::node_group;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
@@ -53,7 +54,10 @@ impl Plan {
 pub fn plan(report: &Report, request: &LayoutRequest) -> Plan {
     let report = &Ranked::new(report);
     let cluster = &report.cluster;
-    let Placing { nodes: mut names, by_name, waiting, unplaced } = place_pods(cluster);
+    let Placing { nodes: mut names, by_name, mut waiting, mut unplaced } = place_pods(cluster);
+    let is_shown = |pod: &Pod| is_wanted(request, pod.id.namespace.as_deref());
+    waiting.retain(|pod| is_shown(pod));
+    unplaced.retain(|pod| is_shown(pod));
     let rich = Level::for_nodes(names.len()).is_rich();
     order::sort_by(&mut names, |a, b| compare_names(a, b));
     let mut groups: Map<(Rank, String), Vec<&str>> = Map::new();
@@ -66,6 +70,7 @@ pub fn plan(report: &Report, request: &LayoutRequest) -> Plan {
     let folds = groups.len() > OPEN_GROUPS;
     let tile = |name: &str| {
         let mut pods: Vec<&Pod> = cluster.pods_on(name).chain(by_name.get(name).into_iter().flatten().copied()).collect();
+        pods.retain(|pod| is_shown(pod));
         if by_name.contains_key(name) {
             order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
         }

@@ -2,7 +2,7 @@
 
 use crate::layout::architecture::nodes::short_version;
 use crate::layout::card::Card;
-use crate::layout::health::{Ranked, node_health, pod_health};
+use crate::layout::health::{Ranked, Readiness, node_health, pod_health};
 use crate::layout::nodes::capacity::{self, Meter};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::node::Node;
@@ -39,8 +39,9 @@ pub fn node_tile(report: &Ranked<'_>, name: &str, pods: &[&Pod], rich: bool) -> 
     let mut card =
         Card { objects: vec![ObjectRef::node(name)], ..Card::new(PartId::Node(name.to_owned()), vec![Caption::Name(name.to_owned())]) };
     let (cells, ready) = squares(report, pods);
-    if !cells.is_empty() {
-        card.captions.push(Caption::PodsReady(ready, count_pods(cells.len())));
+    let unfinished = pods.iter().filter(|pod| !pod.has_finished()).count();
+    if unfinished > 0 {
+        card.captions.push(Caption::PodsReady(ready, count_pods(unfinished)));
     }
     let (mut lines, mut meters) = (Vec::new(), Vec::new());
     match node {
@@ -62,7 +63,7 @@ pub fn node_tile(report: &Ranked<'_>, name: &str, pods: &[&Pod], rich: bool) -> 
 /// A square for each pod, and how many are ready.
 pub fn squares(report: &Ranked<'_>, pods: &[&Pod]) -> (Vec<(ObjectRef, Health)>, u32) {
     let cells = pods.iter().map(|pod| (pod.id.clone(), pod_health(report, pod))).collect();
-    (cells, count_pods(pods.iter().filter(|pod| pod.is_well() == Some(true)).count()))
+    (cells, Readiness::of(report, pods.iter().copied()).ready)
 }
 
 /// A count in the type of captions.

@@ -4,7 +4,9 @@ use crate::diagnose::finding::Finding;
 use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::measure::mono_ems;
+use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Health};
+use crate::layout::spaces::is_wanted;
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::marks;
 use crate::model::moment::{Grade, Moment, all_moments};
@@ -64,10 +66,11 @@ pub fn health(grade: Grade) -> Health {
 }
 
 /// The lanes, most relevant first, and how many are left out: objects of incidents, cause before effect; then by warnings.
-pub fn lanes(report: &Report) -> (Vec<Lane>, u32) {
+pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
     let places = places(report);
     let mut ranked: Vec<((usize, u64, u64), Lane)> = all_moments(&report.cluster)
         .into_iter()
+        .filter(|(id, _)| is_wanted(request, id.namespace.as_deref()))
         .map(|(id, moments)| {
             let count = |grade: Grade| moments.iter().filter(|it| it.grade == grade).map(|it| it.count.min(50)).sum::<u64>();
             let bad = count(Grade::Failure) * 2 + count(Grade::Warning);

@@ -3,7 +3,7 @@
 use crate::kind::Kind;
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
-use crate::layout::health::{Ranked, object_health, pod_health};
+use crate::layout::health::{Ranked, Readiness, is_serving, object_health, pod_health};
 use crate::layout::objects::{find_object, object_ref};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::layout::squares::Filled;
@@ -110,7 +110,15 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
             return Some((Filled::without_squares(card(vec![Caption::NoEndpoints], Drawn::Absent, Health::Broken)), Health::Broken));
         }
         Behind::NotShown => {
-            return Some((Filled::without_squares(card(vec![Caption::PodsNotShown], Drawn::NotShown, Health::Unknown)), Health::Unknown));
+            // Manifests have no pods, but the selector still leads to a workload.
+            let workloads = report.cluster.graph.selected_workloads(&report.cluster, &service.id);
+            let mut captions = Vec::new();
+            if let Some(first) = workloads.first() {
+                captions.extend([Caption::Name(first.id.name.clone()), Caption::Verbatim(first.id.kind.name().to_owned())]);
+            }
+            captions.push(Caption::PodsNotShown);
+            let objects = workloads.iter().map(|it| it.id.clone()).collect();
+            return Some((Filled::without_squares(Card { objects, ..card(captions, Drawn::NotShown, Health::Unknown) }), Health::Unknown));
         }
         Behind::Addresses(n) => {
             let captions = vec![Caption::Addresses(n), Caption::PodsNotShown];
@@ -122,20 +130,20 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
     names.dedup();
     order::sort(&mut names);
     names.dedup();
-    let ready = pods.iter().filter(|pod| pod.is_well() == Some(true)).count();
-    let known = pods.iter().all(|pod| pod.is_well().is_some());
+    let count = Readiness::of(report, pods.iter().copied());
+    let known = pods.iter().all(|pod| is_serving(report, pod).is_some());
     let small = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
     let mut captions = vec![Caption::Name(names.first().copied().unwrap_or_default().to_owned())];
-    captions.push(Caption::ReadyOf(small(ready), small(pods.len())));
+    captions.push(count.caption());
     if names.len() > 1 {
         captions.push(Caption::More(small(names.len() - 1)));
     }
     let cells: Vec<(&ObjectRef, Health)> = pods.iter().map(|pod| (&pod.id, pod_health(report, pod))).collect();
     let worst = cells.iter().map(|it| it.1).max().unwrap_or_default();
-    let line = match ready {
+    let line = match count.ready {
         _ if !known => Health::Unknown,
         0 => Health::Broken,
-        ready if ready < pods.len() => Health::Look,
+        ready if ready < count.all => Health::Look,
         _ => Health::Ok,
     };
     let mut card = card(captions, Drawn::Seen, worst);

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::kind::Kind;
 use crate::layout::card::Card;
-use crate::layout::health::{Ranked, object_health, pod_health};
+use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
 use crate::layout::objects::{object_ref, pod_image, ready_health, template_image};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::layout::squares::Filled;
@@ -42,7 +42,7 @@ pub fn tree<'a>(report: &Ranked<'_>, namespace: Option<&str>, draft: &Draft<'a>)
     };
     let mut captions = vec![Caption::Name(draft.place.name.clone())];
     captions.extend(kind_of(kind.as_ref()));
-    let counted = counts(draft);
+    let counted = counts(report, draft);
     let own_rank = counted.as_ref().map_or(Health::Ok, |it| it.1);
     captions.extend(counted.map(|(it, _)| it));
     if kind == Some(Kind::Deployment) && draft.sets.len() > 1 {
@@ -77,20 +77,25 @@ fn kind_of(kind: Option<&Kind>) -> Option<Caption> {
 }
 
 /// Ready and wanted pods, and the resulting health.
-fn counts(draft: &Draft<'_>) -> Option<(Caption, Health)> {
+fn counts(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<(Caption, Health)> {
     if let (Some(Kind::Job), Some(job)) = (&draft.place.kind, draft.listed) {
         return completed(job).map(|it| (it, Health::Ok));
     }
-    if let Some(listed) = draft.listed.and_then(ready_of) {
-        return Some(match listed {
-            (_, 0) => (Caption::ScaledToZero, Health::Ok),
-            (ready, wanted) => (Caption::ReadyOf(ready, wanted), ready_health(ready, wanted)),
-        });
-    }
-    let pods = draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied();
+    let count = Readiness::of(report, draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied());
     let runs = !matches!(draft.place.kind, Some(Kind::CronJob | Kind::Job | Kind::Pod));
-    let (ready, all) = ready(pods);
-    (runs && all > 0).then_some((Caption::ReadyOf(ready, all), Health::Ok))
+    match draft.listed.and_then(ready_of) {
+        Some((_, 0)) => Some((Caption::ScaledToZero, Health::Ok)),
+        None if !runs || count.all == 0 => None,
+        listed => Some(judge(count, listed)),
+    }
+}
+
+/// The caption and health for some pods, with the ready and wanted pods that their owner reports.
+fn judge(pods: Readiness, listed: Option<(u32, u32)>) -> (Caption, Health) {
+    let count = listed.map_or(pods, |(ready, wanted)| pods.against(ready, wanted));
+    // Otherwise the squares show the trouble, but an unreachable pod's square is only unknown.
+    let is_judged = listed.is_some() || count.unreachable > 0;
+    (count.caption(), if is_judged { ready_health(count.ready, count.all) } else { Health::Ok })
 }
 
 /// Ready and wanted pods, if the object shows both.
@@ -115,7 +120,8 @@ fn more(it: &Other) -> Option<Caption> {
     it.field(&["SCHEDULE", "Schedule", "spec.schedule"]).map(|it| Caption::Verbatim(it.value.clone()))
 }
 
-/// Ready pods, and all that should run.
+/// Pods that were last reported as ready, and all that should run.
+#[doc(hidden)]
 pub fn ready<'a>(pods: impl Iterator<Item = &'a Pod>) -> (u32, u32) {
     pods.filter(|pod| !pod.has_finished()).fold((0, 0), |(ready, all), pod| (ready + u32::from(pod.is_well() == Some(true)), all + 1))
 }
@@ -136,21 +142,13 @@ fn branch<'a>(
     let id = object_ref(kind.clone(), namespace, name);
     let cells = squares(report, &it.pods);
     let mut captions = vec![Caption::Name(name.to_owned())];
-    let listed = it.listed.and_then(ready_of);
-    let (ready, all) = ready(it.pods.iter().copied());
-    let own = match (kind, listed) {
-        (Kind::Job, _) => {
-            captions.extend(it.listed.and_then(completed));
-            Health::Ok
-        }
-        (_, Some((ready, wanted))) => {
-            captions.push(Caption::ReadyOf(ready, wanted));
-            ready_health(ready, wanted)
-        }
-        _ => {
-            captions.push(Caption::ReadyOf(ready, all));
-            Health::Ok
-        }
+    let own = if *kind == Kind::Job {
+        captions.extend(it.listed.and_then(completed));
+        Health::Ok
+    } else {
+        let (caption, health) = judge(Readiness::of(report, it.pods.iter().copied()), it.listed.and_then(ready_of));
+        captions.push(caption);
+        health
     };
     captions.extend(newest.map(|newest| Caption::Revision(newest == name)));
     let shown = it.pods.first().and_then(|it| pod_image(it)).or_else(|| it.listed.and_then(template_image));
