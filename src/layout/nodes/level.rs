@@ -65,7 +65,7 @@ impl Level {
 
     /// Font size and height of a group's heading. Large pictures need larger ones, because they are viewed zoomed out.
     pub fn heading(&self) -> (f32, f32) {
-        let high = if self.pitch > TINY.pitch { 36.0 } else { 48.0 };
+        let high = if self.pitch > SMALL.pitch { 36.0 } else { 60.0 };
         (heading_font(high), high)
     }
 
