@@ -49,6 +49,18 @@ pub enum Glyph {
     Bookmark,
     /// An open book.
     Book,
+    /// A chevron that points down.
+    Down,
+    /// An arrow to the left.
+    Back,
+    /// Three dots.
+    Dots,
+    /// A graduate's cap.
+    Cap,
+    /// Four corners that point outwards.
+    Expand,
+    /// Four corners that point inwards.
+    Shrink,
 }
 
 impl Glyph {
@@ -68,6 +80,7 @@ impl Glyph {
             Self::Ok => "icon icon-ok",
             Self::Info => "icon icon-info",
             Self::Unknown => "icon icon-unknown",
+            Self::Down => "icon icon-down",
             _ => "icon",
         }
     }
@@ -112,6 +125,12 @@ pub fn icon(glyph: Glyph) -> Html {
         Glyph::Book => {
             line("M8 3.6C6.4 2.5 4.2 2.2 1.5 2.5v10.6c2.7-.3 4.9 0 6.5 1.1 1.6-1.1 3.8-1.4 6.5-1.1V2.5C11.8 2.2 9.6 2.5 8 3.6zM8 3.6v10.6")
         }
+        Glyph::Down => line("M4 6.2l4 4 4-4"),
+        Glyph::Back => line("M13.5 8h-11M6.8 3.7 2.5 8l4.3 4.3"),
+        Glyph::Dots => line("M2.8 7.3a.7.7 0 1 0 .01 0zM8 7.3a.7.7 0 1 0 .01 0zM13.2 7.3a.7.7 0 1 0 .01 0z"),
+        Glyph::Cap => line("M8 2.5 15 6 8 9.5 1 6zM4 7.8v3.7c2.2 2 5.8 2 8 0V7.8M15 6v4"),
+        Glyph::Expand => line("M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4"),
+        Glyph::Shrink => line("M6 2v4H2M14 6h-4V2M10 14v-4h4M2 10h4v4"),
         Glyph::Target => line("M8 2.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11zM8 .8v3.4M8 11.8v3.4M.8 8h3.4M11.8 8h3.4"),
     };
     html! {

@@ -4,20 +4,20 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { details, drawer, findings, linesCome, openLesson, part, refusal } from './lesson.mjs';
+import { details, drawer, findings, linesCome, openLesson, part, press, refusal } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
 // One page through all its screens: each step leads from the one before.
 const screens = [
   { name: 'result', go: async () => {} },
-  {
-    name: 'the export menu',
+  ...['outputs', 'learn', 'more-menu', 'export'].map((id) => ({
+    name: `the menu ${id}`,
     async go(page) {
-      await page.locator('.export > summary').click();
-      await page.locator('.export-panel').waitFor();
+      await page.locator(`#${id}-open`).click();
+      await page.locator(`#${id} .menu-panel`).waitFor();
     },
-  },
+  })),
   {
     name: 'a selected part',
     async go(page) {
@@ -28,7 +28,8 @@ const screens = [
   {
     name: 'the described API server with its flags',
     async go(page) {
-      await page.getByRole('button', { name: /^(Show everything|显示全部)/ }).click();
+      // On a phone the inspector lies over the picture.
+      await page.keyboard.press('Escape');
       await part(page, /^kube-apiserver, 31 /).click();
       await details(page).locator('.flags details summary').first().click();
     },
@@ -36,7 +37,7 @@ const screens = [
   {
     name: 'a finding and the gaps unfolded',
     async go(page) {
-      // On a phone the panel lies over the findings.
+      // The inspector covers the findings.
       await page.keyboard.press('Escape');
       await findings(page).locator('.note-heading').first().click();
       await findings(page).locator('.gaps summary').first().click();
@@ -68,7 +69,7 @@ const screens = [
     name: 'saved sessions',
     async go(page) {
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: /^(Saved sessions|已保存的会话)$/ }).click();
+      await press(page, /^(Saved sessions|已保存的会话)$/);
       await page
         .getByRole('dialog')
         .getByRole('button', { name: /^(Save|保存)$/ })
@@ -83,7 +84,7 @@ const screens = [
     name: 'lesson',
     async go(page) {
       await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: /^(Lesson|课堂问答)$/ }).click();
+      await press(page, /^(Lesson|课堂问答)$/);
       await page.locator('.question .choice').first().click();
       await page.locator('.question .answer strong').first().waitFor();
     },

@@ -12,9 +12,10 @@ for (const { lang, colorScheme, width, name } of [
 ]) {
   test(`the licences are at hand: ${lang}, ${colorScheme}, ${width} px`, async (t) => {
     const { page } = await openPage(t, { lang, colorScheme, viewport: { width, height: 844 } });
-    const button = page.getByRole('button', { name, exact: true });
+    const button = page.locator('#more-menu-open');
     await button.focus();
     await page.keyboard.press('Enter');
+    await page.getByRole('button', { name, exact: true }).press('Enter');
     const dialog = page.getByRole('dialog', { name });
     const terms = dialog.getByText('Permission is hereby granted, free of charge, to any person obtaining a copy of this software').first();
     await dialog.waitFor();

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { address, openPage, paste } from './browser.mjs';
-import { details, language, part, parts, texts, together, wholePicture } from './lesson.mjs';
+import { details, language, outputs, part, parts, press, texts, together, wholePicture } from './lesson.mjs';
 
 // Runs in the page before its own scripts: the first worker goes wrong in the given way, at that call, when it has answered
 // so many of them; later workers are sound.
@@ -76,8 +76,6 @@ async function copied(page, notice) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-const kept = (page) => page.getByRole('list', { name: /^(What was read|已读取的内容)$/ });
-
 for (const { way, en, zh, report } of [
   {
     way: 'panics',
@@ -108,7 +106,7 @@ for (const { way, en, zh, report } of [
       assert.match(said, report);
       assertNothingOf(together, await notice.innerText());
       assertNothingOf(together, said);
-      assert.match(await kept(page).innerText(), /Pasted text/);
+      assert.match(await outputs(page).textContent(), /Pasted text/);
 
       await language(page, '中文').click();
       await notice.getByRole('heading', { name: zh }).waitFor();
@@ -130,7 +128,7 @@ test('a panic in the page: the notice lies over what is shown, and names the pla
   assert.match(said, /因自身的程序错误停止运行/);
   assert.match(await page.locator('#boot-detail').innerText(), /^src\/ui\/[\w/]+\.rs:\d+:\d+$/, 'a place in the code, nothing of the machine that built it');
   assertNothingOf(together, said);
-  assert.match(await kept(page).innerText(), /Pasted text/, 'the page stays as it was');
+  assert.match(await outputs(page).textContent(), /Pasted text/, 'the page stays as it was');
   assert.ok(
     problems.some((it) => it.includes('panicked at')),
     `a true panic: ${problems}`,
@@ -149,7 +147,7 @@ for (const [lang, { cancel, cancelled, again, ghost }] of Object.entries({
     await page.getByRole('button', { name: cancel, exact: true }).click();
     await page.getByRole('status').filter({ hasText: cancelled }).waitFor();
     assert.equal(await page.evaluate(() => terminated), 1, 'the worker is ended, it does not run on');
-    assert.equal(await kept(page).getByRole('listitem').count(), 1);
+    assert.equal(await outputs(page).locator('li').count(), 1);
     await page.getByRole('button', { name: again }).click();
     await part(page, ghost).waitFor();
   });
@@ -168,7 +166,7 @@ test('a file that is gone when it is read again: said so, and the other input st
   const notice = page.getByRole('alert').filter({ visible: true });
   await notice.getByRole('heading', { name: 'A file could not be read' }).waitFor();
   assert.ok(await part(page, parts.ghost.en).isVisible(), 'the earlier result stays');
-  await page.getByRole('button', { name: /^Remove: .*pods/ }).click();
+  await press(page, /^Remove: .*pods/);
   await part(page, /^xos-hnbk692u, .*Ready/).waitFor();
   assert.equal(await notice.count(), 0);
 });
@@ -197,11 +195,13 @@ for (const { lang, read, untold, again, heading } of [
     await details(page).getByText(untold).waitFor();
     assert.equal(await part(page, parts.ghost[lang]).getAttribute('aria-pressed'), 'true', 'the picture stays, and what is selected');
     assert.equal(await details(page).locator('.article').count(), 0, 'nothing is said of it that belongs to another part');
-    await page.getByRole('button', { name: /^(Lesson|课堂问答)$/ }).click();
+    await press(page, /^(Lesson|课堂问答)$/);
     await page.locator('.lesson').getByText(untold).waitFor();
     await notice.getByRole('button', { name: again }).click();
-    await details(page).getByRole('heading', { name: heading }).waitFor();
     await page.locator('.question').first().waitFor();
+    await page.locator('#tab-architecture').click();
+    await part(page, parts.ghost[lang]).click();
+    await details(page).getByRole('heading', { name: heading }).waitFor();
     assert.equal(await notice.count(), 0);
   });
 }

@@ -98,7 +98,9 @@ for (const scheme of ['http', 'file']) {
     assert.ok(Math.abs(painted.height - (painted.width * height) / width) < 2, `${painted.height}`);
     assert.ok(painted.colours > 50, `${painted.colours} colours`);
 
-    await page.getByRole('button', { name: /^放大/ }).click();
+    // The menu lies over the picture.
+    await page.keyboard.press('Escape');
+    await page.locator('.dg-part[role=button]').first().press('+');
     const part = await take(page, '当前可见部分: SVG');
     const box = await page.locator('.dg-canvas').getAttribute('viewBox');
     assert.equal((await reopen(t, 'image/svg+xml', part.body, outline)).view, box);
@@ -187,8 +189,8 @@ test('the menu works with keys, closes, and fits wherever it opens', async (t) =
     const { page } = await openLesson(t, { viewport });
     await opener(page).focus();
     await page.keyboard.press('Enter');
-    await page.keyboard.press('Tab');
-    await page.keyboard.press('Tab');
+    // Past the link, the drill and SVG.
+    for (let i = 0; i < 4; i++) await page.keyboard.press('Tab');
     assert.equal(await page.evaluate(() => document.activeElement.getAttribute('aria-label')), 'Whole picture: PNG');
     const panel = await page.locator('.export-panel').boundingBox();
     assert.ok(panel.x >= 0 && panel.x + panel.width <= viewport.width, JSON.stringify(panel));
@@ -197,7 +199,7 @@ test('the menu works with keys, closes, and fits wherever it opens', async (t) =
     assert.equal(await page.locator('.export[open]').count(), 0);
     assert.equal(await page.evaluate(() => document.activeElement.id), 'export-open');
     await opener(page).click();
-    await page.locator('.dg-canvas').click({ position: { x: 5, y: 5 }, force: true });
+    await page.locator('.top-gap').click();
     assert.equal(await page.locator('.export[open]').count(), 0, 'a click elsewhere closes it');
   }
 });

@@ -47,10 +47,7 @@ for (const scheme of ['http', 'file']) {
 
     await tab.evaluate((text) => navigator.clipboard.writeText(text), together);
     await tab.press('\uE009', 'v'); // Control
-    await tab.until(() => document.querySelector('.fault'));
-    await tab.click('#tab-architecture');
     await tab.until(() => document.querySelector('.diagram [role=button]'));
-    await tab.click('.dg-tool:last-child');
     const ghost = '.diagram [aria-label^="etcd, expected here, not in the list, on xos-hnbk692u"]';
     await tab.click(ghost);
     await tab.until(() => /xos-hnbk692u/.test(document.querySelector('.details')?.innerText));

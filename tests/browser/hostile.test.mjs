@@ -91,6 +91,8 @@ test('a hostile paste is text in every view and panel, and what it hides is seen
     .waitFor();
   await linesCome(page);
   await check('the explanation of a row');
+  // The inspector covers the findings.
+  await page.keyboard.press('Escape');
 
   for (const incident of await findings(page).locator('.incident-heading button[aria-expanded=false]').all()) {
     await incident.click();

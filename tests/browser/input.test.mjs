@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { choose, drawer, findings, language, linesCome, part, parts, texts } from './lesson.mjs';
+import { choose, drawer, findings, language, linesCome, outputs, part, parts, press, texts } from './lesson.mjs';
 
 const pods = texts['get-pods-kube-system.txt'];
 const rows = pods.trimEnd().split('\n');
@@ -44,8 +44,7 @@ for (const { what, name = 'Pasted text', bytes, text, en, zh, line, quoted } of 
     assert.match(await main.innerText(), en);
     assert.match(await main.innerText(), /kubectl get pods -A -o wide/);
     assert.ok(await main.getByRole('button', { name: 'Copy: kubectl get nodes -o wide' }).isVisible());
-    const kept = page.getByRole('list', { name: 'What was read' });
-    assert.match(await kept.innerText(), new RegExp(name));
+    assert.match(await outputs(page).textContent(), new RegExp(name));
     if (line) {
       await linesCome(page);
       const row = main.locator('.quote-row').filter({ has: page.getByText(String(line), { exact: true }) });
@@ -65,7 +64,7 @@ test('nothing on the clipboard changes nothing', async (t) => {
   assert.ok(await page.getByRole('button', { name: 'Read this text' }).isDisabled());
   await paste(page, pods);
   await part(page, parts.ghost.en).waitFor();
-  assert.equal(await page.getByRole('list', { name: 'What was read' }).getByRole('listitem').count(), 1);
+  assert.equal(await outputs(page).locator('li').count(), 1);
 });
 
 test('half a table: what is whole is drawn, and the line of the cut is named', async (t) => {
@@ -101,7 +100,7 @@ for (const { what, give } of odd) {
         .count(),
       0,
     );
-    await page.getByRole('button', { name: 'Your text' }).click();
+    await press(page, 'Your text');
     await linesCome(page);
     const row = drawer(page)
       .locator('.text-row')
@@ -121,7 +120,7 @@ async function largeFile(t, head, line) {
 
 const log = 'I1123 23:55:00.000001       1 controller.go:42] "Something was written" object="here" that="is no table"\n';
 for (const { what, head, line, ends } of [
-  { what: '50 MB of a log', head: '', line: log, ends: (page) => page.locator('.no-picture') },
+  { what: '50 MB of a log', head: '', line: log, ends: (page) => page.locator('.stage-view') },
   { what: '50 MB of a log below a table', head: `${pods}\n`, line: log, ends: (page) => part(page, parts.ghost.zh) },
   { what: '50 MB of one line', head: '', line: 'x', ends: (page) => page.getByRole('heading', { level: 1, name: '没有找到 kubectl 的输出' }) },
 ]) {
@@ -135,7 +134,7 @@ for (const { what, head, line, ends } of [
     await language(page, '中文').click();
     await page.locator('html[lang=zh-CN]').waitFor();
     await ends(page).waitFor();
-    assert.match(await page.getByRole('list', { name: '已读取的内容' }).innerText(), /large\.txt|get pods/, 'the input is kept');
+    assert.match(await outputs(page).textContent(), /large\.txt|get pods/, 'the input is kept');
     await language(page, 'English').click();
     await page.locator('html[lang=en]').waitFor();
   });

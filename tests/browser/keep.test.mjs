@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { eventually, openPage, paste, settled } from './browser.mjs';
-import { choose, details, findings, language, linesCome, openLesson, part, parts, texts } from './lesson.mjs';
+import { choose, details, findings, language, linesCome, openLesson, outputs, part, parts, press, texts } from './lesson.mjs';
 
 const secret = 'aHVudGVyMi1odW50ZXIy';
 const password = 'correct-horse-battery';
@@ -74,9 +74,8 @@ async function reload(page) {
   await settled(page);
 }
 
-const chips = (page) => page.getByRole('list', { name: /^(What was read|已读取的内容)$/ });
-const titles = (page) => findings(page).locator('.incident h3, .incident h2, .note-heading').allInnerTexts();
-const savedSessions = (page) => page.getByRole('button', { name: 'Saved sessions' });
+// Also while the inspector covers them.
+const titles = (page) => page.locator('.findings').locator('h2, h3, .note-heading').allTextContents();
 const dialog = (page) => page.getByRole('dialog');
 
 for (const scheme of ['http', 'file']) {
@@ -99,12 +98,12 @@ for (const scheme of ['http', 'file']) {
     await details(page)
       .getByRole('heading', { name: /xos-hnbk692u/ })
       .waitFor();
-    await page.getByRole('button', { name: /^Theme:/ }).click();
-    await page.getByRole('button', { name: /^Theme:/ }).click();
+    await press(page, /^Theme:/);
+    await press(page, /^Theme:/);
     await language(page, '中文').click();
     await page.locator('html[lang=zh-CN][data-theme=dark]').waitFor();
     await held(page, 2);
-    const before = { chips: await chips(page).innerText(), findings: await titles(page), url: page.url() };
+    const before = { chips: await outputs(page).textContent(), findings: await titles(page), url: page.url() };
 
     await reload(page);
     await part(page, /^xos-hnbk692u/)
@@ -113,10 +112,10 @@ for (const scheme of ['http', 'file']) {
     await details(page)
       .getByRole('heading', { name: /xos-hnbk692u/ })
       .waitFor();
-    assert.deepEqual({ chips: await chips(page).innerText(), findings: await titles(page), url: page.url() }, before);
+    assert.deepEqual({ chips: await outputs(page).textContent(), findings: await titles(page), url: page.url() }, before);
     assert.equal(await page.locator('html').getAttribute('data-theme'), 'dark');
     assert.equal(await page.locator('html').getAttribute('lang'), 'zh-CN');
-    assert.equal(await findings(page).getByText('known, ticket 4711').count(), 1);
+    assert.equal(await page.locator('.findings').getByText('known, ticket 4711').count(), 1);
   });
 }
 
@@ -124,16 +123,16 @@ test('what the user said of a block outlives a reload, and what is being typed o
   const { page } = await openPage(t);
   await paste(page, texts['get-pods-kube-system.txt']);
   await part(page, parts.ghost.en).waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await press(page, 'Your text');
   const form = page.locator('.correction').first();
   await form.locator('summary').click();
   const cluster = form.getByLabel('Cluster');
   await cluster.pressSequentially('prod');
   // Something else has the page drawn anew, twice: another language, another result.
-  await page.evaluate(() => document.querySelector('.lang-switch button[lang=zh-CN]').click());
+  await page.evaluate(() => document.querySelector('.lang-switch[lang=zh-CN]').click());
   await page.locator('html[lang=zh-CN]').waitFor();
   assert.equal(await form.locator('input').nth(3).inputValue(), 'prod');
-  await page.evaluate(() => document.querySelector('.lang-switch button[lang=en]').click());
+  await page.evaluate(() => document.querySelector('.lang-switch[lang=en]').click());
   await page.locator('html[lang=en]').waitFor();
   await cluster.press('Enter');
   await form.getByText('Corrected by you').waitFor();
@@ -141,7 +140,7 @@ test('what the user said of a block outlives a reload, and what is being typed o
 
   await reload(page);
   await part(page, parts.ghost.en).waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await press(page, 'Your text');
   await form.getByText('Corrected by you').click();
   assert.equal(await cluster.inputValue(), 'prod');
   await form.getByRole('button', { name: 'As it was read' }).click();
@@ -157,7 +156,7 @@ test('the reason for setting something aside is not lost to a new result', async
   await why.fill('known since');
   await why.blur();
   await paste(page, '$ kubectl get namespaces\nNAME      STATUS   AGE\ndefault   Active   34d\n');
-  await chips(page).getByText('get namespaces').waitFor();
+  await outputs(page).getByText('get namespaces').waitFor({ state: 'attached' });
   assert.equal(await why.inputValue(), 'known since');
 });
 
@@ -194,7 +193,7 @@ test('two tabs do not mix, nor does a duplicate with the tab that it came from',
   ]);
   await settled(twin);
   await part(twin, /^xos-hnbk692u, .*Ready/).waitFor();
-  await twin.getByRole('button', { name: 'Clear all' }).click();
+  await press(twin, 'Clear all');
   await paste(twin, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(twin, /^other/).waitFor();
   const alone = await page.context().newPage();
@@ -252,7 +251,7 @@ test('what was cleared comes back, also after a reload and after another paste',
   const { page } = await openLesson(t);
   await part(page, parts.quorum.en).click();
   await held(page, 1);
-  await page.getByRole('button', { name: 'Clear all' }).click();
+  await press(page, 'Clear all');
   const toast = page.getByRole('status').filter({ hasText: 'Everything was removed.' });
   await toast.waitFor();
   await reload(page);
@@ -260,24 +259,24 @@ test('what was cleared comes back, also after a reload and after another paste',
   await part(page, parts.quorum.en).waitFor();
   await details(page).getByRole('heading', { name: 'etcd quorum', exact: true }).waitFor();
 
-  await page.getByRole('button', { name: 'Clear all' }).click();
+  await press(page, 'Clear all');
   await toast.waitFor();
   await page.keyboard.press('ControlOrMeta+z');
   await part(page, parts.quorum.en).waitFor();
 
-  await page.getByRole('button', { name: 'Clear all' }).click();
+  await press(page, 'Clear all');
   await paste(page, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(page, /^other/).waitFor();
   assert.equal(await toast.count(), 0);
-  await savedSessions(page).click();
+  await press(page, 'Saved sessions');
   await dialog(page).getByRole('button', { name: 'Bring back' }).click();
-  await chips(page).getByRole('listitem').nth(1).waitFor();
+  await outputs(page).locator('li').nth(1).waitFor({ state: 'attached' });
 });
 
 for (const scheme of ['http', 'file']) {
   test(`a session is saved, opened in another tab, deleted, and all is wiped, from ${scheme}`, async (t) => {
     const { page, url } = await openLesson(t, { scheme });
-    await savedSessions(page).click();
+    await press(page, 'Saved sessions');
     await dialog(page).getByText('Nothing is saved.').waitFor();
     assert.equal(
       await dialog(page)
@@ -300,7 +299,7 @@ for (const scheme of ['http', 'file']) {
     const other = await page.context().newPage();
     await other.goto(url);
     await settled(other);
-    await savedSessions(other).click();
+    await press(other, 'Saved sessions');
     await dialog(other).getByRole('button', { name: 'Open: Monday' }).click();
     await part(other, parts.ghost.en).waitFor();
     assert.deepEqual(await titles(other), before);
@@ -308,7 +307,7 @@ for (const scheme of ['http', 'file']) {
     await reload(other);
     await part(other, parts.ghost.en).waitFor();
 
-    await savedSessions(other).click();
+    await press(other, 'Saved sessions');
     await dialog(other).getByRole('button', { name: 'Delete: Monday' }).click();
     await dialog(other).getByRole('button', { name: 'Delete: Monday' }).waitFor({ state: 'detached' });
     assert.equal(await dialog(other).getByRole('button', { name: 'Open: Tuesday' }).count(), 1);
@@ -324,16 +323,16 @@ for (const scheme of ['http', 'file']) {
 
 test('opening a saved session can be undone', async (t) => {
   const { page } = await openLesson(t);
-  await savedSessions(page).click();
+  await press(page, 'Saved sessions');
   await dialog(page).getByLabel('Save what you see under a name').press('Enter');
   await dialog(page)
     .getByRole('button', { name: /^Open:/ })
     .waitFor();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Clear all' }).click();
+  await press(page, 'Clear all');
   await paste(page, 'NAME    STATUS   ROLES    AGE   VERSION\nother   Ready    <none>   9d    v1.33.1\n');
   await part(page, /^other/).waitFor();
-  await savedSessions(page).click();
+  await press(page, 'Saved sessions');
   await dialog(page)
     .getByRole('button', { name: /^Open:/ })
     .click();
@@ -349,7 +348,7 @@ test('a secret is stored nowhere', async (t) => {
   await paste(page, secrets);
   await part(page, /^worker-1/).waitFor();
   await held(page, 1);
-  await savedSessions(page).click();
+  await press(page, 'Saved sessions');
   await dialog(page).getByLabel('Save what you see under a name').press('Enter');
   await dialog(page)
     .getByRole('button', { name: /^Open:/ })
@@ -382,7 +381,7 @@ for (const [what, deny] of Object.entries({
     await said.waitFor();
     await said.getByRole('button', { name: 'Close' }).click();
     await paste(page, texts['get-nodes-wide.txt']);
-    await chips(page).getByRole('listitem').nth(1).waitFor();
+    await outputs(page).locator('li').nth(1).waitFor({ state: 'attached' });
     await page.getByRole('button', { name: 'Nodes', exact: true }).click();
     assert.equal(await said.count(), 0);
     await reload(page);
@@ -405,5 +404,5 @@ test('what is pasted while the page still starts is read once it runs', async (t
   await paste(page, texts['get-nodes-wide.txt']);
   await page.evaluate(() => goOn());
   await part(page, /^xos-hnbk692u, .*Ready/).waitFor();
-  assert.equal(await chips(page).getByRole('listitem').count(), 1);
+  assert.equal(await outputs(page).locator('li').count(), 1);
 });

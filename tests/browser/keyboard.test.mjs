@@ -40,7 +40,7 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
     const seen = new Set();
     for (let i = 0; i < incidents; i++) {
       await page.keyboard.press('n');
-      seen.add(await page.locator('.verdict h3').textContent());
+      seen.add(await page.locator('.verdict h3').first().textContent());
     }
     assert.equal(seen.size, incidents);
   });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { drawer, findings, linesCome, openLesson, part, refusal } from './lesson.mjs';
+import { drawer, findings, linesCome, openLesson, part, press, refusal } from './lesson.mjs';
 
 const phone = { width: 390, height: 844 };
 
@@ -37,7 +37,7 @@ for (const lang of ['en-US', 'zh-CN']) {
     await linesCome(lesson);
     assert.deepEqual(await wide(lesson), [], 'details');
     await lesson.keyboard.press('Escape');
-    await lesson.getByRole('button', { name: /^(Lesson|课堂问答)$/ }).click();
+    await press(lesson, /^(Lesson|课堂问答)$/);
     await lesson.locator('.question').first().waitFor();
     assert.deepEqual(await wide(lesson), [], 'lesson');
   });

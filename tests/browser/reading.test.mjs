@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { openPage, paste } from './browser.mjs';
-import { choose, drawer, language, linesCome, part, parts, texts } from './lesson.mjs';
+import { choose, drawer, language, linesCome, openOutputs, part, parts, press, texts } from './lesson.mjs';
 
 const nodes = (name, count) =>
   `NAME     STATUS   ROLES    AGE   VERSION\n${Array.from({ length: count }, (_, at) => `${name}-${at + 1}   Ready    <none>   9d    v1.33.1\n`).join('')}`;
@@ -42,7 +42,7 @@ for (const [name, bytes] of Object.entries({ 'dump.tar': packed, 'dump.tar.gz': 
     const { page } = await openPage(t);
     await choose(page, { [name]: bytes });
     await part(page, parts.ghost.en).waitFor();
-    const chips = page.getByRole('list', { name: 'What was read' });
+    const chips = await openOutputs(page);
     assert.equal(await chips.getByRole('listitem').count(), 1);
     await chips.getByRole('button', { name: /3 files/ }).click();
     assert.deepEqual(
@@ -59,8 +59,7 @@ test('a damaged archive: what was whole is drawn, and the rest is named', async 
   const { page } = await openPage(t);
   const whole = gzipSync(packed);
   await choose(page, { 'dump.tgz': whole.subarray(0, whole.length - 100) });
-  await page.getByRole('list', { name: 'What was read' }).waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await press(page, 'Your text');
   await drawer(page)
     .locator('.source-problem')
     .filter({ hasText: /It breaks off before its end/ })
@@ -74,7 +73,7 @@ test('GBK, as a Chinese Windows console writes it: read by the browser’s own t
   const prompt = Buffer.concat([Buffer.from('C:\\Users\\'), Buffer.from('d4cbceac', 'hex'), Buffer.from('> kubectl get nodes -o wide\r\n')]);
   await choose(page, { 'nodes.txt': Buffer.concat([prompt, Buffer.from(texts['get-nodes-wide.txt'])]) });
   await part(page, /^xos-hnbk692u, .*Ready/).waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await press(page, 'Your text');
   await linesCome(page);
   assert.match(await drawer(page).locator('.text-row').first().innerText(), /C:\\Users\\运维> kubectl get nodes -o wide/);
 });
@@ -102,7 +101,7 @@ test('the reader knows better: namespace, cluster, and what is to be left out; t
   const { page } = await openPage(t);
   await paste(page, `${nodes('red', 3)}\nNAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   7          5m\n`);
   await part(page, /^red-3/).waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await press(page, 'Your text');
   const block = drawer(page).locator('.block').filter({ hasText: '1 pod' });
   await block.getByText('Correct this').click();
   const field = (name) => block.getByLabel(name, { exact: true });

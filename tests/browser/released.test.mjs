@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { page as pageFile } from '../../scripts/serve.mjs';
 import { address, openPage } from './browser.mjs';
-import { drawer, findings } from './lesson.mjs';
+import { drawer, findings, press } from './lesson.mjs';
 
 const releases = new URL('../released/', import.meta.url);
 
@@ -53,8 +53,8 @@ async function linesShown(page, count) {
 
 // Checks that the drawer has these texts, every line of them.
 async function assertWhole(page, texts) {
-  await page.locator('.diagram, .fault').waitFor();
-  await page.getByRole('button', { name: 'Your text' }).click();
+  await page.locator('.stage-view').waitFor();
+  await press(page, 'Your text');
   for (const [name, text] of texts) {
     await drawer(page).getByRole('button', { name, exact: true }).click();
     await drawer(page).locator('.drawer-name').getByText(name, { exact: true }).waitFor();
@@ -75,7 +75,7 @@ for (const release of await readdir(releases)) {
     test(`the session "${name}", saved with ${release}, opens whole`, async (t) => {
       const { page } = await openPage(t);
       await store(page, sessions);
-      await page.getByRole('button', { name: 'Saved sessions' }).click();
+      await press(page, 'Saved sessions');
       await page
         .getByRole('dialog')
         .getByRole('button', { name: `Open: ${name}`, exact: true })

@@ -7,9 +7,9 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { address, openPage, paste } from './browser.mjs';
 import { large } from './clusters.mjs';
-import { choose, details, findings, linesCome, openLesson, part, parts } from './lesson.mjs';
+import { choose, details, findings, linesCome, openLesson, part, parts, press } from './lesson.mjs';
 
-const opener = (page) => page.getByRole('button', { name: /^(Share|分享)$/ });
+const share = (page) => press(page, /^(Share a link|分享链接)$/);
 const layer = (page) => page.getByRole('dialog', { name: /^(Share|分享)$/ });
 
 // What the reader is told of the cluster, without the numbers of lines: a link leaves out lines that no one reads.
@@ -20,7 +20,7 @@ const told = async (page) => {
 };
 
 async function link(page) {
-  await opener(page).click();
+  await share(page);
   const field = layer(page).getByRole('textbox', { name: /^(Link|链接)$/ });
   await field.waitFor();
   const text = await field.inputValue();
@@ -29,7 +29,7 @@ async function link(page) {
 }
 
 async function take(page, name) {
-  await opener(page).click();
+  await share(page);
   const [download] = await Promise.all([page.waitForEvent('download'), layer(page).getByRole('button', { name }).click()]);
   await page.keyboard.press('Escape');
   // A browser goes by the end of the name.
@@ -43,16 +43,20 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
   await part(page, parts.ghost.en).click();
   const address = await link(page);
   assert.ok(address.length <= 1200, `${address.length} characters`);
+  // The inspector covers the findings.
+  await page.keyboard.press('Escape');
   const here = await told(page);
   const { page: there } = await openPage(t, { url: address, lang: 'zh-CN' });
   await there.locator('.diagram').waitFor();
-  assert.equal(await told(there), here);
   await details(there).getByRole('heading', { name: 'etcd' }).first().waitFor();
+  await there.keyboard.press('Escape');
+  assert.equal(await told(there), here);
   await there.getByText('Someone shared this diagnosis with you').waitFor();
   // The address stays, so that the page can be loaded again.
   assert.ok(there.url().includes('#d=1d.'));
   await there.reload();
   await there.locator('.diagram').waitFor();
+  await there.keyboard.press('Escape');
   assert.equal(await told(there), here);
 });
 
@@ -136,7 +140,7 @@ test('a Porthole file and a pasted link open like any text', async (t) => {
 test('the shared text can be reviewed, and masked text is in neither link nor file', async (t) => {
   const { page } = await openPage(t);
   await paste(page, await readFile(new URL('../masks/unrecognised.txt', import.meta.url), 'utf8'));
-  await opener(page).click();
+  await share(page);
   const shows = (/** @type {string} */ text) =>
     page.waitForFunction((it) => document.querySelector('.share-review')?.querySelector('textarea')?.value.includes(it), text);
   await shows('LEAK_*open<sesame>');
@@ -155,7 +159,7 @@ test('the shared text can be reviewed, and masked text is in neither link nor fi
     await linesCome(there);
     assert.doesNotMatch(await there.locator('body').innerText(), /leak/i);
   }
-  await opener(page).click();
+  await share(page);
   await layer(page).getByRole('button', { name: 'Stop masking leakcorp' }).click();
   await shows('leakcorp-api-0');
 });

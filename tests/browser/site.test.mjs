@@ -60,7 +60,7 @@ test('a browser can install it, and it works without a network', async (t) => {
     await page.goto(address);
     await settled(page);
     await paste(page, together);
-    await page.locator('.fault').waitFor();
+    await page.locator('.diagram').waitFor();
   }
   assert.equal(
     await page.evaluate(() =>

@@ -139,10 +139,10 @@ test('a folded group and the rows of the table stand in the address, and come ba
   await page.waitForFunction(() => /rows=,\d+,/.test(location.hash));
 });
 
-test('where a text gives no architecture, its incident does not promise one', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+test('a single error has the stage, and no tab that leads to nothing', async (t) => {
+  const { page } = await openPage(t);
   await paste(page, 'The connection to the server 10.0.0.1:6443 was refused - did you specify the right host or port?\n');
   await findings(page).getByRole('heading', { level: 3 }).first().waitFor();
-  await page.getByRole('heading', { name: 'Where it breaks' }).waitFor();
-  assert.equal(await page.getByRole('button', { name: 'Show the steps in the picture' }).count(), 0);
+  await page.locator('.stage-view .dg-canvas').waitFor();
+  assert.deepEqual(await page.locator('.stage-bar .tabs button').allInnerTexts(), ['Architecture']);
 });

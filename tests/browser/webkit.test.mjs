@@ -37,22 +37,20 @@ test('paste, headline, fault, picture and a shared link', async (t) => {
   await page.press(control, all);
   await page.press(control, cut);
   await page.press(control, insert);
-  await page.until(() => document.querySelector('.fault'));
+  await page.until(() => document.querySelector('.verdict'));
   await page.until(() => /^etcd is missing on xos-hnbk692u/.test(document.title));
 
-  await page.evaluate(() => document.querySelector('#tab-architecture').click());
   await page.until(() => document.querySelector('.diagram [role=button]'));
 
   // What the text does not show has a dotted outline. From afar, dashes that are short but not of no length would vanish here.
   await page.until(async (it) => {
-    // Again until the picture has measured its window; it moves there.
-    document.querySelector('.dg-tool:last-child').click();
+    // The picture is drawn anew once it has measured its room.
     await new Promise((done) => setTimeout(done, 1000));
-    return document.querySelector(it).getBoundingClientRect().bottom < innerHeight;
+    return document.querySelector(it)?.getBoundingClientRect().bottom < innerHeight;
   }, notShown);
   await page.untilSeen(isDotted, notShown);
 
-  await page.evaluate(() => [...document.querySelectorAll('button')].find((it) => it.textContent === 'Share').click());
+  await page.evaluate(() => [...document.querySelectorAll('button')].find((it) => it.textContent === 'Share a link').click());
   await page.until(() => document.querySelector('.share-link textarea'));
   const link = await page.evaluate(() => document.querySelector('.share-link textarea').value);
   assert.match(link, /^#d=1d\./);

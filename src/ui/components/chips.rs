@@ -14,7 +14,14 @@ use crate::ui::strings::{page, sources};
 /// From so many blocks in one input on, the input is one chip.
 const BLOCKS_APART: usize = 4;
 
-/// The row of chips, the newest first, one group an input; what came in one folder is one.
+/// How many outputs were read; an input that is not read yet, or was not understood, is one.
+pub fn output_count(app: &App) -> usize {
+    let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter());
+    let known = sources.flat_map(|it| &it.blocks).filter(|it| it.format != "unknown").count();
+    known.max(app.state.inputs.len())
+}
+
+/// The list of chips, the newest first, one group an input; what came in one folder is one.
 pub fn chips(app: &App) -> Html {
     let sources = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|analysis| &*analysis.brief.sources);
     let mut first = 0;

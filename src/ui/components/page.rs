@@ -35,8 +35,8 @@ pub fn page(app: &App) -> Html {
     let screen = match &app.state.analysis {
         _ if drill.is_some() && app.state.reference.is_some() => reference_page(app),
         _ if drill.is_some() => drill.map(|it| drill_screen(app, it)).unwrap_or_default(),
-        // Beside a picture it has a column of its own.
-        analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| it.brief.empty) => reference_page(app),
+        // Beside a result it takes the left column.
+        analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| !it.brief.understood()) => reference_page(app),
         _ if app.state.inputs.is_empty() => start(app),
         Some(analysis) if analysis.brief.understood() => result_screen(app),
         Some(_) => unusable(app),

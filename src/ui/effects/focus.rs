@@ -20,7 +20,7 @@ pub fn focus(id: &str) {
 #[hook]
 pub fn use_layer_focus(layer: Option<Overlay>) {
     use_effect_with(layer, |layer| {
-        let before = layer.and_then(|_| web_sys::window()?.document()?.active_element()?.dyn_into::<HtmlElement>().ok());
+        let before = layer.and_then(|_| focused());
         if layer.is_some() {
             focus(modal::ID);
         }
@@ -28,6 +28,28 @@ pub fn use_layer_focus(layer: Option<Overlay>) {
             let _ = before.map(|element| element.focus());
         }
     });
+}
+
+/// The inspector covers the left column. If the focus was there, it moves into the inspector, and back when that closes.
+#[hook]
+pub fn use_inspector_focus(open: bool) {
+    use_effect_with(open, |open| {
+        let before = focused().filter(|it| *open && matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
+        let close = before.as_ref().and_then(|it| it.owner_document()?.query_selector(".details-close").ok()?);
+        if let Some(close) = close.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+            let _ = close.focus();
+        }
+        move || {
+            // Whoever has moved on to the picture stays there.
+            if let Some(before) = before.filter(|_| focused().is_none_or(|it| it.tag_name() == "BODY")) {
+                let _ = before.focus();
+            }
+        }
+    });
+}
+
+fn focused() -> Option<HtmlElement> {
+    web_sys::window()?.document()?.active_element()?.dyn_into().ok()
 }
 
 /// Leads to the heading of an entry that opens: whoever followed a link reads on there.

@@ -11,8 +11,9 @@ use crate::ui::effects::focus::focus;
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::{Msg, Turn};
 use crate::ui::state::view::View;
+use crate::ui::state::whatif::WhatIfMsg;
 
-/// Listens for Esc, `n`, `p` and `?`.
+/// Listens for Esc, `n`, `p`, `/`, `?` and the numbers of the views.
 #[hook]
 pub fn use_keys(app: &App) {
     let dispatcher = app.dispatcher.clone();
@@ -36,11 +37,16 @@ pub fn use_keys(app: &App) {
                         focus(FIELD);
                     }
                     "?" if !typing => dispatcher.dispatch(Msg::Overlay(Some(Overlay::Keys))),
-                    key => {
-                        if let Some(view) = View::of_key(key).filter(|_| !typing) {
-                            dispatcher.dispatch(Msg::View(view));
+                    key => match View::of_key(key).filter(|_| !typing) {
+                        // Only old addresses lead to the view of the fault.
+                        Some(View::Fault) => dispatcher.dispatch(Msg::View(View::Architecture)),
+                        Some(View::Lesson) => {
+                            dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::End));
+                            dispatcher.dispatch(Msg::View(View::Lesson));
                         }
-                    }
+                        Some(view) => dispatcher.dispatch(Msg::View(view)),
+                        None => {}
+                    },
                 }
             })
         });

@@ -3,7 +3,7 @@
 use crate::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Opens the menu.
+/// Heading of the formats.
 pub const EXPORT: Text = text!("Export", "导出");
 /// The picture, all of it.
 pub const WHOLE: Text = text!("Whole picture", "完整图片");

@@ -32,6 +32,7 @@ pub const COPIED: Text = text!("Copied", "已复制");
 /// Copies what a trainee did, for the trainer.
 pub const COPY_RESULT: Text = text!("Copy my result", "复制我的结果");
 /// The group of language buttons.
+#[doc(hidden)]
 pub const LANGUAGE: Text = text!("Language", "语言");
 /// The theme button, system.
 pub const THEME_SYSTEM: Text = text!("Theme: as the system", "主题：跟随系统");
@@ -57,8 +58,26 @@ pub const WORKLOADS: Text = text!("Workloads", "工作负载");
 pub const TIMELINE: Text = text!("Timeline", "时间线");
 /// Tab of the rows.
 pub const TABLE: Text = text!("Table", "表格");
-/// Tab of the questions.
+/// Starts the lesson.
 pub const LESSON: Text = text!("Lesson", "课堂问答");
+/// The menu with the lesson, what-if and the gallery.
+pub const LEARN: Text = text!("Learn and try", "学习与演练");
+/// Opens the gallery.
+pub const PRACTISE: Text = text!("Practice clusters", "练习用集群");
+/// Opens the dialog for sharing.
+pub const SHARE_LINK: Text = text!("Share a link", "分享链接");
+/// The menu with sessions, theme, keys and the licences.
+pub const MORE_MENU: Text = text!("More", "更多");
+/// Leaves the lesson or what-if.
+pub const BACK: Text = text!("Back to the diagnosis", "返回诊断");
+/// Gives the picture the whole screen.
+pub const FULL_SCREEN: Text = text!("Full screen", "全屏");
+/// Ends that.
+pub const LEAVE_FULL_SCREEN: Text = text!("Exit full screen", "退出全屏");
+/// Label of the namespace filter.
+pub const NAMESPACE: Text = text!("Filter by namespace", "按命名空间筛选");
+/// The filter's choice that hides nothing.
+pub const ALL_NAMESPACES: Text = text!("All namespaces", "所有命名空间");
 /// Opens the text drawer.
 pub const YOUR_TEXT: Text = text!("Your text", "原文");
 /// The chip that stands for further ones.

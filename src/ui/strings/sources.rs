@@ -45,6 +45,9 @@ pub fn lines(first: &u32, last: &u32) -> Phrase {
 
 /// `4 outputs`.
 pub fn outputs(count: &usize) -> Phrase {
+    if *count == 1 {
+        return phrase!("1 output", "1 段输出");
+    }
     phrase!("{count} outputs", "{count} 段输出", count = count)
 }
 
