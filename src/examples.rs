@@ -19,6 +19,9 @@ pub struct Example {
     pub earlier: &'static [(&'static str, &'static str)],
 }
 
+/// File name and content of the manifests that the start page draws: a Service whose selector misses its Deployment.
+pub const PREVIEW: (&str, &str) = ("wrong-selector.yaml", include_str!("examples/wrong-selector.yaml"));
+
 const LESSON: &[(&str, &str)] = &[
     ("get-nodes-wide.txt", include_str!("examples/lesson/get-nodes-wide.txt")),
     ("get-pods-kube-system.txt", include_str!("examples/lesson/get-pods-kube-system.txt")),

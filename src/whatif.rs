@@ -19,6 +19,7 @@ mod room;
 mod situation;
 mod sources;
 mod timing;
+mod users;
 mod volumes;
 
 use crate::diagnose::commands::complete;
@@ -52,9 +53,11 @@ pub struct Course {
     pub ask: Vec<Step>,
     /// How much is lost.
     pub loss: Loss,
+    /// What users lose, the most important first: a pod of each workload that is down, then what leads to it.
+    pub affected: Vec<ObjectRef>,
 }
 
-wire! { struct Course { failures, title, outcome, moments, works, assumptions, ask, loss } }
+wire! { struct Course { failures, title, outcome, moments, works, assumptions, ask, loss, affected } }
 
 /// Something that happens after the failure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -189,6 +192,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
         title: failure::question(failures),
         outcome: loss::outcome(&situation, &lost),
         loss: loss::loss(&situation, &lost),
+        affected: lost.impact.objects.clone(),
         ..Course::default()
     };
     // What fails comes first, unless it stops everything else.

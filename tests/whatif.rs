@@ -18,6 +18,7 @@
 
 use std::path::Path;
 
+use porthole::examples::{EXAMPLES, PREVIEW};
 use porthole::model::cluster::Cluster;
 use porthole::whatif::failure::{Failure, read};
 use porthole::whatif::ranking::{Point, single_points};
@@ -126,4 +127,38 @@ fn what_follows_is_as_worked_out_by_hand() {
     }
     assert!(cases >= 20, "few cases: {cases}");
     assert!(wrong.is_empty(), "{wrong}");
+}
+
+fn healthy() -> Cluster {
+    let example = EXAMPLES.iter().find(|it| it.id == "healthy").unwrap();
+    support::read(example.files.iter().map(|(_, text)| *text).collect::<Vec<_>>().join("\n")).cluster
+}
+
+#[test]
+fn without_the_only_ingress_controller_every_site_is_down() {
+    let cluster = healthy();
+    for failure in ["node worker-1", "drain worker-1"] {
+        let course = course(&cluster, &read(&cluster, failure).unwrap());
+        assert!(course.outcome.en.starts_with("Every site is down"), "{}", course.outcome.en);
+        assert!(course.works.iter().all(|it| !it.en.contains("web-frontend")), "{:?}", course.works);
+        assert!(course.affected.first().is_some_and(|it| it.name.starts_with("ingress-nginx-controller")), "{:?}", course.affected);
+    }
+}
+
+#[test]
+fn single_points_are_ranked_by_what_users_lose() {
+    let found = ranked(&healthy());
+    assert_eq!(found[..3], ["node worker-3", "node cp-3", "node worker-1"], "the database, DNS, the ingress controller");
+    assert_eq!(found[4..], ["load-balancer", "node worker-2"], "kubectl, add-ons");
+}
+
+#[test]
+fn the_outcome_names_the_site_of_a_workload_that_is_down() {
+    let pods = "$ kubectl get pods -A -o wide
+NAMESPACE   NAME                  READY   STATUS    RESTARTS   AGE   IP           NODE
+shop        web-5d8f7c6b9-2x4kz   1/1     Running   0          90d   10.244.0.1   worker-1
+";
+    let cluster = support::read(format!("{}\n{pods}", PREVIEW.1.replace("webapp", "web"))).cluster;
+    let course = course(&cluster, &read(&cluster, "node worker-1").unwrap());
+    assert!(course.outcome.en.starts_with("Users get errors from shop.example.com."), "{}", course.outcome.en);
 }

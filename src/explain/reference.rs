@@ -14,9 +14,13 @@ use crate::explain::glossary::{TermKind, entries};
 use crate::i18n::{Phrase, Text};
 use crate::kind::Kind;
 use crate::meanings::{Circumstances, find};
+use crate::model::graph::edit_distance;
 use crate::order::{Set, sort_by_key};
 use crate::strings::contains_word;
 use crate::{phrase, text};
+
+/// Number of words of a query that are looked up one by one.
+const MAX_QUERY_WORDS: usize = 12;
 
 /// How the list is parted, in its order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -266,6 +270,26 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
     let mut found: Vec<(u8, &Topic)> = topics().iter().filter_map(|it| Some((rank(it)?, it))).collect();
     sort_by_key(&mut found, |(rank, _)| *rank);
     found.into_iter().map(|(_, it)| it).collect()
+}
+
+/// The topics that a query without a match may mean, the closest first: names with a typo, then the query's single words.
+pub fn near(query: &str) -> Vec<&'static Topic> {
+    let wanted = plain(query);
+    let length = wanted.chars().count();
+    // In a short word or a number, one other character makes another name.
+    let allowed = (length / 4).min(2);
+    let distance = |key: &String| {
+        let beginning = |count: usize| key.chars().take(count).collect::<String>();
+        let to_beginning = (length..=length + 1).map(|count| edit_distance(&wanted, &beginning(count))).min().unwrap_or(usize::MAX);
+        (to_beginning, edit_distance(&wanted, key))
+    };
+    let named = topics().iter().filter(|it| allowed > 0 && it.group != Group::Checks);
+    let mut close: Vec<((usize, usize), &'static Topic)> =
+        named.filter_map(|it| Some((it.keys.iter().map(distance).min()?, it))).filter(|((typos, _), _)| *typos <= allowed).collect();
+    sort_by_key(&mut close, |(distance, _)| *distance);
+    let of_words = query.split_whitespace().filter(|word| word.len() > 2).take(MAX_QUERY_WORDS).filter_map(topic);
+    let mut seen = Set::default();
+    close.into_iter().map(|(_, it)| it).chain(of_words).filter(|it| seen.insert(it.id.clone())).collect()
 }
 
 #[cfg(test)]

@@ -4,11 +4,11 @@ use crate::diagnose::queries::{kubectl, list_names};
 use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::storage::storage_field;
 use crate::diagnose::workload::workload_name;
-use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::order::{self, Set};
 use crate::phrase;
 use crate::whatif::left::{End, Left, left, names, some};
 use crate::whatif::loss::beside;
@@ -16,6 +16,7 @@ use crate::whatif::nodes::assume_no_disks;
 use crate::whatif::room::Room;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::ENDS;
+use crate::whatif::users::{Workload, impact};
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// The drain from its first step to its last.
@@ -132,7 +133,7 @@ fn budgets<'a>(cluster: &'a Cluster, all: &[Left<'a>], course: &mut Course) -> V
             );
         }
         let rule = phrase!(
-            "Evictions need a budget that allows them; kubectl tries again every 5 s. A power cut asks no budget.",
+            "Evictions need a budget that allows them; kubectl tries again every 5 s. Budgets do not protect against a power failure.",
             "驱逐必须得到预算允许；kubectl 每 5 秒重试一次。断电则不受预算约束。"
         );
         let moment = if allowed == 0 {
@@ -148,7 +149,7 @@ fn budgets<'a>(cluster: &'a Cluster, all: &[Left<'a>], course: &mut Course) -> V
                 rule,
                 sources::BUDGETS,
             )
-            .act(phrase!("Add a replica, or mend the pods that are not ready.", "增加副本，或修复未就绪的 Pod。"))
+            .act(phrase!("Add a replica, or fix the pods that are not ready.", "增加副本，或修复未就绪的 Pod。"))
             .touch(own.iter().map(|it| &it.id), Fate::Stuck)
         } else {
             Moment::new(
@@ -200,7 +201,9 @@ fn move_on(s: &Situation<'_>, moves: &[&Left<'_>], room: &mut Room<'_>, on: &str
             None => waiting.push(it.pod),
         }
     }
-    crate::order::sort(&mut to);
+    // A node is touched once for each pod that it receives.
+    let targets: Vec<ObjectRef> = to.iter().map(|it| ObjectRef::node(*it)).collect();
+    order::sort(&mut to);
     to.dedup();
     let rule = phrase!(
         "A pod has {n} s to end by default. A Deployment starts the new pod at once, a StatefulSet once the old one has ended.",
@@ -219,7 +222,7 @@ fn move_on(s: &Situation<'_>, moves: &[&Left<'_>], room: &mut Room<'_>, on: &str
         course.moments.push(
             Moment::new(window, what, rule.clone(), sources::DRAIN)
                 .touch(placed.iter().map(|it| &it.id), Fate::Replaced)
-                .touch(&to.iter().map(|it| ObjectRef::node(*it)).collect::<Vec<_>>(), Fate::Gets),
+                .touch(&targets, Fate::Gets),
         );
         assume_no_disks(s, placed.iter().copied(), course);
         if room.unsure {
@@ -267,7 +270,7 @@ enum Halt {
     Refused,
 }
 
-/// Whether the drain ends, and who answers nobody meanwhile.
+/// What users lose meanwhile, and whether the drain completes.
 fn outcome(s: &Situation<'_>, moves: &[&Left<'_>], halt: Halt, on: &str, course: &mut Course) {
     let said = match halt {
         Halt::Refused => {
@@ -278,30 +281,29 @@ fn outcome(s: &Situation<'_>, moves: &[&Left<'_>], halt: Halt, on: &str, course:
             )
         }
         Halt::Held => {
-            phrase!("The drain of {on} does not end: a budget allows no eviction.", "无法完成清空 {on}：有预算不允许驱逐。", on = on)
+            phrase!("The drain of {on} does not complete: a budget allows no eviction.", "无法完成清空 {on}：有预算不允许驱逐。", on = on)
         }
-        Halt::None => phrase!("The drain of {on} ends.", "{on} 可以清空。", on = on),
+        Halt::None => phrase!("The drain of {on} completes.", "{on} 可以清空。", on = on),
     };
-    let ids = moves.iter().map(|it| &it.pod.id).collect();
-    let alone: Vec<String> = s
-        .known
-        .replicas
-        .workloads_of(&ids)
-        .into_iter()
-        .filter(|it| it.ready(&ids).is_empty() && beside(s.known.cluster, it, &ids) == 0)
-        .map(|it| it.name)
-        .collect();
-    let gap = if alone.is_empty() || halt == Halt::Refused {
-        Phrase::default()
-    } else {
-        let names = some(&alone.iter().map(String::as_str).collect::<Vec<_>>());
-        phrase!(
-            " Until their new pods are ready, these answer nobody: {names}.",
-            "新 Pod 就绪之前，这些工作负载无法响应：{names}。",
-            names = names
-        )
-    };
-    let before = if course.outcome.en.is_empty() { "" } else { " " };
-    course.outcome.en += &[before, &said.en, &gap.en].concat();
-    course.outcome.zh += &[said.zh, gap.zh].concat();
+    let ids: Set<&ObjectRef> = moves.iter().filter(|_| halt != Halt::Refused).map(|it| &it.pod.id).collect();
+    let workloads = s.known.replicas.workloads_of(&ids).into_iter();
+    let alone = workloads.filter(|it| it.ready(&ids).is_empty() && beside(s.known.cluster, it, &ids) == 0);
+    let mut down: Vec<Workload<'_>> = alone.map(|it| Workload::new(it, false)).collect();
+    order::sort_by_key(&mut down, |it| it.tier);
+    let users = impact(s.known.cluster, &down, &ids);
+    let mut sentences = users.sentences;
+    sentences.retain(|it| !course.outcome.en.contains(&it.en));
+    if !down.is_empty() {
+        let names = some(&down.iter().map(|it| it.name.as_str()).collect::<Vec<_>>());
+        sentences.push(phrase!("Down until their new pods are ready: {names}.", "新 Pod 就绪之前不可用：{names}。", names = names));
+    }
+    sentences.push(said);
+    for sentence in sentences {
+        if !course.outcome.en.is_empty() {
+            course.outcome.en.push(' ');
+        }
+        course.outcome.en += &sentence.en;
+        course.outcome.zh += &sentence.zh;
+    }
+    course.affected.extend(users.objects);
 }

@@ -9,7 +9,7 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Set;
+use crate::order::{self, Set};
 use crate::phrase;
 use crate::whatif::control_plane::why;
 use crate::whatif::evictions::Brake;
@@ -18,6 +18,7 @@ use crate::whatif::left::{End, Left, left, some};
 use crate::whatif::pod;
 use crate::whatif::room::Room;
 use crate::whatif::situation::Situation;
+use crate::whatif::users::{Impact, Tier, Workload, impact};
 use crate::whatif::{Course, Loss};
 
 /// The pods of lost nodes, and the workloads that they leave behind.
@@ -25,23 +26,15 @@ pub struct Lost<'a> {
     /// The pods.
     pub left: Vec<Left<'a>>,
     /// Workloads without any ready pod now.
-    pub gone: Vec<Gone>,
-    /// Workloads that have some elsewhere, and how many.
-    pub kept: Vec<(String, usize)>,
+    pub gone: Vec<Workload<'a>>,
+    /// Workloads that have some elsewhere.
+    pub kept: Vec<Workload<'a>>,
+    /// What users lose by that, and by the pods that stop on their own.
+    pub impact: Impact,
     /// Whether the controller spares the nodes.
     pub brake: Brake,
     /// Whether it is not in the text where there is room.
     pub unsure: bool,
-}
-
-/// A workload without any ready pod.
-pub struct Gone {
-    /// `shop/cart`.
-    pub name: String,
-    /// Whether it stays so until somebody acts.
-    pub stuck: bool,
-    /// What it does for the cluster, if anything.
-    pub role: Option<Role>,
 }
 
 /// What the lost nodes leave behind.
@@ -62,16 +55,18 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
         if hit().all(|it| it.pod.is_ready() == Some(false)) {
             continue;
         }
-        match workload.ready(&ids).len() + beside(s.known.cluster, &workload, &ids) {
-            0 => gone.push(Gone {
-                stuck: halted || hit().all(|it| it.end.is_stuck()),
-                role: workload.pods.iter().find_map(|it| it.component.as_ref()).map(|it| it.role),
-                name: workload.name,
-            }),
-            ready => kept.push((workload.name, ready)),
+        if workload.ready(&ids).len() + beside(s.known.cluster, &workload, &ids) == 0 {
+            let stuck = halted || hit().all(|it| it.end.is_stuck());
+            gone.push(Workload::new(workload, stuck));
+        } else {
+            kept.push(Workload::new(workload, false));
         }
     }
-    Lost { left, gone, kept, brake, unsure: room.unsure }
+    order::sort_by_key(&mut gone, |it| it.tier);
+    let down: Vec<Workload<'a>> = gone.iter().cloned().chain(pod::down(s)).collect();
+    let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
+    let impact = impact(s.known.cluster, &down, &stopped);
+    Lost { left, gone, kept, impact, brake, unsure: room.unsure }
 }
 
 /// The ready pods of the same StatefulSet elsewhere, where only its name tells of it.
@@ -104,18 +99,9 @@ pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
     }
 }
 
-/// What is lost, in words: the gravest first.
+/// What is lost, in words: what users lose, then the control plane, then add-ons.
 pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
-    let mut said: Vec<Phrase> = Vec::new();
-    if !s.control.writes() {
-        said.push(phrase!(
-            "The cluster runs on, but nothing in it can be changed. {why}",
-            "集群继续运行，但无法做任何更改。{why}",
-            why = why(s)
-        ));
-    } else if s.control.no_address {
-        said.push(phrase!("kubectl loses the cluster, which itself runs on.", "kubectl 无法访问集群，而集群本身继续运行。"));
-    }
+    let mut said = lost.impact.sentences.clone();
     if s.failures.iter().any(|it| it.what == What::Dns) {
         said.push(phrase!(
             "Names no longer resolve in the cluster. What is connected stays connected.",
@@ -123,27 +109,32 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
         ));
     }
     said.extend(pod::loss(s).1);
-    let named = |stuck: bool| {
-        let all: Vec<String> = lost
-            .gone
-            .iter()
-            .filter(|it| it.stuck == stuck)
-            .map(|it| match it.role {
-                Some(Role::Dns) => format!("{} (DNS)", it.name),
-                _ => it.name.clone(),
-            })
-            .collect();
-        (all.len(), some(&all.iter().map(String::as_str).collect::<Vec<_>>()))
+    let named = |add_ons: bool, stuck: bool| {
+        let fits = lost.gone.iter().filter(|it| (it.tier == Tier::AddOn) == add_ons && it.stuck == stuck);
+        let all: Vec<&str> = fits.map(|it| it.name.as_str()).collect();
+        (!all.is_empty()).then(|| some(&all))
     };
-    let (stuck, names) = named(true);
-    if stuck > 0 {
+    let long = span_of(i64::from(s.known.times.deleted(s.known.times.toleration, s.control.leader_lost == Some(true)).1));
+    if let Some(names) = named(false, true) {
         said.push(phrase!("Down until somebody acts: {names}.", "在有人处理之前不可用：{names}。", names = names));
     }
-    let (down, names) = named(false);
-    if down > 0 {
-        let secs = s.known.times.deleted(s.known.times.toleration, s.control.leader_lost == Some(true)).1;
-        let long = span_of(i64::from(secs));
+    if let Some(names) = named(false, false) {
         said.push(phrase!("Down for about {long}: {names}.", "约 {long}内不可用：{names}。", long = long, names = names));
+    }
+    if !s.control.writes() {
+        said.push(phrase!(
+            "The cluster runs on, but nothing in it can be changed. {why}",
+            "集群继续运行，但无法做任何更改。{why}",
+            why = why(s)
+        ));
+    } else if s.control.no_address {
+        said.push(phrase!("kubectl cannot reach the cluster, which keeps running.", "kubectl 无法访问集群，而集群本身继续运行。"));
+    }
+    if let Some(names) = named(true, true) {
+        said.push(phrase!("Add-ons down until somebody acts: {names}.", "在有人处理之前不可用的附加组件：{names}。", names = names));
+    }
+    if let Some(names) = named(true, false) {
+        said.push(phrase!("Add-ons down for about {long}: {names}.", "约 {long}内不可用的附加组件：{names}。", long = long, names = names));
     }
     if said.is_empty() && !s.lost().is_empty() {
         let whole = s.known.cluster.scope.covers_all(&Kind::Pod);
@@ -159,10 +150,13 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
     Phrase { en: en.join(" "), zh: zh.concat() }
 }
 
-/// The workloads that go on with fewer pods.
+/// The workloads that go on with fewer pods. One that users cannot reach, or whose calls fail, is not among them.
 pub fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
-    if !lost.kept.is_empty() {
-        let names = some(&lost.kept.iter().map(|it| it.0.as_str()).collect::<Vec<_>>());
+    let is_wide = lost.impact.is_wide || s.failures.iter().any(|it| it.what == What::Dns);
+    let suffers = |it: &Workload<'_>| (is_wide && it.tier == Tier::Application) || lost.impact.callers.contains(&it.name);
+    let working: Vec<&str> = lost.kept.iter().filter(|it| !suffers(it)).map(|it| it.name.as_str()).collect();
+    if !working.is_empty() {
+        let names = some(&working);
         course.works.push(phrase!("These have pods elsewhere: {names}.", "这些工作负载在其他节点上还有 Pod：{names}。", names = names));
     }
     let missing = |pod: &Pod| pod.node.is_none() && pod.component.as_ref().is_none_or(|it| !it.role.is_control_plane());

@@ -12,6 +12,7 @@ use crate::whatif::failure::{Failure, What};
 use crate::whatif::loss::beside;
 use crate::whatif::situation::{Known, Situation};
 use crate::whatif::timing::RESTARTS;
+use crate::whatif::users::Workload;
 use crate::whatif::{Course, Fate, Loss, Moment, sources};
 
 /// What it does for others if nothing else is known.
@@ -46,6 +47,17 @@ pub fn alone(known: &Known<'_>) -> Vec<Failure> {
     pods.map(|pod| Failure::new(What::Pod, &ObjectRef::path(pod.id.namespace.as_deref(), &pod.id.name))).collect()
 }
 
+/// The pods that the failures name.
+pub fn stopped<'a>(s: &Situation<'a>) -> Vec<&'a Pod> {
+    s.failures.iter().filter_map(|it| pod(s.known, it)).collect()
+}
+
+/// The workloads that have no ready pod besides the one that stops.
+pub fn down<'a>(s: &Situation<'a>) -> Vec<Workload<'a>> {
+    let workloads = stopped(s).into_iter().filter(|pod| !is_of_node(pod)).filter_map(|pod| others(s.known, pod));
+    workloads.filter(|(_, ready)| *ready == 0).map(|(workload, _)| Workload::new(workload, false)).collect()
+}
+
 /// What is lost by the pods that stop, as numbers and in words.
 pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
     let (mut loss, mut said) = (Loss::default(), Vec::new());
@@ -56,27 +68,14 @@ pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
         let role = pod.component.as_ref().map(|it| it.role);
         loss.grave = loss.grave.max(u32::from(matches!(role, Some(Role::Dns | Role::Ingress))));
         let name = workload.name;
-        said.push(match role {
-            Some(Role::Dns) => phrase!(
-                "No pod can look up names until it runs again: {name} has no other pod.",
-                "在它恢复运行之前，所有 Pod 都无法解析名称：{name} 没有其他 Pod。",
+        said.push(if role == Some(Role::Storage) {
+            phrase!(
+                "New volumes may have to wait until the only pod of {name} restarts.",
+                "在 {name} 唯一的 Pod 重启之前，新的卷可能需要等待。",
                 name = name
-            ),
-            Some(Role::Ingress) => phrase!(
-                "Nobody outside reaches the applications behind it until it runs again: {name} has no other pod.",
-                "在它恢复运行之前，外部无法访问其后的应用：{name} 没有其他 Pod。",
-                name = name
-            ),
-            Some(Role::Storage) => phrase!(
-                "New volumes may have to wait until it runs again: {name} has no other pod.",
-                "在它恢复运行之前，新的卷可能需要等待：{name} 没有其他 Pod。",
-                name = name
-            ),
-            _ => phrase!(
-                "{name} answers nobody until it runs again: it has no other pod.",
-                "{name} 在恢复运行之前无法响应：它没有其他 Pod。",
-                name = name
-            ),
+            )
+        } else {
+            phrase!("{name} is down until its only pod restarts.", "{name} 在其唯一的 Pod 重启之前不可用。", name = name)
         });
     }
     (loss, said)

@@ -1,4 +1,4 @@
-//! The single points of failure of a cluster: every single failure is tried, and ranked by what is lost.
+//! The single points of failure of a cluster: every single failure is tried, and ranked by what users lose.
 
 use std::cmp::Reverse;
 
@@ -9,9 +9,10 @@ use crate::order;
 use crate::whatif::Loss;
 use crate::whatif::control_plane::address;
 use crate::whatif::failure::{Failure, What, zone_names};
-use crate::whatif::loss::{loss, lost, outcome};
+use crate::whatif::loss::{Lost, loss, lost, outcome};
 use crate::whatif::pod::alone;
 use crate::whatif::situation::{Known, Situation};
+use crate::whatif::users::Tier;
 use crate::wire;
 
 /// A single failure that takes something down.
@@ -28,6 +29,37 @@ pub struct Point {
 }
 
 wire! { struct Point { failure, enough, outcome, loss } }
+
+/// How bad a failure is; the fields are compared in order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    /// While nothing can be changed, no other failure can be repaired.
+    is_halted: bool,
+    /// The entry point or the DNS is down until somebody acts.
+    is_wide_and_stuck: bool,
+    /// Applications that are down until somebody acts.
+    stuck: usize,
+    /// The entry point or the DNS is down.
+    is_wide: bool,
+    /// Applications that come back by themselves.
+    down: usize,
+    /// Decides where users lose the same: access for kubectl, add-ons, pods.
+    loss: Loss,
+}
+
+impl Rank {
+    fn new(lost: &Lost<'_>, loss: Loss) -> Self {
+        let applications = |stuck: bool| lost.gone.iter().filter(|it| it.tier == Tier::Application && it.stuck == stuck).count();
+        Self {
+            is_halted: loss.grave == 3,
+            is_wide_and_stuck: lost.gone.iter().any(|it| it.stuck && it.tier < Tier::Application),
+            stuck: applications(true),
+            is_wide: lost.impact.is_wide,
+            down: applications(false),
+            loss,
+        }
+    }
+}
 
 /// In larger clusters, room on other nodes is taken for granted.
 const LARGE: usize = 50;
@@ -46,18 +78,18 @@ pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
     }
     let components = components(&known);
     let count = whole.len() + components.len();
-    let mut points: Vec<Point> = whole.into_iter().filter_map(|it| point(&known, it)).collect();
-    for component in components.into_iter().filter_map(|it| point(&known, it)) {
+    let mut points: Vec<(Rank, Point)> = whole.into_iter().filter_map(|it| point(&known, it)).collect();
+    for (rank, component) in components.into_iter().filter_map(|it| point(&known, it)) {
         let around = |it: &&mut Point| {
             it.failure.what == What::Power && it.failure.of == component.failure.of && it.loss.grave == component.loss.grave
         };
-        match points.iter_mut().find(around) {
+        match points.iter_mut().map(|it| &mut it.1).find(around) {
             Some(node) => node.enough.push(component.failure),
-            None => points.push(component),
+            None => points.push((rank, component)),
         }
     }
-    order::sort_by_key(&mut points, |it| Reverse(it.loss));
-    (points, count)
+    order::sort_by_key(&mut points, |it| Reverse(it.0));
+    (points.into_iter().map(|(_, point)| point).collect(), count)
 }
 
 /// What can fail without its node.
@@ -71,12 +103,13 @@ fn components(known: &Known<'_>) -> Vec<Failure> {
 }
 
 /// What is lost by one failure; `None` if nothing is down.
-fn point(known: &Known<'_>, failure: Failure) -> Option<Point> {
+fn point(known: &Known<'_>, failure: Failure) -> Option<(Rank, Point)> {
     let all = [failure];
     let situation = Situation::new(known, &all);
     let lost = lost(&situation);
     let loss = loss(&situation, &lost);
     let outcome = loss.is_outage().then(|| outcome(&situation, &lost))?;
+    let rank = Rank::new(&lost, loss);
     let [failure] = all;
-    Some(Point { failure, enough: Vec::new(), outcome, loss })
+    Some((rank, Point { failure, enough: Vec::new(), outcome, loss }))
 }

@@ -55,6 +55,8 @@ test('the door is there without a paste, links lead on, and Back returns', async
 
 for (const [hash, lang, name, text] of /** @type {[string, string, string | null, RegExp][]} */ ([
   ['ref=oomkilled', 'en-US', 'OOMKilled', /kernel killed/],
+  ['ref=oomkilled', 'zh-CN', 'OOMKilled', /Exit Code: +137/],
+  ['ref=502', 'en-US', '502 Bad Gateway', /targetPort/],
   ['ref=exit-137', 'en-US', 'exit code 137', /SIGKILL/],
   ['ref=Exit%20Code%20137', 'en-US', 'exit code 137', /SIGKILL/],
   ['ref=污点', 'zh-CN', '污点', /容忍/],
@@ -73,6 +75,14 @@ test('an unknown name leads to what is near it, and to the list', async (t) => {
   const { page } = await openAt(t, 'ref=taints%20and');
   await page.getByRole('heading', { level: 1, name: /taints and/ }).waitFor();
   await page.getByRole('heading', { level: 2, name: /Objects/ }).waitFor();
+});
+
+test('a search without a match says so and offers what was meant', async (t) => {
+  const { page } = await openPage(t);
+  await page.locator('#find').fill('crashlop');
+  await page.getByText('No entry for “crashlop”').waitFor();
+  await page.locator('.reference-none').getByRole('link', { name: 'CrashLoopBackOff' }).click();
+  await title(page, 'CrashLoopBackOff').waitFor();
 });
 
 test('the search finds entries without a paste: by name, by sentence, with the keys', async (t) => {
@@ -97,7 +107,7 @@ test('the search finds entries without a paste: by name, by sentence, with the k
   await page.locator('.reference article').getByText('ConfigMap').first().waitFor();
 });
 
-test('beside a diagnosis it has the right column, shows what the cluster has of it, and Back returns to the part', async (t) => {
+test('beside a diagnosis it covers the left column, shows what the cluster has of it, and Back returns to the part', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1440, height: 900 } });
   await page.locator('#find').fill('etcd');
   await page.keyboard.press('Enter');

@@ -46,6 +46,35 @@ for (const scheme of ['http', 'file']) {
   });
 }
 
+test('the first screen of a laptop shows a result, a command and what can be pasted', async (t) => {
+  const { page } = await openPage(t, { viewport: { width: 1366, height: 768 } });
+  const preview = page.locator('.start-preview');
+  await preview.locator('.dg-still').waitFor();
+  assert.match(await preview.innerText(), /Service web selects no pod/);
+  for (const selector of ['.input-field', '.start-preview', '.start-command', '.start-kinds']) {
+    const box = await page.locator(selector).boundingBox();
+    assert.ok(box.y + box.height <= 768, `${selector} is below the window`);
+  }
+  assert.equal(await page.locator('.dg-canvas, .dg-part[role]').count(), 0, 'the preview is not taken for a result');
+  await preview.click();
+  await page.locator('.stage-view .dg-canvas').waitFor();
+  assert.match(await page.locator('.verdict').innerText(), /Service web selects no pod/);
+});
+
+test('if the preview cannot be drawn, the start page does without it', async (t) => {
+  const failSample = () => {
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (message, transfer) {
+      post.call(this, message[1] === 'worker_sample' ? [message[0], 'no_such_function'] : message, transfer);
+    };
+  };
+  const { page } = await openPage(t, { prepare: (context) => context.addInitScript(failSample) });
+  await page.locator('.start').waitFor();
+  await page.locator('.start-preview').waitFor({ state: 'detached' });
+  await page.locator('[data-example=lesson]').click();
+  await page.locator('.verdict').waitFor();
+});
+
 // The notice is there, in both languages, and `detail` says what exactly is wrong.
 async function assertNotice(page, en, zh, detail) {
   const notice = page.locator('#boot-notice');
@@ -119,6 +148,7 @@ test('a damaged file is named as such', async (t) => {
 
 test('after a panic the notice lies over the page, which stays', async (t) => {
   const { page } = await openPage(t);
+  await page.locator('.start-preview .dg-still').waitFor();
   const before = await page.locator('#app').innerHTML();
   await page.evaluate(() => portholePanic('panicked at src/some.rs:1:2'));
   await assertNotice(page, /has stopped/, /停止运行/, /src\/some\.rs/);

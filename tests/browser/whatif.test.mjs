@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { part } from './lesson.mjs';
+import { part, press } from './lesson.mjs';
 
 const shop = (await readFile(new URL('../whatif/a-shop.txt', import.meta.url), 'utf8')).split('\n-----\n')[0];
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -15,7 +15,7 @@ const clock = (page) => page.locator('.whatif-clock output');
 async function open(t, viewport) {
   const { page } = await openPage(t, { viewport });
   await paste(page, shop);
-  await page.getByRole('button', { name: 'What if?', exact: true }).click();
+  await press(page, 'What if?');
   return page;
 }
 
@@ -23,7 +23,7 @@ test('a node that is switched off on the picture takes its pods with it, until i
   const page = await open(t, { width: 1366, height: 768 });
   await part(page, /^worker-1,/).focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Power off' }).click();
+  await page.getByRole('group', { name: 'What if this fails?' }).getByRole('button', { name: 'Power off' }).click();
   assert.match(await page.locator('.whatif-outcome').innerText(), /Down until somebody acts: shop\/cache-0, shop\/db-0/);
   assert.ok((await marks(page)).some((it) => it.includes('no power')));
   assert.ok((await page.locator('.dg-part.is-off').count()) > 5);
@@ -33,7 +33,7 @@ test('a node that is switched off on the picture takes its pods with it, until i
   await page.keyboard.press('End');
   await page.locator('.whatif-moment.is-new', { hasText: 'shop/cart' }).waitFor();
   const late = await marks(page);
-  for (const word of ['replaced', 'stuck', 'new pods', 'NotReady'])
+  for (const word of ['replaced', 'stuck', '+2 pods', 'NotReady'])
     assert.ok(
       late.some((it) => it.includes(word)),
       `${word}: ${late}`,
@@ -49,6 +49,19 @@ test('a node that is switched off on the picture takes its pods with it, until i
   await page.getByRole('button', { name: 'Undo', exact: true }).click();
   await page.getByRole('heading', { name: 'What if something fails?' }).waitFor();
   assert.equal(await page.locator('.dg-part.is-off').count(), 0);
+});
+
+test('a node is drained from the list, the column holds all of it, and there is a way out', async (t) => {
+  const page = await open(t, { width: 1366, height: 768 });
+  const action = (name) => page.getByRole('group', { name: 'What happens to the node' }).getByRole('button', { name });
+  await action('Drain').click();
+  await page.locator('.whatif').getByRole('button', { name: 'worker-1', exact: true }).click();
+  await page.getByRole('heading', { name: 'What if worker-1 is drained?' }).waitFor();
+  await action('Power off').click();
+  await page.getByRole('heading', { name: 'What if worker-1 loses power?' }).waitFor();
+  assert.ok(await page.locator('.whatif').evaluate((it) => it.scrollWidth <= it.clientWidth && it.clientWidth <= 360));
+  await press(page, 'Exit what-if');
+  await page.locator('.verdict').waitFor();
 });
 
 test('on a phone the clock stays in sight above the picture', async (t) => {

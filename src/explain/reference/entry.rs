@@ -20,6 +20,21 @@ pub const CHECK: Text = text!("How to check it", "如何检查");
 /// Label of the outputs that show what a rule finds.
 pub const SHOWN_BY: Text = text!("Shown by", "可由以下输出显示");
 
+/// Label of a sample output.
+pub const SAMPLE: Text = text!("Sample output", "输出示例");
+
+const OOM_KILLED: &str = "oomkilled";
+const OOM_KILLED_SAMPLE: &str = "\
+$ kubectl describe pod cart-0
+    State:          Waiting
+      Reason:       CrashLoopBackOff
+    Last State:     Terminated
+      Reason:       OOMKilled
+      Exit Code:    137
+    Restart Count:  6
+    Limits:
+      memory:  128Mi";
+
 /// An entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
@@ -31,6 +46,13 @@ pub struct Entry {
     pub article: Option<&'static Article>,
     /// What else is known of that name.
     pub notes: Vec<Note>,
+}
+
+impl Entry {
+    /// An excerpt of kubectl's output that shows it, if there is one.
+    pub fn sample(&self) -> Option<&'static str> {
+        (self.id == OOM_KILLED).then_some(OOM_KILLED_SAMPLE)
+    }
 }
 
 /// One of the things that a name stands for.
@@ -80,7 +102,8 @@ pub fn entry(name: &str) -> Option<Entry> {
     if flags.is_empty() && is_flag {
         flags = flag_notes(id, None).collect();
     }
-    let notes: Vec<Note> = notes.chain(flags).collect();
+    // The article on `OOMKilled` says all that its line in the glossary does.
+    let notes: Vec<Note> = notes.chain(flags).filter(|_| id != OOM_KILLED).collect();
     (article.is_some() || !notes.is_empty()).then(|| Entry { id: topic.map_or("", |it| it.id.as_str()), name: called, article, notes })
 }
 

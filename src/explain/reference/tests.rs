@@ -71,6 +71,9 @@ fn what_is_typed_finds_entries() {
         ("crashloop", "crashloopbackoff"),
         ("静态", "static-pod"),
         ("taint", "taint"),
+        ("502", "502-bad-gateway"),
+        ("ndots", "ndots"),
+        ("gateway api", "gateway-api"),
         ("audit-log-p", "audit-log-path"),
         ("audit logs never deleted", "apiserver-audit-no-rotation"),
     ] {
@@ -82,6 +85,23 @@ fn what_is_typed_finds_entries() {
     assert_eq!(search("", 8), []);
     assert_eq!(search("no such thing at all", 8), []);
     assert_eq!(search("pod", 5).len(), 5);
+}
+
+#[test]
+fn a_typo_leads_to_what_was_meant() {
+    for (query, id) in [("crashlop", "crashloopbackoff"), ("kubelte", "kubelet"), ("OOMKiled", "oomkilled"), ("what is a taint", "taint")] {
+        assert_eq!(near(query).first().map(|it| it.id.as_str()), Some(id), "{query}");
+    }
+    for query in ["", "501", "zzzzzzzz"] {
+        assert!(near(query).is_empty(), "{query}");
+    }
+}
+
+#[test]
+fn oom_killed_is_explained_once_and_has_a_sample() {
+    let told = entry("OOMKilled").unwrap();
+    assert!(told.article.is_some() && told.notes.is_empty());
+    assert!(told.sample().is_some_and(|it| it.contains("137")));
 }
 
 #[test]

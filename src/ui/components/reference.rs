@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use yew::prelude::*;
 
-use crate::explain::reference::entry::{CHECK, Entry, Note, SHOWN_BY, WITHOUT, entry};
-use crate::explain::reference::{Group, Topic, matching, topic, topics};
+use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
+use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
 use crate::i18n::Phrase;
 use crate::layout::scene::Part;
 use crate::model::part::PartId;
@@ -52,6 +52,7 @@ pub fn start_section(app: &App) -> Html {
         <section class="reference" aria-labelledby="reference">
             <h2 id="reference">{ app.t(words::DOOR) }</h2>
             { search(app) }
+            { no_match(app) }
             <ul class="reference-list">{ for first }<li>{ link("", app.t(words::ALL)) }</li></ul>
         </section>
     }
@@ -65,6 +66,7 @@ pub fn reference(app: &App) -> Html {
         <div class="reference">
             if !name.is_empty() { <p class="reference-home">{ icon(Glyph::Book) }{ link("", app.t(words::REFERENCE)) }</p> }
             { search(app) }
+            { no_match(app) }
             { found.map_or_else(|| topic_list(app, name), |it| entry_article(app, &it)) }
         </div>
     }
@@ -75,12 +77,31 @@ pub fn open_entry(app: &App) -> Html {
     app.state.reference.as_deref().and_then(entry).map_or_else(Html::default, |it| entry_article(app, &it))
 }
 
+/// Says that the search has found nothing, and offers entries with a similar name.
+fn no_match(app: &App) -> Html {
+    let query = app.state.find.trim();
+    let is_unknown = !query.is_empty() && find(query, 1).is_empty();
+    html! {
+        <div class="reference-none" role="status">
+            if is_unknown { <p>{ app.p(&words::unknown(query)) }</p>{ suggestions(app, near(query)) } }
+        </div>
+    }
+}
+
+fn suggestions(app: &App, topics: Vec<&'static Topic>) -> Html {
+    if topics.is_empty() {
+        return Html::default();
+    }
+    html! { <><p class="soft">{ app.t(words::NEAR) }</p>{ topic_links(app, topics.into_iter().take(MOST_RELATED)) }</> }
+}
+
 fn topic_list(app: &App, name: &str) -> Html {
     let heading = if name.is_empty() { words::REFERENCE.phrase() } else { words::unknown(name) };
+    let similar = Some(matching(name)).filter(|it| !it.is_empty()).unwrap_or_else(|| near(name));
     html! {
         <div key="list">
             <h1 id={HEADING} tabindex="-1">{ app.p(&heading) }</h1>
-            if !name.is_empty() { { topic_links(app, matching(name).into_iter().take(MOST_RELATED)) } }
+            { suggestions(app, similar) }
             <p class="soft">{ app.t(words::INTRO) }</p>
             { for Group::LISTED.map(|group| {
                 let of = topics().iter().filter(|it| it.group == group);
@@ -119,6 +140,10 @@ fn entry_article(app: &App, entry: &Entry) -> Html {
             if let Some(it) = entry.article {
                 <h2>{ app.t(CHECK) }</h2>
                 { say(app.t(it.check)) }
+            }
+            if let Some(sample) = entry.sample() {
+                <h2>{ app.t(SAMPLE) }</h2>
+                <pre class="reference-sample">{ sample }</pre>
             }
             { for entry.notes.iter().map(|it| entry_note(app, entry, it, &seen)) }
             if !related.is_empty() { <h2>{ app.t(words::RELATED) }</h2>{ topic_links(app, related.into_iter()) } }

@@ -1,4 +1,4 @@
-//! The first screen: the promise, the field, the examples, the commands, the privacy.
+//! The first screen: the promise, the field beside a live diagram, the examples, the commands, the privacy.
 
 use yew::prelude::*;
 
@@ -8,7 +8,9 @@ use crate::ui::components::command::command_line;
 use crate::ui::components::gallery::gallery_offer;
 use crate::ui::components::input_area::InputArea;
 use crate::ui::components::privacy::privacy;
+use crate::ui::components::prose::prose;
 use crate::ui::components::reference::start_section;
+use crate::ui::components::start_preview::StartPreview;
 use crate::ui::context::App;
 use crate::ui::input::Origin;
 use crate::ui::state::Overlay;
@@ -23,6 +25,9 @@ pub const COMMANDS: [(&str, Text); 4] = [
     ("kubectl describe pod -n kube-system -l component=kube-apiserver", start::DESCRIBE_WHY),
 ];
 
+/// Gives a diagram of the whole cluster in one paste.
+const FIRST_COMMAND: &str = "kubectl get nodes,pods -A -o wide";
+
 /// The screen.
 pub fn start(app: &App) -> Html {
     html! {
@@ -31,7 +36,14 @@ pub fn start(app: &App) -> Html {
                 <h1>{ app.t(start::PROMISE) }</h1>
                 <p class="start-how">{ app.t(start::HOW) }</p>
             </div>
-            <InputArea app={app.clone()} />
+            <div class="start-first">
+                <div class="start-input">
+                    <InputArea app={app.clone()} />
+                    <div class="start-command"><p class="soft">{ app.t(start::FIRST_COMMAND) }</p>{ command_line(app, FIRST_COMMAND) }</div>
+                    { input_kinds(app) }
+                </div>
+                <StartPreview app={app.clone()} />
+            </div>
             { examples(app) }
             { gallery_offer(app) }
             { start_section(app) }
@@ -45,6 +57,16 @@ pub fn start(app: &App) -> Html {
             </div>
             <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::About)))}>{ app.t(about::LICENCES) }</button>
         </main>
+    }
+}
+
+fn input_kinds(app: &App) -> Html {
+    let row = |(kind, such_as): (Text, Text)| html! { <><dt>{ app.t(kind) }</dt><dd>{ prose(app.t(such_as)) }</dd></> };
+    html! {
+        <div class="start-kinds">
+            <p class="soft">{ app.t(start::ACCEPTED) }</p>
+            <dl>{ for start::INPUT_KINDS.map(row) }</dl>
+        </div>
     }
 }
 

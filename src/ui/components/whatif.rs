@@ -29,7 +29,7 @@ fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
 /// Of the newest moment, by which it comes into view.
 pub const NOW: &str = "whatif-now";
 
-/// The panel, in the place of the findings.
+/// The whole mode in the place of the findings: the way out, the outcome, the clock and what can fail.
 pub fn whatif(app: &App, it: &WhatIf) -> Html {
     let course = app.state.course();
     let chooses = it.failures.is_empty();
@@ -37,13 +37,16 @@ pub fn whatif(app: &App, it: &WhatIf) -> Html {
     html! {
         <section key="whatif" class={classes!("column", "whatif", chooses.then_some("is-choosing"))} aria-label={app.t(words::HEADING)}>
             <div class="whatif-head">
+                <div class="whatif-buttons">
+                    <button type="button" class="button" onclick={send(app, WhatIfMsg::End)}>{ icon(Glyph::Close) }{ app.t(words::LEAVE) }</button>
+                    if !chooses { <button type="button" class="button" onclick={send(app, WhatIfMsg::Undo)}>{ app.t(words::UNDO) }</button> }
+                </div>
                 <h2>{ title }</h2>
-                if !chooses { <button type="button" class="button" onclick={send(app, WhatIfMsg::Undo)}>{ app.t(words::UNDO) }</button> }
-                <button type="button" class="icon-button" onclick={send(app, WhatIfMsg::End)} aria-label={app.t(words::END)} title={app.t(words::END)}>{ icon(Glyph::Close) }</button>
                 if let Some(course) = course.as_ref().filter(|_| !chooses) { <p class="whatif-outcome">{ prose(&app.p(&course.outcome)) }</p> }
+                { selected_part(app, it) }
             </div>
             { match &course {
-                _ if chooses => html! { <div class="whatif-rest">{ nodes(app, it) }<section><h3>{ app.t(words::WEAK) }</h3>{ weak(app, POINTS) }</section></div> },
+                _ if chooses => html! { <div class="whatif-rest"><FailureList app={app.clone()} /><section><h3>{ app.t(words::WEAK) }</h3>{ weak(app, POINTS) }</section></div> },
                 Some(course) => played(app, it, course),
                 None => html! { <p class="whatif-rest soft" role="status">{ app.t(notices::DRAWING) }</p> },
             } }
@@ -85,7 +88,7 @@ fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
                 { list(app, words::WORKS, &course.works) }
                 { list(app, words::ASSUMED, &course.assumptions) }
                 if !course.ask.is_empty() { <section><h3>{ app.t(words::ASK) }</h3>{ steps(app, &course.ask) }</section> }
-                { nodes(app, it) }
+                <FailureList app={app.clone()} />
             </div>
         </>
     }
@@ -135,17 +138,50 @@ fn list(app: &App, heading: Text, phrases: &[Phrase]) -> Html {
     html! { <section><h3>{ app.t(heading) }</h3><ul class="plain-list">{ for phrases.iter().map(|it| html! { <li>{ prose(&app.p(it)) }</li> }) }</ul></section> }
 }
 
-/// What can be switched off by name, one after the other.
-fn nodes(app: &App, it: &WhatIf) -> Html {
-    let Some(analysis) = &app.state.analysis else { return Html::default() };
-    let names = analysis.scene.parts.iter().filter_map(|part| if let PartId::Node(name) = &part.id { Some(name) } else { None });
-    let nodes = names.take(NODES).map(|name| (Failure::new(What::Power, name), AttrValue::from(name.clone())));
-    let others = [What::Balancer, What::Dns, What::Scheduler, What::Controllers]
-        .map(|what| (Failure::new(what, ""), app.t(words::part(what)).into()));
+#[derive(Clone, PartialEq, Properties)]
+struct FailureListProps {
+    app: App,
+}
+
+/// What can fail by name: a node, by a power failure or a drain, or a component.
+#[component]
+fn FailureList(props: &FailureListProps) -> Html {
+    let app = &props.app;
+    let chosen: &[Failure] = app.state.whatif.as_ref().map_or(&[], |it| it.failures.as_slice());
+    let drains = chosen.iter().any(|it| it.what == What::Drain);
+    let action = use_state(move || if drains { What::Drain } else { What::Power });
+    let current = *action;
+    let action_button = |what: What| {
+        let (sender, action, before) = (app.clone(), action.clone(), chosen.to_vec());
+        let onclick = Callback::from(move |_: MouseEvent| {
+            action.set(what);
+            // The nodes that are chosen stay chosen, so that both outcomes can be compared.
+            for old in before.iter().filter(|it| it.what == current && current != what) {
+                let new = Failure::new(what, &old.of);
+                if !before.contains(&new) {
+                    sender.send(Msg::WhatIf(WhatIfMsg::Toggle(new)));
+                }
+                sender.send(Msg::WhatIf(WhatIfMsg::Toggle(old.clone())));
+            }
+        });
+        html! { <button type="button" aria-pressed={(what == current).to_string()} {onclick}>{ app.t(words::act(what)) }</button> }
+    };
+    let parts = app.state.analysis.iter().flat_map(|it| &it.scene.parts);
+    let names = parts.filter_map(|part| if let PartId::Node(name) = &part.id { Some(name) } else { None });
+    let nodes: Vec<Html> = names.take(NODES).map(|name| toggle(app, chosen, Failure::new(current, name), name.clone().into())).collect();
+    let has_nodes = !nodes.is_empty();
+    let components = [What::Balancer, What::Dns, What::Scheduler, What::Controllers]
+        .map(|what| toggle(app, chosen, Failure::new(what, ""), app.t(words::part(what)).into()));
     html! {
-        <section>
+        <section class="whatif-list">
             <h3>{ app.t(words::CHOOSE) }</h3>
-            <div class="whatif-buttons">{ for nodes.chain(others).map(|(failure, name)| toggle(app, &it.failures, failure, name)) }</div>
+            if has_nodes {
+                <div class="whatif-action" role="group" aria-label={app.t(words::NODE_ACTION)}>{ action_button(What::Power) }{ action_button(What::Drain) }</div>
+                <div class="whatif-buttons">{ for nodes }</div>
+                <p class="soft">{ app.t(words::OR_STOP) }</p>
+            }
+            <div class="whatif-buttons">{ for components }</div>
+            <p class="soft">{ app.t(words::CHOOSE_MORE) }</p>
         </section>
     }
 }
@@ -155,16 +191,14 @@ fn toggle(app: &App, chosen: &[Failure], failure: Failure, name: AttrValue) -> H
     html! { <button type="button" class="button" aria-pressed={off.to_string()} onclick={send(app, WhatIfMsg::Toggle(failure))}>{ name }</button> }
 }
 
-/// Over the picture: what can happen to the part that was chosen in it.
-pub fn choices(app: &App) -> Html {
-    let Some(it) = &app.state.whatif else { return Html::default() };
+/// What can happen to the part that is selected in the picture.
+fn selected_part(app: &App, it: &WhatIf) -> Html {
     let all = app.state.selected.as_ref().map(Failure::of_part).unwrap_or_default();
+    let Some(first) = all.first() else { return Html::default() };
+    let name: AttrValue = if first.of.is_empty() { app.t(words::part(first.what)).into() } else { first.of.clone().into() };
     html! {
         <div class="whatif-choices whatif-buttons" role="group" aria-label={app.t(words::THIS)}>
-            { all.first().map_or_else(|| html! { <span>{ app.t(words::CHOOSE_MORE) }</span> }, |first| {
-                let name = if first.of.is_empty() { app.t(words::part(first.what)).into() } else { AttrValue::from(first.of.clone()) };
-                html! { <strong>{ name }</strong> }
-            }) }
+            <strong>{ name }</strong>
             { for all.iter().map(|one| toggle(app, &it.failures, one.clone(), app.t(words::act(one.what)).into())) }
         </div>
     }
@@ -211,15 +245,19 @@ pub fn what_can_happen(app: &App, part: &PartId) -> Html {
     if all.is_empty() {
         return Html::default();
     }
+    let button = |failure: Failure| {
+        let name = app.t(words::act(failure.what)).into();
+        toggle(app, &[], failure, name)
+    };
     html! {
         <section class="whatif-buttons">
             <h3>{ app.t(words::THIS) }</h3>
-            { for all.into_iter().map(|one| { let name = app.t(words::act(one.what)).into(); toggle(app, &[], one, name) }) }
+            { for all.into_iter().map(button) }
         </section>
     }
 }
 
-/// Leads to the panel, beside the views.
+/// Enters the mode from a menu, or leaves it.
 pub fn way_in(app: &App) -> Html {
     let open = app.state.whatif.is_some();
     let msg = if open { WhatIfMsg::End } else { WhatIfMsg::Open };

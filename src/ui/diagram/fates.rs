@@ -6,7 +6,7 @@ use crate::kind::Kind;
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Map;
+use crate::order::{self, Map};
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::changes::Mark;
@@ -16,7 +16,9 @@ use crate::whatif::Fate;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fates {
     of: Map<ObjectRef, Fate>,
-    /// Whether a whole node is lost: its own mark tells of its pods what is the same for all.
+    /// Number of pods that each node has received.
+    arrivals: Map<ObjectRef, usize>,
+    /// Whether a whole node is lost.
     of_nodes: bool,
     /// Whether nothing can be written any more.
     halted: bool,
@@ -26,7 +28,13 @@ impl Fates {
     /// Those of the course so far.
     pub fn new(of: Map<ObjectRef, Fate>, halted: bool) -> Self {
         let of_nodes = of.iter().any(|(id, fate)| id.kind == Kind::Node && is_lost(*fate));
-        Self { of, of_nodes, halted }
+        Self { of, arrivals: Map::new(), of_nodes, halted }
+    }
+
+    /// Adds the number of pods that each node has received.
+    #[must_use]
+    pub fn with_arrivals(self, arrivals: Map<ObjectRef, usize>) -> Self {
+        Self { arrivals, ..self }
     }
 
     /// Whether nothing fails.
@@ -34,49 +42,86 @@ impl Fates {
         self.of.is_empty()
     }
 
-    /// Of a node its own, else that of each object.
-    fn of_part(&self, part: &Part) -> Vec<Fate> {
-        if let PartId::Node(name) = &part.id {
-            return self.of.get(&ObjectRef::node(name.as_str())).copied().into_iter().collect();
-        }
-        if part.id == PartId::Quorum {
-            let hit = |fate: Fate| self.of.iter().any(|(id, it)| *it == fate && id.name.starts_with("etcd-"));
-            let lost = self.halted && (hit(Fate::Stopped) || hit(Fate::Stuck));
-            return if lost { vec![Fate::Stuck] } else { hit(Fate::Weaker).then_some(Fate::Weaker).into_iter().collect() };
-        }
-        let of_cells = part.cells.iter().flat_map(|cells| &cells.of).map(|(object, _)| object);
-        part.objects.iter().chain(of_cells).filter_map(|object| self.of.get(object)).copied().collect()
+    /// What becomes of the quorum, if etcd is affected.
+    fn of_quorum(&self) -> Option<Fate> {
+        let hit = |fate: Fate| self.of.iter().any(|(id, it)| *it == fate && id.name.starts_with("etcd-"));
+        let lost = self.halted && (hit(Fate::Stopped) || hit(Fate::Stuck));
+        if lost { Some(Fate::Stuck) } else { hit(Fate::Weaker).then_some(Fate::Weaker) }
     }
 
     /// Whether a part no longer does anything for the cluster.
     pub fn is_off(&self, part: &Part) -> bool {
-        let found = self.of_part(part);
-        !found.is_empty()
-            && (found.len() >= part.objects.len() || part.id == PartId::Quorum)
-            && found.iter().all(|it| !matches!(it, Fate::CutOff | Fate::Weaker | Fate::Gets))
+        if self.is_empty() {
+            return false;
+        }
+        if part.id == PartId::Quorum {
+            return self.of_quorum() == Some(Fate::Stuck);
+        }
+        let members = members(part);
+        let is_off = |id: &ObjectRef| match self.of.get(id) {
+            Some(Fate::Stopped | Fate::Out | Fate::Stuck) => true,
+            // A workload runs again once its pods are replaced; the old pod on a lost node does not.
+            Some(Fate::Replaced) => self.of_nodes && is_one_pod(part),
+            Some(Fate::CutOff | Fate::Weaker | Fate::Gets) | None => false,
+        };
+        !members.is_empty() && members.iter().all(is_off)
     }
 
     /// The worst that becomes of any object, and of how many.
     pub fn mark_of(&self, part: &Part) -> Option<Mark> {
-        let found = self.of_part(part);
+        if part.id == PartId::Quorum {
+            let (trend, sign, words) = match self.of_quorum()? {
+                Fate::Stuck => (Trend::Worse, "▼", text!("majority lost", "多数已失")),
+                fate => told(fate, false),
+            };
+            return Some(Mark { trend, sign, words: words.phrase(), low: true });
+        }
+        let members = members(part);
+        let found: Vec<Fate> = members.iter().filter_map(|id| self.of.get(id)).copied().collect();
         let fate = *found.iter().min()?;
-        let is_node = matches!(part.id, PartId::Node(_));
-        // What belongs to a node has no object of its own.
-        if !is_node && (self.of_nodes && is_lost(fate) || matches!(part.id, PartId::Component { .. })) {
+        // These are drawn inside their node, whose own mark says the same.
+        let is_in_node = match &part.id {
+            PartId::Component { node, .. } => !node.is_empty(),
+            PartId::Section { of, .. } => !of.is_empty() && self.of_nodes && is_lost(fate),
+            PartId::Pod(id) => is_one_pod(part) && id.namespace.as_deref() == Some("kube-system") && self.of_nodes && is_lost(fate),
+            _ => false,
+        };
+        if is_in_node {
             return None;
         }
-        let (trend, sign, words) = match part.id {
-            PartId::Quorum if fate == Fate::Stuck => (Trend::Worse, "▼", text!("majority lost", "多数已失")),
-            _ => told(fate, is_node),
+        let are_nodes = members.iter().all(|id| id.kind == Kind::Node);
+        let (trend, sign, what) = told(fate, are_nodes);
+        let arrived: usize = members.iter().filter_map(|id| self.arrivals.get(id)).sum();
+        let words = match (fate, arrived) {
+            (Fate::Gets, 1) => phrase!("+1 pod", "+1 个 Pod"),
+            (Fate::Gets, 2..) => phrase!("+{n} pods", "+{n} 个 Pod", n = arrived),
+            _ if members.len() > 1 => {
+                let count = found.iter().filter(|it| **it == fate).count();
+                phrase!("{n} of {all} {what}", "{n}/{all} {what}", n = count, all = members.len(), what = what.phrase())
+            }
+            _ => what.phrase(),
         };
-        let words = if part.objects.len() > 1 && !is_node && part.id != PartId::Quorum {
-            let count = found.iter().filter(|it| **it == fate).count();
-            phrase!("{n} {what}", "{n} 个{what}", n = count, what = words.phrase())
-        } else {
-            words.phrase()
-        };
-        Some(Mark { trend, sign, words, low: !is_node })
+        Some(Mark { trend, sign, words, low: !matches!(part.id, PartId::Node(_)) })
     }
+}
+
+/// The objects whose fates decide that of a part, each once: its nodes or its pods. A Deployment has no fate of its own.
+fn members(part: &Part) -> Vec<ObjectRef> {
+    if let PartId::Node(name) = &part.id {
+        return vec![ObjectRef::node(name.as_str())];
+    }
+    let all = || part.objects.iter().chain(part.cells.iter().flat_map(|cells| &cells.of).map(|(object, _)| object));
+    let is_of_nodes = matches!(&part.id, PartId::Group { by, .. } if by == "nodes") || all().all(|id| id.kind != Kind::Pod);
+    let kind = if is_of_nodes { Kind::Node } else { Kind::Pod };
+    let mut members: Vec<ObjectRef> = all().filter(|id| id.kind == kind).cloned().collect();
+    order::sort(&mut members);
+    members.dedup();
+    members
+}
+
+/// Whether a part stands for one pod, not for its workload.
+fn is_one_pod(part: &Part) -> bool {
+    matches!(&part.id, PartId::Pod(id) if id.kind == Kind::Pod) && part.objects.len() <= 1
 }
 
 fn is_lost(fate: Fate) -> bool {
@@ -95,5 +140,49 @@ fn told(fate: Fate, of_node: bool) -> (Trend, &'static str, Text) {
         Fate::Replaced => (Trend::Better, "▲", text!("replaced", "已替换")),
         Fate::Weaker => (Trend::Neutral, "≠", text!("no spare", "无余量")),
         Fate::Gets => (Trend::Better, "▲", text!("new pods", "新增 Pod")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::layout::canvas::Canvas;
+    use crate::layout::card::Card;
+    use crate::layout::geometry::Rect;
+    use crate::layout::scene::Shape;
+
+    /// Whether the part is off, and the words of its mark.
+    fn shown(fates: &Fates, id: PartId, objects: Vec<ObjectRef>) -> (bool, String) {
+        let mut canvas = Canvas::default();
+        canvas.add(None, Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 }, Shape::Card, &Card { objects, ..Card::new(id, Vec::new()) });
+        let scene = canvas.finish();
+        let part = scene.parts.first().unwrap();
+        (fates.is_off(part), fates.mark_of(part).map(|it| it.words.en).unwrap_or_default())
+    }
+
+    #[test]
+    fn a_workload_is_off_while_all_of_its_pods_are() {
+        let web = ObjectRef::namespaced(Kind::Deployment, "shop", "web");
+        let pod = |name: &str| ObjectRef::pod(Some("shop"), name);
+        let after = |fate: Fate, pods: &[&str]| {
+            let mut of = Map::new();
+            of.insert(ObjectRef::node("a"), Fate::Stopped);
+            for name in pods {
+                of.insert(pod(name), fate);
+            }
+            shown(&Fates::new(of, false), PartId::Pod(web.clone()), vec![web.clone(), pod("web-1"), pod("web-2")])
+        };
+        assert_eq!(after(Fate::Stopped, &["web-1"]), (false, "1 of 2 stopped".to_owned()));
+        assert_eq!(after(Fate::Stopped, &["web-1", "web-2"]), (true, "2 of 2 stopped".to_owned()));
+        assert_eq!(after(Fate::Replaced, &["web-1", "web-2"]), (false, "2 of 2 replaced".to_owned()));
+    }
+
+    #[test]
+    fn a_node_shows_how_many_pods_it_receives() {
+        let (mut of, mut arrivals) = (Map::new(), Map::new());
+        of.insert(ObjectRef::node("b"), Fate::Gets);
+        arrivals.insert(ObjectRef::node("b"), 3);
+        let fates = Fates::new(of, false).with_arrivals(arrivals);
+        assert_eq!(shown(&fates, PartId::Node("b".to_owned()), Vec::new()), (false, "+3 pods".to_owned()));
     }
 }

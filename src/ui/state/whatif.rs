@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::order::{self, Map};
 use crate::ui::diagram::changes::Marks;
@@ -9,12 +10,14 @@ use crate::ui::diagram::fates::Fates;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 use crate::whatif::failure::Failure;
-use crate::whatif::{Course, Moment};
+use crate::whatif::{Course, Fate, Moment};
 
 /// So many ticks of the clock lie between two moments, however long that takes in the cluster.
 const TICKS: u32 = 16;
 /// The clock goes on for so long after the last moment.
 const AFTER: u32 = 3_600;
+/// Number of objects that the diagram unfolds for a failure.
+const MAX_UNFOLDED: usize = 40;
 
 /// What fails, and where the clock stands.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -97,7 +100,24 @@ pub fn begun(course: &Course, tick: u32) -> usize {
     course.moments.iter().take_while(|it| it.from <= now).count()
 }
 
+/// What has failed, then what users lose by it. A node stands for the pods that stop with it.
+fn failed_objects(course: &Course) -> Vec<ObjectRef> {
+    let touched = || course.moments.iter().flat_map(|it| &it.touched);
+    let nodes = touched().filter(|(id, fate)| id.kind == Kind::Node && matches!(fate, Fate::Stopped | Fate::CutOff | Fate::Weaker));
+    let without_node = course.moments.iter().filter(|it| it.touched.iter().all(|(id, _)| id.kind != Kind::Node));
+    let stopped = without_node.flat_map(|it| &it.touched).filter(|(_, fate)| matches!(fate, Fate::Stopped | Fate::CutOff));
+    let stuck = touched().filter(|(_, fate)| *fate == Fate::Stuck).map(|(id, _)| id);
+    let mut seen = order::Set::default();
+    let all = nodes.chain(stopped).map(|(id, _)| id).chain(&course.affected).chain(stuck);
+    all.filter(|id| seen.insert(*id)).take(MAX_UNFOLDED).cloned().collect()
+}
+
 impl AppState {
+    /// What the diagram unfolds: what has failed, then what users lose by it. It is the same at every moment, so nothing moves.
+    pub fn failed_objects(&self) -> Vec<ObjectRef> {
+        self.course().map_or_else(Vec::new, |course| failed_objects(&course))
+    }
+
     /// The course of what fails, once it has come.
     pub fn course(&self) -> Option<Rc<Course>> {
         let wanted = &self.whatif.as_ref()?.failures;
@@ -161,11 +181,16 @@ impl AppState {
             return;
         }
         let mut fates = Map::new();
+        let mut arrivals: Map<ObjectRef, usize> = Map::new();
         for (id, fate) in course.moments.iter().take(begun).flat_map(|it| &it.touched) {
             fates.insert(id.clone(), *fate);
+            if *fate == Fate::Gets {
+                *arrivals.slot(id.clone(), || 0) += 1;
+            }
         }
         let failed = course.moments.iter().flat_map(|it| &it.touched).map(|(id, _)| id.clone()).next();
-        it.drawn = Some(Drawn { marks: Rc::new(Marks::of_fates(Fates::new(fates, course.loss.grave == 3))), failed, begun, course });
+        let fates = Fates::new(fates, course.loss.grave == 3).with_arrivals(arrivals);
+        it.drawn = Some(Drawn { marks: Rc::new(Marks::of_fates(fates)), failed, begun, course });
     }
 
     /// What the picture marks, and what failed first.
@@ -195,5 +220,15 @@ mod tests {
             assert_eq!(seconds(&course, tick_of(&course, moment)), moment.from);
         }
         assert_eq!(seconds(&Course::default(), 5), 1_125, "without a moment there is but the time");
+    }
+
+    #[test]
+    fn the_failed_node_comes_before_what_users_lose() {
+        let pod = |n: usize| ObjectRef::pod(Some("shop"), format!("app-{n}"));
+        let touched = vec![(ObjectRef::node("a"), Fate::Stopped), (pod(99), Fate::Stopped), (ObjectRef::node("b"), Fate::Gets)];
+        let moments = vec![Moment { touched, ..Moment::default() }];
+        let objects = failed_objects(&Course { moments, affected: (0..60).map(pod).collect(), ..Course::default() });
+        let wanted: Vec<ObjectRef> = std::iter::once(ObjectRef::node("a")).chain((0..MAX_UNFOLDED - 1).map(pod)).collect();
+        assert_eq!(objects, wanted);
     }
 }

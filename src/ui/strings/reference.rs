@@ -21,7 +21,10 @@ pub const HERE: Text = text!("In this cluster", "在这个集群中");
 /// Leads to all of it in the picture.
 pub const SHOW: Text = text!("Show in the picture", "在图中显示");
 
+/// Before the entries with a similar name.
+pub const NEAR: Text = text!("Did you mean:", "你要找的可能是：");
+
 /// Heading where nothing has the name that was asked for.
 pub fn unknown(name: &str) -> Phrase {
-    phrase!("No entry is called “{name}”", "没有名为“{name}”的条目", name = name)
+    phrase!("No entry for “{name}”", "没有“{name}”的条目", name = name)
 }

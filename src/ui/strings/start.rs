@@ -10,9 +10,8 @@ pub const PROMISE: Text = text!(
 );
 /// Below the promise.
 pub const HOW: Text = text!(
-    "Porthole draws the cluster your text describes, points at the line that proves each finding, and names the next \
-    command to run. No access to the cluster is needed.",
-    "Porthole 根据文本画出集群，为每条结论指出原文中的依据，并给出下一条该执行的命令。无需访问集群。"
+    "You get a diagram, the line that proves each finding, and the next command to run. No access to the cluster is needed.",
+    "你会得到架构图、每条结论的原文依据，以及下一条该执行的命令。无需访问集群。"
 );
 /// Label of the text area.
 pub const FIELD: Text = text!("kubectl output", "kubectl 输出");
@@ -33,6 +32,21 @@ pub const DROP_HINT: Text = text!("or drop files and folders anywhere", "或将�
 pub const DROP_NOW: Text = text!("Drop to read", "松开即可读取");
 /// Below it.
 pub const DROP_STAYS: Text = text!("The files stay in this browser tab.", "文件不会离开此浏览器标签页。");
+/// Above the one command to start with.
+pub const FIRST_COMMAND: Text =
+    text!("Not sure where to start? Run this and paste the output:", "不知从何开始？执行这条命令，再粘贴输出：");
+/// Heading of the kinds of input.
+pub const ACCEPTED: Text = text!("You can also paste", "也可以粘贴");
+/// The kinds of input, each with examples.
+pub const INPUT_KINDS: [(Text, Text); 3] = [
+    (text!("One error", "一条报错"), text!("an event, a log line or a kubectl error", "事件、一行日志或 kubectl 的报错")),
+    (text!("Manifests", "清单文件"), text!("YAML or JSON, even before you apply it", "YAML 或 JSON，部署之前也可以")),
+    (text!("A dump", "集群转储"), text!("`kubectl cluster-info dump`, or an archive", "`kubectl cluster-info dump` 的输出或压缩包")),
+];
+/// Above the headline of the small diagram.
+pub const PREVIEW: Text = text!("Example: three manifests", "示例：三份清单");
+/// Says what a click on the small diagram does.
+pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
 /// Heading of the examples.
 pub const EXAMPLES: Text = text!("Nothing at hand? Open an example", "手边没有输出？打开一个示例");
 /// Heading of the commands.

@@ -14,9 +14,15 @@ pub const WEAK: Text = text!("Single points of failure", "单点故障");
 pub const NONE: Text =
     text!("No single failure takes a workload down, as far as the text shows.", "就文本所示，没有任何单点故障会使工作负载不可用。");
 /// Above the nodes.
-pub const CHOOSE: Text = text!("Switch off", "使其失效");
+pub const CHOOSE: Text = text!("Choose what fails", "选择故障对象");
+/// Names the choice between a power failure and a drain.
+pub const NODE_ACTION: Text = text!("What happens to the node", "对节点的操作");
+/// Above the parts of the control plane and the DNS.
+pub const OR_STOP: Text = text!("Or stop a component", "或停止一个组件");
+/// Returns to the diagnosis.
+pub const LEAVE: Text = text!("Exit what-if", "退出假设");
 /// How to choose anything else.
-pub const CHOOSE_MORE: Text = text!("Select a part of the picture to let it fail.", "在图中选择一个部分，让它发生故障。");
+pub const CHOOSE_MORE: Text = text!("For other failures, select a part in the diagram.", "要模拟其他故障，请在图中选择一个部分。");
 /// Beside the views.
 pub const TAB: Text = text!("What if?", "假设故障");
 /// The last thing that failed works again.
@@ -24,6 +30,7 @@ pub const UNDO: Text = text!("Undo", "撤销");
 /// Leads to the panel.
 pub const TRY: Text = text!("Try what happens", "试试会发生什么");
 /// Ends it.
+#[doc(hidden)]
 pub const END: Text = text!("Close", "关闭");
 /// Lets the clock run.
 pub const RUN: Text = text!("Run", "播放");
