@@ -23,6 +23,7 @@ pub mod parcel;
 pub mod player;
 pub mod sheet;
 
+mod choices;
 mod pasted;
 mod typed;
 

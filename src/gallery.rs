@@ -10,9 +10,11 @@
 //!
 //! # The title in English
 //! The situation in English.
+//! = The ending, which is shown with the solution.
 //!
 //! # 中文标题
 //! 中文情境。
+//! = 中文结局。
 //! ```
 
 use crate::examples::EXAMPLES;
@@ -34,6 +36,8 @@ pub struct Story {
     pub title: Phrase,
     /// What the caller tells.
     pub situation: Phrase,
+    /// What had happened, in answer to the caller. Shown with the solution.
+    pub ending: Phrase,
     /// What kubectl prints there.
     pub outputs: String,
 }
@@ -94,6 +98,13 @@ pub fn lesson() -> Option<Story> {
             months. What is it? And why does kubectl not notice?”",
             "“三台机器全部就绪，kubectl 每次都有响应。可老师说，这里有个东西已经坏了好几个月。是什么坏了？为什么 kubectl 察觉不到？”",
         ),
+        ending: phrase!(
+            "One node has no etcd member, and its API server uses only the local etcd, so it keeps crashing. `Ready` only means that the \
+            kubelet reports. The load balancer sends kubectl to the two working API servers, and two of three etcd members are still a \
+            majority. One more failure would stop the control plane.",
+            "有一个节点缺少 etcd 成员，而它的 API 服务器只连接本机的 etcd，所以反复崩溃。`Ready` 只说明 kubelet 在上报。负载均衡器把 kubectl \
+            的请求发给另外两个正常的 API 服务器，三个 etcd 成员中的两个也仍占多数。再坏一个，控制平面就会停止工作。",
+        ),
         outputs: example.files.iter().map(|(_, text)| *text).collect::<Vec<_>>().join("\n"),
     })
 }
@@ -123,13 +134,19 @@ pub fn story(id: &str, told: &str, outputs: &str) -> Option<Story> {
     let field = |name: &str| head.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     let (en, zh) = (parts.next()?.split_once('\n')?, parts.next()?.split_once('\n')?);
     let finding = field("finding")?;
+    let split = |text: &str| {
+        let (situation, ending) = text.split_once("\n= ").unwrap_or((text, ""));
+        (situation.trim().to_owned(), ending.trim().to_owned())
+    };
+    let ((situation_en, ending_en), (situation_zh, ending_zh)) = (split(en.1), split(zh.1));
     Some(Story {
         id: id.to_owned(),
         level: field("level")?.parse().ok()?,
         topic: Topic::ALL.into_iter().find(|it| Some(it.id()) == field("topic"))?,
         finding: finding.split_once(' ').map(|(rule, word)| (rule.to_owned(), word.to_owned())),
         title: Phrase { en: en.0.to_owned(), zh: zh.0.to_owned() },
-        situation: Phrase { en: en.1.trim().to_owned(), zh: zh.1.trim().to_owned() },
+        situation: Phrase { en: situation_en, zh: situation_zh },
+        ending: Phrase { en: ending_en, zh: ending_zh },
         outputs: outputs.to_owned(),
     })
 }

@@ -98,8 +98,8 @@ fn every_cluster_becomes_a_drill_that_its_own_commands_solve() {
         assert_eq!(right, 1, "{name}: {:?}", briefing.choices);
         if !report.diagnosis.incidents.is_empty() {
             assert!(solution.way.iter().any(|it| exercise.ask(it).found), "{name}: {:?}", solution.way);
-            assert_eq!(briefing.hints, 3, "{name}");
         }
+        assert_eq!(briefing.hints, 3, "{name}");
     }
 }
 
@@ -124,6 +124,23 @@ fn a_link_of_a_drill_that_was_cut_or_altered_opens_nothing() {
 fn the_other_answers_are_rules() {
     for id in OTHERS {
         assert!(RULES.iter().any(|it| it.id == id), "{id}");
+    }
+}
+
+#[test]
+fn rollouts_and_yaml_are_answered_from_lists_and_descriptions() {
+    let outputs = std::fs::read_to_string("gallery/travel/outputs.txt").unwrap();
+    let kubectl = Kubectl::new(&Drill::new(&[("outputs.txt", &outputs)], None, None).texts);
+    for (command, words) in [
+        ("rollout status deployment booking", "error: deployment \"booking\" exceeded its progress deadline"),
+        ("rollout status deploy/flights", "deployment \"flights\" successfully rolled out"),
+        ("rollout status deploy/nope", "deployments.apps \"nope\" not found"),
+        ("rollout history deployment booking", "REVISION  CHANGE-CAUSE\n1         <none>\n2         <none>\n"),
+        ("get deploy booking -o yaml", "booking:2026.12.0"),
+        ("get deploy booking -o yaml", "Shown instead: `kubectl describe`"),
+    ] {
+        let got = printed(&kubectl.run(&format!("kubectl {command} -n trips")));
+        assert!(got.contains(words), "{command}: {got}");
     }
 }
 

@@ -49,6 +49,9 @@ fn flaws(story: &Story) -> Vec<String> {
     if right != 1 {
         flaws.push(format!("{right} right answers of {:?}", briefing.choices));
     }
+    if briefing.hints != 3 || briefing.choices.len() != 6 {
+        flaws.push(format!("{} hints, {} choices", briefing.hints, briefing.choices.len()));
+    }
     if story.finding.is_some() && !solution.way.iter().any(|it| exercise.ask(it).found) {
         flaws.push(format!("no command shows the cause: {:?}", solution.way));
     }
@@ -65,10 +68,24 @@ fn each_story_hides_what_the_diagnosis_finds() {
 }
 
 #[test]
+fn wrong_choices_are_related_and_no_choice_quotes_the_fault() {
+    let network = &["DNS", "NetworkPolicy", "network", "kube-proxy"][..];
+    for (id, specific, family) in
+        [("post-office", "foward", network), ("bank", "audit-2026-17", network), ("travel", "vouchers", &["database"][..])]
+    {
+        let story = gallery().into_iter().find(|it| it.id == id).unwrap();
+        let choices = Exercise::new(Drill::new(&[("outputs.txt", &story.outputs)], None, None)).briefing().choices;
+        assert!(choices.iter().all(|it| !it.en.contains(specific) && !it.zh.contains(specific)), "{id}: {choices:?}");
+        assert!(choices.iter().filter(|it| family.iter().any(|word| it.en.contains(word))).count() > 2, "{id}: {choices:?}");
+    }
+}
+
+#[test]
 fn each_story_is_told_in_both_languages() {
     for story in gallery() {
         prose::check(&story.id, &story.title.en, &story.title.zh);
         prose::check(&story.id, &story.situation.en, &story.situation.zh);
+        prose::check_sentences(&story.id, &story.ending.en, &story.ending.zh);
     }
 }
 

@@ -3,17 +3,15 @@
 
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::rules::RULES;
 use crate::diagnose::workload::workload_name;
 use crate::drill::Drill;
 use crate::drill::answer::Outcome;
+use crate::drill::choices::{Choice, Facts, NOTHING, OWN, choices};
 use crate::drill::kubectl::Kubectl;
 use crate::drill::typed::commands;
 use crate::i18n::{Phrase, Text};
 use crate::kind::Kind;
-use crate::link_codec::fnv_1a;
 use crate::model::object_ref::ObjectRef;
-use crate::order;
 use crate::report::Report;
 use crate::time::age;
 use crate::{phrase, text, wire};
@@ -94,13 +92,10 @@ wire! { struct Solution { cause, why, fix, proof, way } }
 pub struct Exercise {
     drill: Drill,
     kubectl: Kubectl,
-    choices: Vec<(&'static str, Phrase)>,
+    choices: Vec<Choice>,
 }
 
-/// The choice for a cluster without a fault.
-const NOTHING: &str = "";
-
-/// Common causes that stand beside the right one. Ids of rules.
+/// Common causes, which fill up the wrong choices when the family of the right one is too small. Ids of rules.
 pub const OTHERS: [&str; 25] = [
     "svc-selector-no-pods",
     "exit-137-oom",
@@ -131,9 +126,6 @@ pub const OTHERS: [&str; 25] = [
 
 /// So many lines prove the cause.
 const PROOF: usize = 4;
-
-/// So many causes stand to choose from.
-const CHOICES: usize = 6;
 
 /// A shorter text may stand in many lines.
 const TELLS: usize = 24;
@@ -173,6 +165,11 @@ impl Exercise {
 
     pub(super) fn root(&self) -> Option<&Finding> {
         self.finding(self.incident()?.root)
+    }
+
+    /// The cause or, in a healthy cluster, the first thing that looks suspicious.
+    fn clue(&self) -> Option<&Finding> {
+        self.root().or_else(|| self.report().diagnosis.first_note())
     }
 
     /// What the trainee is told at first.
@@ -245,6 +242,10 @@ impl Exercise {
 
     /// The lines that tell most of the cause: those of a log, else of a description or an event, else rows of a list.
     fn keys(&self) -> Vec<(u32, u32)> {
+        self.keys_of(self.root())
+    }
+
+    fn keys_of(&self, finding: Option<&Finding>) -> Vec<(u32, u32)> {
         let depth = |(text, line): &(u32, u32)| {
             let command = self.kubectl.command_of(*text, *line).unwrap_or_default();
             match () {
@@ -254,28 +255,31 @@ impl Exercise {
             }
         };
         let mut all: Vec<(u32, u32)> =
-            self.root().into_iter().flat_map(|it| it.evidence.iter()).map(|it| (it.span.source.0, it.span.line)).collect();
+            finding.into_iter().flat_map(|it| it.evidence.iter()).map(|it| (it.span.source.0, it.span.line)).collect();
         let least = all.iter().map(depth).min();
         all.retain(|it| Some(depth(it)) == least);
         all
     }
 
-    /// Hints, each telling more than the one before: where to look, which command, which line.
+    /// Three hints: where to look, which command, which line. A healthy cluster gets the same, so that they do not reveal it.
     pub fn hints(&self) -> Vec<Phrase> {
-        let Some(root) = self.root() else {
-            return vec![phrase!(
+        let clue = self.clue();
+        let key = self.keys_of(clue).first().copied();
+        let place = clue.map_or_else(|| phrase!("Look at the nodes, then at the pods.", "先看节点，再看 Pod。"), |it| area(&it.subject));
+        let command = key.and_then(|(text, line)| self.kubectl.command_of(text, line));
+        let command = command.or_else(|| self.kubectl.commands().into_iter().find(|it| it.contains(" get pods")));
+        let run = match command {
+            Some(command) => phrase!("Run `{command}`.", "运行 `{command}`。", command = command),
+            None => phrase!("Run `kubectl get` for the objects involved.", "用 `kubectl get` 查看相关的对象。"),
+        };
+        let read = match key {
+            Some((text, line)) => phrase!("Read this line: `{line}`", "请看这一行：`{line}`", line = self.kubectl.line(text, line).trim()),
+            None => phrase!(
                 "Compare what is listed with what should run: READY, STATUS and RESTARTS.",
                 "把列出的内容与应有的状态对照：READY、STATUS 和 RESTARTS。",
-            )];
+            ),
         };
-        let mut hints = vec![area(&root.subject)];
-        if let Some((text, line)) = self.keys().first().copied() {
-            if let Some(command) = self.kubectl.command_of(text, line) {
-                hints.push(phrase!("Run `{command}`.", "运行 `{command}`。", command = command));
-            }
-            hints.push(phrase!("This line tells it: `{line}`", "关键在这一行：`{line}`", line = self.kubectl.line(text, line).trim()));
-        }
-        hints
+        vec![place, run, read]
     }
 
     /// What is said to the choice of that number.
@@ -292,32 +296,24 @@ impl Exercise {
         }
     }
 
-    /// The right cause among its effects and others that are common, in an order that tells nothing.
-    fn make_choices(&self) -> Vec<(&'static str, Phrase)> {
-        let summary = |id: &str| RULES.iter().find(|it| it.id == id).map(|it| (it.id, it.summary.phrase()));
-        let mut all = vec![(NOTHING, phrase!("Nothing in the cluster is broken.", "集群没有故障。"))];
-        all.extend(self.root().map(|it| summary(&it.rule).unwrap_or_else(|| (OWN, meaning(it)))));
-        let effects = self.incident().into_iter().flat_map(|it| &it.effects).filter_map(|it| self.finding(it.finding));
-        let findings = &self.kubectl.report().diagnosis.findings;
-        // What is true of the cluster and not the cause would be an answer that can be argued about.
-        let mut others: Vec<&str> = OTHERS.into_iter().filter(|id| findings.iter().all(|it| it.rule != *id)).collect();
-        // Others in each drill, so that nobody learns the wrong ones by heart.
-        let size: usize = self.drill.texts.iter().map(|it| it.text.len()).sum();
-        order::sort_by_key(&mut others, |id| fnv_1a(size.to_le_bytes().into_iter().take(4).chain(id.bytes())));
-        for it in effects.filter_map(|it| summary(&it.rule)).take(2).chain(others.into_iter().filter_map(summary)) {
-            if all.len() < CHOICES && all.iter().all(|have| have.0 != it.0) {
-                all.push(it);
-            }
-        }
-        order::sort_by(&mut all, |a, b| a.1.en.cmp(&b.1.en));
-        all
+    fn make_choices(&self) -> Vec<Choice> {
+        let facts = Facts {
+            root: self.root(),
+            clue: self.clue(),
+            effects: self.incident().into_iter().flat_map(|it| &it.effects).filter_map(|it| self.finding(it.finding)).collect(),
+            findings: &self.report().diagnosis.findings,
+            seed: self.drill.texts.iter().map(|it| it.text.len()).sum(),
+        };
+        choices(&facts, &OTHERS)
     }
 
     /// The solution with its proof.
     pub fn solution(&self) -> Solution {
         let Some(root) = self.root() else {
             let cause = phrase!("Nothing in the cluster is broken.", "集群没有故障。");
-            let why = phrase!("The outputs show no fault: look outside of the cluster.", "输出中没有故障：请在集群之外查找。");
+            let outside = || phrase!("The outputs show no fault: look outside of the cluster.", "输出中没有故障：请在集群之外查找。");
+            let note = |it: &Finding| phrase!("Note: {title}. {why}", "备注：{title}。{why}", title = it.title, why = it.why);
+            let why = self.clue().map_or_else(outside, note);
             return Solution { cause, why, ..Solution::default() };
         };
         let mut it = Solution { cause: root.title.clone(), why: root.why.clone(), fix: root.fix.clone(), ..Solution::default() };
@@ -335,20 +331,6 @@ impl Exercise {
         }
         it
     }
-}
-
-/// A cause that no rule names.
-const OWN: &str = "own";
-
-/// What such a finding says, without the object that it says it of: the other choices name none.
-fn meaning(it: &Finding) -> Phrase {
-    let said = |title: &str, colon: &str, end: &str| {
-        let text = title.split_once(colon).map_or(title, |(_, text)| text);
-        let mut letters = text.chars();
-        let first = letters.next().map(|it| it.to_ascii_uppercase());
-        first.into_iter().chain(letters).chain(end.chars()).collect::<String>()
-    };
-    Phrase { en: said(&it.title.en, ": ", "."), zh: said(&it.title.zh, "：", "。") }
 }
 
 /// Where to look for it.

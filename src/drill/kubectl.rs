@@ -13,6 +13,7 @@ mod pattern;
 mod pipes;
 mod print;
 mod refuse;
+mod rollout;
 mod select;
 mod sort;
 mod targets;

@@ -25,11 +25,16 @@ for (const [lang, begin] of [
     let steps = 1;
     let shown = first;
     for (let key = 0; key < 150 && !(await page.locator('.class-bar .is-primary').isDisabled()); key++) {
+      await page.locator('.class-board svg, .class-rows').first().waitFor();
       const small = await page.evaluate(() => {
         const letters = document.createTreeWalker(document.querySelector('.class'), NodeFilter.SHOW_TEXT);
         const found = [];
         while (letters.nextNode()) {
-          const size = Number.parseFloat(getComputedStyle(letters.currentNode.parentElement).fontSize);
+          const parent = letters.currentNode.parentElement;
+          if (parent.closest('title, desc, .is-hidden')) continue;
+          // The diagram is scaled as a whole.
+          const scale = parent instanceof SVGGraphicsElement ? parent.getScreenCTM().a : 1;
+          const size = Number.parseFloat(getComputedStyle(parent).fontSize) * scale;
           if (letters.currentNode.textContent.trim() && size < 16) found.push(`${letters.currentNode.textContent}: ${size} px`);
         }
         return found;
@@ -53,11 +58,43 @@ test('states stay covered until the class has answered', async (t) => {
   await page.locator('.class h2').waitFor();
   const title = page.locator('.class h2');
   while ((await title.textContent()) !== 'etcd') await page.getByRole('button', { name: 'Next', exact: true }).click();
-  assert.equal(await page.locator('.board .is-lit.is-failed').count(), 0);
-  assert.doesNotMatch(await page.locator('.board').textContent(), /2 of 3 alive/);
+  const board = page.locator('.class-board');
+  await board.locator('.is-lifted').first().waitFor();
+  assert.equal(await board.locator('.is-broken').count(), 0);
+  assert.doesNotMatch(await board.textContent(), /2 of 3/);
   while ((await page.locator('.class-side > .is-primary').count()) > 0) await page.keyboard.press('Space');
-  assert.equal(await page.locator('.board .is-lit.is-failed').count(), 1);
-  assert.match(await page.locator('.board').textContent(), /2 of 3 alive/);
+  await board.locator('.is-lifted.is-broken').first().waitFor();
+  assert.match(await board.textContent(), /2 of 3/);
+});
+
+test('the board fills a small projector, and a node without power is switched off on it', async (t) => {
+  const page = await lesson(t, { viewport: { width: 1280, height: 720 } });
+  await page.getByRole('button', { name: 'Teach with this cluster' }).click();
+  const board = page.locator('.class-board');
+  await board.locator('.is-lifted').first().waitFor();
+  const { width, height } = await board.boundingBox();
+  assert.ok(width >= 800 && height >= 590, `${width} × ${height}`);
+  while (!/loses power/.test(await page.locator('.class h2').textContent())) await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await page.keyboard.press('Space');
+  await board.getByText('no power').first().waitFor();
+  assert.equal(await board.locator('.is-off.is-ok').count(), 0);
+  await board
+    .getByText(/1 of 3/)
+    .first()
+    .waitFor();
+});
+
+test('the link for the class shows neither the diagnosis nor the solutions', async (t) => {
+  const trainer = await lesson(t);
+  await trainer.getByRole('button', { name: 'Link for the class' }).click();
+  const url = await trainer.locator('#modal').getByRole('textbox', { name: /^Link/ }).inputValue();
+  const { page } = await openPage(t, { url });
+  await page.locator('.question').first().waitFor();
+  assert.doesNotMatch(await page.title(), /etcd/);
+  const solutions = page.getByRole('button', { name: 'Print the solutions' });
+  assert.equal(await solutions.count(), 0);
+  await page.getByText('For the trainer').click();
+  await solutions.waitFor();
 });
 
 test('a second screen shows the answers before the class does, and its keys lead on', async (t) => {

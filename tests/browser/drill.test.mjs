@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
+import { press } from './lesson.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -16,7 +17,7 @@ const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js
 async function made(t) {
   const { page } = await openPage(t);
   await paste(page, await corpus('04-node-notready'));
-  await page.getByRole('button', { name: 'Make a drill' }).click();
+  await press(page, 'Make a drill');
   const field = page.getByRole('textbox', { name: 'Link to the drill' });
   await field.waitFor();
   return { page, link: await field.inputValue() };

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage } from './browser.mjs';
+import { press } from './lesson.mjs';
 
 test('a cluster of the gallery is chosen and solved', async (t) => {
   const stories = await readdir(new URL('../../gallery', import.meta.url));
@@ -30,4 +31,20 @@ test('a cluster of the gallery is chosen and solved', async (t) => {
   await page.getByRole('button', { name: /exits again and again/i }).click();
   await page.getByLabel('Which object is at fault?').fill('orders');
   await page.getByText('Right: that is the cause.').waitFor();
+  await page.getByText('the rolls can be ordered tonight').waitFor();
+  await press(page, 'Next drill');
+  await page.getByRole('heading', { name: 'The cinema sells no tickets' }).waitFor();
+});
+
+test('a healthy cluster has three hints, an ending and a picture', async (t) => {
+  const { page } = await openPage(t);
+  await press(page, 'Choose a cluster');
+  await page.locator('[data-story="zoo"]').click();
+  await press(page, 'Hint 1 of 3');
+  assert.equal(await page.getByText('Keep the update').count(), 0);
+  await press(page, 'Show the solution');
+  await page.getByText('Keep the update').waitFor();
+  await press(page, 'See it in the picture');
+  await page.locator('.stage-view .dg-canvas').waitFor();
+  assert.equal(await page.locator('.terminal').count(), 0);
 });

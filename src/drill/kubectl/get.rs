@@ -10,6 +10,7 @@ use crate::drill::typed::Typed;
 use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::order::Map;
+use crate::phrase;
 
 /// The objects of one kind that a command asks for.
 #[derive(Debug, Default)]
@@ -70,6 +71,13 @@ impl Kubectl {
         }
         if !objects.is_empty() {
             answer.lines = self.objects_as(how, &objects, &mut missing);
+            if how == "yaml"
+                && answer.lines.is_empty()
+                && errors.is_empty()
+                && let Some(described) = self.descriptions(&objects)
+            {
+                return described;
+            }
         }
         if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
             let none = match self.asked(typed) {
@@ -210,6 +218,24 @@ impl Kubectl {
         }
         missing.extend(unknown.keys().map(|column| Missing::Column((*column).to_owned())));
         aligned(&rows)
+    }
+
+    /// Descriptions in place of YAML that was not pasted; `None` unless every object has one. YAML rebuilt from a description would lack
+    /// fields, and a missing field looks like a fault.
+    fn descriptions(&self, all: &[&Sighting]) -> Option<Answer> {
+        let mut lines = Vec::new();
+        for it in all {
+            let described = self.sightings(&self.id(it)).find(|it| it.form == Form::Described)?.at;
+            if !lines.is_empty() {
+                lines.resize(lines.len() + 2, Line::default());
+            }
+            lines.append(&mut self.shown(described).lines);
+        }
+        let note = phrase!(
+            "This drill has no YAML for that. Shown instead: `kubectl describe`, which has most of the same fields.",
+            "本演练没有对应的 YAML，改为显示 `kubectl describe` 的输出，其中包含大部分相同的字段。",
+        );
+        Some(Answer { lines, note, ..Answer::default() })
     }
 
     /// Objects as kubectl prints them in JSON or YAML, from texts of that form.

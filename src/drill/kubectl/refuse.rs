@@ -50,6 +50,11 @@ impl Kubectl {
                 verb = verb,
             ));
         }
+        if verb == "rollout"
+            && let Some(answer) = self.rollout(typed)
+        {
+            return answer;
+        }
         if LIVE.contains(&verb) {
             return Answer::refused(phrase!(
                 "`{verb}` needs a cluster that runs; this one is only on paper.",

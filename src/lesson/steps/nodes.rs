@@ -35,6 +35,10 @@ pub fn steps(report: &Report) -> Vec<Step> {
     let list = || kubectl("kubectl get nodes -o wide", phrase!("the nodes with their roles and versions", "节点及其角色和版本"));
     let fit = |(at, step): (usize, Step)| if at > 0 && cluster.nodes.is_empty() { needs(step, list()) } else { step };
     let mut steps: Vec<Step> = all.into_iter().flatten().enumerate().map(fit).collect();
+    let no_workers = !cluster.nodes.is_empty() && cluster.nodes.values().all(|it| it.is_control_plane());
+    if let Some(first) = steps.first_mut().filter(|_| no_workers) {
+        first.screen.push(phrase!("In this cluster, the same nodes do both jobs.", "在这个集群里，两种工作由同一批节点承担。"));
+    }
     // The first step has nothing to read yet.
     for step in steps.iter_mut().skip(1) {
         step.rows = rows(cluster, &Kind::Node, cluster.nodes.values().map(|it| &it.sightings));

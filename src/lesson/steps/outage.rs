@@ -2,6 +2,7 @@
 
 use crate::i18n::Phrase;
 use crate::lesson::case::Case;
+use crate::lesson::parts::parts;
 use crate::lesson::steps::{joined, step};
 use crate::lesson::{Covered, Step};
 use crate::model::cluster::Cluster;
@@ -41,9 +42,26 @@ pub fn steps(report: &Report) -> Option<Step> {
         let text = phrase!("What still works: {works}", "仍能工作的：{works}", works = works);
         step.covered.push(Covered::new(text, Vec::new()));
     }
-    step.lost = vec![part];
+    step.lost = std::iter::once(part).chain(also_lost(cluster, &node)).collect();
     step.run = course.ask.first().cloned();
     (!step.covered.is_empty()).then_some(step)
+}
+
+/// The parts of the control plane that fail with a node: its etcd member and, without a quorum or another API server, the whole API.
+fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
+    let topology = &cluster.topology;
+    let Some(own) = topology.control_plane.iter().find(|it| it.node == node) else { return Vec::new() };
+    let member = own.etcd.pod().and_then(|id| cluster.pods.get(id)).is_some_and(|it| it.is_ready() == Some(true));
+    let no_quorum = member && topology.quorum.is_some_and(|it| it.failure_tolerance() == 0);
+    let mut lost = Vec::new();
+    if member {
+        lost.push(PartId::Component { product: "etcd".to_owned(), node: node.to_owned() });
+    }
+    if no_quorum || topology.control_plane.len() == 1 {
+        lost.extend([PartId::Kubectl, PartId::Endpoint]);
+        lost.extend(parts(cluster, "kube-apiserver"));
+    }
+    lost
 }
 
 /// `40–55 s: …`; its first sentence stays when the next is told.

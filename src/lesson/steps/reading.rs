@@ -90,6 +90,9 @@ fn flags(report: &Report) -> Option<Step> {
     let good = |it: &&FlagNote| it.verdict != Verdict::Plain;
     let plain = notes.iter().filter(|it| !good(it));
     step.covered = notes.iter().filter(good).chain(plain).take(MOST).map(flag).collect();
+    // The class needs to see the settings before it can judge them.
+    let settings: Vec<&str> = step.covered.iter().map(|it| it.brief.en.as_str()).collect();
+    step.screen.push(Phrase::untranslated(settings.join(" ")));
     let known = notes.iter().filter(|it| !look_up(&it.flag).is_empty());
     step.read_on.extend(known.take(2).map(|it| format!("kube-apiserver --{}", it.flag)));
     Some(step)

@@ -11,6 +11,7 @@ use crate::lesson::steps::{LINES, step};
 use crate::lesson::{Covered, Step};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
+use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::phrase;
@@ -19,7 +20,7 @@ use crate::span::Span;
 
 /// A Service, the line that shows it, and its pods that are ready.
 struct Known<'a> {
-    name: &'a str,
+    id: ObjectRef,
     line: Span,
     pods: Vec<&'a Pod>,
 }
@@ -39,6 +40,9 @@ pub fn steps(report: &Report) -> Option<Step> {
         // Pods of one product may be drawn as one.
         let product = it.pods.first().and_then(|pod| pod.component.as_ref());
         service.lit.extend(product.into_iter().flat_map(|it| parts(cluster, &it.product)).filter(|it| matches!(it, PartId::Product(_))));
+        service.lit.push(PartId::Pod(it.id));
+    } else {
+        service.lit.extend(cluster.others_of(&Kind::Service).take(1).map(|it| PartId::Pod(it.id.clone())));
     }
     let mut empty = cluster.others_of(&Kind::Service).filter_map(|it| Some((it, cluster.no_endpoints(it)?)));
     if let Some((it, line)) = empty.next() {
@@ -55,7 +59,7 @@ pub fn steps(report: &Report) -> Option<Step> {
 
 /// Who answers for it, with the lines.
 fn answers(it: &Known<'_>) -> Covered {
-    let (name, names) = (it.name, pod_names(&it.pods));
+    let (name, names) = (it.id.name.as_str(), pod_names(&it.pods));
     let text = match it.pods.len() {
         1 => phrase!(
             "Here, `{name}` is such an address. Only one Pod answers: {names}.",
@@ -86,7 +90,7 @@ fn own(report: &Report) -> Option<Known<'_>> {
     let look = Look { report, cluster, seed: 0 };
     let known = cluster.others_of(&Kind::Service).filter(|it| !is_headless(it)).filter_map(|it| {
         let pods: Vec<&Pod> = behind(&look, it).into_iter().filter(|pod| ready(cluster, pod)).collect();
-        (!pods.is_empty()).then_some(Known { name: &it.id.name, line: *it.sightings.first()?, pods })
+        (!pods.is_empty()).then_some(Known { id: it.id.clone(), line: *it.sightings.first()?, pods })
     });
     known.max_by_key(|it| (it.pods.len() > 1, it.pods.iter().all(|pod| pod.component.is_none())))
 }
@@ -100,5 +104,6 @@ fn names(cluster: &Cluster) -> Option<Known<'_>> {
     let line = told.or_else(listed)?;
     let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns") && ready(cluster, pod);
     let pods: Vec<&Pod> = pods_of(cluster, Role::Dns).filter(own).collect();
-    (!pods.is_empty()).then_some(Known { name: NAME, line, pods })
+    let id = ObjectRef { kind: Kind::Service, namespace: Some("kube-system".to_owned()), name: NAME.to_owned() };
+    (!pods.is_empty()).then_some(Known { id, line, pods })
 }

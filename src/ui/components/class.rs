@@ -7,19 +7,23 @@ use yew::prelude::*;
 use crate::diagnose::finding::{self, Place};
 use crate::explain::reference::entry::entry;
 use crate::i18n::{Lang, Phrase};
+use crate::layout::scene::Part;
 use crate::lesson::Step;
 use crate::share::visible::reveal_for_page;
-use crate::ui::components::board::{Looks, Telling, board};
 use crate::ui::components::class_notes::NotesWindow;
 use crate::ui::components::class_rows::rows;
 use crate::ui::components::command::command_line;
 use crate::ui::components::evidence::quoted;
 use crate::ui::components::prose::{link, prose};
 use crate::ui::components::reference::open_entry;
+use crate::ui::components::room::Room;
 use crate::ui::context::App;
+use crate::ui::diagram::changes::Marks;
+use crate::ui::diagram::still::still;
 use crate::ui::effects::focus::focus;
 use crate::ui::effects::pointer::Ring;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::state::class::board::Board;
 use crate::ui::state::class::{Class, ClassMsg, Switch};
 use crate::ui::state::msg::Msg;
 use crate::ui::strings::{class as words, incidents, notices};
@@ -72,10 +76,8 @@ fn head(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     let until = minutes(steps.get(..=class.at).unwrap_or_default());
     html! {
         <header class="class-head">
-            <div>
-                <p class="class-place">{ app.t(step.chapter.name()) }{ " · " }{ app.p(&words::place(class.at + 1, steps.len(), until, minutes(steps))) }</p>
-                <h2 aria-live="polite">{ say(app, class, &step.title) }</h2>
-            </div>
+            <h2 aria-live="polite">{ say(app, class, &step.title) }</h2>
+            <p class="class-place">{ app.t(step.chapter.name()) }{ " · " }{ app.p(&words::place(class.at + 1, steps.len(), until, minutes(steps))) }</p>
             <progress max={steps.len().to_string()} value={(class.at + 1).to_string()} aria-hidden="true"></progress>
             <button type="button" class="button class-end" onclick={app.on(Msg::Class(ClassMsg::End))}>{ icon(Glyph::Close) }{ app.t(words::END) }</button>
         </header>
@@ -83,34 +85,25 @@ fn head(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
 }
 
 fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
-    // What is asked for is not pointed at before the class has answered.
-    let lights = class.uncovered > 0 || !step.has_questions();
-    let looks = |part: &_| {
-        let lit = lights && step.lit.contains(part);
-        // What was told before keeps its sign: with all words, the picture would be higher than the screen.
-        let state = if !class.tells(part, steps) {
-            Telling::Not
-        } else if lit || class.states {
-            Telling::Words
-        } else {
-            Telling::Sign
-        };
-        Looks { drawn: class.draws(part, steps), lit, lost: step.lost.contains(part), state }
-    };
-    let scene = app.state.analysis.as_ref().map(|it| it.scene.clone());
-    // Where the class is to read a list for the answer, the picture would tell it, or has nothing to add.
+    // A list replaces the diagram, which would give the answer away and needs the whole height.
     let list =
         (class.uncovered == 0 || !step.has_questions()).then(|| rows(app, &step.rows, &step.title.en, class.uncovered > 0)).flatten();
-    let (listed, hidden) = (list.is_some(), list.is_some() && (step.has_questions() || step.lit.is_empty()));
+    let listed = list.is_some();
     html! {
         <div class={classes!("class-body", listed.then_some("has-rows"))}>
-            <div class="class-shown">
-                { list }
-                { for scene.iter().filter(|_| !hidden).map(|scene| board(app, scene, &looks)) }
-            </div>
+            <div class="class-shown">{ list.unwrap_or_else(|| board(app, class, steps)) }</div>
             { if app.state.reference.is_some() { looked_up(app) } else { told(app, class, step, (class.at + 1 == steps.len(), listed)) } }
         </div>
     }
+}
+
+/// The diagram, zoomed so that its text of 12 px becomes 16 px.
+fn board(app: &App, class: &Class, steps: &[Step]) -> Html {
+    let drawing = app.state.scene().map_or_else(Html::default, |scene| {
+        let board = Board::new(&scene, class, steps);
+        still(&board.scene, app.lang(), &Marks::default(), &|part: &Part| board.class_of(part))
+    });
+    html! { <div class="class-board"><Room app={app.clone()} zoom={1.34}>{ drawing }</Room></div> }
 }
 
 /// An entry of the reference beside the picture, with the way back.

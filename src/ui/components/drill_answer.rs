@@ -8,10 +8,11 @@ use crate::drill::exercise::{Judgement, Solution};
 use crate::drill::sheet::Sheet;
 use crate::i18n::Phrase;
 use crate::ui::components::drill::PROMPT;
+use crate::ui::components::gallery::{ending, open_next};
 use crate::ui::components::prose::prose;
 use crate::ui::context::App;
 use crate::ui::effects::clipboard::copies;
-use crate::ui::effects::drill::of;
+use crate::ui::effects::drill::{diagnose, of};
 use crate::ui::effects::focus::focus;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::state::drill::{DrillMsg, Drilling};
@@ -38,6 +39,7 @@ pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
             if it.is_over() {
                 { solution(app, &sheet.solution, Some(it)) }
                 <div class="drill-buttons">
+                    { onwards(app, it, sheet) }
                     <button type="button" class="button" onclick={copies(app, result(app, it, sheet).into())}>{ icon(Glyph::Copy) }{ copied(app, it, sheet) }</button>
                     <button type="button" class="button" onclick={send(DrillMsg::Again)}>{ app.t(words::AGAIN) }</button>
                 </div>
@@ -48,6 +50,24 @@ pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
                     <button type="button" class="button is-quiet" onclick={send(DrillMsg::GiveUp)}>{ app.t(words::GIVE_UP) }</button>
                 </div>
             }
+        </>
+    }
+}
+
+/// Where to go after the solution.
+fn onwards(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
+    let see = {
+        let (app, payload) = (app.clone(), it.payload.clone());
+        Callback::from(move |_: MouseEvent| diagnose(&app, &payload))
+    };
+    let next = {
+        let (app, briefing) = (app.clone(), sheet.briefing.clone());
+        Callback::from(move |_: MouseEvent| open_next(&app, &briefing))
+    };
+    html! {
+        <>
+            <button type="button" class="button is-primary" onclick={next}>{ app.t(words::NEXT) }</button>
+            <button type="button" class="button" onclick={see}>{ app.t(words::SEE_PICTURE) }</button>
         </>
     }
 }
@@ -96,11 +116,13 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
 
 /// The solution; for a trainee also with the commands that were typed.
 pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
+    let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
     html! {
         <section class="drill-solution">
             <h2 id={SOLUTION} tabindex="-1">{ app.t(words::SOLUTION) }</h2>
             <p><strong>{ prose(&app.p(&it.cause)) }</strong></p>
             <p>{ prose(&app.p(&it.why)) }</p>
+            if let Some(story) = story { <h3>{ app.t(words::ENDING) }</h3><p class="drill-ending">{ prose(&app.p(&story)) }</p> }
             if !it.proof.is_empty() {
                 <h3>{ app.t(words::PROOF) }</h3>
                 <ul class="plain-list">{ for it.proof.iter().map(|(line, note)| html! { <li><code class="quoted">{ line }</code><span class="soft">{ app.p(note) }</span></li> }) }</ul>

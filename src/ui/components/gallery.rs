@@ -7,7 +7,9 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use yew::prelude::*;
 
 use crate::drill::Drill;
+use crate::drill::exercise::Briefing;
 use crate::gallery::{Story, Topic, lesson, stories};
+use crate::i18n::Phrase;
 use crate::ui::components::modal::modal;
 use crate::ui::context::App;
 use crate::ui::effects::drill::play;
@@ -30,6 +32,29 @@ fn unpacked() -> Rc<[Story]> {
     lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
 }
 
+fn all_stories() -> Rc<[Story]> {
+    STORIES.with(|it| it.get_or_init(unpacked).clone())
+}
+
+/// Whether a drill was made from that story. A link carries no solution, so the ending is looked up here.
+fn is_story(story: &Story, briefing: &Briefing) -> bool {
+    story.title == briefing.title && story.situation == briefing.situation
+}
+
+/// The ending of a drill from the gallery.
+pub fn ending(briefing: &Briefing) -> Option<Phrase> {
+    all_stories().iter().find(|it| is_story(it, briefing)).map(|it| it.ending.clone())
+}
+
+/// Opens the story after this drill, or the easiest one if the drill is not from the gallery.
+pub fn open_next(app: &App, briefing: &Briefing) {
+    let stories = all_stories();
+    let next = stories.iter().skip_while(|it| !is_story(it, briefing)).nth(1);
+    if let Some(story) = next.or_else(|| stories.iter().min_by_key(|it| it.level)) {
+        open(app, story);
+    }
+}
+
 /// The way in, on the start screen.
 pub fn gallery_offer(app: &App) -> Html {
     html! {
@@ -45,7 +70,7 @@ pub fn gallery_offer(app: &App) -> Html {
 
 /// The list.
 pub fn gallery_overlay(app: &App) -> Html {
-    let stories = STORIES.with(|it| it.get_or_init(unpacked).clone());
+    let stories = all_stories();
     let topic = |topic: Topic| {
         html! {
             <section>

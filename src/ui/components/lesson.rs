@@ -38,7 +38,7 @@ pub fn lesson(app: &App) -> Html {
     html! {
         <section key="lesson" class="column lesson" aria-label={app.t(page::LESSON)}>
             <div class="lesson-inner">
-                { begin(app) }
+                if !is_pupil(app) { { begin(app) } }
                 <h2>{ app.t(words::HEADING) }</h2>
                 <p class="soft">{ app.t(intro) }</p>
                 if !questions.is_empty() { { tools(app) } }
@@ -50,6 +50,11 @@ pub fn lesson(app: &App) -> Html {
             </div>
         </section>
     }
+}
+
+/// Whether the cluster came in a link or a file, which is how a class gets its homework.
+fn is_pupil(app: &App) -> bool {
+    app.state.shared_by.is_some()
 }
 
 fn copy_result(app: &App, result: Rc<str>) -> Html {
@@ -72,7 +77,7 @@ fn result(app: &App, score: &Phrase, questions: &[Question], standings: &[Standi
     lines.join("\n").into()
 }
 
-/// What a trainer does with the set: another one, the same for everybody, on paper.
+/// What a trainer does with the set: another one, the same for everybody, on paper. For a pupil, these are folded away.
 fn tools(app: &App) -> Html {
     let homework = &app.state.homework;
     let prints = |paper: Paper| {
@@ -83,14 +88,29 @@ fn tools(app: &App) -> Html {
             let _ = web_sys::window().map(|it| it.print());
         })
     };
-    html! {
-        <div class="lesson-tools">
-            <label><input type="checkbox" checked={homework.states} onchange={app.on(Msg::Homework(HomeworkMsg::States(!homework.states)))} />{ app.t(words::STATES) }</label>
+    let states = html! {
+        <label><input type="checkbox" checked={homework.states} onchange={app.on(Msg::Homework(HomeworkMsg::States(!homework.states)))} />{ app.t(words::STATES) }</label>
+    };
+    let sheet = html! { <button type="button" class="link-button" onclick={prints(Paper::Sheet)}>{ app.t(words::SHEET) }</button> };
+    let for_trainer = html! {
+        <>
             <button type="button" class="link-button" onclick={app.on(Msg::Homework(HomeworkMsg::Set(homework.set + 1)))}>{ app.t(words::OTHER_SET) }</button>
             <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Share)))}>{ app.t(words::FOR_ALL) }</button>
-            <button type="button" class="link-button" onclick={prints(Paper::Sheet)}>{ app.t(words::SHEET) }</button>
             <button type="button" class="link-button" onclick={prints(Paper::Solutions)}>{ app.t(words::SOLUTIONS) }</button>
             <button type="button" class="link-button" onclick={prints(Paper::Notes)}>{ app.t(words::NOTES) }</button>
+        </>
+    };
+    if !is_pupil(app) {
+        return html! { <div class="lesson-tools">{ states }{ sheet }{ for_trainer }</div> };
+    }
+    html! {
+        <div class="lesson-tools">
+            { sheet }
+            <details class="lesson-trainer">
+                <summary>{ app.t(words::FOR_TRAINER) }</summary>
+                { begin(app) }
+                <div class="lesson-tools">{ states }{ for_trainer }</div>
+            </details>
         </div>
     }
 }

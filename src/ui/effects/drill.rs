@@ -16,6 +16,7 @@ use crate::ui::components::drill_answer::{CHOICES, SOLUTION};
 use crate::ui::context::App;
 use crate::ui::effects::document::element;
 use crate::ui::effects::focus::focus;
+use crate::ui::input::Origin;
 use crate::ui::state::drill::{DrillMsg, Drilling, PASTED};
 use crate::ui::state::msg::Msg;
 use crate::ui::strings::drill as words;
@@ -44,6 +45,17 @@ pub fn play(app: &App, drill: &Drill) {
 /// Opens the drill of a link.
 pub fn play_payload(app: &App, payload: &str) {
     app.send(of(DrillMsg::Play(payload.into())));
+}
+
+/// Leaves a drill and opens its outputs as a diagnosis. They replace the user's own inputs, which Undo brings back.
+pub fn diagnose(app: &App, payload: &str) {
+    let Ok(drill) = Drill::of_link(payload) else { return };
+    let inputs = drill.texts.iter().map(|it| app.services.vault.keep_text(&it.name, &it.text, Origin::Paste)).collect();
+    app.send(Msg::Clear);
+    app.send(Msg::Offered(inputs));
+    if drill.cluster > 0 {
+        app.send(Msg::Cluster(drill.cluster));
+    }
 }
 
 /// Reads a drill that opens, and has its commands answered one after the other.

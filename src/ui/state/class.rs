@@ -1,8 +1,16 @@
 //! A class that is being given with the lesson's steps. Pure.
 
+pub mod board;
+
 use crate::lesson::Step;
 use crate::model::part::PartId;
 use crate::ui::state::AppState;
+
+/// The id of the step about the control plane and the workers.
+const HALVES: &str = "two-halves";
+
+/// Number of workers that this step unfolds.
+const MAX_WORKERS: usize = 3;
 
 /// Where the class is, and what the trainer has switched on.
 #[expect(clippy::struct_excessive_bools, reason = "the switches of the trainer")]
@@ -119,11 +127,13 @@ impl Class {
     }
 
     /// Whether a part is in the picture yet.
+    #[doc(hidden)]
     pub fn draws(&self, part: &PartId, steps: &[Step]) -> bool {
         self.whole || steps.iter().take(self.at + 1).any(|it| it.drawn.contains(part))
     }
 
     /// Whether the class may see how a part does: it was uncovered, in this step or before.
+    #[doc(hidden)]
     pub fn tells(&self, part: &PartId, steps: &[Step]) -> bool {
         let done = |(at, step): (usize, &Step)| at < self.at || self.uncovered >= step.covered.len();
         self.states || steps.iter().enumerate().take(self.at + 1).any(|it| it.1.lit.contains(part) && done(it))
@@ -131,6 +141,24 @@ impl Class {
 }
 
 impl AppState {
+    /// The parts that the current step of the class points at; empty without a class. The diagram unfolds them.
+    pub fn lit_parts(&self) -> Vec<PartId> {
+        let Some(class) = &self.class else { return Vec::new() };
+        let Some(step) = self.told.steps.as_deref().and_then(|steps| steps.get(class.at)) else { return Vec::new() };
+        // Unfolding only the broken part would answer the question.
+        if step.id == "what-is-broken" && class.uncovered == 0 {
+            return Vec::new();
+        }
+        let mut parts = step.lit.clone();
+        parts.extend(step.lost.iter().filter(|it| !step.lit.contains(it)).cloned());
+        if step.id == HALVES {
+            let decides = |name: &String| step.lit.iter().any(|it| matches!(it, PartId::Section { of, .. } if of == name));
+            let ids = self.analysis.iter().flat_map(|it| &it.scene.parts).map(|it| &it.id);
+            parts.extend(ids.filter(|it| matches!(it, PartId::Node(name) if !decides(name))).take(MAX_WORKERS).cloned());
+        }
+        parts
+    }
+
     /// Goes on with the class. From an entry of the reference that lies over a step, the keys lead back to that step.
     pub(super) fn teach(&mut self, msg: ClassMsg) {
         let leaves = matches!(msg, ClassMsg::Onwards | ClassMsg::Back | ClassMsg::End);
@@ -187,6 +215,17 @@ mod tests {
             state.teach(key);
             assert_ne!(state.class.as_ref(), Some(&class), "{key:?}");
         }
+    }
+
+    #[test]
+    fn the_diagram_unfolds_what_the_step_points_at() {
+        let steps = course();
+        let at = steps.iter().position(|it| it.id == "etcd").expect("a step about etcd");
+        let mut state = AppState::default();
+        state.told.steps = Some(steps.into());
+        assert!(state.lit_parts().is_empty());
+        state.class = Some(Class { at, ..Class::default() });
+        assert!(state.lit_parts().contains(&PartId::Quorum));
     }
 
     #[test]

@@ -111,9 +111,9 @@ impl AppState {
         }
     }
 
-    /// Whether the picture beside the questions keeps their answers to itself.
+    /// Whether the picture beside the questions keeps their answers to itself. A class uncovers states step by step instead.
     pub fn hides_states(&self) -> bool {
-        self.view == View::Lesson && !self.homework.states
+        self.view == View::Lesson && !self.homework.states && self.class.is_none()
     }
 }
 
@@ -131,7 +131,8 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
             part.shape = Shape::Card;
             part.captions = vec![Caption::Product("etcd".to_owned())];
         }
-        part.captions.truncate(1);
+        // The first caption is the name, but labels and callouts contain nothing except states.
+        part.captions.truncate(usize::from(!matches!(part.shape, Shape::Label | Shape::Callout)));
         for (_, health) in part.cells.iter_mut().flat_map(|it| &mut it.of) {
             *health = Health::Unknown;
         }

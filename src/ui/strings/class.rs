@@ -91,9 +91,11 @@ pub fn passed(minutes: u32, planned: u32) -> Phrase {
 }
 
 /// The quorum, as long as its state is covered.
+#[doc(hidden)]
 pub const ETCD: Text = text!("All etcd members", "全部 etcd 成员");
 
 /// So many pods of a node that the lesson does not name.
+#[doc(hidden)]
 pub fn others(n: usize) -> Phrase {
     phrase!("+{n} other Pods", "另有 {n} 个 Pod", n = n)
 }

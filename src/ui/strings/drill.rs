@@ -95,6 +95,12 @@ pub const WAY: Text = text!("The shortest way", "最短的排查路径");
 pub const YOURS: Text = text!("Your way", "你的排查过程");
 /// None of the commands showed it.
 pub const NOT_FOUND: Text = text!("None of your commands showed the line that proves it.", "你输入的命令都没有显示关键的那一行。");
+/// Opens the drill's cluster with its diagnosis.
+pub const SEE_PICTURE: Text = text!("See it in the picture", "在图中查看");
+/// Opens the next drill of the gallery.
+pub const NEXT: Text = text!("Next drill", "下一个演练");
+/// Above the ending of a story.
+pub const ENDING: Text = text!("What happened", "事情的经过");
 /// From the beginning.
 pub const AGAIN: Text = text!("Start over", "重新开始");
 

@@ -45,6 +45,8 @@ pub const FOR_ALL_WHY: Text = text!(
     "打开链接的人会看到这个集群和同一组题目，答案在各自的浏览器中判定。所有内容都在链接本身里：不会上传任何数据，浏览器也不会把 # \
     之后的部分发送给服务器。"
 );
+/// Folds away what a pupil does not need.
+pub const FOR_TRAINER: Text = text!("For the trainer", "讲师工具");
 /// Prints the questions.
 pub const SHEET: Text = text!("Print the work sheet", "打印练习题");
 /// Prints the answers.
