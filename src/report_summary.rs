@@ -6,12 +6,16 @@ use std::borrow::Cow;
 use crate::compare::comparison::Comparison;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::follow_up::Round;
+use crate::diagnose::glance::incident_age;
 use crate::explain::overview::{Fact, overview};
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
 use crate::wire;
+
+/// How many incidents get an age. Each takes a search through the events.
+const MAX_DATED_INCIDENTS: usize = 20;
 
 /// A report without its cluster: borrowed from the report where it is written, owned where it is read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,13 +42,22 @@ pub struct ReportSummary<'a> {
     pub weak: Vec<Point>,
     /// Whether it shows neither a node nor a pod.
     pub empty: bool,
+    /// For how many seconds each of the first incidents has lasted at least, if the text shows it.
+    pub incident_ages: Vec<Option<i64>>,
+    /// The newest time in the text, in UTC.
+    pub newest_time: Option<String>,
 }
 
-wire! { struct ReportSummary<'a> { sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty } }
+wire! {
+    struct ReportSummary<'a> {
+        sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty, incident_ages, newest_time
+    }
+}
 
 impl<'a> ReportSummary<'a> {
     /// The brief of a report.
     pub fn new(report: &'a Report) -> Self {
+        let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
         Self {
             sources: Cow::Borrowed(&report.sources),
             diagnosis: Cow::Borrowed(&report.diagnosis),
@@ -57,6 +70,8 @@ impl<'a> ReportSummary<'a> {
             shown: report.shown,
             weak: if report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
+            incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
+            newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
         }
     }
 

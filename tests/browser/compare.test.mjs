@@ -34,11 +34,14 @@ const mended = texts['get-pods-kube-system.txt']
 
 test('a later output is pasted beside the first: what came back, both proofs, both sides, and the way back', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1600, height: 900 } });
+  await findings(page).locator('.findings-more > summary').click();
   await findings(page).getByRole('button', { name: 'Compare with an earlier or later output…' }).click();
   await page.getByRole('dialog').waitFor();
   await assertAccessible(page);
   await paste(page, mended);
   await card(page).getByText('Better: etcd-xos-hnbk692u is back, kube-apiserver-xos-hnbk692u has recovered').waitFor();
+  assert.match(await page.locator('.verdict h3').textContent(), /^[1-9] fixed, 0 new, \d unchanged/);
+  assert.ok(await card(page).locator('.compared-changes li').first().isVisible(), 'the list of changes is open');
 
   const etcd = part(page, /^etcd, .*xos-hnbk692u, healthy, back$/);
   await etcd.waitFor();
@@ -48,6 +51,9 @@ test('a later output is pasted beside the first: what came back, both proofs, bo
   const proof = await details(page).locator('.compared-change code').allInnerTexts();
   assert.match(proof[0], /^kube-apiserver-xos-hnbk692u +0\/1 +CrashLoopBackOff/);
   assert.match(proof[1], /^kube-apiserver-xos-hnbk692u +1\/1 +Running/);
+  await assertAccessible(page);
+  // The inspector covers the column.
+  await page.keyboard.press('Escape');
   for (const summary of await card(page).locator('summary').all()) await summary.click();
   await linesCome(page);
   await assertAccessible(page);

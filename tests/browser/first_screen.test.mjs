@@ -4,7 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { findings, language, linesCome } from './lesson.mjs';
+import { findings, language, linesCome, press } from './lesson.mjs';
 
 const windows = [
   { width: 390, height: 844 },
@@ -24,18 +24,25 @@ const cases = [
   )),
 ];
 const SMALLEST = 14;
+const MAX_CONTROLS = 8;
 const SIDE_BY_SIDE = 3;
 
 // Runs in the page: what of the verdict is cut off, outside of the window, or too small to read.
 function outOfSight(smallest) {
   const faults = [];
-  const parts = document.querySelectorAll('.verdict :is(h3, .verdict-why, dt, dd, .verdict-next p, .verdict-next code, .verdict-next .command-copy)');
+  const parts = document.querySelectorAll(
+    '.verdict :is(h3, .verdict-meta, .verdict-why, dt, dd, .verdict-next p, .verdict-next code, .command-copy, .reply-field)',
+  );
   for (const part of parts) {
     const { top, bottom, left, right, width } = part.getBoundingClientRect();
     if (width === 0) continue;
     const style = getComputedStyle(part);
     const name = `${part.className || part.tagName} "${part.textContent.slice(0, 40)}"`;
-    if (top < 0 || left < 0 || bottom > innerHeight || right > innerWidth) faults.push(`${name} ends at ${right.toFixed()}, ${bottom.toFixed()}`);
+    // The impact follows the command where the window is too short for both.
+    const impact = part.closest('.verdict-impact');
+    const mayScroll = impact !== null && getComputedStyle(impact).order !== '0';
+    if (top < 0 || left < 0 || (bottom > innerHeight && !mayScroll) || right > innerWidth)
+      faults.push(`${name} ends at ${right.toFixed()}, ${bottom.toFixed()}`);
     if (part.scrollWidth > part.clientWidth + 1 && style.display !== 'inline') faults.push(`${name} is cut off`);
     const letters = document.createTreeWalker(part, NodeFilter.SHOW_TEXT);
     while (letters.nextNode()) {
@@ -44,7 +51,17 @@ function outOfSight(smallest) {
       if (letters.currentNode.textContent.trim() && holder.getBoundingClientRect().width > 1 && size < smallest) faults.push(`${name}: ${size} px`);
     }
   }
+  for (const word of document.querySelectorAll('.verdict-next .command-word')) {
+    const { height, width } = word.getBoundingClientRect();
+    if (height > 2 * smallest && width < word.parentElement.clientWidth - 20) faults.push(`${word.textContent} is broken across lines`);
+  }
   return faults;
+}
+
+// Runs in the page: the controls of the left column in the first screen, apart from the rows of the incident list.
+function controlsInSight() {
+  const all = [...document.querySelectorAll('.findings :is(button, a[href], input, textarea, select, summary):not(.incident-row)')];
+  return all.filter((it) => it.checkVisibility() && it.getBoundingClientRect().top < innerHeight).map((it) => it.textContent.slice(0, 30));
 }
 
 // Pages share the clipboard of their browser: where several run side by side, the text comes as the event alone.
@@ -64,8 +81,8 @@ async function faultsOf(page, name, text) {
   for (const lang of ['English', '中文']) {
     await language(page, lang).click();
     await page.locator(`html[lang^=${lang === 'English' ? 'en' : 'zh'}]`).waitFor();
-    const faulty = (await page.locator('.verdict-impact').count()) > 0;
-    const parts = faulty ? ['.verdict-impact .is-hit dd', '.verdict-impact .is-working dd', '.verdict-next'] : ['.verdict-why'];
+    const faulty = (await page.locator('.verdict-meta').count()) > 0;
+    const parts = faulty ? ['.verdict-next', '.reply-field'] : ['.verdict-why'];
     for (const part of parts) if ((await page.locator(part).count()) === 0) faults.push(`${name}, ${lang}: no ${part}`);
     if (faulty && (await page.locator('.verdict-next .command-copy').count()) !== 1) faults.push(`${name}, ${lang}: no command to copy`);
     assert.equal(await page.title(), `${await page.locator('.verdict h3').textContent()} · Porthole`);
@@ -73,10 +90,12 @@ async function faultsOf(page, name, text) {
       await page.setViewportSize(viewport);
       const where = `${name}, ${lang}, ${viewport.width}×${viewport.height}`;
       faults.push(...(await page.evaluate(outOfSight, SMALLEST)).map((it) => `${where}: ${it}`));
+      const controls = viewport === windows[2] ? await page.evaluate(controlsInSight) : [];
+      if (controls.length > MAX_CONTROLS) faults.push(`${where}: too many controls: ${controls.join(' | ')}`);
     }
   }
   await language(page, 'English').click();
-  await page.getByRole('button', { name: 'Clear all' }).click();
+  await press(page, 'Clear all');
   await page.locator('.start').waitFor();
   return faults;
 }
@@ -85,7 +104,7 @@ test('the first screen has the verdict of every cluster, in any window and langu
   const faults = [];
   const open = [...cases];
   const work = async () => {
-    const { page } = await openPage(t, { view: 'fault', viewport: windows[0] });
+    const { page } = await openPage(t, { viewport: windows[0] });
     for (let next = open.shift(); next; next = open.shift()) faults.push(...(await faultsOf(page, ...next)));
   };
   await Promise.all(Array.from({ length: SIDE_BY_SIDE }, work));
@@ -94,17 +113,13 @@ test('the first screen has the verdict of every cluster, in any window and langu
 
 for (const viewport of [windows[2], { width: 1920, height: 1080 }]) {
   test(`in a window of ${viewport.width}×${viewport.height} the document does not scroll, and the wheel zooms the picture`, async (t) => {
-    const { page } = await openPage(t, { view: 'fault', viewport });
+    const { page } = await openPage(t, { viewport });
     const height = () => page.evaluate(() => document.documentElement.scrollHeight);
     await page.locator('[data-example=lesson]').click();
-    await page.locator('.fault').waitFor();
     await linesCome(page);
-    assert.equal(await height(), viewport.height, 'in "The fault"');
-
-    await page.locator('#tab-architecture').click();
     const canvas = page.locator('.dg-canvas');
     await canvas.hover();
-    assert.equal(await height(), viewport.height, 'in "Architecture"');
+    assert.equal(await height(), viewport.height);
     const before = await canvas.getAttribute('viewBox');
     await page.mouse.wheel(0, 300);
     await page.waitForFunction((it) => document.querySelector('.dg-canvas').getAttribute('viewBox') !== it, before);
@@ -112,16 +127,15 @@ for (const viewport of [windows[2], { width: 1920, height: 1080 }]) {
   });
 }
 
-test('on a phone one finger scrolls the page over the picture, which follows the diagnosis', async (t) => {
-  const { page } = await openPage(t, { view: 'fault', viewport: windows[0] });
+test('on a phone one finger scrolls the page over the picture, which follows the verdict', async (t) => {
+  const { page } = await openPage(t, { viewport: windows[0] });
   await paste(page, await corpus('06-coredns-loop'));
-  await page.locator('#tab-architecture').click();
   const canvas = page.locator('.dg-canvas');
   await canvas.waitFor();
   await linesCome(page);
   const top = async (selector) => (await page.locator(selector).first().boundingBox()).y;
   assert.ok((await top('.verdict')) < (await top('.dg-canvas')));
-  assert.ok((await top('.reason .evidence-line')) < (await top('.dg-canvas')), 'the proof comes first');
+  assert.ok((await top('.dg-canvas')) < (await top('.reason .proof')), 'the steps follow the diagram');
   await canvas.evaluate((it) => it.scrollIntoView({ block: 'center' }));
   const [before, seen] = [await page.evaluate(() => scrollY), await canvas.getAttribute('viewBox')];
   await swipe(page, 600, 400);
@@ -139,8 +153,35 @@ async function swipe(page, from, to) {
   await touch('touchEnd');
 }
 
+test('all incidents are in the first screen, and a row opens its incident', async (t) => {
+  const { page } = await openPage(t, { viewport: windows[2] });
+  await paste(page, await corpus('08-image-pull'));
+  const rows = page.locator('.incident-row');
+  await rows.first().waitFor();
+  assert.equal(await page.locator('.incident-count').textContent(), `${await rows.count()} incidents`);
+  for (const row of await rows.all()) {
+    const { y, height } = await row.boundingBox();
+    assert.ok(y + height <= windows[2].height);
+  }
+  const title = await rows.nth(1).locator('.incident-title').textContent();
+  await rows.nth(1).click();
+  await page.locator('.verdict h3').getByText(title).waitFor();
+  assert.equal(await rows.nth(1).getAttribute('aria-current'), 'true');
+});
+
+test('the verdict says for how long the incident has lasted, and each step has one number', async (t) => {
+  const { page } = await openPage(t, { viewport: windows[2] });
+  await paste(page, await corpus('04-node-notready'));
+  assert.match(await page.locator('.verdict-meta').textContent(), /^Critical · \w+ · for at least \d+ (min|h|days)$/);
+  const numbers = await findings(page).locator('.chain-number').allTextContents();
+  assert.deepEqual(
+    numbers,
+    numbers.map((_, at) => String(at + 1)),
+  );
+});
+
 test('the summary has five lines on the incident, and its link shows the same', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+  const { page } = await openPage(t);
   await paste(page, await corpus('06-coredns-loop'));
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await page.getByRole('button', { name: 'Copied', exact: true }).waitFor();
@@ -159,21 +200,21 @@ const running =
   '$ kubectl get pods -n shop\nNAME                   READY   STATUS    RESTARTS       AGE\ncart-5d8f7c6b9-2x4kz   1/1     Running   13 (20m ago)   70m\n';
 
 test('each further output is a line of the trail, and what was run leaves the next command', async (t) => {
-  const { page } = await openPage(t, { view: 'fault' });
+  const { page } = await openPage(t);
   await paste(page, crashing);
-  const next = page.locator('.verdict-next code');
+  const next = page.locator('.verdict-next .command code');
   const first = await next.innerText();
-  await findings(page).locator('.chain-seen').getByText('What is seen').waitFor();
+  await findings(page).locator('.chain-seen').getByText('Symptom').waitFor();
   assert.equal(await findings(page).locator('.chain-cause').count(), 0, 'a crash loop is no cause');
   await page.locator('.evidence mark').getByText('CrashLoopBackOff').first().waitFor();
 
   const trail = page.locator('.trail-line');
   await paste(page, `$ ${first}\nstarting\n`);
-  await trail.getByText('read, settles nothing').waitFor();
+  await trail.getByText('no new findings').waitFor();
   assert.notEqual(await next.innerText(), first);
 
   await paste(page, running);
-  await trail.first().locator('summary').getByText('recovered').waitFor();
+  await trail.first().getByText('recovered').waitFor();
   assert.equal(await trail.count(), 2);
   assert.doesNotMatch(await page.locator('.verdict h3').innerText(), /exits again and again/);
 });

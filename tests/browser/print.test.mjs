@@ -18,12 +18,11 @@ for (const { lang, title, fix } of [
       });
       new MutationObserver(() => {
         const it = document.querySelector('.handout')?.cloneNode(true);
-        // Lines behind a fold are not printed.
-        it?.querySelectorAll('.evidence-rest').forEach((rest) => rest.remove());
         if (it)
           globalThis.handout = {
             text: it.textContent,
             open: it.querySelectorAll('.incident.is-open').length,
+            folds: it.querySelectorAll('details').length,
             parts: it.querySelectorAll('figure .dg-part').length,
             theme: document.documentElement.dataset.theme,
           };
@@ -32,8 +31,9 @@ for (const { lang, title, fix } of [
     const pdf = await page.pdf({ preferCSSPageSize: true, format: 'A4' });
     assert.ok(pdf.length > 20_000, 'the PDF has something in it');
     await page.waitForFunction(() => globalThis.printed);
-    const { text, open, parts, theme } = await page.evaluate(() => globalThis.handout);
+    const { text, open, folds, parts, theme } = await page.evaluate(() => globalThis.handout);
     assert.equal(open, incidents);
+    assert.equal(folds, 0, 'nothing is folded');
     assert.ok(parts > 20, `${parts} parts of the picture`);
     assert.equal(theme, 'light');
     assert.ok(text.includes(title) && text.includes(fix));

@@ -24,8 +24,9 @@ pub(super) fn history(app: &App, history: &[Resolved]) -> Html {
         return Html::default();
     }
     html! {
-        <details class="gaps">
-            <summary><h3>{ icon(Glyph::Info) }{ app.t(words::HISTORY) }<span class="count">{ history.len() }</span></h3></summary>
+        <details class="fold history">
+            <summary>{ app.t(incidents::HISTORY) }<span class="count">{ history.len() }</span></summary>
+            <p class="soft">{ app.t(incidents::HISTORY_WHY) }</p>
             <ul class="evidence-list">
                 { for history.iter().take(MAX_LISTED).map(|it| html! { <li>{ evidence_line(app, &it.evidence, true) }</li> }) }
             </ul>

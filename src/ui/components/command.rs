@@ -5,17 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::diagnose::finding::{Place, Step};
-use crate::diagnose::read_back::is_read;
-use crate::i18n::Text;
 use crate::share::visible::reveal_for_page;
 use crate::ui::components::prose::prose;
 use crate::ui::context::App;
 use crate::ui::effects::clipboard::copies;
-use crate::ui::effects::paste::take_text;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::state::Overlay;
-use crate::ui::state::msg::Msg;
-use crate::ui::strings::{answers, headline, incidents, page};
+use crate::ui::strings::{incidents, page};
 
 /// One command.
 pub fn command_line(app: &App, command: &str) -> Html {
@@ -27,7 +22,7 @@ pub fn command_line(app: &App, command: &str) -> Html {
     let command: Rc<str> = command.into();
     html! {
         <div class="command">
-            <code>{ AttrValue::from(command.clone()) }</code>
+            <code>{ words(&command) }</code>
             <button type="button" class="command-copy" onclick={copies(app, command.clone())} aria-label={format!("{word}: {command}")}>
                 { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
                 <span aria-live="polite">{ word }</span>
@@ -59,22 +54,12 @@ pub fn steps(app: &App, steps: &[Step]) -> Html {
     html! { <ol class="steps">{ for items }</ol> }
 }
 
-/// How a command is answered: by what it prints, or in a word where only a person can judge that.
-pub fn reply(app: &App, step: &Step) -> Html {
-    if !step.safe || is_read(&step.command) {
-        // Once it was copied the page waits for what it prints.
-        let paste = if app.state.asked.as_deref() == Some(step.command.as_str()) { headline::WAITING } else { incidents::PASTE_IT };
-        return html! { <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Add)))}>{ icon(Glyph::Add) }{ app.t(paste) }</button> };
-    }
-    let say = |word: &str, label: Text| {
-        // A text like any other paste: undo, a reload and a shared link keep it.
-        let text = format!("$ {}\nPorthole: {word}\n", step.command);
-        let app = app.clone();
-        let label = app.t(label);
-        let answer = Callback::from(move |_: MouseEvent| app.send(Msg::Offered(take_text(&app, &text))));
-        html! { <button type="button" class="button" onclick={answer}>{ label }</button> }
+/// Each word in a box of its own, because browsers otherwise break a line after the dash of a flag.
+fn words(command: &str) -> Html {
+    let word = |piece: &str| {
+        let word = piece.trim_end();
+        let space = piece.strip_prefix(word).unwrap_or_default();
+        html! { <><span class="command-word">{ word.to_owned() }</span>{ space.to_owned() }</> }
     };
-    html! {
-        <p class="step-question">{ app.t(answers::QUESTION) }{ say("yes", answers::YES) }{ say("no", answers::NO) }</p>
-    }
+    command.split_inclusive(char::is_whitespace).map(word).collect()
 }

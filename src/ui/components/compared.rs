@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::compare::comparison::{Comparison, Difference, KnownBy, Point, Trend, Turn};
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend, Turn};
 use crate::diagnose::finding::Evidence;
+use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
-use crate::share::compared::order_phrase;
 use crate::ui::components::evidence::evidence_line;
 use crate::ui::components::input_area::InputArea;
 use crate::ui::components::modal::modal;
@@ -20,6 +20,8 @@ use crate::ui::strings::compared as strings;
 
 /// So many objects are listed.
 const LISTED: usize = 60;
+/// How many incidents, and how many objects, are listed outside the fold.
+const UNFOLDED: usize = 5;
 
 /// The card; without another output the way to it.
 pub fn compared(app: &App) -> Html {
@@ -29,9 +31,11 @@ pub fn compared(app: &App) -> Html {
     }
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let comparison = analysis.brief.compared.first();
+    let tally = comparison.filter(|it| !it.story.is_empty()).map_or_else(|| strings::HEADING.phrase(), |it| strings::tally(&it.story));
+    let tone = trend_class(comparison.map_or(Trend::Neutral, |it| it.trend));
     html! {
-        <section class="answers compared" aria-label={app.t(strings::HEADING)}>
-            <h3>{ app.t(strings::HEADING) }</h3>
+        <section class={classes!("verdict-card", "compared", tone)} aria-label={app.t(strings::HEADING)}>
+            <div class="verdict-title"><h3>{ app.p(&tally) }</h3></div>
             { match comparison {
                 Some(it) => told(app, it),
                 // What is shown until the worker has read the other text is the result before.
@@ -51,44 +55,70 @@ pub fn compared(app: &App) -> Html {
 
 fn told(app: &App, it: &Comparison) -> Html {
     let names = (name(&app.state.inputs), name(&app.state.beside));
-    let names = if it.swapped { (&*names.1, &*names.0) } else { (&*names.0, &*names.1) };
+    let names = if it.swapped { (names.1, names.0) } else { names };
     let side = |text, older: bool| {
         let pressed = app.state.wish.older == older;
         html! { <button type="button" aria-pressed={pressed.to_string()} onclick={app.on(Msg::Older(older))}>{ app.t(text) }</button> }
     };
+    let unlisted = it.story.len().saturating_sub(UNFOLDED) + it.differences.len().saturating_sub(UNFOLDED);
     html! {
         <>
-            <p class={classes!("compared-headline", trend_class(it.trend))} role="status">{ prose(&app.p(&it.headline)) }</p>
-            <p class="soft">{ app.p(&order_phrase(it.known_by, names)) }</p>
+            <p class="compared-headline" role="status">{ prose(&app.p(&it.headline)) }</p>
+            // The first chapter is the headline.
+            { for it.story.iter().take(UNFOLDED).skip(1).map(|it| chapter(app, it)) }
             <div class="grouping" role="group" aria-label={app.t(strings::SHOWN)}>
                 <span aria-hidden="true">{ app.t(strings::SHOWN) }</span>{ side(strings::BEFORE, true) }{ side(strings::AFTER, false) }
             </div>
-            { for it.story.iter().enumerate().map(|(at, chapter)| html! {
-                <details>
-                    <summary>
-                        // The first is the headline above.
-                        if at == 0 { { app.t(strings::PROOF) } } else {
-                            <span class={classes!("answer-word", trend_class(chapter.trend))}>{ app.t(chapter.fate.label()) }</span>{ " " }{ prose(&app.p(&chapter.headline)) }
-                        }
-                    </summary>
-                    { for chapter.points.iter().map(|it| point(app, it)) }
-                </details>
-            }) }
             if !it.differences.is_empty() {
+                <h4>{ app.p(&strings::changes(it.differences.len())) }</h4>
+                <ul class="compared-changes">
+                    { for it.differences.iter().take(UNFOLDED).map(|it| html! {
+                        <li>{ trend_word(app, it.trend) }{ app.p(&it.phrase()) }</li>
+                    }) }
+                </ul>
+            }
+            if !it.story.is_empty() || !it.differences.is_empty() {
                 <details>
-                    <summary>{ app.p(&strings::changes(it.differences.len())) }</summary>
+                    <summary>{ app.t(if unlisted > 0 { strings::ALL_CHANGES } else { strings::PROOF }) }</summary>
+                    { for it.story.iter().enumerate().map(|(at, it)| html! {
+                        <div class="compared-chapter">
+                            if at > 0 { { chapter(app, it) } }
+                            { for it.points.iter().map(|it| point(app, it)) }
+                        </div>
+                    }) }
                     { for it.differences.iter().take(LISTED).map(|it| difference(app, it)) }
                 </details>
             }
+            <dl class="compared-order">
+                <dt>{ app.t(strings::BEFORE) }</dt><dd>{ app.p(&names.0) }</dd>
+                <dt>{ app.t(strings::AFTER) }</dt><dd>{ app.p(&names.1) }</dd>
+            </dl>
+            <p class="soft">{ app.t(strings::order(it.known_by)) }</p>
             { for it.unseen.iter().map(|it| html! { <p class="soft">{ app.p(&it.what) }{ " " }<code>{ &it.command }</code></p> }) }
         </>
     }
 }
 
+fn chapter(app: &App, it: &Chapter) -> Html {
+    html! {
+        <p>
+            <span class={classes!("answer-word", trend_class(it.trend))}>{ app.t(it.fate.label()) }</span>{ " " }
+            { prose(&app.p(&it.headline)) }
+        </p>
+    }
+}
+
+/// `Better` or `Worse`; nothing for a neutral change.
+fn trend_word(app: &App, trend: Trend) -> Html {
+    if trend == Trend::Neutral {
+        return Html::default();
+    }
+    html! { <><span class={classes!("answer-word", trend_class(trend))}>{ app.t(trend.label()) }</span>{ " " }</> }
+}
+
 /// What the inputs of a side are called together.
-fn name(inputs: &[Input]) -> String {
-    let first = inputs.first().map_or("", |it| it.name.as_str());
-    if inputs.len() > 1 { format!("{first} +{}", inputs.len() - 1) } else { first.to_owned() }
+fn name(inputs: &[Input]) -> Phrase {
+    strings::files(inputs.first().map_or("", |it| it.name.as_str()), inputs.len().saturating_sub(1))
 }
 
 fn point(app: &App, it: &Point) -> Html {
@@ -105,7 +135,7 @@ pub fn difference(app: &App, it: &Difference) -> Html {
     html! {
         <div class="compared-change">
             <p>
-                if it.trend != Trend::Neutral { <span class={classes!("answer-word", trend_class(it.trend))}>{ app.t(it.trend.label()) }</span>{ " " } }
+                { trend_word(app, it.trend) }
                 { select(app, &it.objects, &it.name) }{ " " }{ app.p(&it.what) }
             </p>
             { sides(app, &it.before, &it.after) }

@@ -39,6 +39,24 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
     }
 }
 
+/// The most telling of these lines as a plain quote, with what it shows.
+pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
+    let Some(evidence) = evidence.iter().find(|it| tells(app, it)).or_else(|| evidence.first()) else { return Html::default() };
+    let note = app.p(&evidence.note);
+    let quote = match first_line(app, evidence).1.map(str::trim) {
+        None => html! { <code>{ app.t(sources::LOADING) }</code> },
+        // The header of a table proves only that a row is absent, which the note says.
+        Some(text) if !note.is_empty() && (text.starts_with("NAME ") || text.starts_with("NAMESPACE ")) => Html::default(),
+        Some(text) => html! { <code>{ marked(&shorten_quote(text, MAX_QUOTE_BYTES)) }</code> },
+    };
+    html! {
+        <div class="evidence proof">
+            { quote }
+            if !note.is_empty() { <p class="evidence-note">{ note }</p> }
+        </div>
+    }
+}
+
 /// A shorter line is one field of an object.
 const SHORT: usize = 40;
 

@@ -1,70 +1,73 @@
-//! The diagnosis: the verdict, its reasons, other incidents and notes, then what could not be judged.
+//! The left column: the verdict, its reasons, then notes and background.
 
 use yew::prelude::*;
 
+use crate::diagnose::diagnosis::Diagnosis;
 use crate::report::SourceReport;
 use crate::share::words::coverage;
 use crate::ui::components::background::{has_many_unread_files, history, reasoning, unread_files};
 use crate::ui::components::compared::compared;
 use crate::ui::components::dismissal::dismissed;
-use crate::ui::components::finding_note::finding_note;
+use crate::ui::components::fault::fault_view;
 use crate::ui::components::gaps::gaps;
-use crate::ui::components::incident::{Telling, incident_card};
+use crate::ui::components::incident::reasons;
+use crate::ui::components::incident_list::incident_list;
+use crate::ui::components::notes::{hardening, notes, unexplained};
 use crate::ui::components::overview::overview;
 use crate::ui::components::secrets::secrets_card;
 use crate::ui::components::shared_notice::shared_notice;
 use crate::ui::components::trail::trail;
-use crate::ui::components::verdict::{unexplained, verdict};
+use crate::ui::components::verdict::verdict;
 use crate::ui::components::whatif::weak_points;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::state::Column;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
 use crate::ui::strings::incidents;
 
-/// The verdict, and the column with its reasons. The style sheet sets the one over the whole page, the other beside the picture.
+/// The column. It has three children, so that a narrow window can show the diagram between the first two.
 pub fn findings(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let diagnosis = &analysis.brief.diagnosis;
-    let (posture, notes) = diagnosis.of_no_incident();
-    let shown = app.state.shown_incident().map(|(at, _)| at);
+    let diagnosis: &Diagnosis = &analysis.brief.diagnosis;
+    let sources: &[SourceReport] = &analysis.brief.sources;
     let comparing = !app.state.beside.is_empty();
+    // Without an incident, what the text does not cover is the way forward.
+    let gaps_matter = diagnosis.troubled && diagnosis.incidents.is_empty();
+    let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
     html! {
-        <section key="findings" class="findings" aria-label={app.t(incidents::COLUMN)}>
-            { verdict(app) }
-            <div class="column reasons">
-                <div class="reason">
-                    if comparing { { compared(app) } }
+        <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
+            <header class="verdict">
+                { shared_notice(app) }
+                { if comparing { compared(app) } else { current() } }
+            </header>
+            <div class="reason">
+                if comparing { { current() } }
+                if let Some((index, incident)) = app.state.shown_incident() {
+                    { reasons(app, index, incident) }
+                } else {
                     { trail(app) }
-                    { for shown.map(|index| incident_card(app, index, Telling::Reason)) }
                     { unexplained(app, &diagnosis.unexplained) }
-                </div>
-                <div class="others">
-                    { for (0..diagnosis.incidents.len()).filter(|index| Some(*index) != shown).map(|index| incident_card(app, index, Telling::Headline)) }
-                    { unread(app, &analysis.brief.sources) }
-                    if !notes.is_empty() {
-                        <h3 class="notes-heading">{ app.t(incidents::NOTES) }</h3>
-                        { for notes.iter().map(|index| finding_note(app, Column::Findings, *index)) }
-                    }
-                    { secrets_card(app) }
+                    if app.state.view == View::Fault { { fault_view(app) } }
+                }
+            </div>
+            <div class="others">
+                { secrets_card(app) }
+                { unread(app, sources) }
+                { notes(app, diagnosis) }
+                if gaps_matter { { gaps(app) } }
+                { history(app, &diagnosis.history) }
+                { dismissed(app) }
+                <details class="fold findings-more">
+                    <summary>{ app.t(incidents::MORE) }</summary>
+                    if !gaps_matter { { gaps(app) } }
                     { weak_points(app) }
-                    { shared_notice(app) }
-                    { gaps(app) }
-                    if !posture.is_empty() {
-                        <details class="gaps">
-                            <summary><h3>{ icon(Glyph::Lock) }{ app.t(incidents::POSTURE) }<span class="count">{ posture.len() }</span></h3></summary>
-                            <p class="soft">{ app.t(incidents::POSTURE_WHY) }</p>
-                            { for posture.iter().map(|index| finding_note(app, Column::Findings, *index)) }
-                        </details>
-                    }
-                    { dismissed(app) }
+                    { hardening(app, diagnosis) }
                     { overview(app) }
-                    { history(app, &diagnosis.history) }
-                    { unread_files(app, &analysis.brief.sources) }
+                    { unread_files(app, sources) }
                     { reasoning(app, &diagnosis.reasoning) }
                     if !comparing { { compared(app) } }
-                    <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
-                </div>
+                </details>
+                <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
             </div>
         </section>
     }

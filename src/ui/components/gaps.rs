@@ -11,13 +11,12 @@ use crate::ui::strings::incidents;
 /// The gaps, folded; nothing where there are none.
 pub fn gaps(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
-    let diagnosis = &analysis.brief.diagnosis;
-    let gaps = &diagnosis.not_judged;
+    let gaps = &analysis.brief.diagnosis.not_judged;
     if gaps.is_empty() {
         return Html::default();
     }
     html! {
-        <details class="gaps" open={diagnosis.troubled && diagnosis.incidents.is_empty()}>
+        <details class="gaps">
             <summary><h3>{ icon(Glyph::Unknown) }{ app.t(incidents::GAPS) }<span class="count">{ gaps.len() }</span></h3></summary>
             <p class="soft">{ app.t(incidents::GAPS_WHY) }</p>
             <ul class="plain-list">

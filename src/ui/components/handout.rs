@@ -6,7 +6,7 @@ use crate::diagnose::incident::Incident;
 use crate::layout::geometry::Point;
 use crate::share::words::coverage;
 use crate::ui::components::fault::fault_view;
-use crate::ui::components::incident::{Telling, incident_card};
+use crate::ui::components::incident::printed_incident;
 use crate::ui::components::lesson_sheet::sheet;
 use crate::ui::components::prose::prose;
 use crate::ui::components::severity::severity_mark;
@@ -41,7 +41,7 @@ pub fn handout(app: &App) -> Html {
             if !scene.parts.is_empty() { { picture(app, &scene) } }
             if !diagnosis.incidents.is_empty() {
                 <h2>{ app.p(&incidents::incident_counts(diagnosis.incidents.len(), notes.len())) }</h2>
-                { for (0..diagnosis.incidents.len()).map(|index| incident_card(app, index, Telling::All)) }
+                { for diagnosis.incidents.iter().enumerate().map(|(index, incident)| printed_incident(app, index, incident)) }
             }
             if !notes.is_empty() {
                 <h2>{ app.t(incidents::NOTES) }</h2>

@@ -1,4 +1,4 @@
-//! The trail of a conversation: a line for each further output, with what it made of what was said before, and both proofs behind it.
+//! The trail of a conversation: what the newest output changed, with its evidence and the earlier outputs in a fold.
 
 use yew::prelude::*;
 
@@ -12,21 +12,32 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::strings::{answers, headline as words, page};
 
-/// So many are in sight, the newest first.
-const SHOWN: usize = 3;
-
 /// The trail; nothing after the first output.
 pub fn trail(app: &App) -> Html {
-    let Some(analysis) = app.state.analysis.clone().filter(|it| !it.brief.rounds.is_empty()) else { return Html::default() };
-    let all: Vec<&Round> = analysis.brief.rounds.iter().rev().collect();
-    let (first, rest) = all.split_at(SHOWN.min(all.len()));
-    let line = |it: &&Round| round(app, it, &analysis.brief.sources);
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let Some((newest, earlier)) = analysis.brief.rounds.split_last() else { return Html::default() };
+    let sources: &[SourceReport] = &analysis.brief.sources;
+    let is_foldable = !earlier.is_empty() || newest.answers.iter().any(|it| !is_by_hand(it));
     html! {
         <section class="trail" aria-label={app.t(words::TRAIL)} role="status">
-            { for first.iter().map(line) }
-            if !rest.is_empty() { <details><summary>{ app.p(&answers::more_answers(&rest.len())) }</summary>{ for rest.iter().map(line) }</details> }
+            if is_foldable {
+                <details>
+                    <summary class="trail-line">{ result(app, newest, sources) }</summary>
+                    { evidence(app, newest) }
+                    { for earlier.iter().rev().map(|it| html! {
+                        <><p class="trail-line">{ result(app, it, sources) }</p>{ evidence(app, it) }</>
+                    }) }
+                </details>
+            } else {
+                <p class="trail-line">{ result(app, newest, sources) }</p>
+            }
         </section>
     }
+}
+
+/// Whether the user answered a question. That is a statement, not evidence.
+const fn is_by_hand(answer: &Answer) -> bool {
+    matches!(answer.outcome, Outcome::Seen | Outcome::Unseen)
 }
 
 /// What an outcome looks like, and its word.
@@ -37,31 +48,41 @@ fn sign(outcome: Outcome) -> (&'static str, Glyph, Text) {
         Outcome::Refuted => ("is-ok", Glyph::Close, words::REFUTED),
         Outcome::Over => ("is-ok", Glyph::Ok, words::RECOVERED),
         Outcome::Found => ("is-broken", Glyph::Look, words::FOUND),
-        Outcome::Seen => ("is-broken", Glyph::Ok, answers::SEEN),
-        Outcome::Unseen => ("is-ok", Glyph::Close, answers::UNSEEN),
+        Outcome::Seen => ("is-info", Glyph::Info, answers::SAID_YES),
+        Outcome::Unseen => ("is-info", Glyph::Info, answers::SAID_NO),
     }
 }
 
-fn round(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
+/// The command and what its output changed, in one line.
+fn result(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
     let source = sources.get(it.source as usize);
     let command = source.and_then(|source| source.blocks.iter().find_map(|block| block.command.as_deref()));
     let name = reveal_for_page(command.map_or_else(|| source.map_or("", |it| &it.name), |it| it.strip_prefix("kubectl ").unwrap_or(it)));
     let Some(first) = it.answers.first() else {
-        return html! { <p class="trail-line">{ icon(Glyph::Text) }<code>{ name }</code>{ " · " }<span class="soft">{ app.t(words::NOTHING) }</span></p> };
+        return html! { <>{ icon(Glyph::Text) }<code>{ name }</code>{ " · " }<span class="soft">{ app.t(words::NOTHING) }</span></> };
     };
     let (class, glyph, word) = sign(first.outcome);
-    let word = if first.outcome == Outcome::Explained { words::EXPLAINS } else { word };
-    let said = if matches!(first.outcome, Outcome::Confirmed | Outcome::Explained | Outcome::Unseen) {
-        first.now.as_ref().unwrap_or(&first.was)
-    } else {
-        &first.was
-    };
-    html! {
-        <details class="trail-line">
-            <summary><span class={classes!("answer-word", class)}>{ icon(glyph) }</span><code>{ name }</code>{ " · " }<span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(said)) }</summary>
-            { for it.answers.iter().map(|it| answer(app, it)) }
-        </details>
+    if is_by_hand(first) {
+        let question = command.and_then(answers::question).map_or_else(|| first.was.clone(), Text::phrase);
+        return html! {
+            <>
+                { prose(&app.p(&question)) }{ " " }<span class={classes!("answer-word", class)}>{ app.t(word) }</span>
+                if let Some(now) = &first.now { { " " }{ prose(&app.p(now)) } }
+            </>
+        };
     }
+    let word = if first.outcome == Outcome::Explained { words::EXPLAINS } else { word };
+    let said = first.now.as_ref().filter(|_| matches!(first.outcome, Outcome::Confirmed | Outcome::Explained)).unwrap_or(&first.was);
+    html! {
+        <>
+            <span class={classes!("answer-word", class)}>{ icon(glyph) }</span><code>{ name }</code>{ " · " }
+            <span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(said)) }
+        </>
+    }
+}
+
+fn evidence(app: &App, round: &Round) -> Html {
+    round.answers.iter().filter(|it| !is_by_hand(it)).map(|it| answer(app, it)).collect()
 }
 
 fn answer(app: &App, it: &Answer) -> Html {

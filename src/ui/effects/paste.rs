@@ -6,6 +6,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{ClipboardEvent, File, FileList};
 use yew::prelude::*;
 
+use crate::conversation::as_output_of;
 use crate::link_codec::Payload;
 use crate::link_codec::wrapped::{drill_of_file, is_parcel};
 use crate::share::link::NAME;
@@ -54,6 +55,21 @@ pub fn take_paste(app: &App, event: &ClipboardEvent) {
         event.prevent_default();
         app.send(Msg::Offered(inputs));
     }
+}
+
+/// Adds a text as the output of a command; a blank text is ignored.
+pub fn take_output(app: &App, command: &str, text: &str) {
+    if text.trim().is_empty() {
+        return;
+    }
+    if is_parcel(text.as_bytes()) || drill_of_file(text.as_bytes()).is_some() {
+        app.send(Msg::Offered(take_text(app, text)));
+        return;
+    }
+    // The state takes the next paste as the output of the command that was copied last.
+    app.send(Msg::Copied(command.into()));
+    app.send(Msg::CopyTold(command.into()));
+    app.send(Msg::Offered(take_text(app, &as_output_of(command, text))));
 }
 
 /// Keeps a text as a paste; nothing if there is nothing in it.

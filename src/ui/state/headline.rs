@@ -9,6 +9,9 @@ use crate::report::{ANSWER, SourceReport, answered};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;
 
+/// A younger first sign is usually just the newest line of the text, not the start of the incident.
+const MIN_AGE_SECS: i64 = 60;
+
 /// The verdict on what is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
@@ -28,6 +31,12 @@ impl AppState {
         let incidents = &self.analysis.as_ref()?.brief.diagnosis.incidents;
         let at = self.incident.unwrap_or(0);
         incidents.get(at).map(|it| (at, it))
+    }
+
+    /// For how many seconds an incident has lasted at least; `None` if the text does not show it.
+    pub fn incident_age(&self, index: usize) -> Option<i64> {
+        let secs = self.analysis.as_ref()?.brief.incident_ages.get(index).copied().flatten();
+        secs.filter(|secs| *secs >= MIN_AGE_SECS)
     }
 
     /// The incident of a new result that the reader has chosen in the one before; else its gravest.

@@ -14,10 +14,12 @@ pub const WAITING: Text = text!("Now paste its output here", "现在把它的输
 /// Heading of what leads to the verdict.
 pub const WHY: Text = text!("Why", "原因与依据");
 /// Before a root that only tells what became of something.
-pub const SEEN: Text = text!("What is seen", "现象");
+pub const SEEN: Text = text!("Symptom", "现象");
 /// To the next incident.
+#[doc(hidden)]
 pub const ANOTHER: Text = text!("Show the next", "查看下一起");
 /// Leads from the diagnosis to the picture below it.
+#[doc(hidden)]
 pub const PICTURE: Text = text!("To the picture", "查看图");
 /// Name of the trail.
 pub const TRAIL: Text = text!("What your outputs settled", "各次输出的结论");
@@ -34,11 +36,41 @@ pub const RECOVERED: Text = text!("recovered", "已恢复");
 /// A fault that nobody had spoken of.
 pub const FOUND: Text = text!("found", "新发现");
 /// The output changes nothing of what is said.
-pub const NOTHING: Text = text!("read, settles nothing", "已读取，没有新的结论");
+pub const NOTHING: Text = text!("no new findings", "已读取，没有新的结论");
 
 /// `1 of 4 incidents`.
+#[doc(hidden)]
 pub fn one_of(at: usize, count: usize) -> Phrase {
     phrase!("Incident {at} of {count}", "第 {at} 起故障，共 {count} 起", at = at + 1, count = count)
+}
+
+/// `12 min`, `3 h` or `5 days`, rounded down.
+pub fn duration(secs: i64) -> Phrase {
+    match secs {
+        ..7_200 => phrase!("{n} min", "{n} 分钟", n = secs / 60),
+        7_200..172_800 => phrase!("{n} h", "{n} 小时", n = secs / 3_600),
+        _ => phrase!("{n} days", "{n} 天", n = secs / 86_400),
+    }
+}
+
+/// `for at least 12 min`. The text shows only the first sign of an incident, which may have started earlier.
+pub fn lasting(secs: i64) -> Phrase {
+    phrase!("for at least {time}", "已持续至少 {time}", time = duration(secs))
+}
+
+/// Says that the page shows a shared snapshot. `time` is the newest time in its text.
+pub fn snapshot(time: Option<&str>) -> Phrase {
+    let Some(time) = time else {
+        return phrase!(
+            "Someone shared this diagnosis with you. It is a snapshot, not a live view.",
+            "这是别人分享的诊断快照，并非实时状态。"
+        );
+    };
+    phrase!(
+        "Someone shared this diagnosis with you. It is a snapshot from {time} or later.",
+        "这是别人分享的诊断快照，采集于 {time} 或之后。",
+        time = time,
+    )
 }
 
 /// The title of the tab.

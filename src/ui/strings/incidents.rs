@@ -16,13 +16,29 @@ pub const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
 
 /// Name of the column.
 pub const COLUMN: Text = text!("Findings", "诊断结果");
+/// The fold with the background of the verdict.
+pub const MORE: Text = text!("More", "更多");
+/// The fold with errors that are over.
+pub const HISTORY: Text = text!("Past errors", "历史报错");
+/// Below it.
+pub const HISTORY_WHY: Text = text!("These errors are not part of a current fault.", "这些报错不属于当前故障。");
+/// The fold of an incident.
+pub const DETAILS: Text = text!("All evidence and commands", "全部依据和命令");
+/// The same, if the incident has other possible causes.
+pub const DETAILS_AND_CAUSES: Text = text!("Other causes, evidence, commands", "其他原因、依据和命令");
+/// Heading of the commands after the next one.
+pub const FURTHER: Text = text!("More commands", "更多命令");
+/// Heading of all quoted lines.
+pub const EVIDENCE: Text = text!("Evidence", "依据");
 /// Numbers the steps of an incident over the picture.
+#[doc(hidden)]
 pub const SHOW_STEPS: Text = text!("Show the steps in the picture", "在图中标出各个步骤");
 /// Before the root.
 pub const CAUSE: Text = text!("Cause", "根因");
 /// Before what follows.
+#[doc(hidden)]
 pub const EFFECT: Text = text!("so", "于是");
-/// Opens the field for more output.
+/// Label of the field under the next command.
 pub const PASTE_IT: Text = text!("Paste its output", "粘贴其输出");
 /// Below it.
 pub const GAPS_WHY: Text = text!("Paste the output of these commands to find out.", "执行以下命令并粘贴输出，即可判断。");
@@ -57,6 +73,21 @@ pub fn incident_counts(incidents: usize, notes: usize) -> Phrase {
     let incident = if incidents == 1 { "incident" } else { "incidents" };
     let note = if notes == 1 { "note" } else { "notes" };
     Phrase { en: format!("{incidents} {incident} · {notes} {note}"), zh: format!("{incidents} 起故障 · {notes} 条其他发现") }
+}
+
+/// `6 incidents`, for two or more.
+pub fn count(count: usize) -> Phrase {
+    phrase!("{count} incidents", "{count} 起故障", count = count)
+}
+
+/// `3 more incidents`, for two or more.
+pub fn more_incidents(count: usize) -> Phrase {
+    phrase!("{count} more incidents", "另有 {count} 起故障", count = count)
+}
+
+/// `+21 similar`, after the first note of a rule.
+pub fn more_notes(count: usize) -> Phrase {
+    phrase!("+{count} similar", "另有 {count} 条同类", count = count)
 }
 
 /// `on node-1`.
