@@ -4,11 +4,12 @@
 mod made_of;
 mod node;
 mod parts;
+pub mod selection;
 mod start;
 mod way;
 
 use crate::diagnose::commands::complete;
-use crate::diagnose::finding::{Finding, Step};
+use crate::diagnose::finding::{Finding, Severity, Step};
 use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -120,6 +121,31 @@ pub fn picture(report: &Report, incident: usize) -> Vec<Group> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let Some(incident) = diagnosis.incidents.get(incident) else { return Vec::new() };
     let findings: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
+    let mut groups = groups_of(cluster, &findings);
+    for item in groups.iter_mut().flat_map(|it| &mut it.items) {
+        mark_faulty(item, &findings);
+    }
+    groups
+}
+
+/// An object that a finding is about is never shown as healthy, even if it exists and its own state looks good.
+fn mark_faulty(item: &mut Item, findings: &[&Finding]) {
+    if let Some(id) = item.about.as_ref().filter(|_| item.state == State::Done) {
+        let of_subject = findings.iter().filter(|it| it.subject == *id).map(|it| it.severity).max();
+        // Findings also name healthy pods and nodes, for comparison.
+        let is_involved = id.kind == Kind::Service && findings.iter().any(|it| it.also.contains(id));
+        if of_subject == Some(Severity::Critical) {
+            item.state = State::Failed;
+        } else if of_subject.is_some() || is_involved {
+            item.state = State::Look;
+        }
+    }
+    for next in &mut item.then {
+        mark_faulty(next, findings);
+    }
+}
+
+fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
     let Some(root) = findings.first() else { return Vec::new() };
     let nodes = node::tiles(cluster, findings.iter().flat_map(|it| it.objects()));
     let lost = || cluster.pods.get(&root.subject).filter(|pod| on_lost_node(cluster, pod))?.node.as_ref().map(|it| it.value.as_str());
@@ -150,7 +176,7 @@ pub fn picture(report: &Report, incident: usize) -> Vec<Group> {
         groups.extend(start::groups(cluster, &root.subject, root));
     }
     if groups.is_empty() {
-        groups.extend(parts::group(cluster, &findings));
+        groups.extend(parts::group(cluster, findings));
     }
     groups.extend(nodes);
     groups

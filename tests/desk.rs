@@ -4,6 +4,7 @@ use crate::support::seed::{SEED, report};
 
 use porthole::explain::explanation::Explanation;
 use porthole::explain::panel::explain;
+use porthole::layout::diagram::DiagramRequest;
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::Scene;
@@ -11,7 +12,7 @@ use porthole::lesson::{Question, questions};
 use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::report_summary::ReportSummary;
 use porthole::ui::route::part_word;
-use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
+use porthole::ui::worker::state::{AnalysisOptions, WorkerState, sample};
 use porthole::wire::{Wire, decode, encode};
 
 fn crossed<T: Wire>(value: &impl Wire) -> T {
@@ -96,4 +97,13 @@ fn a_wish_arrives_as_it_was_sent_and_changes_what_is_told() {
     let wish =
         AnalysisOptions { corrections: vec![Correction { source: "a.txt".to_owned(), line: 1, told }], ..AnalysisOptions::default() };
     assert_eq!(names(&desk.analyze(crossed(&wish)).0), ["the cluster of blue-1 (2 nodes)"]);
+}
+
+#[test]
+fn a_diagram_needs_inputs_but_a_sample_does_not() {
+    let request = DiagramRequest::default();
+    assert!(WorkerState::default().diagram(&request).is_none());
+    let (headline, scene) = sample(include_str!("rules/etcd-member-missing/fires-pods-only.txt"), &request);
+    assert!(headline.en.contains("etcd"), "{}", headline.en);
+    assert!(!scene.parts.is_empty());
 }

@@ -5,7 +5,9 @@ use crate::support::seed::{SEED, report};
 
 use porthole::explain::explanation::Explanation;
 use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
+use porthole::explain::inspection::Inspection;
 use porthole::explain::panel::explain;
+use porthole::kind::Kind;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::{PartId, Section};
 use porthole::report::Report;
@@ -184,11 +186,11 @@ fn an_object_of_another_kind() {
          Progressing    False   ProgressDeadlineExceeded\nEvents:          <none>\n\n$ kubectl get pvc -n shop\n\
          NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata   Bound     pv-1     8Gi        RWO            fast           3d\n",
     );
-    let told = |kind: &str, name: &str| told(&report, &PartId::Pod(ObjectRef::namespaced(porthole::kind::Kind::parse(kind), "shop", name)));
+    let told = |kind: &str, name: &str| told(&report, &PartId::Pod(ObjectRef::namespaced(Kind::parse(kind), "shop", name)));
     let it = told("deployment", "web");
     let text = english(&it);
     assert_eq!((it.title.en.as_str(), it.subtitle.en.as_str()), ("web", "Deployment · shop"));
-    assert!(text.contains("Keeps a number of equal Pods running"), "{text}");
+    assert_eq!(it.article.map(|it| it.id), Some("deployment"));
     assert!(text.contains("`Progressing` is False (ProgressDeadlineExceeded). The rollout has not moved"), "{text}");
     assert!(text.contains("Replicas `3 desired"), "{text}");
     assert!(it.evidence.len() > 3, "{:?}", it.evidence);
@@ -197,7 +199,7 @@ fn an_object_of_another_kind() {
     assert!(text.contains("STATUS `Bound`") && text.contains("`Bound`: Claim and volume"), "{text}");
     let it = told("service", "gone");
     assert_eq!(it.subtitle.en, "not in this text");
-    assert!(english(&it).contains("A stable address"), "{}", english(&it));
+    assert_eq!(it.article.map(|it| it.id), Some("service"));
 }
 
 #[test]
@@ -208,7 +210,7 @@ fn the_kubelet_s_configuration_is_explained() {
          cgroupDriver: systemd\n    clusterDNS:\n    - 10.96.0.10\n    maxPods: 250\n    syncFrequency: 0s\n\
          kind: ConfigMap\nmetadata:\n  name: kubelet-config\n  namespace: kube-system\n",
     );
-    let map = ObjectRef::namespaced(porthole::kind::Kind::ConfigMap, "kube-system", "kubelet-config");
+    let map = ObjectRef::namespaced(Kind::ConfigMap, "kube-system", "kubelet-config");
     for part in [PartId::Pod(map), on("kubelet", "a")] {
         let flags = told(&report, &part).flags;
         let told: Vec<_> = flags.iter().map(|it| (it.flag.as_str(), it.value.as_str(), it.verdict)).collect();
@@ -234,4 +236,98 @@ fn no_line_is_shown_twice() {
         let once: std::collections::BTreeSet<_> = lines.iter().collect();
         assert_eq!(once.len(), lines.len(), "{part:?}");
     }
+}
+
+const MANIFESTS: &str = "apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: shop}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: web
+        image: example.org/web:1
+        ports: [{containerPort: 8080}]
+        resources: {requests: {cpu: 100m}, limits: {memory: 64Mi}}
+        envFrom: [{configMapRef: {name: settings}}]
+        env: [{name: DB_PASSWORD, value: hunter2hunter2}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: shop}
+spec:
+  selector: {app: web}
+  ports: [{port: 80, targetPort: 8080}]
+";
+
+/// Every field and item, one per line.
+fn facts(inspection: &Inspection) -> String {
+    let mut lines = Vec::new();
+    for section in &inspection.sections {
+        for field in &section.fields {
+            lines.extend(field.values.iter().map(|it| format!("{}: {}", field.name.en, it.text.en)));
+        }
+        lines.extend(section.items.iter().map(|it| format!("{}: {}", section.title.en, it.text.en)));
+    }
+    lines.join("\n")
+}
+
+#[test]
+fn manifests_have_facts_and_links() {
+    let report = report_of(MANIFESTS);
+    let of = |kind: Kind, name: &str| told(&report, &PartId::Pod(ObjectRef::namespaced(kind, "shop", name))).inspection;
+    let (web, service, settings) = (of(Kind::Deployment, "web"), of(Kind::Service, "web"), of(Kind::ConfigMap, "settings"));
+    for (it, wanted) in [
+        (&web, "Replicas: 2"),
+        (&web, "Image: example.org/web:1"),
+        (&web, "Requests: cpu=100m"),
+        (&web, "Limits: memory=64Mi"),
+        (&web, "Ports: 8080/TCP"),
+        (&web, "Depends on: settings"),
+        (&web, "Used by: web"),
+        (&service, "Ports: 80/TCP → 8080"),
+        (&service, "Selector: app=web"),
+        (&settings, "Used by: web"),
+    ] {
+        assert!(facts(it).contains(wanted), "{wanted} in {}", facts(it));
+    }
+    assert!(!format!("{web:?}").contains("hunter2"));
+    assert_eq!(settings.status.map(|it| it.text.en).as_deref(), Some("not pasted"));
+    assert_eq!(web.targets, ["web:80"]);
+    let answer = porthole::explain::connection::connection(&report.cluster, &web.caller.expect("a workload"), "web:81");
+    assert_eq!(answer.passes, Some(false), "{}", answer.title.en);
+}
+
+#[test]
+fn a_pod_that_never_ran_has_no_log_to_read() {
+    let report = report_of("$ kubectl get pods -n shop\nNAME   READY   STATUS    RESTARTS   AGE\nbig    0/1     Pending   0          9m\n");
+    let it = told(&report, &PartId::Pod(ObjectRef::pod(Some("shop"), "big")));
+    assert!(it.next.iter().all(|it| !it.command.contains("logs")), "{:?}", it.next);
+    assert!(it.inspection.is_down);
+}
+
+#[test]
+fn only_what_still_works_can_be_made_to_fail() {
+    let report = report(&SEED);
+    let node = broken_node(&report);
+    assert!(told(&report, &on("etcd", &node)).inspection.is_down);
+    assert!(!told(&report, &PartId::Node(node)).inspection.is_down);
+}
+
+#[test]
+fn folded_areas_list_their_contents() {
+    let report = report(&SEED);
+    for (by, name) in [("control-plane", ""), ("nodes", ""), ("services", ""), ("workloads", "kube-system"), ("namespace", "")] {
+        let it = told(&report, &PartId::Group { by: by.to_owned(), name: name.to_owned() });
+        assert!(it.inspection.sections.iter().flat_map(|it| &it.items).any(|it| it.link.is_some()), "{by}");
+    }
+}
+
+#[test]
+fn the_generic_picture_says_that_it_is_generic() {
+    let it = told(&report_of(""), &on("kubelet", ""));
+    assert_eq!((it.subtitle.en.as_str(), it.article.map(|it| it.id)), ("generic picture", Some("kubelet")));
 }

@@ -1,6 +1,9 @@
 //! What the view of a fault shows of texts that the tests of the rules have: each step, link and pod with its state.
 
+use porthole::explain::panel::explain;
+use porthole::fault::selection::groups_about;
 use porthole::fault::{Form, Group, Item, State, picture};
+use porthole::model::part::PartId;
 use porthole::session::Session;
 
 use crate::support::read;
@@ -92,7 +95,7 @@ fn a_lost_node_shows_what_took_the_place_of_its_pods() {
 fn a_way_shows_its_broken_link_and_how_to_test_the_others() {
     for (path, links) in [
         ("apiserver-down/fires-refused", "+kubectl, X192.0.2.10:6443, ?kube-apiserver, ?etcd"),
-        ("svc-no-endpoints/fires-none", "+payments, XEndpoints, ?Pods behind it"),
+        ("svc-no-endpoints/fires-none", "!payments, XEndpoints, ?Pods behind it"),
         ("svc-no-endpoints/fires-endpoints-alone", "?web, XEndpoints, ?Pods behind it"),
         ("pvc-pending/fires-immediate", "Xdata-0, +nfs, ?Provisioner"),
         ("etcd-member-missing/fires-pods-only", "!kube-apiserver (+cp-1, +cp-2, Xcp-3), !etcd (+cp-1, +cp-2, Xcp-3)"),
@@ -119,4 +122,14 @@ fn no_incident_is_without_a_picture() {
             }
         }
     }
+}
+
+#[test]
+fn a_pod_on_a_lost_node_shows_only_its_own_replacement() {
+    let report = read(include_bytes!("rules/pod-terminating-node-lost/fires-not-ready.txt"));
+    let pod = report.cluster.pods.keys().find(|it| it.name == "web-6f8d9c7b5d-2x4kz").expect("the old pod");
+    let inspection = explain(&report, &PartId::Pod(pod.clone())).inspection;
+    let groups = groups_about(&picture(&report, 0), &inspection);
+    assert_eq!(told(&groups, Form::Cards), "Xw-1 (Xweb-6f8d9c7b5d-2x4kz (+web-6f8d9c7b5d-8fqvn))");
+    assert_eq!(groups.len(), 1);
 }

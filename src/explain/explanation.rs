@@ -2,6 +2,7 @@
 
 use crate::diagnose::finding::{Evidence, Step};
 use crate::explain::article::Article;
+use crate::explain::inspection::Inspection;
 use crate::i18n::Phrase;
 use crate::model::part::PartId;
 use crate::wire;
@@ -29,9 +30,11 @@ pub struct Explanation {
     pub next: Vec<Step>,
     /// What one more failure or a repair would change; for the quorum.
     pub what_if: Vec<Phrase>,
+    /// Its facts, events, logs and source lines.
+    pub inspection: Inspection,
 }
 
-wire! { struct Explanation { part, title, subtitle, article, state, evidence, flags, findings, next, what_if } }
+wire! { struct Explanation { part, title, subtitle, article, state, evidence, flags, findings, next, what_if, inspection } }
 
 /// An explained flag.
 #[derive(Clone, Debug, PartialEq, Eq)]

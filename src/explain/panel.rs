@@ -1,8 +1,11 @@
 //! Explains a selected part of the picture: what it is, its state in this cluster, the evidence, and what to run next.
 
+mod absent;
 mod access;
+mod areas;
 mod component;
 mod draft;
+mod facts;
 mod group;
 mod moment;
 mod node;
@@ -46,5 +49,6 @@ pub fn explain(report: &Report, part: &PartId) -> Explanation {
 /// Explains a part that the text does not show.
 fn unknown(draft: &mut Draft<'_>, name: &str) {
     draft.title(crate::i18n::Phrase::untranslated(name), text!("not in this text", "不在这段文本中"));
+    draft.inspection().is_down = true;
     draft.add_sentence(text!("The pasted text does not show it.", "粘贴的文本中没有它的信息。"));
 }

@@ -1,8 +1,9 @@
-// The view that opens when something is wrong: what it tells of a pod, a node, an API server, and that its letters can be read.
+// The details of an incident, at an old address and in the inspector, and the size of the letters in every view.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
+import { details } from './lesson.mjs';
 
 const rule = (path) => readFile(new URL(`../rules/${path}.txt`, import.meta.url), 'utf8');
 const view = (page) => page.locator('.fault');
@@ -31,10 +32,9 @@ test('a pod that cannot start shows how far it got, and what is missing', async 
   assert.equal(await view(page).locator('.is-cards .is-failed .fault-name').innerText(), 'smtp-login');
   await view(page).getByRole('button', { name: 'Volumes' }).click();
   await view(page).getByText('The kubelet mounts every volume').waitFor();
-  await page.keyboard.press('2');
-  await page.locator('#tab-architecture[aria-current=page]').waitFor();
-  await page.keyboard.press('1');
-  await view(page).waitFor();
+  await page.locator('.dg-canvas .dg-part').first().waitFor();
+  await view(page).getByRole('button', { name: 'smtp-login' }).click();
+  await details(page).getByRole('heading', { level: 2, name: 'smtp-login' }).waitFor();
 });
 
 test('one event lights one step, and a page without a node has a picture', async (t) => {
@@ -55,16 +55,19 @@ test('an API server that does not answer is a broken link, and every other comes
 });
 
 test('no letter of any view is smaller than 12 pixels at first, on a phone and on a laptop', async (t) => {
-  const { page } = await openPage(t, { view: 'fault', viewport: { width: 390, height: 844 } });
+  const { page } = await openPage(t, { viewport: { width: 390, height: 844 } });
   await paste(page, await rule('pod-terminating-node-lost/fires-not-ready'));
   for (const viewport of [
     { width: 390, height: 844 },
     { width: 1366, height: 768 },
   ]) {
     await page.setViewportSize(viewport);
-    for (const name of ['fault', 'architecture', 'nodes', 'traffic', 'workloads', 'timeline', 'table', 'lesson']) {
-      await page.locator(`#tab-${name}`).click();
-      await page.locator('.fault, .dg-canvas .dg-part, .no-picture, .table-view').first().waitFor();
+    // Only views that have content have a tab.
+    const names = await page.locator('.stage [id^=tab-]:visible').evaluateAll((all) => all.map((it) => it.id));
+    assert.ok(names.includes('tab-architecture') && names.includes('tab-table'), `${names}`);
+    for (const name of names) {
+      await page.locator(`#${name}`).click();
+      await page.locator('.dg-canvas .dg-part, .no-picture, .table-view').first().waitFor();
       await page.waitForTimeout(200);
       const [size, text] = await smallest(page);
       assert.ok(size >= 11.95, `${viewport.width}, ${name}: “${text}” has ${size} px`);

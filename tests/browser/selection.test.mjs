@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste, settled } from './browser.mjs';
-import { details, findings, language, openLesson, part, parts, pointAtLine, together, wholePicture } from './lesson.mjs';
+import { details, findings, language, openLesson, outputs, part, parts, pointAtLine, press, together, wholePicture } from './lesson.mjs';
 
 const heading = (page, name) => details(page).getByRole('heading', { level: 2, name, exact: true });
 const closed = (page) => details(page).waitFor({ state: 'hidden' });
@@ -125,7 +125,7 @@ test('a page loaded again with a selection in its address explains it with the f
   assert.equal(await part(page, parts.ghost.en).getAttribute('aria-pressed'), 'true');
 
   await paste(page, '$ kubectl get namespaces\nNAME      STATUS   AGE\ndefault   Active   34d\n');
-  await page.getByRole('list', { name: 'What was read' }).getByText('get namespaces').waitFor();
+  await outputs(page).getByText('get namespaces').waitFor({ state: 'attached' });
   await heading(page, 'etcd on xos-hnbk692u').waitFor();
   assert.deepEqual(await page.evaluate(() => headings), ['etcd on xos-hnbk692u'], 'the panel showed nothing else in between');
 });
@@ -137,6 +137,47 @@ test('a link to the lesson: the questions come with the result', async (t) => {
   await settled(page);
   await paste(page, together);
   await page.locator('.question').nth(7).waitFor();
-  await page.getByRole('button', { name: 'Architecture', exact: true }).click();
+  await press(page, 'Architecture');
   await findings(page).waitFor();
+});
+
+test('the inspector has facts before the explanation, tabs, links and a way back', async (t) => {
+  const { page } = await openLesson(t);
+  await part(page, parts.ghost.en).click();
+  await heading(page, 'etcd on xos-hnbk692u').waitFor();
+  assert.equal(await details(page).locator('.whatif-buttons').count(), 0, 'what is missing cannot fail');
+
+  await part(page, parts.described.en).click();
+  await heading(page, 'kube-apiserver on xos-00002-294e').waitFor();
+  assert.match(await details(page).innerText(), /Container kube-apiserver.*Image.*Requests.*Labels.*In this cluster.*Flags/s);
+  const tab = (name) => details(page).locator('.inspector-tabs').getByRole('button', { name });
+  await tab('Events').click();
+  await details(page).locator('.inspector-events').getByText('Unhealthy').first().waitFor();
+  await tab('Source').click();
+  await details(page).locator('.inspector-lines code').first().waitFor();
+  await tab('Summary').click();
+  await details(page).locator('.inspector-fields').getByRole('button', { name: 'xos-00002-294e', exact: true }).click();
+  await heading(page, 'xos-00002-294e').waitFor();
+  await details(page).getByRole('button', { name: 'Close and go back' }).click();
+  await closed(page);
+  await findings(page).waitFor();
+});
+
+test('"Can it reach …?" follows a connection from the selected workload', async (t) => {
+  const { page } = await openPage(t);
+  const workload = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image: 'web:1' }] } };
+  const metadata = { name: 'web', namespace: 'shop' };
+  const items = [
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: { app: 'web' } }, template: workload } },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } },
+  ];
+  await paste(page, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2));
+  await page.evaluate(() => {
+    location.hash = 'v=architecture&s=object/deployments/shop/web';
+  });
+  const field = details(page).getByLabel('Can it reach …?');
+  await field.fill('web:81');
+  assert.equal(await details(page).locator('datalist option').getAttribute('value'), 'web:80');
+  await field.press('Enter');
+  await details(page).locator('.reach-title').getByText('web cannot reach web:81').waitFor();
 });

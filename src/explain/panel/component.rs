@@ -1,9 +1,10 @@
 //! Explains a component that belongs on a node but has no pod there in the text: the kubelet, a missing one, or one that was not listed.
 
 use crate::diagnose::queries::{kubectl, on_node, pod_line, pod_status};
+use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{pod, quorum, tell, unknown};
+use crate::explain::panel::{facts, pod, quorum, tell, unknown};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Inference};
@@ -18,6 +19,10 @@ use crate::span::Span;
 /// Explains a component, by product id, on a node.
 pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     draft.article_of_product(product);
+    let is_only_article = products::product(product).is_none() && product != "kubelet";
+    if let Some(article) = article_for(product).filter(|_| node.is_empty() && (is_only_article || !draft.cluster().shows_state())) {
+        return generic(draft, if is_only_article { article.name.phrase() } else { Phrase::untranslated(products::name(product)) });
+    }
     if product == "kubelet" {
         return kubelet(draft, node);
     }
@@ -39,6 +44,17 @@ pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     }
 }
 
+/// Explains a component of the generic picture, which stands in for a cluster that the text does not show.
+fn generic(draft: &mut Draft<'_>, name: Phrase) {
+    draft.title(name, phrase!("generic picture", "通用示意图"));
+    draft.add_sentence(phrase!(
+        "This picture is generic: it shows a typical cluster, because the text does not show yours.",
+        "这是通用示意图：文本没有显示你的集群，所以画的是一个典型集群。"
+    ));
+    draft.inspection().shows_start = true;
+    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+}
+
 fn family(product: &str) -> Option<&'static str> {
     products::product(product)?.cni
 }
@@ -53,6 +69,7 @@ fn kubelet(draft: &mut Draft<'_>, node: &str) {
     draft.add_sentence(phrase!("It is a system service, so no Pod list shows it.", "它是节点上的系统服务，不会出现在任何 Pod 列表中。"));
     let cluster = draft.cluster();
     if let Some(known) = cluster.nodes.get(node) {
+        facts::node::add_records(draft, known);
         if let Some(status) = &known.status {
             draft.add_sentence(if known.is_ready() == Some(true) {
                 phrase!(
@@ -111,6 +128,7 @@ fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef,
     let layout = if product == "etcd" { tell::etcd_layout(cluster.topology.etcd) } else { Phrase::default() };
     draft.title(on(name, node), tell::join_with_dots([phrase!("expected, absent", "缺失（本应存在）"), layout]));
     draft.add_findings(expected);
+    draft.inspection().is_down = true;
     let role = products::product(product).map(|it| it.role);
     let seen: Vec<&ControlPlaneNode> = cluster
         .topology

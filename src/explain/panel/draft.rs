@@ -4,7 +4,11 @@ use crate::diagnose::commands::complete;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_for};
 use crate::explain::explanation::{Explanation, FlagNote};
+use crate::explain::inspection::{FactSection, Inspection, Tone};
+use crate::explain::panel::facts::pod_tone;
+use crate::explain::panel::tell;
 use crate::i18n::Phrase;
+use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -59,6 +63,7 @@ impl<'a> Draft<'a> {
             findings: Vec::new(),
             next: Vec::new(),
             what_if: Vec::new(),
+            inspection: Inspection::default(),
         };
         Self { report, about: Vec::new(), steps: Vec::new(), explanation }
     }
@@ -77,6 +82,24 @@ impl<'a> Draft<'a> {
     pub fn title(&mut self, title: impl Into<Phrase>, subtitle: impl Into<Phrase>) {
         self.explanation.title = title.into();
         self.explanation.subtitle = subtitle.into();
+    }
+
+    /// Sets the heading to the name of an object, with its kind and namespace below it.
+    pub fn title_of_object(&mut self, id: &ObjectRef) {
+        let namespace = id.namespace.clone().map_or_else(Phrase::default, Phrase::untranslated);
+        self.title(Phrase::untranslated(&id.name), tell::join_with_dots([Phrase::untranslated(id.kind.name()), namespace]));
+    }
+
+    /// The facts so far.
+    pub fn inspection(&mut self) -> &mut Inspection {
+        &mut self.explanation.inspection
+    }
+
+    /// Adds facts under a heading, unless there are none.
+    pub fn add_section(&mut self, section: FactSection) {
+        if !section.fields.is_empty() || !section.items.is_empty() {
+            self.explanation.inspection.sections.push(section);
+        }
     }
 
     /// Sets the article by its id.
@@ -164,7 +187,46 @@ impl<'a> Draft<'a> {
         let mut commands = Set::default();
         self.explanation.next = steps.filter(|step| commands.insert((&step.command, &step.place))).take(STEPS).cloned().collect();
         self.explanation.findings = indices.into_iter().collect();
+        self.finish_inspection();
         self.explanation
+    }
+
+    /// Completes the facts with what follows from the findings and from the kind of part.
+    fn finish_inspection(&mut self) {
+        let report = self.report;
+        let cluster = &report.cluster;
+        let Explanation { part, findings, inspection, .. } = &mut self.explanation;
+        let all = findings.iter().filter_map(|at| report.diagnosis.findings.get(*at));
+        let subjects: Set<&ObjectRef> = all.filter(|it| it.severity > Severity::Info).map(|it| &it.subject).collect();
+        if inspection.objects.is_empty() {
+            inspection.objects = self.about.iter().map(|(id, _)| id.clone()).collect();
+        }
+        // No green tick for an object that a finding is about.
+        let is_faulty = inspection.objects.iter().any(|it| subjects.contains(&it));
+        if let Some(status) = inspection.status.as_mut().filter(|it| is_faulty && it.tone == Tone::Good) {
+            status.tone = Tone::Warning;
+        }
+        let is_down = |id: &ObjectRef| cluster.pods.get(id).is_some_and(|pod| pod_tone(cluster, pod) == Tone::Bad);
+        let has_pods = |kind: &Kind| {
+            matches!(
+                kind,
+                Kind::Pod | Kind::Deployment | Kind::ReplicaSet | Kind::StatefulSet | Kind::DaemonSet | Kind::Job | Kind::CronJob
+            )
+        };
+        if matches!(part, PartId::Pod(_) | PartId::Product(_) | PartId::Component { .. }) {
+            inspection.shows_start |= inspection.objects.iter().any(|it| is_down(it) || has_pods(&it.kind) && subjects.contains(&it));
+        }
+        inspection.is_down |= match &*part {
+            // What can be simulated for these happens to their node.
+            PartId::Node(node) | PartId::Component { node, .. } | PartId::Section { of: node, .. } => {
+                cluster.nodes.get(node.trim_end_matches('+')).is_some_and(|it| it.is_ready() == Some(false))
+            }
+            PartId::Product(product) => {
+                let mut pods = cluster.pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.product == *product));
+                pods.all(|it| is_down(&it.id))
+            }
+            _ => false,
+        };
     }
 
     /// The evidence without repeated lines.

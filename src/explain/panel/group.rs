@@ -1,9 +1,10 @@
 //! Explains a group of objects: a namespace, the nodes of a zone.
 
 use crate::diagnose::pod_placement::place_pods;
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::queries::{kubectl, list_names, on_lost_node};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::unknown;
+use crate::explain::panel::facts::{list, node_link, pod_list};
+use crate::explain::panel::{areas, unknown};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::node::Node;
@@ -15,7 +16,11 @@ use crate::{phrase, text};
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
-        "namespace" => namespace(draft, name),
+        "namespace" | "workloads" if has_namespace(draft, name) => namespace(draft, name),
+        "namespace" | "workloads" => areas::namespaces(draft),
+        "control-plane" => areas::control_plane(draft),
+        "services" => areas::services(draft),
+        "nodes" => areas::nodes(draft),
         "pods" => apart(draft, name == "waiting"),
         _ => nodes(draft, by, name),
     }
@@ -26,6 +31,8 @@ fn apart(draft: &mut Draft<'_>, waiting: bool) {
     let placing = place_pods(draft.cluster());
     let pods = if waiting { placing.waiting } else { placing.unplaced };
     draft.article("pod");
+    let section = pod_list(draft.cluster(), text!("Pods", "Pod"), pods.iter().copied());
+    draft.add_section(section);
     if waiting {
         draft.title(text!("Pods that wait for a node", "等待分配节点的 Pod"), pods_of(pods.len()));
         draft.add_sentence(text!(
@@ -48,18 +55,22 @@ fn pods_of(n: usize) -> Phrase {
     if n == 1 { text!("1 pod", "1 个 Pod").phrase() } else { phrase!("{n} pods", "{n} 个 Pod", n = n) }
 }
 
+fn has_namespace(draft: &Draft<'_>, name: &str) -> bool {
+    let cluster = draft.cluster();
+    cluster.pods_in(Some(name)).next().is_some() || cluster.others.keys().any(|it| it.namespace.as_deref() == Some(name))
+}
+
 fn namespace(draft: &mut Draft<'_>, name: &str) {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.id.namespace.as_deref() == Some(name)).collect();
-    let others = cluster.others.values().filter(|it| it.id.namespace.as_deref() == Some(name)).count();
-    if pods.is_empty() && others == 0 {
-        return unknown(draft, name);
-    }
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
-    draft.title(
-        phrase!("Namespace {name}", "命名空间 {name}", name = name),
-        phrase!("{ready} of {n} pods ready", "{n} 个 Pod 中就绪 {ready} 个", ready = ready, n = pods.len()),
-    );
+    let ready = pods.iter().filter(|it| it.is_ready() == Some(true) && !on_lost_node(cluster, it)).count();
+    let subtitle = if pods.is_empty() {
+        phrase!("no pods in this text", "文本中没有 Pod")
+    } else {
+        phrase!("{ready} of {n} pods ready", "{n} 个 Pod 中就绪 {ready} 个", ready = ready, n = pods.len())
+    };
+    draft.title(phrase!("Namespace {name}", "命名空间 {name}", name = name), subtitle);
+    areas::add_contents(draft, Some(name));
     draft.article("namespace-scope");
     for pod in pods.iter().filter(|it| it.is_ready() == Some(false)) {
         draft.add_findings(&pod.id);
@@ -86,6 +97,7 @@ fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
     };
     draft.title(heading, phrase!("{ready} of {n} nodes ready", "{n} 个节点中就绪 {ready} 个", ready = ready, n = nodes.len()));
     draft.article("node");
+    draft.add_section(list(text!("Nodes", "节点"), nodes.iter().copied().map(node_link)));
     if nodes.is_empty() {
         return draft.add_sentence(text!(
             "These nodes are known only from their Pods; no list or description of them was pasted.",

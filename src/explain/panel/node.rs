@@ -4,7 +4,7 @@ use crate::diagnose::queries::{kubectl, pod_status};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{tell, unknown};
+use crate::explain::panel::{facts, tell, unknown};
 use crate::explain::words::span_of;
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
@@ -36,7 +36,8 @@ pub fn node(draft: &mut Draft<'_>, name: &str) {
     if let Some(known) = known {
         status_of(draft, known);
         conditions(draft, known);
-        facts(draft, known);
+        role_and_settings(draft, known);
+        facts::node::add(draft, known);
     } else {
         draft.add_sentence(phrase!(
             "No node list was pasted; its name comes from its static Pods.",
@@ -109,7 +110,7 @@ fn status_of(draft: &mut Draft<'_>, node: &Node) {
     }
 }
 
-fn facts(draft: &mut Draft<'_>, node: &Node) {
+fn role_and_settings(draft: &mut Draft<'_>, node: &Node) {
     if node.is_control_plane() {
         if draft.cluster().topology.converged == Some(true) {
             draft.add_sentence(phrase!(

@@ -3,8 +3,9 @@
 use crate::diagnose::queries::{in_namespace, kubectl};
 use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
+use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{pod, tell, unknown};
+use crate::explain::panel::{facts, pod, tell};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Other;
@@ -16,19 +17,46 @@ use crate::span::Span;
 const FIELDS: usize = 8;
 /// The most conditions and events that are explained.
 const WORDS: usize = 6;
+/// The most pods of a workload whose findings are collected.
+const MAX_PODS: usize = 100;
+
+/// The kinds that have an article, with its id.
+const ARTICLES: [(&str, &str); 14] = [
+    ("Pod", "pod"),
+    ("Deployment", "deployment"),
+    ("StatefulSet", "stateful-set"),
+    ("DaemonSet", "daemon-set"),
+    ("Job", "job"),
+    ("CronJob", "cron-job"),
+    ("Service", "service"),
+    ("ConfigMap", "config-map"),
+    ("Secret", "secret"),
+    ("ServiceAccount", "service-account"),
+    ("PersistentVolumeClaim", "persistent-volume-claim"),
+    ("NetworkPolicy", "network-policy"),
+    ("HorizontalPodAutoscaler", "horizontal-pod-autoscaler"),
+    ("PodDisruptionBudget", "pod-disruption-budget"),
+];
 
 /// Explains an object.
 pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
     let cluster = draft.cluster();
     let found = cluster.others.get(id);
     draft.add_findings(id);
-    if found.is_none() && !draft.has_findings() {
-        unknown(draft, &id.name);
-    } else {
-        let namespace = id.namespace.clone().map_or_else(Phrase::default, Phrase::untranslated);
-        draft.title(Phrase::untranslated(&id.name), tell::join_with_dots([Phrase::untranslated(id.kind.name()), namespace]));
+    let pods = facts::object::owned_pods(cluster, id);
+    for pod in pods.iter().filter(|it| it.is_well() == Some(false)).take(MAX_PODS) {
+        draft.add_serious_findings(&pod.id);
     }
-    draft.add_sentence_if(term_meaning(TermKind::Kind, id.kind.name()));
+    facts::object::add(draft, id, &pods);
+    if found.is_some() {
+        draft.title_of_object(id);
+    } else {
+        absent(draft, id, !pods.is_empty());
+    }
+    match ARTICLES.iter().find(|(kind, _)| *kind == id.kind.name()) {
+        Some((_, article)) => draft.article(article),
+        None => draft.add_sentence_if(term_meaning(TermKind::Kind, id.kind.name())),
+    }
     if let Some(it) = found {
         printed(draft, it);
         conditions(draft, it);

@@ -5,7 +5,7 @@ use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{quorum, tell, unknown};
+use crate::explain::panel::{facts, object, quorum, tell};
 use crate::explain::words::{ago, role};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -23,7 +23,7 @@ fn article(pod: &Pod) -> &'static str {
 
 /// Explains a pod.
 pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
-    let Some(pod) = draft.cluster().pods.get(id) else { return unknown(draft, &id.name) };
+    let Some(pod) = draft.cluster().pods.get(id) else { return object::object(draft, id) };
     let product = pod.component.as_ref().map_or("", |it| it.product.as_str());
     heading(draft, pod);
     if product.is_empty() {
@@ -61,6 +61,8 @@ pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.flags(flags::config::explain_config(product, draft.cluster()));
     }
     draft.add_findings(id);
+    let node = node_of(draft, pod);
+    facts::pod::add(draft, pod, node);
     steps(draft, pod);
 }
 
@@ -138,12 +140,32 @@ fn place(draft: &mut Draft<'_>, pod: &Pod) {
                 node = node
             ));
         }
-    } else if !draft.cluster().nodes.is_empty() {
+    } else if pod.conditions.get("PodScheduled").is_some_and(|it| it.value.status == "False") {
+        draft.add_sentence(phrase!("It has not been scheduled to a node.", "它还没有被调度到节点上。"));
+    } else if is_row(pod) && pod_status(pod) != "Pending" && !draft.cluster().nodes.is_empty() {
         draft.add_sentence(phrase!(
             "The text does not show its node: the list was printed without `-o wide`.",
             "文本没有显示它所在的节点：列表没有加 `-o wide`。"
         ));
     }
+}
+
+/// Whether only a table shows it.
+fn is_row(pod: &Pod) -> bool {
+    pod.ready.is_some() && pod.containers.is_empty() && pod.conditions.is_empty()
+}
+
+/// Whether a container has been restarted, so that there is a log of a previous run.
+fn has_restarted(pod: &Pod) -> bool {
+    pod.restarts.as_ref().is_some_and(|it| it.value.count > 0) || pod.containers.iter().any(|it| it.last_reason.is_some())
+}
+
+/// Whether the text shows that none of its containers has run yet.
+fn never_ran(pod: &Pod) -> bool {
+    let reason = pod_reason(pod);
+    let waits =
+        matches!(reason, "Pending" | "ContainerCreating" | "SchedulingGated" | "CreateContainerConfigError" | "CreateContainerError");
+    (waits || reason.contains("Image")) && !has_restarted(pod)
 }
 
 /// What its state means for its function in this cluster.
@@ -259,7 +281,7 @@ fn proof(draft: &mut Draft<'_>, pod: &Pod) {
 
 fn steps(draft: &mut Draft<'_>, pod: &Pod) {
     let (at, name) = (in_namespace(&pod.id), pod.id.name.as_str());
-    if pod.is_ready() == Some(false) {
+    if pod.is_ready() == Some(false) && has_restarted(pod) {
         draft.suggest(kubectl(
             format!("kubectl logs{at} {name} --previous --tail=50"),
             phrase!("its log before it last exited", "上次退出前的日志"),
@@ -269,5 +291,7 @@ fn steps(draft: &mut Draft<'_>, pod: &Pod) {
         format!("kubectl describe pod{at} {name}"),
         phrase!("its containers, flags, probes and events", "它的容器、参数、探针和事件"),
     ));
-    draft.suggest(kubectl(format!("kubectl logs{at} {name} --tail=50"), phrase!("its current log", "它当前的日志")));
+    if !never_ran(pod) {
+        draft.suggest(kubectl(format!("kubectl logs{at} {name} --tail=50"), phrase!("its current log", "它当前的日志")));
+    }
 }

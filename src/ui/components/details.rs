@@ -1,45 +1,43 @@
-//! The right column: everything about the selected part.
+//! The inspector: everything about the selected part, in the place of the left column.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::explain::article::Article;
 use crate::explain::explanation::Explanation;
-use crate::explain::reference::entry::{CHECK, WITHOUT};
-use crate::explain::reference::topic;
-use crate::i18n::{Phrase, Text};
-use crate::model::part::PartId;
-use crate::ui::components::command::steps;
-use crate::ui::components::compared::of_selected;
-use crate::ui::components::evidence::evidence_list;
-use crate::ui::components::finding_note::finding_note;
-use crate::ui::components::flags::flags;
-use crate::ui::components::prose::{Seen, linked};
+use crate::explain::inspection::Inspection;
+use crate::ui::components::inspector_facts::status;
+use crate::ui::components::inspector_records::{events, excerpts};
+use crate::ui::components::inspector_summary::summary;
 use crate::ui::components::reference::reference;
-use crate::ui::components::whatif::what_can_happen;
 use crate::ui::context::App;
-use crate::ui::diagram::edge_purposes::lines_of;
+use crate::ui::effects::document::element;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::route::part_word;
+use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::{Column, Run};
 use crate::ui::strings::reference::REFERENCE;
 use crate::ui::strings::{details, notices, page};
+
+/// The id of the column. It takes the focus when a link in it selects another part.
+pub const ID: &str = "inspector";
 
 /// The column; empty, and out of sight, with nothing selected. An entry of the reference covers what was selected.
 pub fn details(app: &App) -> Html {
     // While a class is given, it shows the entry.
     if app.state.reference.is_some() && app.state.class.is_none() {
         return html! {
-            <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ close(app, Msg::Refer(None)) }{ reference(app) }</aside>
+            <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ back(app, Msg::Refer(None)) }{ reference(app) }</aside>
         };
     }
     let untold = app.state.run != Run::Idle && app.state.wanted().part.is_some();
     let explanation = app.state.told.explanation.as_ref().filter(|_| !untold);
     let open = untold || explanation.is_some();
     html! {
-        <aside class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
-            if open { { close(app, Msg::Select(None)) } }
+        <aside id={ID} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
+            if open { { back(app, Msg::Select(None)) } }
             { match explanation {
-                Some(explanation) => explained(app, explanation),
+                Some(it) => html! { <Inspector key={part_word(&it.part)} app={app.clone()} explanation={Rc::clone(it)} /> },
                 None if untold => html! { <p class="soft">{ app.t(notices::UNTOLD) }</p> },
                 None => Html::default(),
             } }
@@ -47,7 +45,7 @@ pub fn details(app: &App) -> Html {
     }
 }
 
-/// The button that closes the column.
+/// The button in the corner that closes a page.
 pub fn close(app: &App, msg: Msg) -> Html {
     html! {
         <button type="button" class="icon-button details-close" onclick={app.on(msg)} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
@@ -56,67 +54,90 @@ pub fn close(app: &App, msg: Msg) -> Html {
     }
 }
 
-fn explained(app: &App, explanation: &Explanation) -> Html {
-    let seen = Seen::new(explanation.article.iter().filter_map(|it| Some(topic(it.id)?.id.as_str())).collect());
+/// The button that uncovers the column below.
+fn back(app: &App, msg: Msg) -> Html {
     html! {
-        <div class="explanation" key={crate::ui::route::part_word(&explanation.part)}>
-            <h2>{ app.p(&explanation.title) }</h2>
-            <p class="details-subtitle">{ app.p(&explanation.subtitle) }</p>
-            { what_can_happen(app, &explanation.part) }
-            if let Some(it) = explanation.article { { article(app, it, &seen) } }
-            { of_selected(app) }
-            { sentences(app, details::HERE, &explanation.state, &seen) }
-            { lines(app, &explanation.part) }
-            { sentences(app, details::WHAT_IF, &explanation.what_if, &seen) }
-            if !explanation.findings.is_empty() {
-                <h3>{ app.t(details::FINDINGS) }</h3>
-                { for explanation.findings.iter().map(|index| finding_note(app, Column::Details, *index)) }
-            }
-            if !explanation.evidence.is_empty() {
-                <h3>{ app.t(details::PROOF) }</h3>
-                { evidence_list(app, &explanation.evidence, 6, true) }
-            }
-            if !explanation.next.is_empty() {
-                <h3>{ app.t(details::NEXT) }</h3>
-                { steps(app, &explanation.next) }
-            }
-            if let Some(it) = explanation.article { <h3>{ app.t(CHECK) }</h3><p>{ linked(app.t(it.check), &seen) }</p> }
-            if !explanation.flags.is_empty() { { flags(app, &explanation.flags) } }
+        <div class="details-bar">
+            <button type="button" class="details-back" onclick={app.on(msg)} aria-label={app.t(details::CLOSE_AND_BACK)}>
+                { app.t(details::BACK) }
+            </button>
         </div>
     }
 }
 
-/// What it is, and what happens without it.
-fn article(app: &App, article: &Article, seen: &Seen) -> Html {
-    html! {
-        <section class="article">
-            <h3>{ app.t(article.name) }<span class="article-picture">{ app.t(article.picture) }</span></h3>
-            <p>{ linked(app.t(article.what), seen) }</p>
-            <h4>{ app.t(WITHOUT) }</h4>
-            <p>{ linked(app.t(article.without), seen) }</p>
-        </section>
-    }
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tab {
+    Summary,
+    Events,
+    Log,
+    Source,
 }
 
-/// What the lines of the picture tell under the pointer, for those who have none.
-fn lines(app: &App, part: &PartId) -> Html {
-    let said = app.state.scene().map(|scene| lines_of(&scene, part, app.lang())).unwrap_or_default();
-    html! {
-        if !said.is_empty() {
-            <h3>{ app.t(details::LINES) }</h3>
-            <ul class="plain-list">{ for said.into_iter().map(|it| html! { <li>{ it }</li> }) }</ul>
+/// The tabs that have content.
+fn tabs_of(inspection: &Inspection) -> Vec<Tab> {
+    let all = [
+        (Tab::Summary, false),
+        (Tab::Events, inspection.events.is_empty()),
+        (Tab::Log, inspection.logs.is_empty()),
+        (Tab::Source, inspection.sources.is_empty()),
+    ];
+    all.into_iter().filter(|(_, is_empty)| !is_empty).map(|(tab, _)| tab).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct InspectorProps {
+    app: App,
+    explanation: Rc<Explanation>,
+}
+
+/// One part. Another part gets another instance, which starts at the top of its summary.
+#[component]
+fn Inspector(props: &InspectorProps) -> Html {
+    let chosen = use_state(|| Tab::Summary);
+    use_effect_with((), |()| {
+        if let Some(column) = element(ID) {
+            column.scroll_to_with_x_and_y(0.0, 0.0);
         }
-    }
-}
-
-fn sentences(app: &App, heading: Text, sentences: &[Phrase], seen: &Seen) -> Html {
-    if sentences.is_empty() {
-        return Html::default();
-    }
+    });
+    let (app, explanation) = (&props.app, &*props.explanation);
+    let inspection = &explanation.inspection;
+    let tabs = tabs_of(inspection);
+    let shown = if tabs.contains(&*chosen) { *chosen } else { Tab::Summary };
+    let button = |tab: Tab| {
+        let name = match tab {
+            Tab::Summary => details::SUMMARY,
+            Tab::Events => details::EVENTS,
+            Tab::Log => details::LOG,
+            Tab::Source => details::SOURCE,
+        };
+        let chosen = chosen.clone();
+        let onclick = Callback::from(move |_: MouseEvent| chosen.set(tab));
+        let (is_shown, has_count) = (tab == shown, tab == Tab::Events);
+        html! {
+            <button type="button" aria-pressed={is_shown.to_string()} {onclick}>
+                { app.t(name) }
+                if has_count { <span class="count">{ inspection.events.len() }</span> }
+            </button>
+        }
+    };
+    let has_tabs = tabs.len() > 1;
+    let content = match shown {
+        Tab::Summary => summary(app, explanation),
+        Tab::Events => events(app, &inspection.events),
+        Tab::Log => excerpts(app, &inspection.logs),
+        Tab::Source => excerpts(app, &inspection.sources),
+    };
     html! {
-        <>
-            <h3>{ app.t(heading) }</h3>
-            { for sentences.iter().map(|sentence| html! { <p>{ linked(&app.p(sentence), seen) }</p> }) }
-        </>
+        <div class="explanation">
+            <h2>{ app.p(&explanation.title) }</h2>
+            <p class="details-subtitle">
+                { for inspection.status.iter().map(|it| status(app, it)) }
+                <span>{ app.p(&explanation.subtitle) }</span>
+            </p>
+            if has_tabs {
+                <div class="inspector-tabs" role="group" aria-label={app.t(details::TABS)}>{ for tabs.iter().copied().map(button) }</div>
+            }
+            { content }
+        </div>
     }
 }

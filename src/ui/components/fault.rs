@@ -1,33 +1,44 @@
-//! The view of the fault: what the worker tells of an incident, as lists that a screen of any width can hold.
+//! The details of an incident as lists for a narrow column: the start of a pod, replaced pods, a broken path.
 
 use yew::prelude::*;
 
 use crate::diagnose::finding::Evidence;
+use crate::explain::inspection::Inspection;
+use crate::fault::selection::groups_about;
 use crate::fault::{Form, Group, Item, State};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::part::PartId;
 use crate::ui::components::command::steps;
 use crate::ui::components::evidence::evidence_line;
+use crate::ui::components::inspector_facts::select;
 use crate::ui::components::prose::prose;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::state::msg::Msg;
 use crate::ui::strings::{fault, notices};
 
-/// The view.
+/// Everything about the open incident.
 pub fn fault_view(app: &App) -> Html {
-    let Some((_, groups)) = &app.state.told.fault else { return html! { <p class="no-picture soft">{ app.t(notices::DRAWING) }</p> } };
-    html! {
-        <div class="fault">
-            <div class="fault-groups">{ for groups.iter().map(|it| group(app, it, groups)) }</div>
-        </div>
-    }
+    groups_of(app).map_or_else(|| html! { <p class="soft">{ app.t(notices::DRAWING) }</p> }, |groups| list(app, groups))
 }
 
-fn group(app: &App, it: &Group, all: &[Group]) -> Html {
-    // Two groups of cards have room beside each other.
-    let half = (it.form == Form::Cards && all.iter().filter(|it| it.form == Form::Cards).count() == 2).then_some("is-half");
+/// What the incident of the selected part shows about that part.
+pub fn fault_of_part(app: &App, part: &Inspection) -> Html {
+    let groups = groups_of(app).map(|all| groups_about(all, part)).unwrap_or_default();
+    if groups.is_empty() { Html::default() } else { list(app, &groups) }
+}
+
+/// `None` while the groups are still those of another incident.
+fn groups_of(app: &App) -> Option<&[Group]> {
+    let (incident, groups) = app.state.told.fault.as_ref()?;
+    (app.state.fault_wanted() == Some(*incident)).then_some(&**groups)
+}
+
+fn list(app: &App, groups: &[Group]) -> Html {
+    html! { <div class="fault">{ for groups.iter().map(|it| group(app, it)) }</div> }
+}
+
+fn group(app: &App, it: &Group) -> Html {
     let class = match it.form {
         Form::Steps => "is-steps",
         Form::Way => "is-way",
@@ -35,8 +46,8 @@ fn group(app: &App, it: &Group, all: &[Group]) -> Html {
         Form::Tiles => "is-tiles",
     };
     html! {
-        <section class={classes!("fault-group", class, half)}>
-            <h2>{ prose(&app.p(&it.title)) }</h2>
+        <section class={classes!("fault-group", class)}>
+            <h3>{ prose(&app.p(&it.title)) }</h3>
             if it.form == Form::Steps {
                 <Steps app={app.clone()} items={it.items.clone()} />
             } else {
@@ -75,6 +86,7 @@ fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Ht
     };
     let name = prose(&app.p(&it.name));
     let part = it.about.as_ref().map(|id| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) });
+    let part = part.filter(|it| Some(it) != app.state.selected.as_ref());
     let told = it.line.is_some() || !it.run.is_empty();
     let asked = asked.filter(|_| !told && !it.why.en.is_empty());
     let open = asked.as_ref().is_some_and(|(open, _)| *open);
@@ -83,7 +95,7 @@ fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Ht
             <div class="fault-head">
                 <span class="fault-sign">{ glyph.map(icon).unwrap_or_default() }<span class="sr-only">{ app.t(fault::state(it.state)) }</span></span>
                 if let Some(part) = part {
-                    <button type="button" class="fault-name" onclick={app.on(Msg::Select(Some(part)))}>{ name }</button>
+                    <button type="button" class="fault-name" onclick={select(app, part)}>{ name }</button>
                 } else if let Some((open, ask)) = asked {
                     <button type="button" class="fault-name" aria-expanded={open.to_string()} onclick={ask}>{ name }</button>
                 } else {

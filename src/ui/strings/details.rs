@@ -1,4 +1,4 @@
-//! Words of the right column.
+//! Words of the inspector.
 
 use crate::i18n::Text;
 use crate::text;
@@ -8,7 +8,7 @@ pub const COLUMN: Text = text!("Details", "详情");
 /// Heading of the facts, with nothing selected.
 pub const CLUSTER: Text = text!("This cluster", "集群概览");
 /// Heading of the state.
-pub const HERE: Text = text!("Here", "当前状态");
+pub const HERE: Text = text!("In this cluster", "当前状态");
 /// Heading of what passes along the lines of a part.
 pub const LINES: Text = text!("Who talks to whom", "谁与谁通信");
 /// Heading of the evidence.
@@ -33,3 +33,37 @@ pub const NOTABLE: Text = text!("worth knowing", "值得留意");
 pub const GOOD: Text = text!("as it should be", "符合建议");
 /// A conclusion, not a reading.
 pub const INFERRED: Text = text!("inferred", "推断");
+/// The button that leaves the inspector.
+pub const BACK: Text = text!("Back", "返回");
+/// Its accessible name.
+pub const CLOSE_AND_BACK: Text = text!("Close and go back", "关闭并返回");
+/// Name of the row of tabs.
+pub const TABS: Text = text!("Sections of the details", "详情分类");
+/// The first tab.
+pub const SUMMARY: Text = text!("Summary", "概要");
+/// The tab of the events.
+pub const EVENTS: Text = text!("Events", "事件");
+/// The tab of the logs.
+pub const LOG: Text = text!("Log", "日志");
+/// The tab of the lines that show the object.
+pub const SOURCE: Text = text!("Source", "来源");
+/// Opens the text at an excerpt.
+pub const OPEN_IN_TEXT: Text = text!("Open in your text", "在原文中打开");
+/// Unfolds the rest of a long list.
+pub const SHOW_MORE: Text = text!("Show more", "显示更多");
+/// Label of the field for a connection's target.
+pub const REACH: Text = text!("Can it reach …?", "它能访问……吗？");
+/// Placeholder of that field.
+pub const REACH_EXAMPLE: Text = text!("Service, host:port or URL", "Service、主机:端口或 URL");
+/// The button beside that field.
+pub const REACH_CHECK: Text = text!("Check", "检查");
+/// Heading of the assumptions of the answer.
+pub const ASSUMED: Text = text!("Assumptions", "假设");
+/// A value that is as it should be, for screen readers.
+pub const HEALTHY: Text = text!("OK", "正常");
+/// A value that needs attention, for screen readers.
+pub const WARNING: Text = text!("warning", "警告");
+/// A value that is broken, for screen readers.
+pub const FAILING: Text = text!("failing", "故障");
+/// A check that the text cannot decide.
+pub const UNDECIDED: Text = text!("unknown", "无法判断");

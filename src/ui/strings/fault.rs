@@ -4,7 +4,8 @@ use crate::fault::State;
 use crate::i18n::Text;
 use crate::text;
 
-/// Its tab.
+/// Its former tab.
+#[doc(hidden)]
 pub const TAB: Text = text!("The fault", "故障");
 
 /// How something is, for those who do not see its sign.
@@ -12,7 +13,7 @@ pub const fn state(state: State) -> Text {
     match state {
         State::Done => text!("done", "完成"),
         State::Failed => text!("failed", "失败"),
-        State::Look => text!("look at it", "需要留意"),
+        State::Look => text!("needs attention", "需要留意"),
         State::Waits => text!("not reached", "未到达"),
         State::NotShown => text!("not shown", "未展示"),
     }

@@ -1,0 +1,49 @@
+//! Explains an object that the text names without showing it: missing, or just not pasted.
+
+use crate::explain::inspection::{Tone, Value};
+use crate::explain::panel::draft::Draft;
+use crate::explain::panel::unknown;
+use crate::model::graph::Break;
+use crate::model::health::Health;
+use crate::model::object_ref::ObjectRef;
+use crate::{phrase, text};
+
+/// Sets the heading and the first sentence. The findings about the object must have been added.
+pub fn absent(draft: &mut Draft<'_>, id: &ObjectRef, has_pods: bool) {
+    let cluster = draft.cluster();
+    draft.inspection().is_down = true;
+    let links: Vec<_> = cluster.graph.links().iter().filter(|it| it.wanted == *id).collect();
+    if links.is_empty() && !has_pods && !draft.has_findings() {
+        return unknown(draft, &id.name);
+    }
+    draft.title_of_object(id);
+    let why = links.iter().find_map(|it| it.broken());
+    let (kind, name) = (id.kind.name(), id.name.as_str());
+    let sentence = match why {
+        Some(Break::NearMiss(other)) => phrase!(
+            "The text has no {kind} `{name}`, but it has `{other}`.",
+            "文本中没有 {kind} `{name}`，但有 `{other}`。",
+            kind = kind,
+            name = name,
+            other = other.name
+        ),
+        Some(Break::OtherNamespace(other)) => phrase!(
+            "It is looked up in the wrong namespace: the text has `{other}`.",
+            "查找它的命名空间不对：文本中有 `{other}`。",
+            other = ObjectRef::path(other.namespace.as_deref(), &other.name)
+        ),
+        _ if matches!(why, Some(Break::Missing(_))) || !has_pods && cluster.health(id) == Health::Gone => {
+            phrase!("It is not in the pasted list, which is complete.", "粘贴的列表是完整的，其中没有它。")
+        }
+        _ if draft.has_findings() && !has_pods => return,
+        _ => {
+            draft.inspection().status = Some(Value::new(text!("not pasted", "未粘贴")));
+            return draft.add_sentence(text!(
+                "The text only refers to it, so its settings are unknown.",
+                "文本只是引用了它，因此无法得知它的配置。"
+            ));
+        }
+    };
+    draft.inspection().status = Some(Value::new(text!("missing", "缺失")).with_tone(Tone::Bad));
+    draft.add_sentence(sentence);
+}

@@ -1,0 +1,118 @@
+//! Collects the facts of pods, nodes and other objects for the inspector.
+
+mod containers;
+pub mod node;
+pub mod object;
+pub mod pod;
+mod records;
+mod relations;
+
+use crate::diagnose::queries::{on_lost_node, pod_status};
+use crate::explain::inspection::{FactSection, Tone, Value};
+use crate::explain::panel::tell;
+use crate::i18n::Phrase;
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::node::Node;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::{Condition, Pod};
+use crate::order::{self, Map};
+use crate::span::Seen;
+use crate::{phrase, text};
+
+/// The most items of one list.
+const MAX_ITEMS: usize = 60;
+
+/// A list under a heading, the worst first.
+pub fn list(title: impl Into<Phrase>, items: impl IntoIterator<Item = Value>) -> FactSection {
+    let mut items: Vec<Value> = items.into_iter().collect();
+    order::sort_by_key(&mut items, |it| it.tone);
+    let more = items.len().saturating_sub(MAX_ITEMS);
+    items.truncate(MAX_ITEMS);
+    if more > 0 {
+        items.push(Value::default().with_note(phrase!("and {more} more", "另有 {more} 个", more = more)));
+    }
+    FactSection { items, ..FactSection::new(title) }
+}
+
+/// A list of pods with their states.
+pub fn pod_list<'a>(cluster: &Cluster, title: impl Into<Phrase>, pods: impl IntoIterator<Item = &'a Pod>) -> FactSection {
+    list(title, pods.into_iter().map(|pod| pod_link(cluster, pod)))
+}
+
+/// The name of an object, which selects it.
+pub fn link(id: &ObjectRef) -> Value {
+    let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
+    Value::plain(&id.name).with_link(part)
+}
+
+/// The same with its kind.
+pub fn link_with_kind(id: &ObjectRef) -> Value {
+    link(id).with_note(Phrase::untranslated(id.kind.name()))
+}
+
+/// The name of a namespace, which selects it.
+pub fn namespace_link(name: &str) -> Value {
+    Value::plain(name).with_link(PartId::Group { by: "namespace".to_owned(), name: name.to_owned() })
+}
+
+/// The name of a node with its STATUS.
+pub fn node_link(node: &Node) -> Value {
+    let status = node.status.as_ref().map_or("", |it| it.value.as_str());
+    link(&node.id).with_note(Phrase::untranslated(status)).with_tone(tone(node.is_ready()))
+}
+
+fn pod_link(cluster: &Cluster, pod: &Pod) -> Value {
+    let ready = pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)).unwrap_or_default();
+    let lost = if on_lost_node(cluster, pod) { phrase!("node not ready", "节点未就绪") } else { Phrase::default() };
+    let note = tell::join_with_dots([Phrase::untranslated(ready), Phrase::untranslated(pod_status(pod)), lost]);
+    link(&pod.id).with_note(note).with_tone(pod_tone(cluster, pod))
+}
+
+/// The status of a pod on a lost node is out of date, however good it looks.
+pub fn pod_tone(cluster: &Cluster, pod: &Pod) -> Tone {
+    if on_lost_node(cluster, pod) && !pod.has_finished() { Tone::Bad } else { tone(pod.is_well()) }
+}
+
+fn tone(is_healthy: Option<bool>) -> Tone {
+    is_healthy.map_or(Tone::Plain, |it| if it { Tone::Good } else { Tone::Bad })
+}
+
+/// "2/3 ready".
+fn readiness(ready: u64, wanted: u64) -> Value {
+    let tone = match ready {
+        _ if wanted == 0 => Tone::Plain,
+        0 => Tone::Bad,
+        _ if ready < wanted => Tone::Warning,
+        _ => Tone::Good,
+    };
+    Value::new(phrase!("{ready}/{wanted} ready", "{ready}/{wanted} 就绪", ready = ready, wanted = wanted)).with_tone(tone)
+}
+
+fn seen(value: Option<&Seen<String>>) -> Option<Value> {
+    value.filter(|it| !it.value.is_empty()).map(|it| Value::plain(&it.value))
+}
+
+fn pair(key: &str, value: &str) -> Value {
+    if value.is_empty() { Value::plain(key) } else { Value::plain(&format!("{key}={value}")) }
+}
+
+fn labels(labels: &Map<String, String>) -> FactSection {
+    list(text!("Labels", "标签"), labels.iter().map(|(key, value)| pair(key, value)))
+}
+
+/// `judge` gets the type of a condition and its status.
+fn conditions(all: &Map<String, Seen<Condition>>, judge: &dyn Fn(&str, &str) -> Tone) -> FactSection {
+    let item = |(name, seen): (&String, &Seen<Condition>)| {
+        let Condition { status, reason, .. } = &seen.value;
+        let reason = Phrase::untranslated(reason.clone().unwrap_or_default());
+        pair(name, status).with_note(reason).with_tone(judge(name, status))
+    };
+    list(text!("Conditions", "状况"), all.iter().map(item))
+}
+
+/// The fields below a path, as `cpu=500m`.
+fn below(fields: &Map<String, Seen<String>>, path: &str) -> Vec<Value> {
+    fields.iter().filter_map(|(key, seen)| Some(pair(key.strip_prefix(path)?, &seen.value))).collect()
+}

@@ -1,0 +1,96 @@
+//! The events, logs and source lines of an object.
+
+use crate::explain::inspection::{EventRow, Excerpt};
+use crate::explain::panel::draft::Draft;
+use crate::explain::panel::tell;
+use crate::explain::words::ago;
+use crate::i18n::{Phrase, thousands};
+use crate::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::event::Event;
+use crate::model::log_fact::LogText;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::spec::Node;
+use crate::order::{self, Set};
+use crate::span::Span;
+
+const MAX_EVENTS: usize = 50;
+const MAX_EXCERPTS: usize = 4;
+/// The most lines of a log: its last ones.
+const MAX_LOG_LINES: u32 = 40;
+/// The most lines of an object: its first ones.
+const MAX_SOURCE_LINES: u32 = 150;
+
+/// Adds the records of an object and of the pods that it stands for.
+pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, sightings: &[Span], pods: &[&Pod]) {
+    let cluster = draft.cluster();
+    let inspection = draft.inspection();
+    inspection.objects.push(id.clone());
+    inspection.objects.extend(pods.iter().map(|it| it.id.clone()));
+    inspection.events = events(cluster, id, pods);
+    inspection.logs = logs(cluster, id, pods);
+    inspection.sources = sources(cluster, id, sightings);
+}
+
+fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
+    let own = cluster.events.iter().filter(|it| it.object.as_ref() == Some(id));
+    let mut seen = Set::default();
+    let mut all: Vec<&Event> = own.chain(pods.iter().flat_map(|it| &it.events)).filter(|it| seen.insert(it.span)).collect();
+    order::sort_by_key(&mut all, |it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
+    let row = |it: &Event| {
+        let count = it.count.filter(|it| *it > 1).map(|it| format!("×{}", thousands(it)));
+        let object = it.object.as_ref().filter(|it| *it != id).map(|it| it.name.clone());
+        let words = [count, it.source.clone(), object].into_iter().flatten().map(Phrase::untranslated);
+        EventRow {
+            is_warning: it.kind == "Warning",
+            reason: it.reason.clone(),
+            details: tell::join_with_dots(it.age_secs.map(ago).into_iter().chain(words)),
+            message: it.message.clone(),
+            span: it.span,
+        }
+    };
+    all.into_iter().take(MAX_EVENTS).map(row).collect()
+}
+
+fn logs(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<Excerpt> {
+    let names = order::set(pods.iter().map(|it| it.id.name.as_str()));
+    let is_own = |log: &LogText| {
+        let mut facts = cluster.logs.iter().filter(|it| log.contains_line(it.span));
+        let name = log.name.as_deref().unwrap_or_default();
+        if id.kind == Kind::Node {
+            return name == id.name || facts.any(|it| it.is_of_node_service() && it.node(cluster) == *id);
+        }
+        // Pods of the same name may exist in several namespaces.
+        names.contains(&name) && !facts.any(|it| it.namespace.is_some() && id.namespace.is_some() && it.namespace != id.namespace)
+    };
+    let excerpt = |log: &LogText| {
+        let last = log.span.last.max(log.span.line);
+        let title = [log.name.as_deref(), log.program.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(" · ");
+        Excerpt { title, first: last.saturating_sub(MAX_LOG_LINES - 1).max(log.span.line), last, span: log.span }
+    };
+    cluster.log_texts.iter().filter(|it| is_own(it)).take(MAX_EXCERPTS).map(excerpt).collect()
+}
+
+/// A sighting is the line with the name. The fields of the spec show where the object begins and ends.
+fn sources(cluster: &Cluster, id: &ObjectRef, sightings: &[Span]) -> Vec<Excerpt> {
+    let spec = cluster.graph.spec(id);
+    let excerpt = |span: &Span| {
+        let mut lines = (span.line, span.last.max(span.line));
+        if let Some(spec) = spec.filter(|it| it.span == *span) {
+            widen(&mut lines, &spec.root, *span);
+        }
+        let (first, last) = lines;
+        Excerpt { title: String::new(), first, last: last.min(first.saturating_add(MAX_SOURCE_LINES - 1)), span: *span }
+    };
+    sightings.iter().rev().filter(|it| it.line > 0).take(MAX_EXCERPTS).map(excerpt).collect()
+}
+
+fn widen(lines: &mut (u32, u32), node: &Node, within: Span) {
+    if node.span.source == within.source && node.span.line > 0 {
+        *lines = (lines.0.min(node.span.line), lines.1.max(node.span.line).max(node.span.last));
+    }
+    for child in node.children() {
+        widen(lines, child, within);
+    }
+}
