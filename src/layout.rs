@@ -7,6 +7,7 @@
 pub mod architecture;
 pub mod canvas;
 pub mod card;
+pub mod diagram;
 pub mod edge_purpose;
 pub mod geometry;
 pub mod health;
@@ -16,6 +17,7 @@ pub mod nodes;
 pub mod objects;
 pub mod request;
 pub mod scene;
+mod site;
 pub mod spaces;
 pub mod squares;
 pub mod timeline;

@@ -46,11 +46,13 @@ pub struct ReportSummary<'a> {
     pub incident_ages: Vec<Option<i64>>,
     /// The newest time in the text, in UTC.
     pub newest_time: Option<String>,
+    /// The namespaces of its objects, sorted.
+    pub namespaces: Vec<String>,
 }
 
 wire! {
     struct ReportSummary<'a> {
-        sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty, incident_ages, newest_time
+        sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty, incident_ages, newest_time, namespaces
     }
 }
 
@@ -72,6 +74,7 @@ impl<'a> ReportSummary<'a> {
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
             incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
             newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
+            namespaces: namespaces(&report.cluster),
         }
     }
 
@@ -84,3 +87,9 @@ impl<'a> ReportSummary<'a> {
 fn called(cluster: &Cluster) -> String {
     cluster.name.clone().or_else(|| cluster.now.as_ref().map(|now| now.value.date())).unwrap_or_default()
 }
+
+fn namespaces(cluster: &Cluster) -> Vec<String> {
+    let all: std::collections::BTreeSet<&String> = cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
+    all.into_iter().cloned().collect()
+}
+

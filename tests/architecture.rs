@@ -38,7 +38,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("examples", &[]),
     ("gallery", &["examples"]),
     ("session", &["ingest", "parse", "model", "diagnose", "report", "redact"]),
-    ("drill", &["link_codec", "redact", "ingest", "parse", "model", "diagnose", "report", "session", "sharing"]),
+    ("drill", &["meanings", "link_codec", "redact", "ingest", "parse", "model", "diagnose", "report", "session", "sharing"]),
     ("conversation", &["diagnose", "report"]),
     ("compare", &["model", "diagnose", "report"]),
     ("sharing", &["link_codec", "redact", "model", "diagnose", "report", "fault", "session", "share"]),

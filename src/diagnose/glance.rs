@@ -119,6 +119,23 @@ pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool 
 
 /// The first sign of an incident that the text dates. It may have begun earlier. Restarts tell only of the last one, and do not count.
 pub fn first_sign(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<Phrase> {
+    let (secs, first) = age_and_start(cluster, diagnosis, incident)?;
+    let ago = age(secs);
+    Some(match first {
+        Some(first) => {
+            phrase!("{at} at the latest ({ago} before this output)", "最迟 {at}（这份输出之前 {ago}）", at = first.utc(), ago = ago)
+        }
+        None => phrase!("at least {ago} before this output", "至少在这份输出之前 {ago}", ago = ago),
+    })
+}
+
+/// Seconds from the first sign of an incident to this output.
+pub(crate) fn incident_age(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<i64> {
+    age_and_start(cluster, diagnosis, incident).map(|(secs, _)| secs)
+}
+
+/// The age of the first sign in seconds, and its time if the text has one.
+fn age_and_start(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<(i64, Option<Stamp>)> {
     let findings = || incident.findings().filter_map(|at| diagnosis.findings.get(at));
     let objects = findings().flat_map(|it| it.objects().take(MAX_OBJECTS_OF_FINDING)).take(MAX_OBJECTS);
     let dated = objects.flat_map(|it| moment::moments_of(cluster, it)).filter(|it| {
@@ -133,13 +150,7 @@ pub fn first_sign(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident)
         cluster.pods.get(id).into_iter().chain(on_node)
     });
     let stuck_secs = pods.take(MAX_OBJECTS).filter_map(|pod| stuck_secs(cluster, pod)).max();
-    let ago = age(dated_secs.max(stuck_secs)?);
-    Some(match first.filter(|_| end != Stamp(0) && dated_secs >= stuck_secs) {
-        Some(first) => {
-            phrase!("{at} at the latest ({ago} before this output)", "最迟 {at}（这份输出之前 {ago}）", at = first.utc(), ago = ago)
-        }
-        None => phrase!("at least {ago} before this output", "至少在这份输出之前 {ago}", ago = ago),
-    })
+    Some((dated_secs.max(stuck_secs)?, first.filter(|_| end != Stamp(0) && dated_secs >= stuck_secs)))
 }
 
 /// For how many seconds a pod has been terminating, or has been waiting for its first start.

@@ -18,7 +18,7 @@ pub struct Canvas {
 impl Canvas {
     /// Adds a part; returns its index.
     pub fn add(&mut self, parent: Option<usize>, rect: Rect, shape: Shape, card: &Card) -> usize {
-        let focusable = !matches!(shape, Shape::Section | Shape::Meter { .. } | Shape::Tick);
+        let focusable = !matches!(shape, Shape::Section | Shape::Meter { .. } | Shape::Tick | Shape::Callout);
         self.parts.push(Part {
             id: card.id.clone(),
             parent,

@@ -112,6 +112,7 @@ pub fn caption_ems(caption: &Caption) -> f32 {
         Caption::NodeNotShown => 24.0,
         Caption::EndpointKind { .. } => 15.2,
         Caption::Refused => 4.6,
+        Caption::Words(text) => ems(&text.en).max(ems(&text.zh)),
         Caption::More(n) => digits(u64::from(*n)) + 4.0,
         Caption::OnlyNamespaces(names) => names.iter().map(|it| ems(it) + 1.0).sum::<f32>() + 56.0,
         Caption::NotPasted(kind) => ems(kind.plural()) + 30.5,

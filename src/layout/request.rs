@@ -18,6 +18,23 @@ pub struct LayoutRequest {
 
 wire! { struct LayoutRequest { picture, grouping, toggled, narrow } }
 
+/// The group in [`LayoutRequest::toggled`] that names the only namespace to draw. Being there, it is part of the page's address.
+pub(crate) const ONLY: &str = "only";
+
+impl LayoutRequest {
+    /// The only namespace to draw, if the user has chosen one.
+    pub fn namespace(&self) -> Option<&str> {
+        only_namespace(&self.toggled)
+    }
+}
+
+pub(crate) fn only_namespace(toggled: &[PartId]) -> Option<&str> {
+    toggled.iter().find_map(|it| match it {
+        PartId::Group { by, name } if by == ONLY => Some(name.as_str()),
+        _ => None,
+    })
+}
+
 /// The pictures of a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Picture {

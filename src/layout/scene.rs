@@ -1,15 +1,12 @@
-//! The result of layout: parts and edges in a plane. No colours, no product texts, no DOM.
+//! The result of layout: parts and edges in a plane. No colours, no DOM.
 
-use crate::i18n::Phrase;
+mod caption;
+
+pub use self::caption::{Caption, Fineness};
 use crate::kind::Kind;
-use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::request::Grouping;
-use crate::model::component::Role;
-use crate::model::moment::MomentKind;
 use crate::model::object_ref::ObjectRef;
-use crate::model::part::{PartId, Section};
-use crate::time::Stamp;
+use crate::model::part::PartId;
 use crate::wire;
 
 /// A picture: parts in painting order (parents before children) and the edges between them.
@@ -29,6 +26,11 @@ impl Scene {
     /// How many SVG elements it takes to draw it.
     pub fn shapes(&self) -> usize {
         self.parts.len() + self.edges.len() + self.parts.iter().filter(|it| it.cells.is_some()).count() * 3
+    }
+
+    /// Whether it was laid out for its room, and is shown at that room's width.
+    pub fn is_fitted(&self) -> bool {
+        self.parts.iter().any(|it| matches!(it.shape, Shape::Band | Shape::Chip))
     }
 }
 
@@ -58,6 +60,17 @@ pub struct Part {
 }
 
 wire! { struct Part { id, parent, rect, shape, health, presence, captions, objects, focusable, cells } }
+
+impl Part {
+    /// Whether it is that object's own part, and does not merely list it.
+    pub(crate) fn is(&self, object: &ObjectRef) -> bool {
+        match &self.id {
+            PartId::Pod(id) => id == object,
+            PartId::Node(name) => object.kind == Kind::Node && *name == object.name,
+            _ => false,
+        }
+    }
+}
 
 /// Squares in rows, one for each object, because hundreds of thousands of pods as separate parts would be too many.
 #[derive(Clone, Debug, PartialEq)]
@@ -140,9 +153,22 @@ pub enum Shape {
     Mark,
     /// A line across all lanes with a label at its top.
     Tick,
+    /// An area of the diagram, with a heading.
+    Band,
+    /// A box of the diagram, with a title and a detail that are shortened to fit.
+    Chip,
+    /// Both ends of a broken reference: two lines, each of a label and a value.
+    Callout,
+    /// The label of the edge beside it.
+    Label,
 }
 
-wire! { enum Shape { Group, Section, Card, Client, Endpoint, Gauge { members, alive, needed }, Note, Tile, Meter { permille }, Lane, Mark, Tick } }
+wire! {
+    enum Shape {
+        Group, Section, Card, Client, Endpoint, Gauge { members, alive, needed }, Note, Tile, Meter { permille }, Lane, Mark, Tick, Band, Chip,
+        Callout, Label
+    }
+}
 
 /// Health, best first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -175,202 +201,6 @@ pub enum Drawn {
 }
 
 wire! { enum Drawn { Seen, Inferred, Absent, NotShown } }
-
-/// The content of a caption. The painter puts it into words in the user's language.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Caption {
-    /// A name from the text, in full.
-    Name(String),
-    /// A component's display name (product id).
-    Product(String),
-    /// A product with the number of its pods.
-    ProductCount(String, u32),
-    /// A value as printed in the text (STATUS, an address, a version).
-    Verbatim(String),
-    /// Restarts, and seconds since the last.
-    Restarts(u64, Option<i64>),
-    /// STATUS and restarts of an unhealthy pod.
-    StatusRestarts(String, u64),
-    /// This many of this many are ready.
-    ReadyOf(u32, u32),
-    /// The role of a component.
-    Role(Role),
-    /// A titled area.
-    Section(Section),
-    /// Address, role and version of a node, in one line.
-    NodeLine {
-        /// INTERNAL-IP.
-        ip: Option<String>,
-        /// Roles, as printed.
-        roles: String,
-        /// Short version.
-        version: Option<String>,
-    },
-    /// The numbers of the quorum.
-    Quorum {
-        /// Members in all.
-        members: u32,
-        /// Alive.
-        alive: u32,
-        /// Needed.
-        needed: u32,
-        /// How many more may fail.
-        spare: u32,
-    },
-    /// "expected here, not in the list".
-    ExpectedAbsent,
-    /// "in a namespace that was not pasted".
-    NamespaceNotPasted,
-    /// "placed by counting: one per node".
-    PlacedByCounting,
-    /// "node not shown: the list was not -o wide".
-    NodeNotShown,
-    /// "load-balanced endpoint" or one address.
-    EndpointKind {
-        /// Whether it balances between several API servers.
-        balanced: bool,
-    },
-    /// "refused": the connection fails.
-    Refused,
-    /// This many more are not drawn.
-    More(u32),
-    /// "only these namespaces were pasted"; empty if they are unknown.
-    OnlyNamespaces(Vec<String>),
-    /// "no list of these was pasted".
-    NotPasted(Kind),
-    /// The number of nodes, and how many are ready; `None` if unknown.
-    NodesReady(u32, Option<u32>),
-    /// Nodes without a known value for the grouping.
-    NoValue(Grouping),
-    /// This many of this many pods are ready.
-    PodsReady(u32, u32),
-    /// A node's problem, as printed: its STATUS, a condition.
-    Trouble(String),
-    /// The most informative taint, and how many more there are.
-    Taint(String, u32),
-    /// CPU requested by pods, in percent of the node's.
-    CpuRequests(u32),
-    /// Memory requested by pods, in percent of the node's.
-    MemoryRequests(u32),
-    /// The number of pods, and the node's limit.
-    PodsOf(u32, u32),
-    /// The number of pending pods.
-    PodsWaiting(u32),
-    /// The number of pods whose node is unknown.
-    PodsUnplaced(u32),
-    /// "requests and capacity: kubectl describe nodes shows both".
-    CapacityNotShown,
-    /// Something that happened.
-    Happened(MomentKind),
-    /// How often something happened; nothing for once.
-    Times(u64),
-    /// This many seconds before the end of the text; 0 is the end itself.
-    Ago(i64),
-    /// From this many seconds before the end to that many.
-    Between(i64, i64),
-    /// A time in UTC: a date, or a time of day.
-    Clock(Stamp, Fineness),
-    /// How to read the time axis.
-    TimeAxis {
-        /// Whether its sections have different scales.
-        uneven: bool,
-        /// Whether absolute times are known.
-        clock: bool,
-    },
-    /// The first sign of an incident.
-    FirstSign {
-        /// The incident.
-        headline: Phrase,
-        /// Whether the text ends at the incident's line instead of beginning there.
-        before: bool,
-    },
-    /// Whether an area is folded, drawn as an icon beside its name.
-    Fold(bool),
-    /// "the text does not name their namespace".
-    NamespaceNotTold,
-    /// The number of workloads.
-    Workloads(u32),
-    /// The number of Services.
-    Services(u32),
-    /// This many of this many runs are complete.
-    Completed(u32, u32),
-    /// "rollout in progress".
-    Rollout,
-    /// The newer ReplicaSet (`true`) or an older one.
-    Revision(bool),
-    /// "scaled to zero".
-    ScaledToZero,
-    /// "suspended".
-    Suspended,
-    /// "static pods", which a kubelet runs on its own.
-    StaticPods,
-    /// "pod without an owner".
-    BarePod,
-    /// "owner not shown".
-    OwnerNotShown,
-    /// An autoscaler's minimum, maximum and current replicas.
-    Scales {
-        /// The fewest replicas.
-        least: String,
-        /// The most replicas.
-        most: String,
-        /// Current replicas; empty if unknown.
-        now: String,
-    },
-    /// How many pods a budget allows to be evicted.
-    Disruptions(u32),
-    /// A headless Service.
-    Headless,
-    /// "no endpoints".
-    NoEndpoints,
-    /// The number of addresses without a known pod.
-    Addresses(u32),
-    /// "pods not shown".
-    PodsNotShown,
-    /// "backends not shown".
-    BackendsNotShown,
-    /// Ports opened on every node.
-    NodePort(String),
-    /// Which output would show the pods behind Services.
-    BehindHint,
-    /// The purpose and port of an edge.
-    Talks {
-        /// The purpose.
-        what: EdgePurpose,
-        /// The port; empty if it is unknown and there is no documented default.
-        port: String,
-        /// Whether it comes from the text; otherwise it is the default.
-        told: bool,
-    },
-}
-
-wire! {
-    enum Caption {
-        Name(name), Product(id), ProductCount(id, pods), Verbatim(cell), Restarts(count, ago), StatusRestarts(status, count),
-        ReadyOf(ready, all), Role(role), Section(section), NodeLine { ip, roles, version }, Quorum { members, alive, needed, spare },
-        ExpectedAbsent, NamespaceNotPasted, PlacedByCounting, NodeNotShown, EndpointKind { balanced }, Refused, More(count),
-        OnlyNamespaces(names), NotPasted(kind), NodesReady(all, ready), NoValue(of), PodsReady(ready, all), Trouble(cell), Taint(first, more),
-        CpuRequests(percent), MemoryRequests(percent), PodsOf(count, most), PodsWaiting(count), PodsUnplaced(count), CapacityNotShown,
-        Happened(what), Times(count), Ago(secs), Between(first, last), Clock(at, fineness),
-        TimeAxis { uneven, clock }, FirstSign { headline, before },
-        Fold(folded), NamespaceNotTold, Workloads(count), Services(count),
-        Completed(done, all), Rollout, Revision(newer), ScaledToZero, Suspended, StaticPods, BarePod, OwnerNotShown, Scales { least, most, now },
-        Disruptions(count), Headless, NoEndpoints, Addresses(count), PodsNotShown, BackendsNotShown, NodePort(ports), BehindHint, Talks { what, port, told }
-    }
-}
-
-/// The format of a time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fineness {
-    /// `2025-11-20`.
-    Day,
-    /// `03:21`.
-    Minute,
-    /// `03:21:30`.
-    Second,
-}
-
-wire! { enum Fineness { Day, Minute, Second } }
 
 /// An edge between two parts.
 #[derive(Clone, Debug, PartialEq)]

@@ -38,6 +38,8 @@ pub mod picture;
 #[cfg(feature = "web")]
 pub mod pixels;
 #[cfg(feature = "web")]
+pub mod still;
+#[cfg(feature = "web")]
 pub mod toolbar;
 #[cfg(feature = "web")]
 pub mod view;
@@ -85,6 +87,7 @@ pub struct ViewProps {
 #[cfg(feature = "web")]
 pub fn diagram(props: ViewProps) -> Html {
     let Size { w, h } = props.scene.size;
-    let key = format!("{}x{}-{}", tenths(w), tenths(h), props.scene.parts.len());
+    // The architecture is drawn again for each room and incident, and keeps the keyboard's focus.
+    let key = if props.scene.is_fitted() { "fitted".to_owned() } else { format!("{}x{}-{}", tenths(w), tenths(h), props.scene.parts.len()) };
     html! { <View {key} ..props /> }
 }

@@ -22,3 +22,4 @@ pub mod second_window;
 pub mod shared;
 pub mod storage;
 pub mod whatif;
+pub mod full_screen;

@@ -3,6 +3,7 @@
 mod address;
 pub mod analysis;
 pub mod class;
+mod diagram;
 pub mod drill;
 pub mod headline;
 mod highlighted;
@@ -91,6 +92,8 @@ pub struct AppState {
     pub find: String,
     /// Where the camera stands, once the reader has moved it.
     pub look: Option<Look>,
+    /// The width and height of the room for the architecture, in CSS pixels, once it was measured.
+    pub room: Option<(u32, u32)>,
     /// Groups that are not folded as they begin.
     pub toggled: Vec<PartId>,
     /// Which rows of the table are looked at.
@@ -239,10 +242,9 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
             next.grouping = grouping;
             next.toggled.clear();
         }
-        Msg::Toggle(group) => match next.toggled.iter().position(|it| *it == group) {
-            Some(at) => drop(next.toggled.remove(at)),
-            None => next.toggled.push(group),
-        },
+        Msg::Toggle(group) => next.toggle(group),
+        Msg::Room(width, height) => next.room = Some((width, height)),
+        Msg::Namespace(name) => next.filter(name),
         Msg::Table(msg) => next.table.apply(msg),
         Msg::Refer(name) => {
             next.reference = name;
@@ -250,10 +252,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         }
         Msg::Select(part) => next.point_at(part),
         Msg::Incident(incident) => {
-            // Whoever asks for the steps of the incident in view wants to see them where they stand.
-            if next.view == View::Fault && incident.is_some() && incident == next.incident {
-                next.view = View::Architecture;
-            }
+            next.look = None;
             next.incident = incident;
             next.tracing = incident.is_some();
         }
@@ -293,7 +292,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
     if next.inputs != state.inputs {
         next.reference = None;
     }
-    next.settle_view(state);
+    next.settle_view();
     next.draw_course();
     // A column that shows something else begins folded.
     if next.view != state.view {

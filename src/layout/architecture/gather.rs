@@ -86,7 +86,7 @@ fn more(section: Section) -> PartId {
 }
 
 /// kubectl and the address. The address is "not shown" if there is output of kubectl, but none of `cluster-info`.
-fn entry(report: &Report, anything: bool) -> Option<Entry> {
+pub(crate) fn entry(report: &Report, anything: bool) -> Option<Entry> {
     let cluster = &report.cluster;
     let kubectl = Card::new(PartId::Kubectl, vec![Caption::Verbatim("kubectl".to_owned())]);
     let servers = cluster.topology.control_plane.iter().filter(|it| it.api_server.pod().is_some()).count();
@@ -104,7 +104,7 @@ fn entry(report: &Report, anything: bool) -> Option<Entry> {
     Some(Entry { kubectl, endpoint: Card::new(PartId::Endpoint, captions), only })
 }
 
-fn quorum(report: &Report) -> Card {
+pub(crate) fn quorum(report: &Report) -> Card {
     let topology = &report.cluster.topology;
     let Some(quorum) = topology.quorum else { return Card::new(PartId::Quorum, Vec::new()) };
     let objects = topology.control_plane.iter().filter_map(|it| match &it.etcd {
@@ -122,7 +122,7 @@ fn quorum(report: &Report) -> Card {
 }
 
 /// Host and port of `--etcd-servers` on a described API server, if that is the node's own etcd. Only then it applies to every node.
-fn etcd_address(report: &Report) -> Option<String> {
+pub(crate) fn etcd_address(report: &Report) -> Option<String> {
     let cluster = &report.cluster;
     let servers = cluster.topology.control_plane.iter().filter_map(|it| cluster.pods.get(it.api_server.pod()?));
     servers.filter_map(|pod| pod.flag("etcd-servers")).find_map(|servers| {

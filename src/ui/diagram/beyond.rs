@@ -35,7 +35,7 @@ pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
 
 /// An area is as ill as what is in it: that is counted by itself.
 pub fn is_fault(part: &Part) -> bool {
-    part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Group | Shape::Section | Shape::Lane)
+    part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane)
 }
 
 /// The side on which it lies furthest, and how far.

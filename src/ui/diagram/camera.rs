@@ -108,6 +108,13 @@ impl Camera {
         Self { corner, ..self }.kept(scene)
     }
 
+    /// Unmoved if all of `rect` is seen, else moved to show it.
+    #[must_use]
+    pub fn showing_if_cut(self, scene: Size, rect: Rect) -> Self {
+        let window = Rect { x: self.corner.x, y: self.corner.y, w: self.window.w / self.scale, h: self.window.h / self.scale };
+        if window.contains(rect) { self } else { self.showing(scene, rect) }
+    }
+
     /// With a point of the scene in the middle.
     #[must_use]
     pub fn around(self, scene: Size, middle: Point) -> Self {

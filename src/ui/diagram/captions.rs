@@ -50,6 +50,7 @@ fn phrase_of(caption: &Caption) -> Phrase {
         Caption::NodeNotShown => text!("nodes not known: the list was not -o wide", "列表未加 -o wide，不知在哪个节点").phrase(),
         Caption::EndpointKind { balanced: true } => text!("API endpoint · load-balanced", "API 入口 · 负载均衡").phrase(),
         Caption::EndpointKind { balanced: false } => text!("API endpoint", "API 入口").phrase(),
+        Caption::Words(text) => text.clone(),
         Caption::Refused => text!("refused", "拒绝连接").phrase(),
         Caption::More(n) => phrase!("+{n} more", "另有 {n} 个", n = n),
         Caption::OnlyNamespaces(names) if names.is_empty() => text!(

@@ -1,7 +1,7 @@
 //! The causal chain of an incident on a picture: where each of its steps stands, in order, cause first. Pure; knows no DOM.
 
-use crate::layout::geometry::{Point, Rect};
-use crate::layout::scene::{Part, Scene};
+use crate::layout::geometry::Point;
+use crate::layout::scene::{Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::order::Map;
@@ -41,12 +41,12 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
             }
         };
         for object in &it.objects {
-            // A part of its own before one that stands for several.
-            let own = matches!(&it.id, PartId::Pod(id) if id == object) || matches!(&it.id, PartId::Node(name) if *name == object.name);
-            offer(object, if own { 0 } else { it.objects.len() }, None);
+            // A part of its own, then the chip of its workload, then its square, then whatever lists it.
+            let is_chip = it.shape == Shape::Chip && matches!(it.id, PartId::Pod(_) | PartId::Product(_));
+            offer(object, if it.is(object) { 0 } else if is_chip { 1 } else { 2 + it.objects.len() }, None);
         }
         for (cell, (object, _)) in it.cells.iter().flat_map(|it| &it.of).enumerate() {
-            offer(object, 1, Some(cell));
+            offer(object, 2, Some(cell));
         }
     }
     let mut places = Vec::new();
@@ -79,11 +79,13 @@ fn all_of(scene: &Scene, objects: &[ObjectRef]) -> Option<Located> {
 pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Vec<Point> {
     let mut taken: Vec<Point> = Vec::new();
     for (_, located) in places {
-        let Rect { x, y, .. } = located.rect(scene).unwrap_or_default();
+        let rect = located.rect(scene).unwrap_or_default();
+        // The left corner of a chip has its icon, and the title of its lane is above it.
+        let (x, y, step) = if scene.is_fitted() { (rect.right() - 8.0, rect.y - 1.0, -1.0) } else { (rect.x, rect.y, 1.0) };
         let mut at = Point { x: (x - camera.corner.x) * camera.scale + 2.0, y: (y - camera.corner.y) * camera.scale + 2.0 };
         let meets = |at: Point| taken.iter().any(|it| (it.x - at.x).abs() < 2.0 * RADIUS && (it.y - at.y).abs() < 2.0 * RADIUS);
         while meets(at) {
-            at.x += 2.0 * RADIUS + 1.0;
+            at.x += step * (2.0 * RADIUS + 1.0);
         }
         taken.push(at);
     }
@@ -108,6 +110,7 @@ mod tests {
     use super::*;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
+    use crate::layout::geometry::Rect;
     use crate::layout::geometry::Size;
     use crate::layout::scene::{Cells, Health, Shape};
 

@@ -44,9 +44,9 @@ pub fn scene_elements(scene: &Scene, view: &str, lang: Lang) -> Html {
         <>
             { hatch() }
             { ground(view) }
-            <g class="dg-canvas">
+            <g class="dg-canvas dg-words">
                 { for parts(true) }
-                { for scene.edges.iter().map(|edge| paint::edge::edge(edge, "", lang)) }
+                { for scene.edges.iter().map(|edge| paint::edge::edge(scene, edge, "", lang)) }
                 { for parts(false) }
             </g>
         </>

@@ -35,7 +35,7 @@ pub fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc
         let part = |id: &ObjectRef| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
         let rect = failed.as_ref().and_then(|id| locate(&scene, &part(id), &[])?.rect(&scene));
         let before = *latest.borrow();
-        if let (Some(rect), Some(before)) = (rect, before) {
+        if let (Some(rect), Some(before), false) = (rect, before, scene.is_fitted()) {
             // From its upper edge, where it does not fit.
             set.emit(Camera::start(scene.size, before.window, Some(rect)).showing(scene.size, rect));
         }

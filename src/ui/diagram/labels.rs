@@ -36,7 +36,7 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
         _ => caption_text(it, lang),
     });
     let details = details.collect::<Vec<_>>().join(match part.shape {
-        Shape::Card | Shape::Mark => " · ",
+        Shape::Card | Shape::Chip | Shape::Band | Shape::Mark => " · ",
         Shape::Tile => ", ",
         _ => " ",
     });
@@ -60,7 +60,8 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     if let Some(presence) = presence(part.presence) {
         said.push(presence.get(lang).to_owned());
     }
-    if part.presence != Drawn::NotShown {
+    // An area around other parts has no state of its own.
+    if part.presence != Drawn::NotShown && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_))) {
         said.push(health(part.health).get(lang).to_owned());
     }
     said.join(", ")
@@ -79,7 +80,7 @@ pub fn health(health: Health) -> Text {
     match health {
         Health::Ok => text!("healthy", "正常"),
         Health::Unknown => text!("state not known", "状态未知"),
-        Health::Look => text!("look at it", "需要留意"),
+        Health::Look => text!("warning", "警告"),
         Health::Broken => text!("broken", "故障"),
     }
 }

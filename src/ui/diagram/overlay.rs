@@ -74,6 +74,8 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
         return Html::default();
     }
     let at = numbers(scene, places, camera);
+    // The architecture has lines of its own.
+    let arrows = if scene.is_fitted() { Vec::new() } else { arrows(steps, places) };
     let arrow = |(from, to): (usize, usize)| Some(path("dg-chain-line", curve(*at.get(from)?, *at.get(to)?)?));
     let number = |((step, _), at): (&(usize, Located), &Point)| {
         html! {
@@ -83,7 +85,7 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
             </>
         }
     };
-    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows(steps, places).into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(number) }</svg> }
+    html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(number) }</svg> }
 }
 
 /// A bent line between two numbers with its head at the second; nothing between two that touch.
@@ -121,7 +123,7 @@ fn curve(from: Point, to: Point) -> Option<String> {
 
 /// The names of broken nodes among hundreds, whose tiles are too small to hold them; a click goes there.
 pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
-    if camera.scale >= READABLE {
+    if camera.scale >= READABLE || scene.is_fitted() {
         return Html::default();
     }
     let broken = |(_, it): &(usize, &Part)| is_fault(it) && matches!(it.id, PartId::Node(_)) && camera.sees(it.rect);

@@ -1,7 +1,9 @@
 //! Parts and edges of a scene → SVG. Colours come from the style sheet alone, by class.
 
+mod band;
 pub mod card;
 pub mod change;
+mod chip;
 pub mod edge;
 pub mod gauge;
 pub mod group;
@@ -31,6 +33,10 @@ pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Html {
         Shape::Lane => timeline::lane(part, lang),
         Shape::Mark => timeline::mark(part),
         Shape::Tick => timeline::tick(part, lang),
+        Shape::Band => band::band(part, lang),
+        Shape::Chip => chip::chip(part, lang),
+        Shape::Callout => band::callout(part, lang),
+        Shape::Label => band::label(part, lang),
     }
 }
 

@@ -100,7 +100,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <>
             { for groups.map(|(i, part)| draw(i, part)) }
-            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge(it, edge_class(i, it), props.lang)) }</g>
+            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge(scene, it, edge_class(i, it), props.lang)) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
             // On top of everything; those who hear the page have them in the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
@@ -116,6 +116,7 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
     let (radius, by) = match part.shape {
         Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
         Shape::Tile if part.rect.w < 115.0 => (3.0, 1.5),
+        Shape::Chip | Shape::Band => (10.0, 2.0),
         _ => (13.0, 4.0),
     };
     let at: Rect = grown(part.rect, by);
@@ -132,7 +133,7 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
 
 /// Areas lie below the edges, everything else above.
 pub fn is_ground(shape: Shape) -> bool {
-    matches!(shape, Shape::Group | Shape::Section | Shape::Lane | Shape::Tick)
+    matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
 }
 
 /// The class of a form.
@@ -150,5 +151,9 @@ pub fn shape_class(shape: Shape) -> &'static str {
         Shape::Lane => "dg-lane",
         Shape::Mark => "dg-mark",
         Shape::Tick => "dg-tick",
+        Shape::Band => "dg-group dg-band",
+        Shape::Chip => "dg-card dg-chip",
+        Shape::Callout => "dg-callout",
+        Shape::Label => "dg-label",
     }
 }

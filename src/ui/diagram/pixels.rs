@@ -113,7 +113,7 @@ impl Pixels<'_> {
                     context.set_fill_style_str(soft);
                     context.set_font("700 12.5px system-ui, sans-serif");
                     // What scrolls out at the left keeps its heading. From afar, the letters fill the whole strip above what is inside.
-                    let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING - 2.0));
+                    let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING + 2.0));
                     let said = self.said(part);
                     if self.free(part) > r.right() && x + ems(&said) * HEADING > r.right() {
                         // The border of the area does not run through it.

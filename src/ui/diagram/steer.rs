@@ -51,7 +51,7 @@ pub fn next_in_direction(scene: &Scene, from: usize, direction: Direction) -> Op
 fn anchor(part: &Part) -> Point {
     let center = part.rect.center();
     match part.shape {
-        Shape::Group => Point { x: center.x, y: part.rect.y + 20.0 },
+        Shape::Group | Shape::Band => Point { x: center.x, y: part.rect.y + 20.0 },
         _ => center,
     }
 }

@@ -7,15 +7,14 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, FocusOptions, HtmlCanvasElement, ResizeObserver};
 
-use crate::layout::geometry::{Point, Rect, Size};
-use crate::layout::scene::Scene;
+use crate::layout::geometry::{Point, Size};
 use crate::text;
 use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::{Camera, clamp};
 use crate::ui::diagram::chain::places;
 use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::edge_purposes::line_at;
-use crate::ui::diagram::entrance::{first_part, first_sight};
+use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
 use crate::ui::diagram::labels::label;
 use crate::ui::diagram::legend::legend;
@@ -35,15 +34,13 @@ use crate::ui::effects::scroll::page_scrolls;
 const STEP: f32 = 1.25;
 /// A camera that has not moved for so many milliseconds is at rest.
 const RESTS: u32 = 300;
-/// More than these are painted as pixels (front-end measurements: SVG is fluid up to about 500).
-const LIVE_SHAPES: usize = 500;
 
 /// A picture that can be moved and walked through.
 #[component]
 pub fn View(props: &ViewProps) -> Html {
     let ViewProps { scene, lang, selected, objects, look, on_look, emphasis, theme: _, on_select } = props;
     let size = scene.size;
-    let large = scene.shapes() > LIVE_SHAPES;
+    let large = is_large(scene);
     // What does not change while the camera moves is made once: a large scene has hundreds of thousands of squares.
     let located = *use_memo((scene.clone(), selected.clone(), objects.clone()), |(scene, selected, objects)| {
         selected.as_ref().and_then(|id| locate(scene, id, objects))
@@ -66,7 +63,7 @@ pub fn View(props: &ViewProps) -> Html {
         Callback::from(move |next: Camera| {
             *latest.borrow_mut() = Some(next);
             camera.set(Some(next));
-            let look = Some(next.look()).filter(|_| next != Camera::start(size, next.window, anchor(&scene)));
+            let look = Some(next.look()).filter(|_| next != first_camera(&scene, next.window));
             let (on_look, told) = (on_look.clone(), told.clone());
             // An address that changes with every pixel would be refused by the browser; and what has not moved is no news.
             *resting.borrow_mut() = Some(Timeout::new(RESTS, move || {
@@ -88,14 +85,23 @@ pub fn View(props: &ViewProps) -> Html {
         });
     }
     {
-        let (canvas, set, latest, scene, look) = (canvas.clone(), set.clone(), latest.clone(), scene.clone(), *look);
-        use_effect_with((), move |()| {
+        let (canvas, set, latest, active, look) = (canvas.clone(), set.clone(), latest.clone(), active.clone(), *look);
+        use_effect_with(scene.clone(), move |scene| {
+            let scene = scene.clone();
+            // Another scene begins at its own start.
+            latest.take();
+            if scene.parts.get(*active).is_none_or(|it| !it.focusable) {
+                active.set(first_part(&scene));
+            }
             let element = canvas.cast::<Element>();
             let measure = move || {
                 let Some(window) = canvas.cast::<Element>().map(|it| window_of(&it)).filter(|it| it.w > 0.0) else { return };
                 let before = *latest.borrow();
-                let first = || look.map_or_else(|| Camera::start(size, window, anchor(&scene)), |look| Camera::of_look(size, window, look));
-                set.emit(before.map_or_else(first, |it| it.resized(size, window, anchor(&scene))));
+                set.emit(match (before, look) {
+                    (Some(it), _) if it != first_camera(&scene, it.window) => Camera { window, ..it }.panned(size, 0.0, 0.0),
+                    (None, Some(look)) => Camera::of_look(size, window, look),
+                    _ => first_camera(&scene, window),
+                });
             };
             // Tells at once, and whenever the window or a panel beside the picture changes.
             let changed = Closure::<dyn Fn()>::new(measure);
@@ -115,13 +121,14 @@ pub fn View(props: &ViewProps) -> Html {
     use_failed_in_view(scene, emphasis.failed.as_ref(), &latest, &set);
 
     let on_move = {
-        let (latest, set) = (latest.clone(), set.clone());
+        let (latest, set, scene) = (latest.clone(), set.clone(), scene.clone());
         Callback::from(move |which: Move| {
             let Some(now) = *latest.borrow() else { return };
             let middle = Point { x: now.window.w / 2.0, y: now.window.h / 2.0 };
             set.emit(match which {
                 Move::In => now.zoomed(size, middle, STEP),
                 Move::Out => now.zoomed(size, middle, 1.0 / STEP),
+                Move::Fit if scene.is_fitted() => first_camera(&scene, now.window),
                 Move::Fit => Camera::fit(size, now.window),
             });
         })
@@ -249,7 +256,7 @@ pub fn View(props: &ViewProps) -> Html {
             // A part that is clicked stays where it is; one that the keyboard reaches comes into view.
             let by_key = element(index).is_some_and(|it| it.matches(":focus-visible").unwrap_or(false));
             if let (Some(part), Some(before), true) = (scene.parts.get(index), before, by_key) {
-                set.emit(before.showing(size, part.rect));
+                set.emit(before.showing_if_cut(size, part.rect));
             }
         })
     };
@@ -302,7 +309,7 @@ pub fn View(props: &ViewProps) -> Html {
     } else {
         // Names that would be print too small to read appear when one comes nearer; the pointer and a screen reader have them at once.
         let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
-        let class = classes!("dg-canvas", far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
+        let class = classes!("dg-canvas", "dg-words", far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
             <svg key="shapes" ref={canvas} {class} viewBox={view_box} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
@@ -322,7 +329,7 @@ pub fn View(props: &ViewProps) -> Html {
         })
     };
     html! {
-        <div class="diagram">
+        <div class={classes!("diagram", scene.is_fitted().then_some("is-fitted"))}>
             <div class="dg-window">
                 // Each has its place, shown or not: Yew counts children from the last, and would make the picture anew under the pointer.
                 { surface }
@@ -335,7 +342,8 @@ pub fn View(props: &ViewProps) -> Html {
             </div>
             <div class="dg-bar">
                 { (*legend).clone() }
-                { toolbar(*lang, &on_move) }
+                // A fitted diagram is whole at first, so its buttons appear once it has been moved.
+                { shown((!scene.is_fitted() || look.is_some()).then_some(()), |()| toolbar(*lang, &on_move)) }
             </div>
         </div>
     }
@@ -343,11 +351,6 @@ pub fn View(props: &ViewProps) -> Html {
 
 fn shown<T>(it: Option<T>, draw: impl FnOnce(T) -> Html) -> Html {
     it.map(draw).unwrap_or_default()
-}
-
-/// What a picture starts with that does not fit; one of many parts is read as a whole.
-fn anchor(scene: &Scene) -> Option<Rect> {
-    (scene.shapes() <= LIVE_SHAPES).then(|| first_sight(scene))
 }
 
 fn focus(index: usize) {

@@ -6,7 +6,6 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::ui::context::App;
-use crate::ui::effects::document::is_narrow;
 use crate::ui::effects::fetch_details::fetch_answers;
 use crate::ui::input::{Input, ids};
 use crate::ui::state::Run;
@@ -15,7 +14,6 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::on_demand::{Answers, Queries};
 use crate::ui::state::view::View;
 use crate::ui::worker::fault::Fault;
-use crate::ui::worker::state::AnalysisOptions;
 
 /// Starts a run for each new run number, and ends the one before.
 #[hook]
@@ -59,7 +57,7 @@ pub fn use_analysis(app: &App) {
 /// `None` where a newer run has begun meanwhile: the worker belongs to that one.
 async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<Option<(Analysis, Result<Answers, Fault>)>, Fault> {
     let client = &app.services.client;
-    let wish = AnalysisOptions { narrow: is_narrow(), ..app.state.wish.clone() };
+    let wish = app.state.wish.clone();
     let (inputs, beside) = (ids(&app.state.inputs), ids(&app.state.beside));
     if !client.has_inputs(&inputs) {
         client.reset().await?;
@@ -94,6 +92,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
         lesson: Some(app.state.homework.set).filter(|_| app.state.view == View::Lesson),
         steps: app.state.class.is_some(),
         picture: app.state.layout_request(),
+        diagram: app.state.diagram_request(),
         find: app.state.query().map(str::to_owned),
         rows: app.state.rows_request(),
         course: app.state.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty()),

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::i18n::Lang;
 use crate::ui::components::reference::document_title;
 use crate::ui::context::App;
+use crate::ui::state::view::View;
 use crate::ui::strings::{headline, page};
 use crate::ui::theme::Theme;
 
@@ -17,11 +18,6 @@ const NARROW: &str = "(max-width: 640px)";
 /// The element of that id.
 pub fn element(id: &str) -> Option<Element> {
     web_sys::window()?.document()?.get_element_by_id(id)
-}
-
-/// Whether the window is as narrow as a phone's.
-pub fn is_narrow() -> bool {
-    web_sys::window().and_then(|window| window.match_media(NARROW).ok().flatten()).is_some_and(|it| it.matches())
 }
 
 /// The first of the browser's languages that the page speaks.
@@ -34,7 +30,7 @@ pub fn preferred_lang() -> Lang {
 #[hook]
 pub fn use_document_title(app: &App) {
     let drill = app.state.drill.as_ref();
-    let found = || if drill.is_some() { None } else { app.state.headline().map(|it| it.title.clone()) };
+    let found = || if drill.is_some() || app.state.view == View::Lesson { None } else { app.state.headline().map(|it| it.title.clone()) };
     let played = || drill.and_then(|it| Some(it.sheet.as_ref()?.briefing.title.clone()));
     let title = document_title(&app.state).or_else(played).or_else(found);
     let title = title.map_or_else(|| page::TITLE.phrase(), |it| headline::title(&it));

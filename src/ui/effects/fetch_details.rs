@@ -68,6 +68,9 @@ pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers,
     if let Some(request) = &wanted.picture {
         told.picture = Some((request.clone(), Sheet(Rc::new(client.scene(request).await?))));
     }
+    if let Some(request) = &wanted.diagram {
+        told.diagram = Some((request.clone(), Sheet(Rc::new(client.diagram(request).await?))));
+    }
     if let Some(request) = &wanted.rows {
         told.rows = Some((request.clone(), Rc::new(client.rows(request).await?)));
     }

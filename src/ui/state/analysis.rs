@@ -55,9 +55,9 @@ impl Analysis {
     /// Whether the picture shows that part, or a finding is about an object that it does not draw.
     pub fn knows(&self, part: &PartId) -> bool {
         // Areas and objects may stand in another picture than this one.
-        matches!(part, PartId::Group { .. } | PartId::Pod(_))
+        matches!(part, PartId::Group { .. } | PartId::Pod(_) | PartId::Product(_))
             || self.scene.parts.iter().any(|it| it.id == *part)
-            || matches!(part, PartId::Node(_)) && locate(&self.scene, part, &[]).is_some()
+            || matches!(part, PartId::Node(_) | PartId::Component { .. }) && locate(&self.scene, part, &[]).is_some()
             || self.brief.diagnosis.findings.iter().any(|finding| Self::undrawn(finding).as_ref() == Some(part))
     }
 
@@ -75,7 +75,13 @@ impl Analysis {
     /// The part that stands for an object: the one with the fewest objects in it.
     pub fn part_of(&self, object: &ObjectRef) -> Option<PartId> {
         let stands_for = self.scene.parts.iter().filter(|part| part.focusable && part.objects.contains(object));
-        stands_for.min_by_key(|part| part.objects.len()).map(|part| part.id.clone())
+        let part = stands_for.min_by_key(|part| (!part.is(object), part.objects.len()))?;
+        // A folded chip says nothing about the object itself.
+        Some(match (&part.id, &object.kind) {
+            (PartId::Group { .. }, Kind::Node) => PartId::Node(object.name.clone()),
+            (PartId::Group { .. }, _) => PartId::Pod(object.clone()),
+            (id, _) => id.clone(),
+        })
     }
 
     /// The part at the root of an incident.

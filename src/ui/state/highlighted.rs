@@ -20,12 +20,15 @@ impl AppState {
         if let Some((marks, failed)) = self.fates() {
             return Emphasis { marks, failed, ..Emphasis::default() };
         }
-        let highlighted = self.highlighted();
-        let elsewhere = self.layout_request().is_some() && self.tracing;
+        let is_architecture = self.layout_request().is_none();
+        // The architecture is folded around the incident, so nothing needs to be dimmed there.
+        let highlighted = if is_architecture { Vec::new() } else { self.highlighted() };
+        let elsewhere = !is_architecture && self.tracing;
         let traced = self.analysis.as_ref().zip(self.incident).filter(|_| elsewhere);
         // In another picture than the architecture the objects of the incident stand at other parts.
         let found = self.found().or_else(|| traced.map(|(analysis, incident)| Rc::new(analysis.objects_of_incident(incident))));
-        let steps = self.analysis.as_ref().zip(self.incident.filter(|_| self.tracing)).map(|(analysis, incident)| analysis.chain(incident));
+        let numbered = if is_architecture { self.drawn_incident() } else { self.incident.filter(|_| self.tracing) };
+        let steps = self.analysis.as_ref().zip(numbered).map(|(analysis, incident)| analysis.chain(incident));
         let marks = self.analysis.as_ref().map(|it| it.marks.clone()).unwrap_or_default();
         Emphasis { highlighted, found, searched: self.query().is_some(), steps: steps.unwrap_or_default(), marks, failed: None }
     }
@@ -38,7 +41,8 @@ impl AppState {
     /// The objects for which the selected part stands in the architecture: in another picture those are looked up.
     pub fn objects_of_selected(&self) -> Vec<ObjectRef> {
         let part = self.selected.as_ref().zip(self.analysis.as_ref());
-        let drawn = part.and_then(|(id, analysis)| analysis.scene.parts.iter().find(|it| it.id == *id));
+        let fitted = self.told.diagram.iter().flat_map(|(_, scene)| &scene.parts);
+        let drawn = part.and_then(|(id, analysis)| fitted.chain(&analysis.scene.parts).find(|it| it.id == *id));
         drawn.map(|it| it.objects.clone()).unwrap_or_default()
     }
 }

@@ -91,6 +91,10 @@ pub enum Msg {
     Group(Grouping),
     /// A group is to fold, or to unfold.
     Toggle(PartId),
+    /// The room for the architecture has this width and height, in CSS pixels.
+    Room(u32, u32),
+    /// The pictures are to show only this namespace, or all.
+    Namespace(Option<String>),
     /// Something happened to the table.
     Table(TableMsg),
     /// An entry of the reference was chosen by name; empty for the list, `None` to close it.

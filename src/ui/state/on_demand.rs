@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::drill::sheet::Made;
 use crate::explain::explanation::Explanation;
 use crate::fault::Group;
+use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::lesson::{Question, Step};
 use crate::model::object_ref::ObjectRef;
@@ -14,6 +15,7 @@ use crate::redact::aliases::HideOptions;
 use crate::sharing::Handover;
 use crate::table::{Rows, RowsRequest};
 use crate::ui::diagram::sheet::Sheet;
+use crate::ui::state::homework::without_states;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
 use crate::whatif::Course;
@@ -34,6 +36,10 @@ pub struct Answers {
     pub steps: Option<Rc<[Step]>>,
     /// Another picture than the architecture, and what was asked for; until the next comes, the one before.
     pub picture: Option<(LayoutRequest, Sheet)>,
+    /// The architecture for a room, and what was asked for; until the next comes, the one before.
+    pub diagram: Option<(DiagramRequest, Sheet)>,
+    /// The same without states, for the homework.
+    pub quiet_diagram: Option<Sheet>,
     /// What the search has found, and what was looked for.
     pub found: Option<(String, Rc<Set<ObjectRef>>)>,
     /// Rows of the table, and what was asked for; until the next come, those before.
@@ -59,6 +65,8 @@ pub struct Queries {
     pub steps: bool,
     /// Another picture.
     pub picture: Option<LayoutRequest>,
+    /// The architecture for a room.
+    pub diagram: Option<DiagramRequest>,
     /// Objects to look for.
     pub find: Option<String>,
     /// Rows of the table.
@@ -82,6 +90,7 @@ impl AppState {
             steps: (self.class.is_some() || self.view == View::Lesson && self.told.questions.is_some()) && self.told.steps.is_none(),
             find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
             picture: self.layout_request().filter(|it| self.told.picture.as_ref().is_none_or(|(of, _)| of != it)),
+            diagram: self.diagram_request().filter(|it| self.told.diagram.as_ref().is_none_or(|(of, _)| of != it)),
             shared: Some(self.hide)
                 .filter(|hide| self.overlay == Some(Overlay::Share) && self.told.shared.as_ref().is_none_or(|(of, _)| of != hide)),
             drill: Some(self.drill_question.settled.clone())
@@ -90,9 +99,9 @@ impl AppState {
         }
     }
 
-    /// The incident that the view shows, if it shows one: that which is read, else the first.
+    /// The incident whose stages are shown: that of the selected part, or the open one in [`View::Fault`].
     pub fn fault_wanted(&self) -> Option<usize> {
-        (self.view == View::Fault).then(|| self.incident.unwrap_or(0))
+        self.incident_of_selected().or((self.view == View::Fault).then(|| self.incident.unwrap_or(0)))
     }
 
     /// What is looked for, if anything.
@@ -120,7 +129,15 @@ impl AppState {
     /// The picture that is shown now; `None` until it has come.
     pub fn scene(&self) -> Option<Sheet> {
         match self.layout_request() {
-            None => self.analysis.as_ref().map(|it| Sheet(if self.hides_states() { it.quiet_scene() } else { it.scene.clone() })),
+            None => {
+                let fitted = self.told.diagram.as_ref().map(|(_, scene)| scene);
+                match (fitted, self.hides_states()) {
+                    (Some(_), true) => self.told.quiet_diagram.clone(),
+                    (Some(scene), false) => Some(scene.clone()),
+                    (None, _) if self.room.is_some() && self.run == Run::Idle => None,
+                    (None, quiet) => self.analysis.as_ref().map(|it| Sheet(if quiet { it.quiet_scene() } else { it.scene.clone() })),
+                }
+            }
             Some(request) => self.told.picture.as_ref().filter(|(of, _)| of.picture == request.picture).map(|(_, scene)| scene.clone()),
         }
     }
@@ -144,6 +161,10 @@ impl AppState {
         }
         if told.picture.is_some() {
             self.told.picture = told.picture;
+        }
+        if let Some((request, scene)) = told.diagram {
+            self.told.quiet_diagram = Some(Sheet(without_states(&scene)));
+            self.told.diagram = Some((request, scene));
         }
         if told.rows.is_some() {
             self.told.rows = told.rows;

@@ -6,10 +6,10 @@ use crate::ui::state::AppState;
 /// What fills the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
-    /// What is broken, in words. Without an incident there is no such view: the architecture takes its place.
-    #[default]
+    /// The architecture, with the stages of the open incident unfolded beside it. Only addresses of earlier releases lead here.
     Fault,
     /// The architecture, beside what is wrong with it.
+    #[default]
     Architecture,
     /// Nodes with their pods.
     Nodes,
@@ -68,15 +68,10 @@ impl View {
 }
 
 impl AppState {
-    /// There is a view of the fault only where there is one; where one appears, it opens. What a comparison marks is in the architecture.
-    pub(super) fn settle_view(&mut self, before: &Self) {
-        let well = |it: &Self| it.analysis.as_ref().map(|it| it.brief.diagnosis.incidents.is_empty());
-        let compares = |it: &Self| it.analysis.as_ref().is_some_and(|it| !it.brief.compared.is_empty());
-        match (self.view, well(self), well(before)) {
-            (View::Fault, Some(true), _) => self.view = View::Architecture,
-            (View::Fault, ..) if compares(self) && !compares(before) => self.view = View::Architecture,
-            (View::Architecture, Some(false), Some(true)) if !compares(self) => self.view = View::Fault,
-            _ => {}
+    /// Without an incident there are no stages to show.
+    pub(super) fn settle_view(&mut self) {
+        if self.view == View::Fault && self.analysis.as_ref().is_some_and(|it| it.brief.diagnosis.incidents.is_empty()) {
+            self.view = View::Architecture;
         }
     }
 }

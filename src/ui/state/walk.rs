@@ -13,8 +13,8 @@ impl AppState {
             return;
         }
         let incident = match (self.incident, turn) {
-            // A picture first points out the incident that is open; the view of the fault shows it already.
-            (Some(at), _) if !self.tracing && self.view != View::Fault => at,
+            // Another picture first points out the incident that is open; the architecture shows it already.
+            (Some(at), _) if !self.tracing && self.layout_request().is_some() => at,
             (None, Turn::Next) => 0,
             (None, Turn::Previous) => count - 1,
             (Some(at), Turn::Next) => (at + 1) % count,
@@ -24,8 +24,10 @@ impl AppState {
             self.view = View::Architecture;
         }
         self.incident = Some(incident);
-        self.tracing = self.view != View::Fault;
-        self.selected = analysis.root_part(incident).filter(|_| self.tracing);
+        self.tracing = true;
+        self.look = None;
+        // The inspector would cover the incident.
+        self.selected = None;
     }
 
     pub(super) fn show(&mut self, span: Span) {

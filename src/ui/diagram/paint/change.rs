@@ -5,19 +5,24 @@ use yew::{Html, html};
 use crate::i18n::Lang;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
-use crate::layout::scene::Part;
+use crate::layout::scene::{Part, Shape};
 use crate::ui::components::compared::trend_class;
 use crate::ui::diagram::changes::Mark;
 use crate::ui::diagram::paint::svg::{rect, text_at};
 
-const SIZE: f32 = 11.0;
+const SIZE: f32 = 12.6;
 const HEIGHT: f32 = 17.0;
 
 /// Paints it, over the right corner.
 pub fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
     let words = mark.label(lang);
     let w = ems(&words) * SIZE + 16.0;
-    let edge = if mark.low { part.rect.bottom() } else { part.rect.y };
+    // Chips are close to each other, so their marks lie inside the upper edge.
+    let edge = match part.shape {
+        Shape::Chip | Shape::Band => part.rect.y + 1.0,
+        _ if mark.low => part.rect.bottom(),
+        _ => part.rect.y,
+    };
     let at = Rect { x: part.rect.right() - w - 4.0, y: edge - HEIGHT / 2.0, w, h: HEIGHT };
     html! {
         <g class={format!("dg-change {}", trend_class(mark.trend))}>

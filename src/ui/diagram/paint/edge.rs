@@ -5,7 +5,7 @@ use yew::{Html, classes, html};
 use crate::i18n::Lang;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{DETAIL, caption_ems};
-use crate::layout::scene::{Caption, Edge, Health};
+use crate::layout::scene::{Caption, Edge, Health, Scene};
 use crate::model::part::PartId;
 use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::health_class;
@@ -14,7 +14,7 @@ use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 const CORNER: f32 = 10.0;
 
 /// Paints a line; `emphasis` is a class for one that is pointed at or dimmed.
-pub fn edge(edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
+pub fn edge(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
     let joins_ring = edge.to == PartId::Quorum;
     let end = edge.points.last().copied().unwrap_or_default();
     html! {
@@ -24,9 +24,10 @@ pub fn edge(edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
                 { path("dg-edge-arrow", arrow(&edge.points, end)) }
             }
             if edge.health == Health::Broken && !joins_ring {
-                { cross(middle(&edge.points)) }
+                { cross(if scene.is_fitted() { longest_middle(&edge.points) } else { middle(&edge.points) }) }
             }
-            if let Some(label) = &edge.label {
+            // A fitted diagram has a part for each label.
+            if let Some(label) = edge.label.as_ref().filter(|_| !scene.is_fitted()) {
                 { match edge.points.as_slice() {
                     // A line that goes across has its words above its end.
                     [from, .., before, _] if (from.y - before.y).abs() > 0.1 && (before.y - end.y).abs() < 0.1 => ending(label, end, lang),
@@ -82,11 +83,18 @@ fn middle(points: &[Point]) -> Point {
     }
 }
 
+/// The middle of the longest stretch.
+fn longest_middle(points: &[Point]) -> Point {
+    let length = |(a, b): &(&Point, &Point)| (a.x - b.x).abs() + (a.y - b.y).abs();
+    let longest = points.iter().zip(points.iter().skip(1)).max_by(|a, b| length(a).total_cmp(&length(b)));
+    longest.map(|(a, b)| Point { x: f32::midpoint(a.x, b.x), y: f32::midpoint(a.y, b.y) }).unwrap_or_default()
+}
+
 fn cross(at: Point) -> Html {
     html! {
         <>
-            { path("dg-cross-ground", format!("M{} {}m-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0z", n(at.x), n(at.y))) }
-            { path("dg-cross", format!("M{} {}l9 9m0-9l-9 9", n(at.x - 4.5), n(at.y - 4.5))) }
+            { path("dg-cross-ground", format!("M{} {}m-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0z", n(at.x), n(at.y))) }
+            { path("dg-cross", format!("M{} {}l8 8m0-8l-8 8", n(at.x - 4.0), n(at.y - 4.0))) }
         </>
     }
 }

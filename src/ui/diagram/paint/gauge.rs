@@ -4,16 +4,19 @@ use yew::{Html, html};
 
 use crate::i18n::Lang;
 use crate::layout::geometry::{Point, Rect};
-use crate::layout::measure::{ems, quorum_ems};
+use crate::layout::diagram::chips::SMALL;
+use crate::layout::measure::{HEAVY, ems};
 use crate::layout::scene::{Health, Part, Scene};
 use crate::model::part::PartId;
 use crate::order;
-use crate::text;
 use crate::ui::diagram::captions;
-use crate::ui::diagram::paint::svg::{circle, n, path, rect, text, text_at};
+use crate::ui::diagram::paint::chip::{BOLD, fit};
+use crate::ui::diagram::paint::svg::{circle, n, path, rect, text};
 
-const SEGMENT: f32 = 48.0;
-const SEGMENT_GAP: f32 = 5.0;
+const SEGMENT: f32 = 28.0;
+const SEGMENT_GAP: f32 = 8.0;
+/// Up to this height, the words are on one line.
+const ONE_LINE: f32 = 44.0;
 
 /// What is known of a member.
 #[derive(Clone, Copy, PartialEq)]
@@ -46,18 +49,28 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
         .collect();
     order::sort_by(&mut members, |a, b| a.0.x.total_cmp(&b.0.x));
     let (alive, needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
+    let (alive, needed) = (alive.get(lang), needed.get(lang));
     let bar = bar_width(counts.0);
-    let has_bar = r.w >= bar + quorum_ems() * 13.0 + 100.0;
-    let (alive, needed) = (alive.get(lang).to_owned(), needed.get(lang).to_owned());
+    let (x, middle) = (r.x + 22.0, r.center().y);
+    let words = if r.h > ONE_LINE {
+        html! { <>{ text("dg-quorum", x, middle - 1.0, fit(alive, r.w - 36.0, BOLD)) }{ text("dg-quorum-more", x, middle + 17.0, fit(needed, r.w - 36.0, BOLD)) }</> }
+    } else {
+        let has_bar = r.w >= bar + (ems(alive) + ems(needed)) * BOLD + 70.0;
+        let x = if has_bar { x + bar + 14.0 } else { x };
+        let after = x + ems(alive) * BOLD + 12.0;
+        html! {
+            <>
+                if has_bar { { majority(Point { x: r.x + 22.0, y: middle - 6.0 }, counts) } }
+                { text("dg-quorum", x, middle + 6.0, fit(alive, r.right() - x - 16.0, BOLD)) }
+                { text("dg-quorum-more", after, middle + 6.0, fit(needed, r.right() - after - 12.0, SMALL * HEAVY)) }
+            </>
+        }
+    };
     html! {
         <>
             { rect("dg-ring-body", r, r.h / 2.0) }
             { for ring(r, &members) }
-            { text("dg-quorum", r.x + 30.0, r.y + 29.0, alive) }
-            { text("dg-quorum-more", r.x + 30.0, r.y + 46.0, needed) }
-            if has_bar {
-                { majority(Point { x: r.right() - 34.0 - bar, y: r.y + 16.0 }, counts, lang) }
-            }
+            { words }
             { for members.iter().map(|(at, member)| if is_tight(&members) { circle(member.classes().0, at.x, at.y, 2.0) } else { bead(*at, *member) }) }
         </>
     }
@@ -114,18 +127,12 @@ fn bar_width(members: u32) -> f32 {
 }
 
 /// One segment a member, the living first, and the line that they must reach.
-fn majority(at: Point, (members, alive, needed): (u32, u32, u32), lang: Lang) -> Html {
-    let segment = |i: u32| Rect { x: at.x + i as f32 * (SEGMENT + SEGMENT_GAP), y: at.y, w: SEGMENT, h: 14.0 };
-    let line = segment(needed).x - SEGMENT_GAP / 2.0;
-    let words = text!("majority", "多数").get(lang).to_owned();
-    // Kept inside the bar where the line is at its end.
-    let half = ems(&words) * 6.0;
-    let label = line.min(at.x + bar_width(members) - half + 24.0);
+fn majority(at: Point, (members, alive, needed): (u32, u32, u32)) -> Html {
+    let segment = |i: u32| Rect { x: at.x + i as f32 * (SEGMENT + SEGMENT_GAP), y: at.y, w: SEGMENT, h: 13.0 };
     html! {
         <>
             { for (0..members).map(|i| rect(if i < alive { "dg-segment" } else { "dg-segment is-gone" }, segment(i), 4.0)) }
-            { path("dg-majority", format!("M{} {}v24", n(line), n(at.y - 5.0))) }
-            { text_at("dg-majority-word", label, at.y + 32.0, words) }
+            { path("dg-majority", format!("M{} {}v21", n(segment(needed).x - SEGMENT_GAP / 2.0), n(at.y - 4.0))) }
         </>
     }
 }

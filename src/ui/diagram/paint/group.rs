@@ -101,7 +101,7 @@ fn titled(part: &Part, lang: Lang) -> Html {
 
 /// Paints the title of a row.
 pub fn section(part: &Part, lang: Lang) -> Html {
-    heading(part, part.rect.x, part.rect.y + 15.0, lang)
+    heading(part, part.rect.x, part.rect.y + 14.0, lang)
 }
 
 fn heading(part: &Part, x: f32, y: f32, lang: Lang) -> Html {
@@ -109,7 +109,7 @@ fn heading(part: &Part, x: f32, y: f32, lang: Lang) -> Html {
     let remark = part.captions.get(1).map(|it| caption_text(it, lang));
     // Latin titles are set in spaced capitals: wider than their letters.
     let spread = if title.is_ascii() { 1.4 } else { 1.12 };
-    let after = x + ems(&title) * 11.0 * spread + 12.0;
+    let after = x + ems(&title) * 12.0 * spread + 12.0;
     html! {
         <>
             { text("dg-heading", x, y, title) }

@@ -3,10 +3,12 @@
 use yew::{Html, html};
 
 use crate::i18n::Lang;
+use crate::layout::diagram::chips::SMALL;
 use crate::layout::measure::{DETAIL, wrap};
 use crate::layout::scene::{Caption, Drawn, Part};
 use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::icon;
+use crate::ui::diagram::paint::chip::{BOLD, fit, fit_name};
 use crate::ui::diagram::paint::svg::{n, path, rect, text};
 
 /// Paints the terminal.
@@ -17,8 +19,8 @@ pub fn client(part: &Part, lang: Lang) -> Html {
     html! {
         <>
             { rect("dg-client", r, 11.0) }
-            { path("dg-prompt", format!("M{} {}l5 5-5 5", n(r.x + 20.0), n(middle - 5.0))) }
-            { text("dg-client-name", r.x + 36.0, middle + 5.0, name) }
+            { path("dg-prompt", format!("M{} {}l5 5-5 5", n(r.x + 14.0), n(middle - 5.0))) }
+            { text("dg-client-name", r.x + 30.0, middle + 5.0, name) }
         </>
     }
 }
@@ -29,7 +31,7 @@ pub fn endpoint(part: &Part, lang: Lang) -> Html {
     let kind = part.captions.first();
     let address = part.captions.get(1).map(|it| caption_text(it, lang));
     let middle = r.y + r.h / 2.0;
-    let kind_y = if address.is_some() { r.y + 22.0 } else { middle + 4.5 };
+    let kind_y = if address.is_some() { r.y + 19.0 } else { middle + 4.5 };
     let sign = if kind == Some(&Caption::EndpointKind { balanced: true }) {
         "M0 -11v16M-8 5v-4q0-5 5-5h6q5 0 5 5v4M-2.6 2.4l2.6 2.9 2.6-2.9M-10.6 2.4l2.6 2.9 2.6-2.9M5.4 2.4l2.6 2.9 2.6-2.9"
     } else {
@@ -43,9 +45,9 @@ pub fn endpoint(part: &Part, lang: Lang) -> Html {
             } else {
                 <g class="dg-sign" transform={format!("translate({} {})", n(r.x + 24.0), n(middle + 2.0))}>{ path("dg-sign-line", sign) }</g>
             }
-            { text("dg-detail", r.x + 46.0, kind_y, kind.map(|it| caption_text(it, lang)).unwrap_or_default()) }
+            { text("dg-detail", r.x + 46.0, kind_y, fit(&kind.map(|it| caption_text(it, lang)).unwrap_or_default(), r.w - 52.0, SMALL)) }
             if let Some(address) = address {
-                { text("dg-address", r.x + 46.0, r.y + 41.0, address) }
+                { text("dg-address", r.x + 46.0, r.y + 36.0, fit_name(&address, r.w - 52.0, BOLD)) }
             }
         </>
     }

@@ -13,6 +13,7 @@ fn node() -> PartId {
 fn explanation(part: PartId) -> Answers {
     let nothing = crate::i18n::Phrase::default;
     let explanation = Explanation {
+        inspection: crate::explain::inspection::Inspection::default(),
         part,
         title: nothing(),
         subtitle: nothing(),

@@ -1,0 +1,119 @@
+//! The architecture diagram, laid out for the room that it has. What the open incident touches is drawn in full, and the rest folds into
+//! chips that still show their health.
+//!
+//! The diagram is a stack of bands. Each band can be drawn at several levels of detail, and `fit` chooses the levels. Lines are routed last,
+//! between whatever parts were drawn.
+
+mod addons;
+mod apps;
+pub(crate) mod chips;
+mod control;
+mod fit;
+mod focus;
+mod generic;
+mod incident_lines;
+mod machines;
+mod router;
+mod wires;
+
+use crate::layout::architecture::gather::notes;
+use crate::layout::architecture::nodes::names;
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::{LOW, group, words};
+use crate::layout::diagram::fit::{Band, Stack};
+use crate::layout::diagram::focus::Focus;
+use crate::layout::geometry::{Rect, Size};
+use crate::layout::health::Ranked;
+use crate::layout::scene::{Caption, Scene, Shape};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::report::Report;
+use crate::{phrase, wire};
+
+/// The narrowest room that is laid out, in CSS pixels.
+const MIN_WIDTH: u32 = 300;
+
+/// The room for a diagram, and what it must show in full.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DiagramRequest {
+    /// The width of the room, in CSS pixels.
+    pub width: u32,
+    /// Its height; 0 for no limit.
+    pub height: u32,
+    /// The index of the open incident.
+    pub incident: Option<usize>,
+    /// Further objects to draw in full.
+    pub objects: Vec<ObjectRef>,
+    /// Further parts to draw in full.
+    pub parts: Vec<PartId>,
+    /// The only namespace whose applications are drawn.
+    pub namespace: Option<String>,
+    /// The folded chips that the user has opened. They can make the diagram taller than its room.
+    pub opened: Vec<PartId>,
+}
+
+wire! { struct DiagramRequest { width, height, incident, objects, parts, namespace, opened } }
+
+/// The chip that folds everything that the user has opened.
+pub fn close_chip() -> PartId {
+    group("close", "")
+}
+
+/// Draws the cluster for a room. Text is 12 pixels high when the scene's width is scaled to the room's, or larger if there is room to spare.
+pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
+    let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
+    let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
+    let report = &Ranked::new(report);
+    let focus = Focus::new(report, request);
+    if generic::applies(report) {
+        return generic::draw(report, &focus, room);
+    }
+    let node_names = names(report);
+    let mut on_nodes = machines::OnNodes::new(report, &node_names, &focus);
+    let control = control::ControlPlane::new(report, &focus, &mut on_nodes);
+    let machines = machines::Machines::new(report, &focus, &node_names, &mut on_nodes);
+    let addons = addons::AddOns::new(report, &focus);
+    let apps = apps::Apps::new(report, &focus);
+    let (close, note) = (Line::close(request), Line::note(report));
+    // The lines of a node's incident stay short if the nodes are between the control plane and their pods.
+    let bands: [&dyn Band; 6] = if focus.is_about_node() {
+        [&close, &control, &machines, &apps, &addons, &note]
+    } else {
+        [&close, &control, &addons, &apps, &machines, &note]
+    };
+    let (canvas, size) = Stack::new(&bands, room).draw();
+    let mut scene = Scene { size, ..canvas.finish() };
+    let mut all = control.wires(&scene);
+    all.extend(apps.wires(report, &focus, &scene));
+    incident_lines::add(report, &focus, &mut scene, &mut all);
+    wires::connect(&mut scene, all);
+    control::set_purposes(report, &mut scene);
+    scene
+}
+
+/// A band of at most one chip.
+struct Line(Option<Card>);
+
+impl Line {
+    fn close(request: &DiagramRequest) -> Self {
+        let captions = vec![words(phrase!("Show less", "收起")), Caption::Fold(false)];
+        Self((!request.opened.is_empty()).then(|| Card::new(close_chip(), captions)))
+    }
+
+    /// What was not pasted.
+    fn note(report: &Report) -> Self {
+        Self(notes(report))
+    }
+}
+
+impl Band for Line {
+    fn draw(&self, _: usize, width: f32) -> Canvas {
+        let mut canvas = Canvas::default();
+        if let Some(card) = &self.0 {
+            let w = if card.id == PartId::NotShown { width } else { 150.0 };
+            canvas.add(None, Rect { x: 0.0, y: 0.0, w, h: LOW - 4.0 }, Shape::Chip, card);
+        }
+        canvas
+    }
+}

@@ -1,0 +1,109 @@
+//! The cards of workloads and of the objects around them.
+
+use std::cmp::Reverse;
+
+use crate::kind::Kind;
+use crate::layout::architecture::cards::{Detail, group_card};
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::words;
+use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
+use crate::layout::objects::ready_health;
+use crate::layout::scene::{Caption, Drawn, Health};
+use crate::layout::workloads::gather::Draft;
+use crate::model::cluster::Cluster;
+use crate::model::graph::{Break, Link, State};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::Pod;
+use crate::model::spec::Form;
+use crate::phrase;
+
+/// A workload's card lists this many pods, the least healthy first.
+const MAX_PODS: usize = 500;
+
+pub(super) fn pods_of<'a>(draft: &Draft<'a>) -> Vec<&'a Pod> {
+    draft.direct.iter().chain(draft.sets.values().flat_map(|it| &it.pods)).copied().collect()
+}
+
+/// The card of a workload. It has the id of its object if that was pasted, else that of its worst pod.
+pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
+    let mut pods = pods_of(draft);
+    let sets = draft.sets.values().filter_map(|it| it.listed);
+    let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|it| it.id.clone()).collect();
+    let mut card = match group_card(report, &pods, None, Detail::Restarts) {
+        Some(card) => card,
+        None => object(report, owners.first()?),
+    };
+    if let Some(title) = card.captions.first_mut() {
+        *title = Caption::Name(draft.place.name.clone());
+    }
+    if let (true, Some(it)) = (pods.is_empty(), draft.listed.and_then(|it| it.replicas()).filter(|_| !is_manifest(&report.cluster, &card))) {
+        card.health = ready_health(it.ready, it.wanted);
+        card.captions.insert(1, if it.wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(it.ready, it.wanted) });
+    }
+    match pods.as_slice() {
+        [only] if only.is_well() == Some(true) && card.health == Health::Ok => {
+            card.captions.truncate(1);
+            card.captions.push(Readiness::of(report, pods.iter().copied()).caption());
+        }
+        // The reason matters more than the count, and a narrow chip shows only the first.
+        [_, _, ..] if card.captions.len() > 2 && card.health >= Health::Look => card.captions.swap(1, 2),
+        _ => {}
+    }
+    if pods.len() > MAX_PODS {
+        pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));
+    }
+    card.health = owners.iter().fold(card.health, |health, id| object_health(report, id, health));
+    card.id = draft.listed.map_or(card.id, |it| PartId::Pod(it.id.clone()));
+    card.objects = owners.into_iter().chain(pods.iter().take(MAX_PODS).map(|it| it.id.clone())).collect();
+    Some(card)
+}
+
+fn is_manifest(cluster: &Cluster, card: &Card) -> bool {
+    card.objects.first().and_then(|id| cluster.graph.spec(id)).is_some_and(|it| it.form == Form::Manifest)
+}
+
+/// The card of any object. A route is titled with its host, and an object that was not pasted is a ghost.
+pub(super) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
+    let cluster = &report.cluster;
+    let (listed, spec) = (cluster.others.get(id), cluster.graph.spec(id));
+    let kind = match id.kind {
+        Kind::PersistentVolumeClaim => "PVC",
+        Kind::HorizontalPodAutoscaler => "HPA",
+        Kind::PodDisruptionBudget => "PDB",
+        _ => id.kind.name().split('.').next().unwrap_or_default(),
+    };
+    let host = cluster.graph.links_from(id).iter().find_map(|it| cluster.graph.hosts(it).first().copied());
+    let mut captions = match host {
+        Some(host) => vec![Caption::Name(host.to_owned()), Caption::Verbatim(format!("{kind} {}", id.name))],
+        None if id.is_stand_in() => vec![Caption::Verbatim(kind.to_owned()), words(phrase!("name not shown", "未显示名称"))],
+        None => vec![Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())],
+    };
+    captions.extend(listed.and_then(|it| it.field(&["STATUS", "Status", "status.phase"])).map(|it| Caption::Verbatim(it.value.clone())));
+    let is_live = spec.map_or(listed.is_some(), |it| it.form != Form::Manifest);
+    let health = object_health(report, id, if is_live { Health::Ok } else { Health::Unknown });
+    let is_seen = listed.is_some() || spec.is_some() || health >= Health::Look;
+    let presence = if is_seen { Drawn::Seen } else { Drawn::NotShown };
+    Card { health, presence, objects: vec![id.clone()], ..Card::new(PartId::Pod(id.clone()), captions) }
+}
+
+/// The object at which the line of a reference ends. For a misspelt name or selector, that is the evident counterpart.
+pub(super) fn ends(link: &Link) -> Vec<&ObjectRef> {
+    match &link.state {
+        State::Broken(Break::NearMiss(it) | Break::OtherNamespace(it)) => vec![it],
+        _ if link.targets.is_empty() && !link.wanted.name.is_empty() => vec![&link.wanted],
+        _ => link.targets.iter().collect(),
+    }
+}
+
+/// The card at the end of a reference.
+pub(super) fn target(report: &Ranked<'_>, link: &Link) -> Option<Card> {
+    let mut card = object(report, ends(link).first()?);
+    if matches!(link.state, State::Broken(Break::Missing(_))) {
+        (card.presence, card.health) = (Drawn::Absent, Health::Broken);
+        card.captions.push(words(phrase!("does not exist", "不存在")));
+    } else if card.presence == Drawn::NotShown {
+        card.captions.push(words(phrase!("not shown", "未展示")));
+    }
+    Some(card)
+}

@@ -1,0 +1,118 @@
+//! Draws an open namespace: its flows in lanes, and below them the single workloads and the folded rest.
+
+use crate::i18n::{Phrase, Text};
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::diagram::apps::rows::{Namespace, Row};
+use crate::layout::diagram::chips::{GAP, HEADING, HIGH, LOW, NARROW, PAD, column_width, folded, grid, group, per_row, words};
+use crate::layout::geometry::Rect;
+use crate::layout::measure::caption_ems;
+use crate::layout::scene::{Caption, Shape};
+use crate::{phrase, text};
+
+const LANES: [Text; 4] = [text!("Entry", "入口"), text!("Service", "Service"), text!("Workload", "工作负载"), text!("Depends on", "依赖")];
+/// Room for the arrows between lanes, and on a phone between the cards of a flow.
+const LANE_GAP: f32 = 44.0;
+const ARROW: f32 = 22.0;
+/// Room for the calls that run between rows.
+const ROW_GAP: f32 = 20.0;
+const MAX_CARD: f32 = 330.0;
+const CALLOUT_HEIGHT: f32 = 50.0;
+
+/// Draws a namespace in about `lines` lines, from `top` on. Returns the lower edge.
+pub(super) fn draw(canvas: &mut Canvas, namespace: &Namespace, lines: usize, top: f32, width: f32) -> f32 {
+    let name = &namespace.name;
+    let title = if name.is_empty() { phrase!("Applications", "应用") } else { phrase!("Namespace {name}", "命名空间 {name}", name = name) };
+    let remark = namespace.chip.captions.get(1).filter(|it| !matches!(it, Caption::Fold(_))).cloned();
+    let card = Card::new(namespace.chip.id.clone(), std::iter::once(words(title)).chain(remark).collect());
+    let band = canvas.add(None, Rect { x: 0.0, y: top, w: width, h: 0.0 }, Shape::Band, &card);
+    let mut area = Rect { x: PAD, y: top + HEADING, w: width - 2.0 * PAD, h: HIGH };
+
+    let columns = per_row(area.w, 230.0);
+    let mut cells = 0;
+    let fits = |row: &&Row| {
+        cells += if row.is_flow() { columns } else { 1 };
+        cells <= lines * columns
+    };
+    let (mut flows, singles): (Vec<&Row>, Vec<&Row>) = namespace.rows.iter().take_while(fits).partition(|it| it.is_flow());
+    let rest = namespace.rows.get(flows.len() + singles.len()..).unwrap_or_default();
+    // Requests enter at the top.
+    flows.sort_by_key(|it| it.lanes.first().is_none_or(Vec::is_empty));
+    if !flows.is_empty() {
+        area.y = GAP + if width < NARROW { downwards(canvas, band, &flows, area) } else { across(canvas, band, name, &flows, area) };
+    }
+    let more = (!rest.is_empty()).then(|| folded(group("workloads", name), more_title(rest.len()), rest.iter().flat_map(Row::cards)));
+    let mut cards: Vec<&Card> = singles.iter().flat_map(|it| it.cards()).collect();
+    let has_free_cell = !cards.len().is_multiple_of(columns);
+    cards.extend(more.as_ref().filter(|_| has_free_cell));
+    if !cards.is_empty() {
+        // Two or three workloads get wide chips, which show their whole state.
+        area.y = grid(canvas, Some(band), &cards, area, columns.min(cards.len().max(2))) + GAP;
+    }
+    if let Some(more) = more.filter(|_| !has_free_cell) {
+        canvas.add(Some(band), Rect { h: LOW, ..area }, Shape::Chip, &more);
+        area.y += LOW + GAP;
+    }
+    canvas.stretch(band, area.y - GAP + PAD);
+    area.y - GAP + PAD
+}
+
+fn more_title(count: usize) -> Phrase {
+    phrase!("{n} more", "另有 {n} 个", n = count)
+}
+
+/// Flows from left to right, in the lanes that any of them uses. Returns the lower edge.
+fn across(canvas: &mut Canvas, band: usize, namespace: &str, flows: &[&Row], area: Rect) -> f32 {
+    let is_used = |lane: &usize| flows.iter().any(|row| row.lanes.get(*lane).is_some_and(|it| !it.is_empty()));
+    let lanes: Vec<usize> = (0..LANES.len()).filter(is_used).collect();
+    let w = column_width(area.w, lanes.len(), LANE_GAP).min(MAX_CARD);
+    let pitch = ((area.w - w) / lanes.len().saturating_sub(1).max(1) as f32).min(w + 3.0 * LANE_GAP).floor();
+    let x_of = |place: usize| area.x + place as f32 * pitch;
+    for (place, name) in lanes.iter().filter_map(|it| LANES.get(*it)).enumerate() {
+        let title = words(name.phrase());
+        let rect = Rect { x: x_of(place), y: area.y - 2.0, w: (caption_ems(&title) * 17.0).min(w), h: 18.0 };
+        canvas.add(Some(band), rect, Shape::Section, &Card::new(group("lane", &format!("{namespace}/{place}")), vec![title]));
+    }
+    let mut y = area.y + 20.0;
+    for row in flows {
+        let mut bottom = y;
+        for (place, cards) in lanes.iter().filter_map(|it| row.lanes.get(*it)).enumerate() {
+            for (at, card) in cards.iter().enumerate() {
+                let rect = Rect { x: x_of(place), y: y + at as f32 * (HIGH + ROW_GAP), w, h: HIGH };
+                canvas.add(Some(band), rect, Shape::Chip, card);
+                bottom = bottom.max(rect.bottom());
+            }
+        }
+        if let Some(callout) = &row.callout {
+            // Below the arrow that leaves the holder of the broken reference.
+            let holds = |lane: &usize| row.lanes.get(*lane).is_some_and(|cards| cards.iter().any(|it| it.objects.first() == callout.objects.first()));
+            let middle = x_of(lanes.iter().position(holds).unwrap_or(0)) + f32::midpoint(w, pitch);
+            let text = callout.captions.chunks(2).map(|line| line.iter().map(caption_ems).sum::<f32>()).fold(0.0, f32::max);
+            let w = (text * 13.5 + 70.0).max(280.0).min(area.w).floor();
+            let x = (middle - w / 2.0).min(area.right() - w).max(area.x).floor();
+            bottom = draw_callout(canvas, band, callout, Rect { x, y: bottom + GAP, w, h: CALLOUT_HEIGHT });
+        }
+        y = bottom + ROW_GAP;
+    }
+    y - ROW_GAP
+}
+
+/// Flows from top to bottom, for a phone. Returns the lower edge.
+fn downwards(canvas: &mut Canvas, band: usize, flows: &[&Row], area: Rect) -> f32 {
+    let mut y = area.y;
+    for row in flows {
+        for cards in row.lanes.iter().filter(|it| !it.is_empty()) {
+            let cards: Vec<&Card> = cards.iter().take(2).collect();
+            y = grid(canvas, Some(band), &cards, Rect { y, ..area }, cards.len()) + ARROW;
+        }
+        if let Some(callout) = &row.callout {
+            y = draw_callout(canvas, band, callout, Rect { y: y - ARROW + GAP, h: CALLOUT_HEIGHT, ..area }) + ARROW;
+        }
+    }
+    y - ARROW
+}
+
+fn draw_callout(canvas: &mut Canvas, band: usize, callout: &Card, rect: Rect) -> f32 {
+    canvas.add(Some(band), rect, Shape::Callout, &Card { objects: Vec::new(), ..callout.clone() });
+    rect.bottom()
+}

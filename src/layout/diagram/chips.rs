@@ -1,0 +1,136 @@
+//! The sizes of chips and bands, rows of chips, and the chip that stands for the folded rest.
+
+use std::cmp::Reverse;
+
+use crate::i18n::Phrase;
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::measure::{HEAVY, caption_ems};
+use crate::layout::scene::{Caption, Cells, Health, Part, Shape};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+
+/// Height of a chip with one line.
+pub(crate) const LOW: f32 = 32.0;
+/// Height of a chip with two lines.
+pub(crate) const HIGH: f32 = 46.0;
+/// Font size of titles.
+pub(crate) const TITLE: f32 = 13.0;
+/// Font size of all other text.
+pub(crate) const SMALL: f32 = 12.0;
+pub(super) const GAP: f32 = 8.0;
+pub(super) const PAD: f32 = 10.0;
+/// Height of a band's heading.
+pub(super) const HEADING: f32 = 28.0;
+/// Height of a node's heading, which has two lines.
+pub(super) const NODE_HEADING: f32 = 46.0;
+/// Width of a heading beside the chips of its band.
+const HEADING_BESIDE: f32 = 140.0;
+/// Below this width, nothing stands beside a heading and flows run downwards.
+pub(super) const NARROW: f32 = 560.0;
+/// A folded chip lists this many objects, the least healthy first, so that findings and searches lead to it.
+const MAX_FOLDED_OBJECTS: usize = 400;
+
+pub(super) fn words(phrase: Phrase) -> Caption {
+    Caption::Words(phrase)
+}
+
+pub(super) fn group(by: &str, name: &str) -> PartId {
+    PartId::Group { by: by.to_owned(), name: name.to_owned() }
+}
+
+/// How many chips of at least `min` fit into a row.
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a small whole number, at least 1")]
+pub(super) fn per_row(width: f32, min: f32) -> usize {
+    ((width + GAP) / (min + GAP)).floor().max(1.0) as usize
+}
+
+/// The width of each of `columns` chips in a row.
+pub(super) fn column_width(width: f32, columns: usize, gap: f32) -> f32 {
+    ((width + gap) / columns.max(1) as f32 - gap).floor()
+}
+
+/// Draws chips in rows, from the upper left of `area` and at its height. Returns the lower edge.
+pub(super) fn grid(canvas: &mut Canvas, parent: Option<usize>, cards: &[&Card], area: Rect, columns: usize) -> f32 {
+    let w = column_width(area.w, columns, GAP);
+    let mut y = area.y;
+    for row in cards.chunks(columns.max(1)) {
+        for (at, card) in row.iter().enumerate() {
+            canvas.add(parent, Rect { x: area.x + at as f32 * (w + GAP), y, w, h: area.h }, Shape::Chip, card);
+        }
+        y += area.h + GAP;
+    }
+    if cards.is_empty() { y } else { y - GAP }
+}
+
+/// The first `limit` cards. If there are more, the last place goes to the chip that `fold` makes of the rest.
+pub(super) fn limited(cards: &[Card], limit: usize, fold: impl FnOnce(&[Card]) -> Card) -> (Vec<&Card>, Option<Card>) {
+    if cards.len() <= limit {
+        return (cards.iter().collect(), None);
+    }
+    let (shown, rest) = cards.split_at(limit.saturating_sub(1));
+    (shown.iter().collect(), Some(fold(rest)))
+}
+
+/// A chip that stands for folded cards, with the worst health among them. A click on it opens them.
+pub(super) fn folded<'a>(id: PartId, title: Phrase, cards: impl IntoIterator<Item = &'a Card>) -> Card {
+    let mut cards: Vec<&Card> = cards.into_iter().collect();
+    cards.sort_by_key(|it| Reverse(it.health));
+    let faulty = cards.iter().filter(|it| it.health >= Health::Look).count();
+    let mut card = merged(id, words(title), &cards);
+    if faulty > 0 {
+        card.captions.push(words(crate::phrase!("{n} with faults", "{n} 个有故障", n = faulty)));
+    }
+    card.captions.push(Caption::Fold(true));
+    card
+}
+
+/// One chip for several cards. It is healthy if none has a fault and at least one is known to be healthy.
+pub(super) fn merged(id: PartId, title: Caption, cards: &[&Card]) -> Card {
+    let worst = cards.iter().map(|it| it.health).max().unwrap_or(Health::Unknown);
+    let health = if worst == Health::Unknown && cards.iter().any(|it| it.health == Health::Ok) { Health::Ok } else { worst };
+    let objects = cards.iter().flat_map(|it| &it.objects).take(MAX_FOLDED_OBJECTS).cloned().collect();
+    Card { health, objects, ..Card::new(id, vec![title]) }
+}
+
+/// Draws a band that holds only chips. A single row of low chips has the heading beside it.
+pub(super) fn band_of_chips(canvas: &mut Canvas, title: &Card, cards: &[&Card], area: Rect, columns: usize) -> usize {
+    let band = canvas.add(None, area, Shape::Band, title);
+    let beside = area.w >= NARROW && area.h <= LOW && cards.len() <= columns;
+    let (left, top) = if beside { (HEADING_BESIDE, GAP) } else { (PAD, HEADING) };
+    let inner = Rect { x: area.x + left, y: area.y + top, w: area.w - left - PAD, h: area.h };
+    let bottom = grid(canvas, Some(band), cards, inner, columns);
+    canvas.stretch(band, bottom + if beside { GAP } else { PAD });
+    band
+}
+
+/// The width that [`band_of_chips`] leaves for one row of low chips.
+pub(super) fn strip_width(width: f32) -> f32 {
+    width - PAD - if width >= NARROW { HEADING_BESIDE } else { PAD }
+}
+
+/// Adds a square for each object to a part, in rows from the upper left of `area`. Returns the lower edge.
+pub(super) fn squares(canvas: &mut Canvas, part: usize, of: Vec<(ObjectRef, Health)>, area: Rect) -> f32 {
+    let rows_at = |pitch: f32| of.len().div_ceil(per_row(area.w - GAP, pitch - GAP));
+    let pitch = [15.0, 10.0, 7.0].into_iter().find(|pitch| rows_at(*pitch) as f32 * pitch <= 45.0).unwrap_or(5.0);
+    let columns = u32::try_from(per_row(area.w - GAP, pitch - GAP)).unwrap_or(1);
+    let cells = Cells { at: Point { x: area.x, y: area.y }, columns, pitch, of };
+    let bottom = area.y + cells.height();
+    canvas.set_cells(part, cells);
+    bottom
+}
+
+/// Where the heading of a band is. Lines go around it.
+pub(crate) fn heading_rect(band: &Part) -> Rect {
+    let Rect { x, y, w, h } = band.rect;
+    if matches!(band.id, PartId::Node(_)) {
+        // The line to the API server comes down at the right.
+        return Rect { x: x + PAD, y: y + 6.0, w: w - PAD - 26.0, h: NODE_HEADING - 10.0 };
+    }
+    if h <= LOW + 2.0 * GAP + 0.5 {
+        return Rect { x: x + PAD, y: y + h / 2.0 - 9.0, w: HEADING_BESIDE - PAD - 4.0, h: 18.0 };
+    }
+    let text: f32 = band.captions.iter().map(|it| caption_ems(it) * SMALL * HEAVY + PAD).sum();
+    Rect { x: x + PAD, y: y + 5.0, w: text.min(w - 2.0 * PAD), h: 18.0 }
+}

@@ -1,0 +1,283 @@
+//! The control plane: one strip of chips, or kubectl and the endpoint above a column for each node.
+
+use std::cmp::Reverse;
+
+use crate::i18n::Text;
+use crate::layout::architecture::gather::{entry, etcd_address, quorum};
+use crate::layout::architecture::plan::Entry;
+use crate::layout::architecture::talks::set_edge_purposes;
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::{
+    GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row, strip_width, words,
+};
+use crate::layout::diagram::fit::{Band, Wants};
+use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::machines::{Machine, OnNodes};
+use crate::layout::diagram::wires::{Route, Wire};
+use crate::layout::geometry::Rect;
+use crate::layout::health::Ranked;
+use crate::layout::natural::compare_names;
+use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
+use crate::layout::site::Site;
+use crate::model::component::Role;
+use crate::model::part::{PartId, Section};
+use crate::model::topology::{EtcdLayout, Quorum};
+use crate::report::Report;
+use crate::{phrase, text};
+
+const MIN_COLUMN: f32 = 180.0;
+/// From this width on, a node has its four components in one row.
+const ONE_ROW: f32 = 720.0;
+/// From this width on, the scheduler and the controller manager share a row.
+const TWO_CHIPS: f32 = 290.0;
+/// Room for the lines that fan out from the endpoint.
+const BUS: f32 = 22.0;
+/// Room for the line from an API server to its etcd.
+const STORE_LINE: f32 = 26.0;
+const CORE: [(Role, &str, Text); 4] = [
+    (Role::ApiServer, "kube-apiserver", text!("API server", "API server")),
+    (Role::Etcd, "etcd", text!("etcd", "etcd")),
+    (Role::Scheduler, "kube-scheduler", text!("scheduler", "调度器")),
+    (Role::ControllerManager, "kube-controller-manager", text!("controllers", "控制器")),
+];
+
+/// The band.
+pub(super) struct ControlPlane {
+    entry: Option<Entry>,
+    members: Vec<Machine>,
+    quorum: Option<(Card, Quorum)>,
+    /// One chip for each component, and one for the nodes.
+    strip: Vec<Card>,
+    is_stacked: bool,
+    etcd_address: Option<String>,
+    /// Whether the focus is on the agents of these nodes only, so that the components can stay folded.
+    agents_first: bool,
+    wants: Wants,
+}
+
+impl ControlPlane {
+    pub fn new(report: &Ranked<'_>, focus: &Focus<'_>, on_nodes: &mut OnNodes<'_>) -> Self {
+        let cluster = &report.cluster;
+        let topology = &cluster.topology;
+        let mut members: Vec<Machine> = topology.control_plane.iter().map(|it| on_nodes.machine(report, focus, &it.node)).collect();
+        members.sort_by(|a, b| compare_names(&a.column.name, &b.column.name));
+        let is_live = !members.is_empty() || !cluster.nodes.is_empty() || cluster.pods.values().any(|it| it.status.is_some());
+        let entry = entry(report, is_live);
+        let quorum = topology.quorum.map(|it| (quorum(report), it));
+        let strip = if entry.is_some() { strip(report, &members, quorum.as_ref()) } else { Vec::new() };
+
+        let of_access = entry.iter().flat_map(|it| [&it.kubectl, &it.endpoint]).chain(quorum.iter().map(|it| &it.0));
+        let components = members.iter().flat_map(|it| it.column.control_plane.iter().map(|(_, card)| card).chain([&it.column.node]));
+        let is_here = |site| matches!(site, Site::Kubectl | Site::ApiServer | Site::Etcd);
+        let by_site = focus.findings.iter().take(1).any(|(_, place)| place.is_some_and(|it| is_here(it.at))).then_some(0);
+        let core = components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).min();
+        let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count();
+        let needed = match (core, agents) {
+            (Some(rank), 0) => Some((1, rank)),
+            (Some(rank), _) => Some((2, rank)),
+            (None, 0) => None,
+            (None, _) => Some((1, 0)),
+        };
+        let most = if members.is_empty() { usize::from(entry.is_some()) } else { 3 };
+        let wants = Wants {
+            forced: if focus.is_opened(&group("control-plane", "+")) { most } else { 0 },
+            needed: needed.or(focus.is_empty().then_some((1, usize::MAX))).map(|(level, rank)| (level.min(most), rank)),
+            useful: if needed.is_some() { most.min(2) } else { 0 },
+            most,
+        };
+        let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, core.is_none() && agents > 0);
+        Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }
+    }
+
+    /// The lines from kubectl down to the quorum, between the parts that were drawn.
+    pub fn wires(&self, scene: &Scene) -> Vec<Wire> {
+        let Some(entry) = &self.entry else { return Vec::new() };
+        let carries = |card: &Card| if card.health == Health::Look { Health::Ok } else { card.health };
+        let mut wires = vec![Wire::new(&PartId::Kubectl, &PartId::Endpoint, entry.endpoint.health)];
+        if let Some(api) = self.strip.first().filter(|_| self.members.is_empty()) {
+            wires.push(Wire::new(&PartId::Endpoint, &api.id, carries(api)));
+        }
+        for member in self.members.iter().filter(|it| scene.parts.iter().any(|part| part.id == it.column.node.id)) {
+            let (Some(api), Some(etcd)) = (member.component(Role::ApiServer), member.component(Role::Etcd)) else { continue };
+            if api.presence != Drawn::NotShown && entry.only.as_ref().is_none_or(|it| *it == member.column.name) {
+                wires.push(Wire { route: Route::FanOut, ..Wire::new(&PartId::Endpoint, &api.id, carries(api)) });
+            }
+            if self.is_stacked && ![api.presence, etcd.presence].contains(&Drawn::NotShown) {
+                let is_refused = etcd.presence == Drawn::Absent && api.health == Health::Broken;
+                let label = if is_refused { Some(Caption::Refused) } else { self.etcd_address.clone().map(Caption::Verbatim) };
+                wires.push(Wire { label, ..Wire::new(&api.id, &etcd.id, carries(etcd)) });
+            }
+            wires.push(Wire::new(&etcd.id, &PartId::Quorum, carries(etcd)));
+        }
+        wires
+    }
+
+    fn draw_strip(&self, canvas: &mut Canvas, y: f32, width: f32) {
+        let title = Card::new(group("control-plane", ""), vec![Caption::Section(Section::ControlPlane)]);
+        let columns = per_row(strip_width(width), 150.0).min(self.strip.len());
+        let cards: Vec<&Card> = self.strip.iter().collect();
+        // On a phone the chips are low to save height. Elsewhere, one that has a fault says what it is.
+        let h = if width >= NARROW && cards.iter().any(|it| it.health >= Health::Look) { HIGH } else { LOW };
+        band_of_chips(canvas, &title, &cards, Rect { x: 0.0, y, w: width, h }, columns);
+    }
+
+    /// Draws the columns from `top` on. The nodes that have no room become chips below them.
+    fn draw_columns(&self, canvas: &mut Canvas, level: usize, top: f32, width: f32) {
+        let room = per_row(width, MIN_COLUMN);
+        let mut shown: Vec<&Machine> = self.members.iter().collect();
+        if shown.len() > room {
+            shown.sort_by_key(|it| (it.rank.unwrap_or(usize::MAX), Reverse(it.worst())));
+        }
+        let count = if width < NARROW && shown.len() > room { 1 } else { room.min(shown.len()) };
+        let rest: Vec<Card> = shown.split_off(count).into_iter().map(Machine::summary).collect();
+        let w = column_width(width, count, GAP);
+        let mut columns: Vec<(usize, &Machine, Rect)> = Vec::new();
+        for (at, member) in shown.into_iter().enumerate() {
+            let x = at as f32 * (w + GAP);
+            let band = canvas.add(None, Rect { x, y: top, w, h: 0.0 }, Shape::Band, &member.column.node);
+            columns.push((band, member, Rect { x: x + PAD, y: 0.0, w: w - 2.0 * PAD, h: HIGH }));
+        }
+        let mut y = top + NODE_HEADING;
+        if level > 1 || !self.agents_first {
+            y = self.draw_components(canvas, &columns, y, width) + GAP;
+        }
+        if level > 1 || self.agents_first {
+            let rows = if level == 2 { 2 } else { 4 };
+            let mut draw = |(band, member, inner): &(usize, &Machine, Rect)| {
+                let of = member.column.name.clone();
+                let title = Rect { y: y - 2.0, w: inner.w.min(140.0), h: 18.0, ..*inner };
+                canvas.section(*band, title, &of, Section::EveryNode, None);
+                let below = member.draw_agents(canvas, *band, Rect { y: y + 20.0, ..*inner }, rows) + GAP;
+                if level > 2 { member.draw_pods(canvas, *band, Rect { y: below, ..*inner }) } else { below }
+            };
+            y = columns.iter().map(&mut draw).fold(y, f32::max);
+        }
+        for (band, ..) in &columns {
+            canvas.stretch(*band, y + PAD - GAP);
+        }
+        let per_row = per_row(width, 170.0);
+        let more = |rest: &[Card]| folded(group("control-plane", "+"), phrase!("{n} more nodes", "另有 {n} 个节点", n = rest.len()), rest);
+        let (mut cards, more) = limited(&rest, if level > 2 { usize::MAX } else { per_row }, more);
+        cards.extend(&more);
+        grid(canvas, None, &cards, Rect { x: 0.0, y: y + PAD, w: width, h: LOW }, per_row);
+    }
+
+    /// The four components of each column, and the quorum bar across them. Returns the lower edge.
+    fn draw_components(&self, canvas: &mut Canvas, columns: &[(usize, &Machine, Rect)], top: f32, width: f32) -> f32 {
+        let inner = columns.first().map_or(0.0, |(.., inner)| inner.w);
+        let mut place = |role: Role, x: f32, y: f32, w: f32, h: f32| {
+            for (band, member, inner) in columns {
+                if let Some(card) = member.component(role) {
+                    canvas.add(Some(*band), Rect { x: inner.x + x, y, w, h }, Shape::Chip, card);
+                }
+            }
+            y + h
+        };
+        let gauge_height = if width < NARROW { 58.0 } else { 36.0 };
+        let gauge_room = if self.quorum.is_some() { 14.0 + gauge_height } else { 0.0 };
+        let (below_etcd, bottom) = if inner >= ONE_ROW {
+            let w = column_width(inner - 40.0, 4, GAP);
+            place(Role::ApiServer, 0.0, top, w, HIGH);
+            place(Role::Etcd, w + GAP + 40.0, top, w, HIGH);
+            place(Role::Scheduler, 2.0 * (w + GAP) + 40.0, top, w, HIGH);
+            let below = place(Role::ControllerManager, 3.0 * (w + GAP) + 40.0, top, w, HIGH);
+            (below, below + gauge_room)
+        } else {
+            let below_api = place(Role::ApiServer, 0.0, top, inner, HIGH);
+            let below = place(Role::Etcd, 0.0, below_api + STORE_LINE, inner, HIGH);
+            let y = below + gauge_room + GAP;
+            if inner >= TWO_CHIPS {
+                let left = (inner - GAP - 180.0).min(inner / 2.0).floor();
+                place(Role::Scheduler, 0.0, y, left, HIGH);
+                (below, place(Role::ControllerManager, left + GAP, y, inner - left - GAP, HIGH))
+            } else {
+                let y = place(Role::Scheduler, 0.0, y, inner, LOW) + GAP;
+                (below, place(Role::ControllerManager, 0.0, y, inner, LOW))
+            }
+        };
+        if let (Some((card, it)), Some((.., last))) = (&self.quorum, columns.last()) {
+            let rect = Rect { x: PAD, y: below_etcd + 14.0, w: last.right() - PAD, h: gauge_height };
+            canvas.add(None, rect, Shape::Gauge { members: it.members, alive: it.alive, needed: it.needed }, card);
+        }
+        bottom
+    }
+}
+
+impl Band for ControlPlane {
+    fn draw(&self, level: usize, width: f32) -> Canvas {
+        let mut canvas = Canvas::default();
+        let Some(entry) = &self.entry else { return canvas };
+        if level == 0 {
+            self.draw_strip(&mut canvas, 0.0, width);
+        } else if level == 1 && self.agents_first {
+            self.draw_columns(&mut canvas, level, 0.0, width);
+        } else {
+            draw_access(&mut canvas, entry, width);
+            if self.members.is_empty() {
+                self.draw_strip(&mut canvas, HIGH + BUS, width);
+            } else {
+                self.draw_columns(&mut canvas, level, HIGH + BUS, width);
+            }
+        }
+        canvas
+    }
+
+    fn wants(&self) -> Wants {
+        self.wants
+    }
+}
+
+/// kubectl and the endpoint, with the endpoint in the middle if there is room.
+fn draw_access(canvas: &mut Canvas, entry: &Entry, width: f32) {
+    let (kubectl, gap) = (112.0, if width < NARROW { 24.0 } else { 44.0 });
+    let w = (width - kubectl - gap).min(300.0);
+    let x = ((width - w) / 2.0).max(kubectl + gap).floor();
+    canvas.add(None, Rect { x: x - gap - kubectl, y: 0.0, w: kubectl, h: HIGH }, Shape::Client, &entry.kubectl);
+    canvas.add(None, Rect { x, y: 0.0, w, h: HIGH }, Shape::Endpoint, &entry.endpoint);
+}
+
+/// One chip for each component on all nodes, and one that opens the nodes.
+fn strip(report: &Report, members: &[Machine], quorum: Option<&(Card, Quorum)>) -> Vec<Card> {
+    let unseen = match report.cluster.topology.etcd {
+        EtcdLayout::Managed => text!("managed", "托管"),
+        EtcdLayout::Embedded => text!("built in", "内置"),
+        _ => text!("not shown", "未展示"),
+    };
+    let chip = |(role, product, name): (Role, &str, Text)| {
+        let cards: Vec<&Card> = members.iter().filter_map(|it| it.component(role)).filter(|it| it.presence != Drawn::NotShown).collect();
+        let mut card = merged(PartId::Product(product.to_owned()), words(name.phrase()), &cards);
+        let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
+        match (cards.len(), quorum.filter(|_| role == Role::Etcd)) {
+            (0, _) => {
+                card.presence = Drawn::NotShown;
+                card.captions.push(words(unseen.phrase()));
+            }
+            (_, Some((ring, it))) => {
+                card.health = card.health.max(ring.health);
+                card.captions.push(Caption::Verbatim(format!("{}/{}", it.alive, it.members)));
+            }
+            (all, None) => {
+                let up = cards.iter().filter(|it| matches!(it.health, Health::Ok | Health::Look)).count();
+                card.captions.push(Caption::Verbatim(format!("{}/{}", count(up), count(all))));
+            }
+        }
+        card
+    };
+    let mut chips: Vec<Card> = CORE.into_iter().map(chip).collect();
+    let title = match members.len() {
+        0 => return chips,
+        1 => phrase!("1 node", "1 个节点"),
+        n => phrase!("{n} nodes", "{n} 个节点", n = n),
+    };
+    chips.push(folded(group("control-plane", "+"), title, members.iter().map(|it| &it.column.node)));
+    chips
+}
+
+/// Gives each line of the control plane its purpose and port.
+pub(super) fn set_purposes(report: &Report, scene: &mut Scene) {
+    let (own, others) = std::mem::take(&mut scene.edges).into_iter().partition(|it| it.purpose.is_none());
+    scene.edges = own;
+    set_edge_purposes(&report.cluster, scene);
+    scene.edges.extend::<Vec<_>>(others);
+}

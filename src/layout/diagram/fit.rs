@@ -1,0 +1,131 @@
+//! Chooses how much detail each band gets, so that all of them fit into the room.
+
+use std::collections::BTreeMap;
+
+use crate::layout::canvas::Canvas;
+use crate::layout::geometry::{Point, Size};
+
+/// Space around the diagram, in which lines can run.
+pub(super) const MARGIN: f32 = 12.0;
+const GAP: f32 = 10.0;
+/// Spare height widens the gaps between bands up to this.
+const MAX_GAP: f32 = 26.0;
+/// A wider room gets larger text instead of longer chips.
+const COMFORTABLE_WIDTH: f32 = 1200.0;
+/// The narrowest layout that is enlarged to fill its room.
+const MIN_ENLARGED_WIDTH: f32 = 760.0;
+const MAX_ZOOM: f32 = 1.3;
+
+/// A horizontal part of the diagram.
+pub(super) trait Band {
+    /// Draws the band at the origin. Level 0 is the most folded.
+    fn draw(&self, level: usize, width: f32) -> Canvas;
+
+    /// Which levels it should get.
+    fn wants(&self) -> Wants {
+        Wants::default()
+    }
+}
+
+/// The levels that a band asks for, the most urgent first.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Wants {
+    /// What the user has opened. It is drawn even if it does not fit.
+    pub forced: usize,
+    /// What shows the focus, with the rank of the most important object in it.
+    pub needed: Option<(usize, usize)>,
+    /// What makes the band informative.
+    pub useful: usize,
+    /// The highest level.
+    pub most: usize,
+}
+
+/// The bands from top to bottom, with their levels.
+pub(super) struct Stack<'a> {
+    bands: &'a [&'a dyn Band],
+    room: Size,
+    levels: Vec<usize>,
+    /// By band and level.
+    heights: BTreeMap<(usize, usize), f32>,
+}
+
+impl<'a> Stack<'a> {
+    /// Fits the bands. A diagram with room to spare is laid out for a smaller room, so that it is shown enlarged.
+    pub fn new(bands: &'a [&'a dyn Band], room: Size) -> Self {
+        let zoom = if room.h.is_finite() { (room.w / COMFORTABLE_WIDTH).clamp(1.0, MAX_ZOOM) } else { 1.0 };
+        let fitted = |zoom: f32| Self::fitted(bands, Size { w: room.w / zoom, h: room.h / zoom });
+        let larger = [MAX_ZOOM, 1.15].into_iter().filter(|it| *it > zoom && room.h.is_finite() && room.w / it >= MIN_ENLARGED_WIDTH);
+        larger.map(fitted).find(Self::is_complete).unwrap_or_else(|| fitted(zoom))
+    }
+
+    fn fitted(bands: &'a [&'a dyn Band], room: Size) -> Self {
+        let wants: Vec<Wants> = bands.iter().map(|it| it.wants()).collect();
+        let mut stack = Self { bands, room, levels: wants.iter().map(|it| it.forced).collect(), heights: BTreeMap::new() };
+        let mut needed: Vec<_> = wants.iter().enumerate().filter_map(|(at, it)| it.needed.map(|(level, rank)| (rank, at, level))).collect();
+        needed.sort_unstable();
+        // Every band that the focus touches shows something before any of them shows all.
+        for (_, at, level) in &needed {
+            stack.raise(*at, (*level).min(1));
+        }
+        for (_, at, level) in needed {
+            stack.raise(at, level);
+        }
+        stack.raise_in_turn(&wants.iter().map(|it| it.useful).collect::<Vec<_>>());
+        stack.raise_in_turn(&wants.iter().map(|it| it.most).collect::<Vec<_>>());
+        stack
+    }
+
+    fn is_complete(&self) -> bool {
+        self.bands.iter().zip(&self.levels).all(|(band, level)| *level >= band.wants().most)
+    }
+
+    fn raise(&mut self, band: usize, limit: usize) {
+        while self.raise_once(band, limit) {}
+    }
+
+    fn raise_in_turn(&mut self, limits: &[usize]) {
+        while limits.iter().enumerate().filter(|(band, limit)| self.raise_once(*band, **limit)).count() > 0 {}
+    }
+
+    /// Raises a band by one level if that fits.
+    fn raise_once(&mut self, band: usize, limit: usize) -> bool {
+        let mut levels = self.levels.clone();
+        match levels.get_mut(band) {
+            Some(level) if *level < limit => *level += 1,
+            _ => return false,
+        }
+        let fits = self.room.h.is_infinite() || self.height(&levels) <= self.room.h;
+        if fits {
+            self.levels = levels;
+        }
+        fits
+    }
+
+    fn height(&mut self, levels: &[usize]) -> f32 {
+        let width = self.room.w - 2.0 * MARGIN;
+        let mut total = 2.0 * MARGIN - GAP;
+        for (at, (band, level)) in self.bands.iter().zip(levels).enumerate() {
+            let height = *self.heights.entry((at, *level)).or_insert_with(|| band.draw(*level, width).bottom());
+            total += if height > 0.0 { height + GAP } else { 0.0 };
+        }
+        total
+    }
+
+    /// The bands in their places, and the size of the diagram.
+    pub fn draw(mut self) -> (Canvas, Size) {
+        let used = self.height(&self.levels.clone());
+        let height = if self.room.h.is_finite() { self.room.h.max(used) } else { used };
+        let drawn = self.bands.iter().zip(&self.levels).map(|(band, level)| band.draw(*level, self.room.w - 2.0 * MARGIN));
+        let drawn: Vec<Canvas> = drawn.filter(|it| it.bottom() > 0.0).collect();
+        let gaps = drawn.len().saturating_sub(1).max(1) as f32;
+        let extra = ((height - used) / gaps).min(MAX_GAP - GAP).floor();
+        let mut y = MARGIN + ((height - used - extra * gaps) / 3.0).floor();
+        let mut canvas = Canvas::default();
+        for band in drawn {
+            let bottom = band.bottom();
+            canvas.absorb(band, Point { x: MARGIN, y });
+            y += bottom + GAP + extra;
+        }
+        (canvas, Size { w: self.room.w, h: height })
+    }
+}

@@ -1,0 +1,86 @@
+//! What a diagram must show in full.
+
+use std::collections::BTreeSet;
+
+use crate::diagnose::finding::Finding;
+use crate::diagnose::incident::Incident;
+use crate::kind::Kind;
+use crate::layout::card::Card;
+use crate::layout::diagram::DiagramRequest;
+use crate::layout::site::{Site, Whereabouts, whereabouts};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::report::Report;
+
+/// An incident can have thousands of findings and objects. The first ones stand for the rest.
+const MAX_FINDINGS: usize = 40;
+const MAX_OBJECTS_PER_FINDING: usize = 8;
+
+/// The open incident and the other objects and parts of a request.
+pub(super) struct Focus<'a> {
+    pub request: &'a DiagramRequest,
+    pub incident: Option<&'a Incident>,
+    /// The findings of the incident, the cause first, each with where it happens.
+    pub findings: Vec<(&'a Finding, Option<Whereabouts>)>,
+    /// The most important first, each once.
+    pub objects: Vec<ObjectRef>,
+    set: BTreeSet<ObjectRef>,
+}
+
+impl<'a> Focus<'a> {
+    pub fn new(report: &'a Report, request: &'a DiagramRequest) -> Self {
+        let diagnosis = &report.diagnosis;
+        let incident = request.incident.and_then(|at| diagnosis.incidents.get(at));
+        let findings = incident.into_iter().flat_map(Incident::findings).take(MAX_FINDINGS).filter_map(|at| diagnosis.findings.get(at));
+        let findings: Vec<_> = findings.map(|it| (it, whereabouts(report, it))).collect();
+        let subjects = findings.iter().map(|(it, _)| &it.subject);
+        let of_root = findings.iter().take(1).flat_map(|(it, _)| it.objects().take(MAX_OBJECTS_PER_FINDING));
+        let others = findings.iter().flat_map(|(it, _)| it.also.iter().take(MAX_OBJECTS_PER_FINDING));
+        let of_parts = request.parts.iter().filter_map(|it| match it {
+            PartId::Pod(object) => Some(object.clone()),
+            PartId::Node(name) => Some(ObjectRef::node(name.as_str())),
+            _ => None,
+        });
+        let all = of_root.chain(subjects).chain(others).chain(&request.objects).cloned().chain(of_parts);
+        let mut set = BTreeSet::new();
+        let objects = all.filter(|it| it.kind != Kind::Cluster && set.insert(it.clone())).collect();
+        Self { request, incident, findings, objects, set }
+    }
+
+    pub fn has(&self, object: &ObjectRef) -> bool {
+        self.set.contains(object)
+    }
+
+    /// The importance of a card: 0 for the cause, `None` if the focus does not touch it.
+    pub fn rank(&self, card: &Card) -> Option<usize> {
+        let touched = card.objects.iter().filter(|it| self.has(it));
+        let by_object = touched.filter_map(|object| self.objects.iter().position(|it| it == object)).min();
+        by_object.or_else(|| self.request.parts.contains(&card.id).then_some(self.objects.len()))
+    }
+
+    /// Whether nothing is in focus, as in a healthy cluster.
+    pub fn is_empty(&self) -> bool {
+        self.findings.is_empty() && self.objects.is_empty() && self.request.parts.is_empty()
+    }
+
+    pub fn is_about_node(&self) -> bool {
+        self.objects.first().is_some_and(|it| it.kind == Kind::Node)
+    }
+
+    /// Whether a finding of the incident cannot reach this part.
+    pub fn targets(&self, site: Site) -> bool {
+        self.findings.iter().any(|(_, place)| place.is_some_and(|it| it.target == Some(site)))
+    }
+
+    /// Whether one finding is about both objects, and one of them is its subject.
+    pub fn joins(&self, one: &[ObjectRef], other: &[ObjectRef]) -> bool {
+        let leads = |it: &Finding, from: &[ObjectRef], to: &[ObjectRef]| {
+            from.contains(&it.subject) && it.also.iter().take(MAX_OBJECTS_PER_FINDING).any(|also| to.contains(also))
+        };
+        self.findings.iter().any(|(it, _)| leads(it, one, other) || leads(it, other, one))
+    }
+
+    pub fn is_opened(&self, chip: &PartId) -> bool {
+        self.request.opened.contains(chip)
+    }
+}

@@ -1,0 +1,167 @@
+//! For a text that shows no objects, such as a single error: the parts of any cluster, with the place where that error happens.
+
+use crate::diagnose::finding::Finding;
+use crate::i18n::Text;
+use crate::kind::Kind;
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::{HEADING, HIGH, LOW, NARROW, PAD, column_width, group, words};
+use crate::layout::diagram::fit::{Band, Stack};
+use crate::layout::diagram::focus::Focus;
+use crate::layout::diagram::incident_lines::{failure, health_of};
+use crate::layout::diagram::wires::{Wire, connect};
+use crate::layout::geometry::{Rect, Size};
+use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
+use crate::layout::site::{Site, Whereabouts, whereabouts};
+use crate::model::part::PartId;
+use crate::report::Report;
+use crate::{phrase, text};
+
+/// A site with its product, its name and its job.
+type Place = (Site, &'static str, Text, Text);
+
+const KUBECTL: Place = (Site::Kubectl, "", text!("kubectl", "kubectl"), text!("sends your commands", "发送你的命令"));
+const CONTROL_PLANE: &[Place] = &[
+    (Site::Scheduler, "kube-scheduler", text!("scheduler", "调度器"), text!("picks a node for each pod", "为 Pod 选择节点")),
+    (Site::ApiServer, "kube-apiserver", text!("API server", "API server"), text!("handles every request", "处理所有请求")),
+    (Site::Etcd, "etcd", text!("etcd", "etcd"), text!("stores the cluster's state", "保存集群状态")),
+    (Site::Controllers, "kube-controller-manager", text!("controllers", "控制器"), text!("reconcile objects", "调谐各类对象")),
+];
+const NODE: &[Place] = &[
+    (Site::Storage, "storage", text!("volumes", "存储卷"), text!("attached and mounted", "挂接并挂载")),
+    (Site::Kubelet, "kubelet", text!("kubelet", "kubelet"), text!("runs the node's pods", "运行节点上的 Pod")),
+    (Site::Runtime, "runtime", text!("container runtime", "容器运行时"), text!("starts containers", "启动容器")),
+    (Site::Network, "cni", text!("pod network", "Pod 网络"), text!("connects pods", "连通各个 Pod")),
+];
+const APPLICATION: &[Place] = &[
+    (Site::Entry, "ingress", text!("Ingress", "Ingress"), text!("lets requests in", "接入外部请求")),
+    (Site::Service, "service", text!("Service", "Service"), text!("spreads connections", "分配连接")),
+    (Site::Pod, "pod", text!("Pod", "Pod"), text!("runs your program", "运行你的程序")),
+    (Site::Config, "configmap", text!("ConfigMap, Secret", "ConfigMap、Secret"), text!("hold its settings", "保存其配置")),
+];
+const SHARED: &[Place] = &[
+    (Site::Dns, "coredns", text!("DNS", "DNS"), text!("resolves names", "解析域名")),
+    (Site::External, "external", text!("other services", "其他服务"), text!("databases, APIs", "数据库、API")),
+    (Site::Registry, "registry", text!("image registry", "镜像仓库"), text!("holds the images", "存放镜像")),
+];
+const LINES: [(Site, Site); 9] = [
+    (Site::Kubectl, Site::ApiServer),
+    (Site::Scheduler, Site::ApiServer),
+    (Site::ApiServer, Site::Etcd),
+    (Site::Kubelet, Site::ApiServer),
+    (Site::Kubelet, Site::Runtime),
+    (Site::Runtime, Site::Pod),
+    (Site::Entry, Site::Service),
+    (Site::Service, Site::Pod),
+    (Site::Pod, Site::Config),
+];
+
+/// Whether the text shows nothing of a real cluster that could be drawn.
+pub(super) fn applies(report: &Report) -> bool {
+    let cluster = &report.cluster;
+    cluster.nodes.is_empty()
+        && cluster.endpoints.is_empty()
+        && cluster.topology.control_plane.is_empty()
+        && cluster.graph.specs().is_empty()
+        && cluster.others.keys().all(|it| it.kind == Kind::Event)
+        && cluster.pods.values().all(|it| it.status.is_none() && it.ready.is_none())
+}
+
+pub(super) fn draw(report: &Report, focus: &Focus<'_>, room: Size) -> Scene {
+    let diagnosis = &report.diagnosis;
+    if diagnosis.findings.is_empty() && diagnosis.unexplained.is_empty() {
+        return Scene::default();
+    }
+    let root = focus.findings.first().copied().or_else(|| diagnosis.findings.first().map(|it| (it, whereabouts(report, it))));
+    let fault = root.and_then(|(finding, place)| Some((finding, place?)));
+    let area = |id: PartId, title: Text, places| Area { title: Some(Card::new(id, vec![words(title.phrase())])), places, fault };
+    let bands: [&dyn Band; 6] = [
+        &Notice { is_located: fault.is_some() },
+        &Area { title: None, places: &[KUBECTL], fault },
+        &area(group("control-plane", ""), text!("Control plane", "控制平面"), CONTROL_PLANE),
+        &area(group("nodes", ""), text!("Any node", "任一节点"), NODE),
+        &area(group("namespace", ""), text!("Any application", "任一应用"), APPLICATION),
+        &area(group("services", ""), text!("Shared services", "公共服务"), SHARED),
+    ];
+    let (canvas, size) = Stack::new(&bands, room).draw();
+    let mut scene = Scene { size, ..canvas.finish() };
+    let wire = |from, to, health, purpose| Wire { purpose: Some(words(purpose)), ..Wire::new(&id_of(from), &id_of(to), health) };
+    let broken = fault.and_then(|(_, place)| {
+        let label = failure(place).phrase();
+        Some(Wire { label: Some(words(label.clone())), ..wire(place.at, place.target?, Health::Broken, label) })
+    });
+    let usual = LINES.map(|(from, to)| wire(from, to, Health::Unknown, phrase!("the usual connection", "通常的连接")));
+    let usual = usual.into_iter().filter(|it| broken.as_ref().is_none_or(|broken| !broken.joins(&it.from, &it.to)));
+    connect(&mut scene, broken.clone().into_iter().chain(usual).collect());
+    scene
+}
+
+fn id_of(site: Site) -> PartId {
+    let place = [CONTROL_PLANE, NODE, APPLICATION, SHARED].into_iter().flatten().find(|it| it.0 == site);
+    match (site, place) {
+        (Site::Node, _) => group("nodes", ""),
+        (_, Some((_, product, ..))) => PartId::Component { product: (*product).to_owned(), node: String::new() },
+        (_, None) => PartId::Kubectl,
+    }
+}
+
+/// Says that this is not the user's cluster.
+struct Notice {
+    is_located: bool,
+}
+
+impl Band for Notice {
+    fn draw(&self, _: usize, width: f32) -> Canvas {
+        let detail = if self.is_located {
+            phrase!("where this error happens in any cluster", "此错误在集群中发生的位置")
+        } else {
+            phrase!("the text does not show where this happens", "文本未显示此错误发生在哪里")
+        };
+        let captions = vec![words(phrase!("Generic picture", "通用示意图")), words(detail)];
+        let card = Card { health: Health::Unknown, presence: Drawn::NotShown, ..Card::new(PartId::NotShown, captions) };
+        let mut canvas = Canvas::default();
+        canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: LOW - 4.0 }, Shape::Chip, &card);
+        canvas
+    }
+}
+
+struct Area<'a> {
+    title: Option<Card>,
+    places: &'a [Place],
+    fault: Option<(&'a Finding, Whereabouts)>,
+}
+
+impl Area<'_> {
+    fn card(&self, (site, _, name, job): &Place) -> Card {
+        let mut card = Card { health: Health::Unknown, ..Card::new(id_of(*site), vec![words(name.phrase()), words(job.phrase())]) };
+        // The kubelet reports what is wrong with its node.
+        if let Some((finding, _)) = self.fault.filter(|(_, place)| place.at == *site || (place.at, *site) == (Site::Node, Site::Kubelet)) {
+            let subject = &finding.subject;
+            if subject.kind != Kind::Cluster && !subject.is_stand_in() {
+                card.captions = vec![words(name.phrase()), Caption::Name(subject.name.clone())];
+            }
+            card.health = health_of(finding);
+            card.objects = vec![subject.clone()];
+        }
+        card
+    }
+}
+
+impl Band for Area<'_> {
+    fn draw(&self, _: usize, width: f32) -> Canvas {
+        let mut canvas = Canvas::default();
+        let band = self.title.as_ref().map(|it| canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, it));
+        let (columns, gap, h) = if width < NARROW { (2, 20.0, LOW) } else { (4, 36.0, HIGH) };
+        let w = column_width(width - 2.0 * PAD, columns, gap);
+        // kubectl stands above the API server.
+        let (first, top) = if band.is_some() { (0, HEADING) } else { (1, 0.0) };
+        for (at, place) in (first..).zip(self.places) {
+            let rect = Rect { x: PAD + (at % columns) as f32 * (w + gap), y: top + (at / columns) as f32 * (h + 14.0), w, h };
+            canvas.add(band, rect, Shape::Chip, &self.card(place));
+        }
+        if let Some(band) = band {
+            canvas.stretch(band, canvas.bottom() + PAD);
+        }
+        canvas
+    }
+}

@@ -1,0 +1,116 @@
+//! Turns the wanted connections into lines, and finds room for their labels.
+
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::{SMALL, group, heading_rect};
+use crate::layout::diagram::router::Router;
+use crate::layout::geometry::{Point, Rect};
+use crate::layout::measure::{HEAVY, caption_ems};
+use crate::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+
+/// The most lines in one diagram. Broken ones come first.
+const MAX_WIRES: usize = 120;
+const LABEL_HEIGHT: f32 = 16.0;
+/// Room for the cross on a broken line.
+const CROSS: f32 = 11.0;
+
+/// A connection before it has a route.
+#[derive(Clone, Debug)]
+pub(super) struct Wire {
+    pub from: PartId,
+    pub to: PartId,
+    pub health: Health,
+    pub label: Option<Caption>,
+    pub purpose: Option<Caption>,
+    pub route: Route,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Route {
+    /// The shortest way around the other parts.
+    Free,
+    /// From the endpoint down past the heading of a node.
+    FanOut,
+}
+
+impl Wire {
+    pub fn new(from: &PartId, to: &PartId, health: Health) -> Self {
+        Self { from: from.clone(), to: to.clone(), health, label: None, purpose: None, route: Route::Free }
+    }
+
+    /// Whether it runs between these two parts, in either direction.
+    pub fn joins(&self, one: &PartId, other: &PartId) -> bool {
+        self.from == *one && self.to == *other || self.from == *other && self.to == *one
+    }
+}
+
+/// The part that stands for an object: its own, else a chip outside the nodes, else the smallest.
+pub(super) fn part_of<'a>(scene: &'a Scene, object: &ObjectRef) -> Option<&'a Part> {
+    let holders = scene.parts.iter().filter(|it| it.objects.contains(object));
+    holders.min_by_key(|it| (!it.is(object), matches!(it.id, PartId::Group { .. } | PartId::Section { .. }), it.objects.len()))
+}
+
+/// Adds a line for each wire whose ends were drawn.
+pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
+    let obstacle = |it: &Part| if it.shape == Shape::Band { heading_rect(it) } else { it.rect };
+    let mut taken: Vec<Rect> = scene.parts.iter().map(obstacle).collect();
+    taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band).filter_map(cells_rect));
+    let mut router = Router::new(taken.clone(), scene.size);
+    wires.sort_by_key(|it| it.health != Health::Broken);
+    for wire in wires {
+        let rect = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
+        let is_new = scene.edges.iter().all(|it| it.from != wire.from || it.to != wire.to);
+        let Some((from, to)) = rect(&wire.from).zip(rect(&wire.to)).filter(|_| is_new && wire.from != wire.to) else { continue };
+        let points = if wire.route == Route::FanOut { Some(fan_out(from, to)) } else { router.route(from, to) };
+        let Some(points) = points.filter(|_| scene.edges.len() < MAX_WIRES) else { continue };
+        let Wire { from, to, health, label, purpose, .. } = wire;
+        scene.edges.push(Edge { from, to, points, health, label, purpose });
+    }
+    let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
+    for (at, edge) in scene.edges.iter().enumerate() {
+        let Some(label) = &edge.label else { continue };
+        let width = (caption_ems(label) * SMALL * HEAVY + 6.0).ceil();
+        let Some(rect) = places(&edge.points, width).find(|it| whole.contains(*it) && taken.iter().all(|other| !other.overlaps(*it))) else {
+            continue;
+        };
+        taken.push(rect);
+        let Card { id, captions, presence, objects, .. } = Card::new(group("label", &at.to_string()), vec![label.clone()]);
+        let (shape, health) = (Shape::Label, edge.health);
+        scene.parts.push(Part { id, parent: None, rect, shape, health, presence, captions, objects, focusable: false, cells: None });
+    }
+}
+
+fn cells_rect(part: &Part) -> Option<Rect> {
+    let cells = part.cells.as_ref()?;
+    let columns = cells.of.len().min(cells.columns as usize);
+    Some(Rect { x: cells.at.x, y: cells.at.y, w: columns as f32 * cells.pitch, h: cells.height() })
+}
+
+/// Down from the endpoint, across above the nodes, and down past the right end of the node's heading.
+fn fan_out(endpoint: Rect, api_server: Rect) -> Vec<Point> {
+    let x = api_server.right() - 8.0;
+    let exit = x.clamp(endpoint.x + 20.0, (endpoint.right() - 20.0).max(endpoint.x + 20.0));
+    let (top, bus) = (endpoint.bottom(), endpoint.bottom() + 11.0);
+    let corners = if (exit - x).abs() < 0.5 { vec![(x, top)] } else { vec![(exit, top), (exit, bus), (x, bus)] };
+    corners.into_iter().chain([(x, api_server.y)]).map(|(x, y)| Point { x, y }).collect()
+}
+
+/// Places beside a line for a label of this width, the longest stretches first.
+fn places(points: &[Point], w: f32) -> impl Iterator<Item = Rect> {
+    let mut stretches: Vec<(Point, Point)> = points.iter().copied().zip(points.iter().copied().skip(1)).collect();
+    let length = |(a, b): &(Point, Point)| (a.x - b.x).abs() + (a.y - b.y).abs();
+    stretches.sort_by(|a, b| length(b).total_cmp(&length(a)));
+    let beside = move |(a, b): (Point, Point), share: f32| {
+        let (x, y, h) = (a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share, LABEL_HEIGHT);
+        if (a.x - b.x).abs() < 0.5 {
+            vec![Rect { x: x + CROSS, y: y - h / 2.0, w, h }, Rect { x: x - CROSS - w, y: y - h / 2.0, w, h }]
+        } else {
+            let on_line = Rect { x: x + CROSS, y: y - h / 2.0, w, h };
+            let fits = on_line.right() < a.x.max(b.x) - CROSS;
+            let off_line = [Rect { x: x - w / 2.0, y: y - h - 8.0, w, h }, Rect { x: x - w / 2.0, y: y + 8.0, w, h }];
+            fits.then_some(on_line).into_iter().chain(off_line).collect()
+        }
+    };
+    stretches.into_iter().flat_map(move |it| [0.5, 0.25, 0.75, 0.1, 0.9].into_iter().flat_map(move |share| beside(it, share)))
+}

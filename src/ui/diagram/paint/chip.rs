@@ -1,0 +1,84 @@
+//! A chip of the diagram: its state, title and detail, shortened to its width.
+
+use yew::{Html, html};
+
+use crate::i18n::Lang;
+use crate::layout::diagram::chips::{HIGH, LOW, SMALL, TITLE};
+use crate::layout::measure::{HEAVY, ems, truncate_to_width};
+use crate::layout::scene::{Caption, Drawn, Part};
+use crate::model::part::PartId;
+use crate::ui::diagram::captions::caption_text;
+use crate::ui::diagram::paint::icon;
+use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
+use crate::ui::diagram::paint::tile::cells;
+
+/// The width of a title's em.
+pub(super) const BOLD: f32 = TITLE * HEAVY;
+/// Where the text begins, after the icon.
+const INDENT: f32 = 29.0;
+
+pub(super) fn chip(part: &Part, lang: Lang) -> Html {
+    let r = part.rect;
+    let fold = part.captions.iter().find_map(|it| if let Caption::Fold(folded) = it { Some(*folded) } else { None });
+    let is_drawn = |it: &&Caption| !matches!(it, Caption::Fold(_) | Caption::PlacedByCounting);
+    let mut texts = part.captions.iter().filter(is_drawn).map(|it| caption_text(it, lang));
+    let (title, details): (String, Vec<String>) = (texts.next().unwrap_or_default(), texts.collect());
+    let has_two_lines = r.h >= HIGH && part.cells.is_none() && !details.is_empty();
+    let y = match &part.cells {
+        _ if has_two_lines => r.y + 15.0,
+        Some(_) => r.y + LOW / 2.0,
+        None => r.center().y,
+    };
+    let has_sign = fold.is_some() || part.presence == Drawn::Inferred;
+    let right = r.right() - if has_sign { 22.0 } else { 6.0 };
+    let is_note = part.id == PartId::NotShown;
+    let (class, size) = if is_note { ("dg-detail", SMALL) } else { ("dg-title", BOLD) };
+    let title = if is_note { fit(&title, right - r.x - INDENT, size) } else { fit_name(&title, right - r.x - INDENT, size) };
+    let detail = if has_two_lines {
+        // A detail that needs the room begins below the icon.
+        let x = r.x + if details.first().is_some_and(|it| ems(it) * SMALL > r.w - INDENT - 6.0) { 9.0 } else { INDENT };
+        let room = r.right() - x - 6.0;
+        let words = fitting(&details, room).unwrap_or_else(|| fit(details.first().map_or("", String::as_str), room, SMALL));
+        text("dg-detail", x, r.y + 37.0, words)
+    } else {
+        let x = r.x + INDENT + ems(&title) * size + 8.0;
+        let beside = |words| if is_note { text("dg-detail", x, y + 4.5, words) } else { text_to("dg-detail", right - 2.0, y + 4.5, words) };
+        fitting(&details, right - x).map(beside).unwrap_or_default()
+    };
+    html! {
+        <>
+            { rect("dg-box", r, 8.0) }
+            { icon::state(part.health, part.presence, r.x + 16.0, y) }
+            { text(class, r.x + INDENT, y + 4.5, title) }
+            { detail }
+            if let Some(folded) = fold {
+                { path("dg-fold", if folded { format!("M{} {}l4 4-4 4", n(r.right() - 15.0), n(y - 4.0)) } else { format!("M{} {}l4-4 4 4", n(r.right() - 17.0), n(y + 2.0)) }) }
+            } else if part.presence == Drawn::Inferred {
+                { icon::inferred(r.right() - 13.0, y) }
+            }
+            { for part.cells.iter().map(cells) }
+        </>
+    }
+}
+
+/// As many whole details as fit, from the first on.
+pub(super) fn fitting(details: &[String], room: f32) -> Option<String> {
+    (1..=details.len()).rev().filter_map(|count| Some(details.get(..count)?.join(" · "))).find(|it| ems(it) * SMALL <= room)
+}
+
+/// A text cut at its end, for `room` pixels and an em of `size` pixels.
+pub(super) fn fit(text: &str, room: f32, size: f32) -> String {
+    if ems(text) * size <= room { text.to_owned() } else { truncate_to_width(text, room / size - 0.4) }
+}
+
+/// A name cut in its middle, because generated names differ at their ends.
+pub(super) fn fit_name(name: &str, room: f32, size: f32) -> String {
+    let fits = |it: &str| ems(it) * size <= room;
+    if let Some(whole) = [Some(name), name.strip_prefix("kube-")].into_iter().flatten().find(|it| fits(it)) {
+        return whole.to_owned();
+    }
+    // No chip has room for more characters than these.
+    let (start, end): (Vec<char>, Vec<char>) = (name.chars().take(100).collect(), name.chars().rev().take(50).collect());
+    let cut = |kept: usize| start.iter().take(kept - kept / 3).chain(&['…']).chain(end.iter().take(kept / 3).rev()).collect::<String>();
+    (0..start.len()).rev().map(cut).find(|it| fits(it)).unwrap_or_default()
+}

@@ -1,0 +1,37 @@
+//! The diagram without a camera and without controls, scaled to its parent.
+
+use yew::{Html, classes, html};
+
+use crate::i18n::Lang;
+use crate::layout::scene::{Edge, Part, Scene};
+use crate::model::part::PartId;
+use crate::text;
+use crate::ui::diagram::changes::Marks;
+use crate::ui::diagram::decimal::tenths;
+use crate::ui::diagram::labels::label;
+use crate::ui::diagram::paint;
+use crate::ui::diagram::paint::svg::hatch;
+use crate::ui::diagram::picture::{is_ground, shape_class};
+
+const HIDDEN: &str = "is-hidden";
+
+/// Paints a scene. `class_of` gives a part one more class; a part that is `is-hidden` is left out with its lines.
+pub fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
+    let shown: Vec<(&Part, &'static str)> = scene.parts.iter().map(|it| (it, class_of(it))).filter(|(_, class)| *class != HIDDEN).collect();
+    let draw = |(part, own): &(&Part, &'static str)| {
+        let class = classes!("dg-part", shape_class(part.shape), paint::health_class(part.health), paint::presence_class(part.presence), *own);
+        html! { <g {class}>if part.focusable { <title>{ label(scene, part, lang) }</title> }{ paint::content(scene, part, lang) }</g> }
+    };
+    let is_shown = |id: &PartId| shown.iter().any(|(it, _)| it.id == *id);
+    let edges = scene.edges.iter().filter(|it: &&Edge| is_shown(&it.from) && is_shown(&it.to));
+    let view = format!("0 0 {} {}", tenths(scene.size.w), tenths(scene.size.h));
+    html! {
+        <svg class="dg-still dg-words" viewBox={view} role="img" aria-label={text!("Diagram of the cluster", "集群图").get(lang)}>
+            { hatch() }
+            { for shown.iter().filter(|(it, _)| is_ground(it.shape)).map(draw) }
+            { for edges.map(|it| paint::edge::edge(scene, it, "", lang)) }
+            { for shown.iter().filter(|(it, _)| !is_ground(it.shape)).map(draw) }
+            { for shown.iter().filter_map(|(part, _)| Some(paint::change::mark(part, &marks.mark_of(part)?, lang))) }
+        </svg>
+    }
+}

@@ -1,0 +1,88 @@
+//! What the architecture is drawn for: its room, the open incident, the namespace filter and the chips that were opened.
+
+use crate::layout::diagram::{DiagramRequest, close_chip};
+use crate::layout::request::{ONLY, Picture, only_namespace};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::order;
+use crate::ui::state::AppState;
+use crate::ui::state::view::View;
+
+/// A comparison unfolds this many of the objects that changed.
+const MAX_CHANGED: usize = 24;
+
+fn is_filter(part: &PartId) -> bool {
+    matches!(part, PartId::Group { by, .. } if by == ONLY)
+}
+
+impl AppState {
+    /// The architecture that is shown, if it is shown and its room is known.
+    pub fn diagram_request(&self) -> Option<DiagramRequest> {
+        let (width, height) = self.room.filter(|_| self.class.is_some() || self.view.picture() == Some(Picture::Architecture))?;
+        let request = DiagramRequest { width, height, ..DiagramRequest::default() };
+        if self.class.is_some() {
+            return Some(DiagramRequest { parts: self.lit_parts(), ..request });
+        }
+        let changes = self.analysis.iter().flat_map(|it| it.brief.compared.iter().take(1)).flat_map(|it| &it.differences);
+        let changed = changes.flat_map(|it| it.objects.iter().take(3)).take(MAX_CHANGED).cloned();
+        Some(DiagramRequest {
+            incident: self.drawn_incident(),
+            objects: if self.whatif.is_some() { self.failed_objects() } else { changed.collect() },
+            namespace: self.namespace().map(str::to_owned),
+            opened: self.toggled.iter().filter(|it| !is_filter(it)).cloned().collect(),
+            ..request
+        })
+    }
+
+    /// The incident that the architecture unfolds and numbers. A lesson must not give it away, what-if supposes another failure, and a
+    /// comparison opens on what changed.
+    pub fn drawn_incident(&self) -> Option<usize> {
+        let compares = self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|it| !it.differences.is_empty()));
+        let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
+        self.shown_incident().map(|(at, _)| at).filter(|_| !is_hidden)
+    }
+
+    /// The incident that the selected part belongs to, the open one first.
+    pub(super) fn incident_of_selected(&self) -> Option<usize> {
+        let (analysis, selected) = (self.analysis.as_ref()?, self.selected.as_ref()?);
+        let mut objects = self.objects_of_selected();
+        match selected {
+            PartId::Group { .. } | PartId::Section { .. } => return None,
+            PartId::Pod(id) => objects.push(id.clone()),
+            PartId::Node(name) => objects.push(ObjectRef::node(name.as_str())),
+            _ => {}
+        }
+        let (objects, incidents) = (order::set(objects), &analysis.brief.diagnosis.incidents);
+        let touches = |at: &usize| {
+            let mut findings = incidents.get(*at).into_iter().flat_map(|it| it.findings()).filter_map(|it| analysis.finding(it));
+            findings.any(|it| it.objects().any(|id| objects.contains(id)))
+        };
+        self.incident.into_iter().chain(0..incidents.len()).find(touches)
+    }
+
+    /// The only namespace that the pictures show, if one was chosen.
+    pub fn namespace(&self) -> Option<&str> {
+        only_namespace(&self.toggled)
+    }
+
+    /// The namespaces to choose from.
+    pub fn namespaces(&self) -> Vec<&str> {
+        self.analysis.iter().flat_map(|it| &it.brief.namespaces).map(String::as_str).collect()
+    }
+
+    pub(super) fn filter(&mut self, namespace: Option<String>) {
+        self.toggled = namespace.map(|name| PartId::Group { by: ONLY.to_owned(), name }).into_iter().collect();
+        self.look = None;
+    }
+
+    pub(super) fn toggle(&mut self, group: PartId) {
+        if self.layout_request().is_none() {
+            self.look = None;
+        }
+        match self.toggled.iter().position(|it| *it == group) {
+            _ if group == close_chip() => self.toggled.retain(is_filter),
+            Some(at) => drop(self.toggled.remove(at)),
+            None => self.toggled.push(group),
+        }
+    }
+}
