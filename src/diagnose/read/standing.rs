@@ -3,6 +3,7 @@
 mod drains;
 mod events;
 mod logs;
+mod rollouts;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,6 +78,7 @@ pub(super) struct Timeline<'a> {
     /// The byte ranges of all logs, sorted, with overlapping ones joined.
     log_ranges: Vec<(SourceId, u32, u32)>,
     drains: drains::Drains<'a>,
+    rollouts: rollouts::Rollouts<'a>,
 }
 
 impl<'a> Timeline<'a> {
@@ -92,12 +94,16 @@ impl<'a> Timeline<'a> {
             shows_state: cluster.shows_state(),
             log_ranges: log_ranges(cluster),
             drains: drains::Drains::new(cluster),
+            rollouts: rollouts::Rollouts::new(cluster),
         }
     }
 
     /// The standing of any statement.
     pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
         match (record, &statement.object) {
+            _ if self.rollouts.is_wait(statement) || self.is_beside_state(statement.span) && self.rollouts.is_shutdown(statement) => {
+                Standing::Resolved(Resolution::Isolated)
+            }
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
             (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, &|| self.shows_state),

@@ -1,6 +1,6 @@
 //! Parts of the text → their origins.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::build::part::{Part, Parts};
 use crate::model::provenance::Origin;
@@ -8,6 +8,8 @@ use crate::redact;
 
 /// Nobody picks more files than this by hand.
 const MAX_CHOSEN_FILES: usize = 40;
+/// A folder or archive with this many files in subfolders was written by a collector.
+const MIN_NESTED_FILES: usize = 10;
 const ARCHIVES: [&str; 5] = [".zip", ".tar", ".tgz", ".gz", ".xz"];
 
 /// The origins of a cluster's parts, sorted. Neighbours with the same origin are joined.
@@ -21,7 +23,29 @@ pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
     let dumps = &sources(|part| part.lists_nodes) & &sources(|part| part.has_labelled_log);
     own.sort_by_key(|part| part.first);
     own.dedup_by_key(|part| (part.first.source, part.context.typed.line, part.is_of_dump()));
-    own.into_iter().map(|part| origin(part, many_files || dumps.contains(&part.first.source))).collect()
+    let bundles = bundles(parts);
+    let in_bundle = |part: &Part| root(&part.context.path).is_some_and(|root| bundles.contains(root));
+    own.into_iter().map(|part| origin(part, many_files || dumps.contains(&part.first.source) || in_bundle(part))).collect()
+}
+
+/// The folders and archives that are bundles. Nobody chose the files at their top either.
+fn bundles(parts: &Parts) -> BTreeSet<&str> {
+    let paths: BTreeSet<&str> = parts.all.iter().map(|part| &*part.context.path).collect();
+    let mut nested: BTreeMap<&str, usize> = BTreeMap::new();
+    for root in paths.into_iter().filter(|path| is_nested(path)).filter_map(root) {
+        *nested.entry(root).or_default() += 1;
+    }
+    nested.into_iter().filter(|(_, files)| *files >= MIN_NESTED_FILES).map(|(root, _)| root).collect()
+}
+
+/// The innermost archive around a file, else the folder that the user gave; `None` for a file that was given alone.
+fn root(path: &str) -> Option<&str> {
+    let mut folders = path.rmatch_indices('/').filter_map(|(at, _)| path.get(..at));
+    folders.find(|folder| is_archive(folder)).or_else(|| Some(path.split_once('/')?.0))
+}
+
+fn is_archive(name: &str) -> bool {
+    ARCHIVES.iter().any(|end| name.ends_with(end))
 }
 
 fn origin(part: &Part, is_of_collection: bool) -> Origin {
@@ -43,5 +67,5 @@ fn origin(part: &Part, is_of_collection: bool) -> Origin {
 
 /// Whether a file is in a subfolder of the folder or archive that the user gave.
 fn is_nested(path: &str) -> bool {
-    path.rsplit('/').skip(1).take_while(|folder| !ARCHIVES.iter().any(|end| folder.ends_with(end))).count() > 1
+    path.rsplit('/').skip(1).take_while(|folder| !is_archive(folder)).count() > 1
 }

@@ -14,6 +14,8 @@ use crate::time::Clock;
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
 const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
+/// The signal of a success, and that of the only errors which it ends.
+const RECOVERIES: [(&str, &str); 1] = [("pod-network-up", "node-cni-not-initialised")];
 /// A line without a time is at the end of its log if at most this many follow.
 const TAIL_LINES: u32 = 30;
 /// This many lines after a complaint show that the program went on.
@@ -115,6 +117,12 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
     let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
     if cluster.logs.iter().any(|it| follows(it) && SUCCESS_SIGNALS.contains(&it.signature.as_str()) && is_same_host(it)) {
+        return Some(Resolution::Succeeded);
+    }
+    // A pod on the host network starts without a network plugin, so a node that is not ready outweighs such a line.
+    let is_harmed = || object_of_log(cluster, fact).is_some_and(|id| state_of(cluster, &id) == State::Harmed);
+    let is_logged_later = |signal: &str| cluster.logs.iter().any(|it| it.signature == signal && follows(it) && is_same_host(it));
+    if RECOVERIES.iter().any(|&(success, failure)| fact.signature == failure && is_logged_later(success)) && !is_harmed() {
         return Some(Resolution::Succeeded);
     }
     if cluster.provenance.units.iter().any(|unit| unit.has_outlived(fact)) {

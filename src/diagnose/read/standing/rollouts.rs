@@ -1,0 +1,62 @@
+//! Messages that belong to the normal replacement of a pod, and stop once the old pod has terminated.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::diagnose::families::scheduler::{RefusalReason, refusal};
+use crate::diagnose::queries::on_lost_node;
+use crate::diagnose::read::standing::RECENT_SECS;
+use crate::diagnose::workload::workload_name;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::statement::Statement;
+
+/// The pods that take part in a replacement.
+pub(super) struct Rollouts<'a> {
+    terminating: BTreeSet<&'a ObjectRef>,
+    /// New pods that wait for the node of a terminating pod of their workload.
+    waiting: BTreeSet<&'a ObjectRef>,
+}
+
+impl<'a> Rollouts<'a> {
+    pub(super) fn new(cluster: &'a Cluster) -> Self {
+        let mut workloads: BTreeMap<_, (Vec<&Pod>, Vec<&Pod>)> = BTreeMap::new();
+        for pod in cluster.pods.values() {
+            let workload = || (pod.id.namespace.as_deref(), workload_name(pod));
+            // A pod on a lost node does not finish terminating.
+            if pod.is_over() && !pod.has_finished() && !on_lost_node(cluster, pod) {
+                workloads.entry(workload()).or_default().0.push(pod);
+            } else if needs_own_node(pod) {
+                workloads.entry(workload()).or_default().1.push(pod);
+            }
+        }
+        let is_new = |pod: &Pod| pod.age_secs.as_ref().is_some_and(|age| age.value <= RECENT_SECS);
+        let (mut terminating, mut waiting) = (BTreeSet::new(), BTreeSet::new());
+        for (old, new) in workloads.into_values() {
+            // Each terminating pod frees one node.
+            if new.len() <= old.len() {
+                waiting.extend(new.into_iter().filter(|pod| is_new(pod)).map(|pod| &pod.id));
+            }
+            terminating.extend(old.into_iter().map(|pod| &pod.id));
+        }
+        Self { terminating, waiting }
+    }
+
+    /// Whether the scheduler refuses a new pod only until an old one has terminated.
+    pub(super) fn is_wait(&self, statement: &Statement<'_>) -> bool {
+        matches!(statement.reason, Some("FailedScheduling" | "Unschedulable"))
+            && statement.object.as_ref().is_some_and(|id| self.waiting.contains(id))
+    }
+
+    /// Whether a terminating pod fails its readiness probe, which is how a program stops its traffic before it exits.
+    pub(super) fn is_shutdown(&self, statement: &Statement<'_>) -> bool {
+        matches!(statement.reason, Some("Unhealthy" | "ProbeError"))
+            && statement.text.starts_with("Readiness probe")
+            && statement.object.as_ref().is_some_and(|id| self.terminating.contains(id))
+    }
+}
+
+/// Whether anti-affinity or a host port keeps a pod off the nodes that fit otherwise.
+fn needs_own_node(pod: &Pod) -> bool {
+    refusal(pod).is_some_and(|it| matches!(it.closest(), RefusalReason::AntiAffinity | RefusalReason::Ports))
+}
