@@ -9,6 +9,7 @@ pub mod complaint;
 pub mod entry;
 mod finder;
 pub mod level;
+pub(crate) mod scheduler;
 pub(crate) mod schema;
 pub(crate) mod target;
 mod wording;

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::catalogue::read;
 use crate::meanings::entry::{Command, Entry, EntryText, Harm};
-use crate::meanings::schema::{Definition, Next, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When};
+use crate::meanings::schema::{Definition, Next, PullFailure, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When};
 
 /// `build.rs` wrote this JSON from the same type, so parsing cannot fail.
 static DEFINITIONS: LazyLock<Vec<Definition>> =
@@ -59,6 +59,11 @@ impl Entry {
 
     pub(crate) fn has_tag(&self, tag: Tag) -> bool {
         self.definition().is_some_and(|it| it.tags.contains(&tag))
+    }
+
+    /// Its class, if it is the cause of a failed image pull.
+    pub(crate) fn pull_failure(&self) -> Option<PullFailure> {
+        self.definition()?.pull_failure
     }
 
     /// Whether its own explanation and fix were written for this inner cause.

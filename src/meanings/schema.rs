@@ -17,6 +17,7 @@ pub(crate) struct Definition {
     pub role: Option<Role>,
     pub speakers: Option<Speakers>,
     pub tags: Vec<Tag>,
+    pub pull_failure: Option<PullFailure>,
     #[serde(deserialize_with = "one_or_many")]
     pub covers: Vec<String>,
     pub variants: Vec<Variant>,
@@ -128,6 +129,30 @@ pub(crate) enum Tag {
     BlocksKubectl,
     /// Every client of the API server is affected.
     BlocksApi,
+}
+
+/// The class of an image pull error, by which rules compare the pulls of several pods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum PullFailure {
+    /// The repository does not exist or requires a login. Registries do not say which.
+    Denied,
+    /// The tag or repository does not exist.
+    NotFound,
+    /// The registry requires credentials.
+    Unauthorized,
+    /// Too many pulls.
+    RateLimit,
+    /// The node cannot resolve the name of the registry.
+    Name,
+    /// Certificate errors, or no TLS.
+    Tls,
+    /// No route to the registry, or no answer.
+    Unreachable,
+    /// No image for this CPU or operating system.
+    Platform,
+    /// The node's disk is full.
+    Disk,
 }
 
 /// Other texts for an entry, which replace its own when all conditions hold.

@@ -1,70 +1,13 @@
-//! Why an image was not pulled, by the words of the runtime and the registry.
+//! Why an image was not pulled, by the catalogue entry that explains the error.
 
-use crate::diagnose::families::fixed_words::fixed_words;
 use crate::diagnose::families::termination::newest_event;
 use crate::diagnose::render::shell_quote::quote_word;
+use crate::meanings::Circumstances;
+use crate::meanings::chain::{self, Context};
+pub(crate) use crate::meanings::schema::PullFailure as Refusal;
+use crate::meanings::schema::Speaker;
 use crate::model::pod::Pod;
 use crate::span::Seen;
-
-/// The class of a pull error.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Refusal {
-    /// The repository does not exist or requires a login. Registries do not say which.
-    Denied,
-    /// The tag or repository does not exist.
-    NotFound,
-    /// The registry requires credentials.
-    Unauthorized,
-    /// Too many pulls.
-    RateLimit,
-    /// The node cannot resolve the name of the registry.
-    Name,
-    /// Certificate errors, or no TLS.
-    Tls,
-    /// No route to the registry, or no answer.
-    Unreachable,
-    /// No image for this CPU or operating system.
-    Platform,
-    /// The node's disk is full.
-    Disk,
-}
-
-/// The words of each class, the clearest first. Sources: containerd, Docker, CRI-O and the distribution registry.
-const WORDS: &[(Refusal, &[&str])] = &[
-    (Refusal::RateLimit, &["toomanyrequests", "429 too many", "pull rate limit", "qps exceeded"]),
-    (Refusal::Platform, &["no match for platform", "no matching manifest for", "does not match the specified platform"]),
-    (Refusal::Disk, &["no space left on device"]),
-    (Refusal::Tls, &["x509", "server gave http response to https client", "tls: "]),
-    (Refusal::Name, &["no such host", "server misbehaving", "temporary failure in name resolution"]),
-    (
-        Refusal::Unreachable,
-        &[
-            "i/o timeout",
-            "no route to host",
-            "connection refused",
-            "network is unreachable",
-            "tls handshake timeout",
-            "request canceled",
-            "deadline exceeded",
-            "connection reset",
-            "proxyconnect",
-        ],
-    ),
-    (Refusal::Denied, &["pull access denied", "insufficient_scope", "may require"]),
-    (
-        Refusal::Unauthorized,
-        &[
-            " 401 ",
-            "unauthorized",
-            "authentication required",
-            "no basic auth",
-            "403 forbidden",
-            "denied:",
-            "requested access to the resource is denied",
-        ],
-    ),
-    (Refusal::NotFound, &["not found", "manifest unknown", " 404 ", "name unknown", "name_unknown"]),
-];
 
 /// The newest pull error of a pod, from its events or its waiting container.
 pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
@@ -77,11 +20,11 @@ pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
     event.map(|it| Seen::new(it.message.clone(), it.span)).or(message)
 }
 
-/// The class of an error, by its words outside the image's name and the registry's address.
-pub fn classify_pull_error(message: &str) -> Option<Refusal> {
-    // The spaces make a status code match only as a whole word.
-    let lower = format!(" {} ", fixed_words(message).to_ascii_lowercase());
-    WORDS.iter().find(|(_, words)| words.iter().any(|word| lower.contains(word))).map(|(class, _)| *class)
+/// The class of a pull error: that of the innermost cause in its chain.
+pub(crate) fn classify_pull_error(message: &str) -> Option<Refusal> {
+    let circumstances = Circumstances { program: Some("kubelet"), ..Circumstances::default() };
+    let chain = chain::read(message, Context { circumstances, speaker: Some(Speaker::Node), holds: &|_| false })?;
+    chain.cause().entry.pull_failure()
 }
 
 /// The image that a pod waits for, from its error, its waiting container or an event such as `Back-off pulling image "…"`.
@@ -106,4 +49,24 @@ pub fn registry(image: &str) -> &str {
 pub fn registry_check(registry: &str) -> String {
     let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
     format!("curl -sSI {}", quote_word(&format!("https://{host}/v2/")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_cause_gives_the_class() {
+        for (error, class) in [
+            ("reg.example.org/cups:1.401: not found", Some(Refusal::NotFound)),
+            ("unauthorized: authentication required", Some(Refusal::Unauthorized)),
+            ("dial tcp: lookup reg.example.org: no such host", Some(Refusal::Name)),
+            ("net/http: TLS handshake timeout", Some(Refusal::Unreachable)),
+            ("rpc error: code = Unavailable desc = i/o timeout", Some(Refusal::Unreachable)),
+            ("write /var/lib/containerd/ingest/data: no space left on device", Some(Refusal::Disk)),
+            ("the loom has no thread", None),
+        ] {
+            assert_eq!(classify_pull_error(&format!("Failed to pull image \"reg.example.org/cups:1.401\": {error}")), class, "{error}");
+        }
+    }
 }

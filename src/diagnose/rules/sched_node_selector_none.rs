@@ -4,6 +4,7 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::node_fit::{affinity, selected, selector};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::scheduler::Detail;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -17,8 +18,8 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reasons that are not about the labels that the pod requires. Source: kube-scheduler, the `NodeAffinity` plugin.
 fn not_its_labels(stuck: &Stuck<'_>) -> Option<Words> {
-    let all = |words: &str| stuck.refusal.of_sort(RefusalReason::Selector).all(|it| it.words.contains(words));
-    let (tail, why, fix) = if all("scheduler-enforced") {
+    let all = |detail: Detail| stuck.refusal.of_sort(RefusalReason::Selector).all(|it| it.detail == Some(detail));
+    let (tail, why, fix) = if all(Detail::ProfileAffinity) {
         (
             phrase!("no node matches the node affinity of its scheduler profile", "没有节点符合其调度器配置（profile）的节点亲和性"),
             phrase!(
@@ -30,7 +31,7 @@ fn not_its_labels(stuck: &Stuck<'_>) -> Option<Words> {
                 "按调度器配置中 `addedAffinity` 的要求给节点打标签，或修改 Pod 的 `schedulerName`。"
             ),
         )
-    } else if all("terms conflict") {
+    } else if all(Detail::TermsConflict) {
         (
             phrase!("the terms of its node affinity exclude each other", "它的节点亲和性条件相互矛盾"),
             phrase!("Its `matchFields` require different node names at once.", "它的 `matchFields` 同时要求不同的节点名称。"),

@@ -3,6 +3,7 @@
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::scheduler::Detail;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -31,7 +32,7 @@ fn words(_: &Cluster, stuck: &Stuck<'_>) -> Words {
             next,
         };
     }
-    if stuck.refusal.of_sort(RefusalReason::Spread).all(|it| it.words.contains("missing required label")) {
+    if stuck.refusal.of_sort(RefusalReason::Spread).all(|it| it.detail == Some(Detail::TopologyLabelMissing)) {
         return Words {
             tail: phrase!("the nodes lack the label of its topology spread constraint", "节点缺少其拓扑分布约束所需的标签"),
             why: phrase!(

@@ -4,6 +4,7 @@ use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::scheduler::Detail;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -29,7 +30,7 @@ fn place(cluster: &Cluster) -> String {
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
-    let count = stuck.refusal.words.contains("max volume count");
+    let count = stuck.refusal.reasons.iter().any(|it| it.detail == Some(Detail::VolumeLimit));
     let next = vec![
         kubectl(
             format!("kubectl get pvc{}", in_namespace(&stuck.pod.id)),

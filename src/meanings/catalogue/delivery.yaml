@@ -4643,6 +4643,7 @@
   severity: critical
   role: generic
   speakers: [pod, controller]
+  pull_failure: name
   superseded_by: dns-no-answer
   patterns:
     - 'dial tcp: lookup {host}: i/o timeout'

@@ -7,6 +7,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - 'pull image "{image}": … failed to resolve reference … not found'
     - 'pulling image "{image}": … failed to resolve reference … not found'
@@ -43,6 +44,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - 'manifest tagged by "{tag}" is not found'
   en:
@@ -62,6 +64,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - "The repository with name '{repository}' does not exist in the registry with id '{account}'"
     - 'repository {repository} not found: name unknown'
@@ -87,6 +90,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - 'pull image "docker.io/bitnami/{image}": … failed to resolve reference … not found'
     - 'pull image "docker.io/bitnami/{image}": … not found'
@@ -118,6 +122,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - 'pull image "k8s.gcr.io/{image}": … failed to resolve reference … not found'
     - 'pull image "k8s.gcr.io/{image}": … not found'
@@ -141,6 +146,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: not-found
   patterns:
     - 'unknown: artifact {image} not found'
     - 'unknown: project {project} not found'
@@ -165,6 +171,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: denied
   patterns:
     - 'image "{image}": … pull access denied'
     - 'image "{image}": … requested access to the resource is denied'
@@ -212,6 +219,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'unauthorized to access repository: {repository}, action: {action}'
     - 'image "{image}": … unauthorized to access repository: {repository}, action: {action}'
@@ -230,6 +238,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … failed to fetch anonymous token'
     - 'image "{image}": … 401 Unauthorized'
@@ -278,6 +287,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … invalid username/password'
     - 'image "{image}": … incorrect username or password'
@@ -306,6 +316,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … 403 Forbidden'
     - 'image "{image}": … invalid status code from registry 403 (Forbidden)'
@@ -334,6 +345,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns: 'Your authorization token has expired. Reauthenticate and try again'
   en:
     title: 'the login to Amazon ECR has expired'
@@ -355,6 +367,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'User: {role} is not authorized to perform: ecr:{action} on resource'
     - 'image "{image}": … .dkr.ecr.… 403 Forbidden'
@@ -379,6 +392,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … .dkr.ecr.… no basic auth credentials'
     - '.dkr.ecr.… no basic auth credentials'
@@ -400,6 +414,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'client with IP {address} is not allowed access'
     - 'azurecr.io/v2/… 403 Forbidden'
@@ -421,6 +436,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … .azurecr.io/oauth2/token… 401 Unauthorized'
     - '.azurecr.io/oauth2/token… 401 Unauthorized'
@@ -441,6 +457,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'Permission "artifactregistry.repositories.downloadArtifacts" denied on resource "{repository}"'
     - 'do not have permission "artifactregistry.repositories.downloadArtifacts" on resource "{repository}"'
@@ -466,6 +483,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'image "{image}": … https://ghcr.io/token… 403 Forbidden'
     - 'image "{image}": … https://ghcr.io/token… 401 Unauthorized'
@@ -539,6 +557,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: rate-limit
   patterns:
     - 'image "{image}": … 429 Too Many Requests'
     - 'image "{image}": … toomanyrequests'
@@ -566,6 +585,7 @@
   severity: warning
   role: cause
   speakers: any
+  pull_failure: rate-limit
   patterns: 'pull QPS exceeded'
   en:
     title: 'the kubelet delays the pull: too many images at once on this node'
@@ -586,6 +606,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: tls
   patterns:
     - 'https://{registry}/v2/…/manifests/… certificate signed by unknown authority'
     - 'https://{registry}/v2/…/blobs/… certificate signed by unknown authority'
@@ -610,6 +631,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: tls
   patterns:
     - 'https://{registry}/v2/…/manifests/… certificate has expired or is not yet valid: current time {now} is after {end}'
     - 'pinging container registry {registry}: … certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -634,6 +656,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: tls
   patterns:
     - 'image "{image}": … certificate is valid for {names...}, not {registry}'
     - 'image "{image}": … cannot validate certificate for {registry} because it doesn''t contain any IP SANs'
@@ -655,6 +678,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: tls
   patterns:
     - 'https://{registry}/v2/…/manifests/… server gave HTTP response to HTTPS client'
     - 'https://{registry}/v2/": http: server gave HTTP response to HTTPS client'
@@ -679,6 +703,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: name
   patterns:
     - 'image "{image}": … lookup {registry} on {server}: no such host'
     - 'image "{image}": … lookup {registry}: no such host'
@@ -706,6 +731,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: name
   patterns:
     - 'image "{image}": … lookup {registry} on {server}: read udp … i/o timeout'
     - 'image "{image}": … lookup {registry}: i/o timeout'
@@ -728,6 +754,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: name
   patterns:
     - 'lookup {registry} on [::1]:53: read udp … connection refused'
     - 'lookup {registry} on 127.0.0.1:53: read udp … connection refused'
@@ -751,6 +778,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'https://{registry}/v2/…/manifests/… i/o timeout'
     - 'https://{registry}/v2/…/manifests/… connection timed out'
@@ -785,6 +813,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'https://{registry}/v2/…/manifests/… connection refused'
     - 'https://{registry}/v2/": … connection refused'
@@ -819,6 +848,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … connection refused'
     - 'do request: Head "{scheme}://{mirror}/v2/…/manifests/…?ns={registry}": … i/o timeout'
@@ -845,6 +875,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'image "{image}": … no route to host'
     - 'image "{image}": … network is unreachable'
@@ -872,6 +903,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'image "{image}": … proxyconnect tcp'
     - 'https://{registry}/v2/": proxyconnect tcp'
@@ -895,6 +927,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: i/o timeout'
     - 'image "{image}": … failed open: failed to do request: Get "https://{host}/{path}": dial tcp {address}: connect: connection refused'
@@ -941,6 +974,7 @@
   severity: warning
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'image "{image}": … unexpected EOF'
     - 'image "{image}": … connection reset by peer'
@@ -1028,6 +1062,7 @@
   severity: warning
   role: cause
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'image "{image}": … context deadline exceeded'
     - 'image "{image}": … DeadlineExceeded'
@@ -1051,6 +1086,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: disk
   patterns:
     - 'image "{image}": … no space left on device'
     - 'failed to extract layer … no space left on device'
@@ -1075,6 +1111,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: platform
   patterns:
     - 'image "{image}": … no match for platform in manifest'
     - 'no matching manifest for {platform...} in the manifest list entries'
@@ -1104,6 +1141,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: platform
   patterns:
     - 'image operating system "{system}" cannot be used on this platform'
   programs: [containerd, docker, dockerd, kubelet]
@@ -1126,6 +1164,7 @@
   severity: critical
   role: cause
   speakers: any
+  pull_failure: platform
   patterns:
     - 'a Windows version {wanted}-based image is incompatible with a {have} host'
     - 'The container operating system does not match the host operating system'

@@ -210,6 +210,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: apiserver-not-tls
   patterns:
     - 'http: server gave HTTP response to HTTPS client'
@@ -297,6 +298,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [unknown-authority, webhook-ca-mismatch, image-pull, metrics-server-kubelet-san]
   patterns:
     - 'x509: certificate signed by unknown authority'
@@ -344,6 +346,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch]
   patterns:
     - 'x509: certificate has expired or is not yet valid: current time {now} is after {end}'
@@ -366,6 +369,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [apiserver-cert-expired, client-cert-expired, etcd-cert-expired, kubelet-client-cert-expired, webhook-ca-mismatch, x509-not-yet-valid, kubeadm-cert-not-yet-valid, x509-expired]
   patterns: 'x509: certificate has expired or is not'
   unless: ['current time', 'Unable to authenticate the request', 'calling webhook']
@@ -384,6 +388,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   patterns: 'x509: certificate has expired or is not yet valid: current time {now} is before {begin}'
   en:
     title: 'the certificate is not valid yet: this host''s clock is behind'
@@ -404,6 +409,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [apiserver-cert-san-missing, metrics-server-kubelet-san, webhook-ca-mismatch]
   patterns:
     - 'x509: certificate is valid for {names...}, not {host}'
@@ -425,6 +431,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'x509: certificate relies on legacy Common Name field, use SANs instead'
     - 'https://{host}/… x509: certificate relies on legacy Common Name field, use SANs instead'
@@ -445,6 +452,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [etcd-cert-expired, client-cert-expired, webhook-ca-mismatch]
   patterns:
     - 'remote error: tls: bad certificate'
@@ -3037,6 +3045,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: tls
   superseded_by: [csr-pending, kubelet-port-unreachable]
   patterns: 'remote error: tls: internal error'
   en:

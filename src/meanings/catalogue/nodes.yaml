@@ -2959,6 +2959,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: disk
   superseded_by: etcd-nospace-alarm
   programs: [kubelet, containerd, crio, dockerd, systemd, etcd, k3s, rke2]
   patterns: 'no space left on device'

@@ -67,6 +67,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: name
   superseded_by: sts-service-name
   patterns:
     - 'getaddrinfo(host=''{host}'', err=4): Domain name not found'
@@ -165,6 +166,7 @@
   severity: warning
   role: generic
   speakers: [pod, controller, tool]
+  pull_failure: name
   patterns:
     - 'getaddrinfo(host=''{host}'', … Timeout while contacting DNS servers'
     - 'getaddrinfo EAI_AGAIN {host}'
@@ -213,6 +215,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unreachable
   tags: [unreachable]
   superseded_by: [log-refused-joined, pod-api-unreachable]
   patterns:
@@ -386,6 +389,7 @@
   severity: warning
   role: cause
   speakers: [pod, tool]
+  pull_failure: unreachable
   patterns:
     - 'dial tcp 127.0.0.1:{port}: connect: … refused'
     - 'dial tcp [::1]:{port}: connect: … refused'
@@ -470,6 +474,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unreachable
   tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
@@ -543,6 +548,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unreachable
   tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
@@ -589,6 +595,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'deadline exceeded'
     - 'operation timed out'
@@ -609,6 +616,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unauthorized
   patterns:
     - 'authentication failed'
     - 'invalid credentials'
@@ -727,6 +735,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: rate-limit
   patterns:
     - 'Too Many Requests'
     - 'rate limit exceeded'
@@ -877,6 +886,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: not-found
   patterns:
     - '404 Not Found'
     - 'status code 404'
@@ -926,6 +936,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: unreachable
   tags: [unreachable]
   superseded_by: pod-api-unreachable
   patterns:
@@ -969,6 +980,7 @@
   severity: info
   role: generic
   speakers: any
+  pull_failure: unreachable
   patterns:
     - 'fatal: early EOF'
     - 'RPC failed; curl'
@@ -1031,6 +1043,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'PKIX path building failed'
     - 'unable to find valid certification path to requested target'
@@ -1074,6 +1087,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'certificate has expired'
     - 'CERT_HAS_EXPIRED'
@@ -1116,6 +1130,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'certificate relies on legacy Common Name field'
     - 'Hostname/IP does not match certificate''s altnames: Host: {host}. is not'
@@ -1149,6 +1164,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'SSL routines:ssl3_get_record:wrong version number'
     - 'SSL routines::wrong version number'
@@ -1201,6 +1217,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: tls
   patterns:
     - 'tls: protocol version not supported'
     - 'SSL routines::unsupported protocol'
@@ -1470,6 +1487,7 @@
   severity: critical
   role: generic
   speakers: any
+  pull_failure: disk
   patterns:
     - ': No space left on device'
     - '[Errno 28] No space left on device'

@@ -199,6 +199,7 @@
   severity: warning
   role: generic
   speakers: any
+  pull_failure: name
   fallback: true
   patterns:
     - 'server misbehaving'
