@@ -171,3 +171,19 @@ fn ids_are_stored_and_stand_for_one_thing() {
     });
     none(twice.chain(odd).chain(rules).chain(unknown).collect());
 }
+
+#[test]
+fn an_alias_leads_to_the_entry_that_replaced_it() {
+    let mut names: BTreeSet<String> = RULES.iter().map(|it| it.id).chain(entries().iter().map(|it| it.id)).map(str::to_owned).collect();
+    for definition in definitions() {
+        for alias in &definition.aliases {
+            assert!(names.insert(alias.clone()), "{alias} stands for two things");
+            assert_eq!(entry(alias).map(|it| it.id), Some(definition.id.as_str()));
+            assert!(porthole::explain::reference::entry::entry(alias).is_some(), "{alias} is not in the reference");
+        }
+        // These lists are compared with the ids of findings, which are never aliases.
+        for id in definition.superseded_by.iter().chain(&definition.covers) {
+            assert!(entry(id).is_none_or(|it| it.id == id.as_str()), "{}: {id} is an alias", definition.id);
+        }
+    }
+}

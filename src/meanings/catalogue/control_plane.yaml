@@ -1331,22 +1331,6 @@
   samples:
     - 'error syncing ''node-1'': failed to get provider ID for node node-1 at cloudprovider: failed to get instance ID from cloud provider: instance not found, requeuing'
 
-- id: cloud-provider-built-in
-  severity: critical
-  role: cause
-  speakers: any
-  patterns: 'cloud provider "{provider}" was specified, but built-in cloud providers are disabled'
-  en:
-    title: this release of Kubernetes no longer contains the cloud provider {provider}
-    why: Since 1.31 it is a program of its own, the cloud-controller-manager.
-    fix: Set --cloud-provider=external for kubelet and kube-controller-manager, and install the cloud-controller-manager of {provider}.
-  zh:
-    title: 该版本的 Kubernetes 不再内置云平台 {provider}
-    why: 自 1.31 起，云平台支持由独立的 cloud-controller-manager 提供。
-    fix: 为 kubelet 和 kube-controller-manager 设置 --cloud-provider=external，并安装 {provider} 的 cloud-controller-manager。
-  samples:
-    - 'cloud provider "aws" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider'
-
 - id: ccm-route-failed
   severity: critical
   role: wrapper
@@ -4264,6 +4248,7 @@
 # Still more of the control plane.
 
 - id: ccm-in-tree-removed
+  aliases: cloud-provider-built-in
   severity: critical
   role: cause
   speakers: any
@@ -4280,6 +4265,7 @@
     fix: 为 kubelet 和 kube-controller-manager 设置 --cloud-provider=external，并安装 {provider} 的 cloud-controller-manager。
   samples:
     - 'cloud provider could not be initialized: unknown cloud provider "aws"'
+    - 'cloud provider "aws" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider'
 
 - id: etcd-login
   severity: warning

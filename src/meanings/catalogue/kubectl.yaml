@@ -3469,47 +3469,6 @@
   samples:
     - 'error when evicting pods/"web-7d4b9c6f5-x2x4z" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod''s disruption budget.'
 
-- id: drain-several-budgets
-  severity: warning
-  role: cause
-  speakers: any
-  patterns: 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
-  en:
-    title: two disruption budgets select the same pod, so it cannot be evicted
-    why: '`kubectl drain` and the autoscaler stop at it.'
-    fix: Delete one of the budgets, or narrow its selector.
-  zh:
-    title: 两个 PDB 选中了同一个 Pod，因此无法驱逐它
-    why: '`kubectl drain` 和自动扩缩会因此停住。'
-    fix: 删除其中一个 PDB，或缩小其选择算符的范围。
-  next:
-    - run: 'kubectl get pdb -A'
-      en: which budgets there are
-      zh: 现有的预算
-  samples:
-    - 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
-
-- id: rollout-deadline-exceeded
-  severity: critical
-  role: outcome
-  speakers: any
-  superseded_by: deploy-rollout-stuck
-  patterns: 'deployment "{deployment}" exceeded its progress deadline'
-  en:
-    title: 'the rollout is stuck: the new pods of {deployment} do not become ready'
-    why: The old pods go on serving as far as the strategy allows.
-    fix: See why the new pods fail. `kubectl rollout undo` brings back the former version.
-  zh:
-    title: 发布停滞：{deployment} 的新 Pod 一直未就绪
-    why: 在策略允许的范围内，旧 Pod 仍在提供服务。
-    fix: 查明新 Pod 失败的原因。`kubectl rollout undo` 可恢复到上一版本。
-  next:
-    - run: 'kubectl get pods{all}'
-      en: which new pods are not ready
-      zh: 哪些新 Pod 没有就绪
-  samples:
-    - 'error: deployment "web" exceeded its progress deadline'
-
 - id: rollout-waiting
   severity: harmless
   role: noise

@@ -1245,6 +1245,7 @@
     - 'wanted to free 9223372036854775807 bytes, but freed 0 bytes space with errors in image deletion: rpc error: code = Unknown desc = Error response from daemon: conflict: unable to remove repository reference'
 
 - id: node-oom-event
+  aliases: kernel-oom-node
   severity: critical
   role: cause
   speakers: any
@@ -1253,6 +1254,10 @@
   patterns:
     - 'System OOM encountered, victim process: {process}, pid: {pid}'
     - 'System OOM encountered'
+    - 'Out of memory: Killed process {pid} ({process})'
+    - 'Out of memory: Kill process {pid} ({process})'
+    - 'oom-kill:constraint=CONSTRAINT_NONE … task={process},pid='
+  unless: ['Memory cgroup']
   en:
     title: the node ran out of memory, and the kernel killed {process|a process}
     why: The machine's memory was used up, not the limit of one container; the victim need not be the culprit.
@@ -1267,6 +1272,7 @@
       zh: 哪些 Pod 占用最多
   samples:
     - 'System OOM encountered, victim process: java, pid: 23711'
+    - 'Out of memory: Killed process 23711 (java) total-vm:4194304kB, anon-rss:1048576kB, file-rss:0kB, shmem-rss:0kB, UID:1000 pgtables:2048kB oom_score_adj:0'
 
 - id: node-allocatable-failed
   severity: warning
@@ -2213,32 +2219,6 @@
       zh: 哪个 Pod 被终止（OOMKilled）
   samples:
     - 'Memory cgroup out of memory: Killed process 23711 (java) total-vm:4194304kB, anon-rss:1048576kB, file-rss:0kB, shmem-rss:0kB, UID:1000 pgtables:2048kB oom_score_adj:968'
-
-- id: kernel-oom-node
-  severity: critical
-  role: cause
-  speakers: any
-  signal: oom-killed-node
-  superseded_by: exit-137-node-oom
-  patterns:
-    - 'Out of memory: Killed process {pid} ({process})'
-    - 'Out of memory: Kill process {pid} ({process})'
-    - 'oom-kill:constraint=CONSTRAINT_NONE … task={process},pid='
-  unless: ['Memory cgroup']
-  en:
-    title: the node ran out of memory, and the kernel killed {process|a process}
-    why: The machine's memory was used up, not the limit of one container; the victim need not be the culprit.
-    fix: Set memory requests and limits for what runs there, and keep a reserve (systemReserved), so that this does not hit system services.
-  zh:
-    title: 节点内存耗尽，内核终止了 {process|一个进程}
-    why: 用尽的是整台主机的内存，而不是某个容器的限制；被终止的进程不一定是元凶。
-    fix: 为其中的 Pod 设置内存请求和限制，并预留系统资源（systemReserved），以免影响系统服务。
-  next:
-    - run: 'kubectl top pods -A --sort-by=memory'
-      en: which pods use most
-      zh: 哪些 Pod 占用最多
-  samples:
-    - 'Out of memory: Killed process 23711 (java) total-vm:4194304kB, anon-rss:1048576kB, file-rss:0kB, shmem-rss:0kB, UID:1000 pgtables:2048kB oom_score_adj:0'
 
 - id: kernel-invoked-oom
   severity: warning

@@ -558,10 +558,14 @@
     - '0/3 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.'
 
 - id: claim-being-deleted
+  aliases: mount-claim-being-deleted
   severity: critical
   role: cause
   speakers: any
-  patterns: 'persistentvolumeclaim "{claim}" is being deleted'
+  patterns:
+    - 'persistentvolumeclaim "{claim}" is being deleted'
+    - 'Unable to attach or mount volumes: … error processing PVC {where}/{claim}: PVC is being deleted'
+    - 'error processing PVC {where}/{claim}: PVC is being deleted'
   en:
     title: 'the claim {claim} is being deleted, so no new pod may use it'
     why: It goes away as soon as the last pod that uses it has ended.
@@ -574,6 +578,7 @@
     - kubectl describe pvc {claim}{in}
   samples:
     - '0/3 nodes are available: persistentvolumeclaim "data-db-0" is being deleted.'
+    - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: PVC is being deleted'
 
 - id: claim-lost-its-volume
   severity: critical

@@ -231,27 +231,6 @@
   samples:
     - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: PVC is not bound'
 
-- id: mount-claim-being-deleted
-  severity: critical
-  role: cause
-  speakers: any
-  patterns:
-    - 'Unable to attach or mount volumes: … error processing PVC {claim}: PVC is being deleted'
-    - 'error processing PVC {claim}: PVC is being deleted'
-  en:
-    title: the claim {claim} is being deleted, so no new pod may use it
-    why: It goes away as soon as the last pod that uses it has ended.
-    fix: Create the claim again under the same name once it is gone. Save its data first if the reclaim policy of its volume is Delete.
-  zh:
-    title: PVC {claim} 正在删除，新的 Pod 不能使用它
-    why: 最后一个使用它的 Pod 结束后，它就会消失。
-    fix: 待其消失后，以相同名称重新创建。如果对应卷的回收策略是 Delete，请先备份数据。
-  next:
-    - kubectl get pvc{in}
-    - kubectl get pv
-  samples:
-    - 'Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[], failed to process volumes=[data]: error processing PVC shop/data: PVC is being deleted'
-
 - id: mount-volume-mode
   severity: critical
   role: cause

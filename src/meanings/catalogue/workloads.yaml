@@ -583,6 +583,7 @@
 # Deployments.
 
 - id: rollout-timed-out
+  aliases: rollout-deadline-exceeded
   severity: critical
   role: outcome
   speakers: any
@@ -592,6 +593,7 @@
     - 'Deployment "{replicaset}" has timed out progressing'
     - 'Waiting for rollout to finish: … replicas wanted; … replicas Ready'
     - 'ProgressDeadlineExceeded'
+    - 'deployment "{replicaset}" exceeded its progress deadline'
   en:
     title: 'the rollout is stuck: the new pods of {replicaset|the Deployment} do not become ready'
     why: The old pods go on serving as far as the strategy allows.
@@ -605,6 +607,7 @@
     - kubectl describe deployments{all}
   samples:
     - 'ReplicaSet "web-7d4b9c6f5" has timed out progressing.'
+    - 'error: deployment "web" exceeded its progress deadline'
 
 - id: deployment-below-minimum
   severity: warning
@@ -1514,11 +1517,13 @@
     - 'The disruption budget web needs 2 healthy pods and has 2 currently'
 
 - id: pdb-several
+  aliases: drain-several-budgets
   severity: warning
   role: cause
   speakers: any
   patterns:
     - 'matches multiple PodDisruptionBudgets. Chose "{budget}" arbitrarily'
+    - 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support'
   en:
     title: 'two disruption budgets select the same pod, so it cannot be evicted'
     why: '`kubectl drain` and the autoscaler stop at it.'
@@ -1531,6 +1536,7 @@
     - kubectl get pdb{all}
   samples:
     - 'Pod "shop"/"web-0" matches multiple PodDisruptionBudgets.  Chose "web" arbitrarily.'
+    - 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
 
 # Namespaces, owners, finalizers.
 
