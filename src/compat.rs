@@ -1,4 +1,5 @@
 //! Released items that the product no longer uses. Each is re-exported at its released path, and nothing else calls it.
 
 pub(crate) mod catalogue;
+pub(crate) mod commands;
 pub(crate) mod statements;

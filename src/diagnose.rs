@@ -24,10 +24,12 @@ pub(crate) mod candidate;
 pub mod catalogue_findings;
 pub(crate) mod chain_steps;
 mod collect;
+pub(crate) mod command;
 pub mod commands;
 pub mod diagnosis;
 pub mod dismissal;
 pub mod edit;
+#[doc(hidden)]
 pub mod effect;
 pub mod facts;
 mod families;

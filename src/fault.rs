@@ -7,7 +7,7 @@ mod parts;
 mod start;
 mod way;
 
-use crate::diagnose::commands::complete;
+use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Finding, Step};
 use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::i18n::Phrase;
@@ -109,7 +109,7 @@ impl Item {
 
     /// A command that shows how it is.
     fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
-        complete(cluster, &mut step);
+        fit(cluster, &mut step);
         self.run.push(step);
         self
     }

@@ -1,9 +1,9 @@
 //! All that one analysis yields; what the page shows and the terminal prints.
 
+use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Step;
 use crate::diagnose::glance::was_run_on_other_node;
-use crate::diagnose::typed_command::{Call, calls, was_run, words};
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::parse::describe::reading::description_of;
@@ -123,9 +123,10 @@ pub fn understood(sources: &[SourceReport]) -> bool {
 
 /// Whether one of these inputs was printed by this command, whatever the order of its words and what it was piped through.
 pub fn answered(sources: &[SourceReport], command: &str) -> bool {
-    let wanted = words(command);
+    let command = Command::parse(command);
+    let wanted = command.short_words();
     sources.iter().flat_map(|source| &source.blocks).any(|block| match block.typed() {
-        Some(typed) => was_run(typed, command),
+        Some(typed) => command.was_run_as(&typed),
         // A description that was copied without its command still names what it describes.
         None => wanted.get(1) == Some(&"describe") && wanted.iter().skip(3).any(|name| block.describes(name)),
     })
@@ -133,37 +134,37 @@ pub fn answered(sources: &[SourceReport], command: &str) -> bool {
 
 /// Whether the inputs already contain everything that a step would print, on its node. A step that makes changes is never redundant.
 pub(crate) fn has_output_of(sources: &[SourceReport], diagnosis: &Diagnosis, step: &Step) -> bool {
-    let is_shown = |call: Call<'_>| sources.iter().flat_map(|source| &source.blocks).any(|block| block.is_output_of(&call));
-    step.safe && calls(&step.command).all(is_shown) && !was_run_on_other_node(diagnosis, step)
+    let is_shown = |request: &Request<'_>| sources.iter().flat_map(|source| &source.blocks).any(|block| block.is_output_of(request));
+    step.safe && Command::parse(&step.command).requests().iter().all(is_shown) && !was_run_on_other_node(diagnosis, step)
 }
 
 impl BlockReport {
-    fn typed(&self) -> Option<&str> {
-        self.whole.as_deref().or(self.command.as_deref())
+    fn typed(&self) -> Option<Command> {
+        self.whole.as_deref().or(self.command.as_deref()).map(Command::parse)
     }
 
     fn describes(&self, name: &str) -> bool {
         self.format == "describe" && self.taken_for == description_of(name)
     }
 
-    fn is_output_of(&self, call: &Call<'_>) -> bool {
+    fn is_output_of(&self, request: &Request<'_>) -> bool {
         // A description with an issue has lost its beginning.
         if self.format == "describe" && !self.issues.is_empty() {
             return false;
         }
         let Some(typed) = self.typed() else {
             let is_own_kind = |kind: &String| self.resource.as_ref() == Some(kind);
-            return match call.arguments.as_slice() {
+            return match request.arguments.as_slice() {
                 [_, verb, kind, name] if verb == "describe" => is_own_kind(kind) && self.describes(name),
                 [_, verb, kind] if verb == "get" && self.format == "table" => {
                     let has_reach = |option: &(&str, &str)| matches!(option.0, "-A" | "-n") && self.namespace.as_deref() == Some("*");
-                    is_own_kind(kind) && call.options.iter().all(has_reach)
+                    is_own_kind(kind) && request.options.iter().all(has_reach)
                 }
                 _ => false,
             };
         };
         // A narrower request can succeed where a broader one was refused.
-        calls(typed).any(|own| own.includes(call) && (self.format != "server-error" || call.includes(&own)))
+        typed.requests().iter().any(|own| own.includes(request) && (self.format != "server-error" || request.includes(own)))
     }
 }
 

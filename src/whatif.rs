@@ -21,7 +21,7 @@ mod sources;
 mod timing;
 mod volumes;
 
-use crate::diagnose::commands::complete;
+use crate::diagnose::command::fit;
 use crate::diagnose::finding::Step;
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
@@ -205,6 +205,6 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     loss::keeps(&situation, &lost, &mut course);
     order::sort_by_key(&mut course.moments, |it| (it.from, it.to));
     let steps = course.moments.iter_mut().flat_map(|it| &mut it.run).chain(&mut course.ask);
-    steps.for_each(|step| complete(cluster, step));
+    steps.for_each(|step| fit(cluster, step));
     course
 }

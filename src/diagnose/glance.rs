@@ -3,12 +3,13 @@
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::statements::is_cause;
+use crate::diagnose::command::Command;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::queries::{on_lost_node, pod_status};
-use crate::diagnose::typed_command::{is_same_host, was_run};
+use crate::diagnose::typed_command::is_same_host;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::meanings::catalogue::entry;
@@ -113,7 +114,8 @@ pub(crate) fn further_steps<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident
 /// Whether every prompt with the command of a step shows a different node from the one that the step names.
 pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool {
     let Place::Node(node) = &step.place else { return false };
-    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| was_run(typed, &step.command)).peekable();
+    let command = Command::parse(&step.command);
+    let mut runs = diagnosis.shell_commands.iter().filter(|(_, typed)| command.was_run_as(&Command::parse(typed))).peekable();
     node != "NODE" && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 

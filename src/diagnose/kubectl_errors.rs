@@ -1,5 +1,9 @@
 //! Errors of kubectl about the connection to the API server.
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::commands::{host_and_port, on_control_plane};
+use crate::diagnose::command::{Command, command};
 use crate::diagnose::finding::{Confidence, Draft, Finding, Place, Proof, Severity, Step};
 use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
@@ -61,25 +65,23 @@ pub fn control_plane(cluster: &Cluster, address: Option<&str>) -> Place {
     Place::Node(known.or(address.map(host_of)).unwrap_or("control-plane").to_owned())
 }
 
-/// A command there that only reads.
-pub fn on_control_plane(cluster: &Cluster, address: Option<&str>, command: &str, purpose: Phrase) -> Step {
-    Step { command: command.to_owned(), place: control_plane(cluster, address), purpose, safe: true }
+/// The address with its port, for a command line; if unknown, a command that looks it up.
+pub(crate) fn server_argument(address: Option<&str>) -> Command {
+    match address {
+        Some(address) => command!("{address}", address = with_port(address)),
+        None => command!("$(kubectl config view --minify -o jsonpath='{{.clusters[0].cluster.server}}' | cut -d/ -f3)"),
+    }
 }
 
-/// The address with its port, for a command line; if unknown, a command that looks it up.
-pub fn host_and_port(address: Option<&str>) -> String {
-    let look_up = "$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}' | cut -d/ -f3)";
-    // An https address without a port means 443; openssl would take 4433.
-    let port = address.filter(|it| !it.rsplit(']').next().unwrap_or_default().contains(':')).map_or("", |_| ":443");
-    [address.unwrap_or(look_up), port].concat()
+/// An https address without a port means 443; openssl would take 4433.
+pub(crate) fn with_port(address: &str) -> String {
+    let has_port = address.rsplit(']').next().unwrap_or_default().contains(':');
+    [address, if has_port { "" } else { ":443" }].concat()
 }
 
 /// The address and certificates that kubectl uses.
 pub fn view_kubeconfig() -> Step {
-    crate::diagnose::queries::kubectl(
-        "kubectl config view --minify",
-        phrase!("the address and user that kubectl uses", "kubectl 使用的地址和用户"),
-    )
+    command!("kubectl config view --minify").step(phrase!("the address and user that kubectl uses", "kubectl 使用的地址和用户"))
 }
 
 /// Whether a later command in the same text got an answer.

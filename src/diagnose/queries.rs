@@ -1,7 +1,10 @@
 //! Lookups and commands that several rules share.
 
-use crate::diagnose::finding::{Place, Step};
-use crate::i18n::Phrase;
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::commands::{in_namespace, kubectl, on_node};
+use crate::diagnose::command::Command;
+use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -73,25 +76,7 @@ pub fn is_machine_config_pool(id: &ObjectRef) -> bool {
     id.kind.name().to_ascii_lowercase().starts_with("machineconfigpool")
 }
 
-/// ` -n kube-system`; empty if the namespace is unknown.
-pub fn in_namespace(object: &ObjectRef) -> String {
-    object.namespace.as_ref().map_or_else(String::new, |it| format!(" -n {it}"))
-}
-
-/// A kubectl command. `commands.rs` finds out whether it only reads.
-pub fn kubectl(command: impl AsRef<str>, purpose: Phrase) -> Step {
-    Step { command: command.as_ref().to_owned(), place: Place::Kubectl, purpose, safe: true }
-}
-
 /// `kubectl describe` of a control-plane pod, for its flags.
 pub fn describe(pod: &Pod) -> Step {
-    kubectl(
-        format!("kubectl describe pod{} {}", in_namespace(&pod.id), pod.id.name),
-        phrase!("the command with all its flags", "完整的命令及其所有参数"),
-    )
-}
-
-/// A command on a node.
-pub fn on_node(node: &str, command: impl AsRef<str>, purpose: Phrase) -> Step {
-    Step { command: command.as_ref().to_owned(), place: Place::Node(node.to_owned()), purpose, safe: true }
+    Command::describe("pod", &pod.id).step(phrase!("the command with all its flags", "完整的命令及其所有参数"))
 }

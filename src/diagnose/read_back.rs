@@ -1,5 +1,7 @@
 //! Which suggested commands print something that Porthole judges. For the others the page asks a question with yes and no.
 
+use crate::diagnose::command::{Call, Command};
+
 /// How commands begin whose output is read, whatever it says. `tests/answers` has what each of them may print.
 const READ: &[&str] = &[
     "crictl logs ",
@@ -23,17 +25,23 @@ const UNREAD: &[&str] = &[
     "jsonpath",
     "custom-columns",
     "--raw",
-    "| sort",
     "--list-boots",
     "--show-managed-fields",
     "configmap",
     "--show-labels",
-    " lease",
     "webhookconfigurations",
 ];
 
 /// Whether the output of a command can be judged, in each form that it may have.
 pub fn is_read(command: &str) -> bool {
-    let reads = |call: &str| READ.iter().any(|it| call.trim_start().starts_with(it)) && !UNREAD.iter().any(|it| call.contains(it));
-    command.split("; ").all(reads)
+    let command = Command::parse(command);
+    command.first().is_some() && command.statements().all(is_statement_read)
+}
+
+fn is_statement_read(calls: &[Call]) -> bool {
+    let words: Vec<&str> = calls.iter().flat_map(Call::texts).collect();
+    let is_sorted = calls.iter().any(|call| call.arguments().first() == Some(&"sort"));
+    let is_unread = |word: &&str| word.starts_with("lease") || UNREAD.iter().any(|it| word.contains(it));
+    let line = words.join(" ");
+    READ.iter().any(|it| line.starts_with(it)) && !is_sorted && !words.iter().any(is_unread)
 }

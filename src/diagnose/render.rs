@@ -11,11 +11,9 @@ pub(crate) mod impact;
 mod incident;
 mod mentioned;
 mod missing_input;
-pub(crate) mod node_service;
 mod placeholders;
 pub(crate) mod quote;
 mod reasoning;
-pub(crate) mod shell;
 pub(crate) mod shell_quote;
 pub(crate) mod title;
 

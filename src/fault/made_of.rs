@@ -1,6 +1,7 @@
 //! What a pod is made from, with what of it is missing, and who needs the pod.
 
-use crate::diagnose::queries::{in_namespace, kubectl, pod_reason};
+use crate::diagnose::command::{command, namespace_flag};
+use crate::diagnose::queries::pod_reason;
 use crate::diagnose::replicas::selects;
 use crate::diagnose::workload::workload_name;
 use crate::fault::start::Stage;
@@ -149,9 +150,9 @@ fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
     }
     // Whoever is not listed may still need it; a pod of which only a STATUS is known has no labels to go by.
     if cluster.scope.covering(&Kind::Service, namespace).is_none() && !pod.labels.is_empty() && pod_reason(pod) != "Completed" {
-        let command = format!("kubectl get svc,endpoints{} -o wide", in_namespace(&pod.id));
+        let command = command!("kubectl get svc,endpoints{of} -o wide", of = namespace_flag(&pod.id));
         let purpose = phrase!("which Services select it", "哪些 Service 选择了它");
-        items.push(Item::new(State::NotShown, Phrase::untranslated("Services")).run(cluster, kubectl(command, purpose)));
+        items.push(Item::new(State::NotShown, Phrase::untranslated("Services")).run(cluster, command.step(purpose)));
     }
     items
 }

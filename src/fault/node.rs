@@ -1,8 +1,9 @@
 //! The nodes in a row, and a broken one with its pods: which hang, which were replaced and where, which never will be.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::queries::{kubectl, pod_status};
+use crate::diagnose::queries::pod_status;
 use crate::diagnose::workload::{replica_set, workload_name};
 use crate::explain::words::ago;
 use crate::fault::{Form, Group, Item, State};
@@ -80,7 +81,7 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
     let mut item = Item::of(node.map_or(State::NotShown, state), &id);
     if node.is_none() {
         let step =
-            kubectl(format!("kubectl describe node {name}"), phrase!("whether its kubelet still reports", "它的 kubelet 是否仍在上报"));
+            command!("kubectl describe node {name}", name).step(phrase!("whether its kubelet still reports", "它的 kubelet 是否仍在上报"));
         item = item.run(cluster, step);
     }
     if let Some(node) = node {
@@ -116,7 +117,7 @@ pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
     if pods.len() < 3 {
         return None;
     }
-    let step = kubectl("kubectl get pods -A -o wide", phrase!("which node they are on", "它们在哪个节点上"));
+    let step = command!("kubectl get pods -A -o wide").step(phrase!("which node they are on", "它们在哪个节点上"));
     let name = phrase!("A node that the text does not name", "文本中没有给出名称的节点");
     let mut item = Item::new(State::NotShown, name).run(cluster, step);
     item.then = fates(cluster, &pods, true);

@@ -1,9 +1,9 @@
 //! The way from who asks to who should answer, with the link that is broken: to an API server, through a Service, from a claim to its
 //! volume. Whatever the text does not show comes with the command that tests it.
 
+use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::kubectl_errors;
-use crate::diagnose::queries::{in_namespace, kubectl};
 use crate::diagnose::replicas::{pods_behind, shown_selector};
 use crate::diagnose::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
 use crate::fault::{Form, Group, Item, State};
@@ -93,7 +93,7 @@ fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Ite
     }
     item.then.clear();
     let purpose = phrase!("whether it runs there", "它是否在那里运行");
-    item.run(cluster, kubectl_errors::on_control_plane(cluster, address, &format!("crictl ps -a --name {name}"), purpose))
+    item.run(cluster, command!("crictl ps -a --name {name}", name).step_at(kubectl_errors::control_plane(cluster, address), purpose))
 }
 
 /// From kubectl to an API server that does not answer.
@@ -123,7 +123,7 @@ fn to_server(cluster: &Cluster) -> Vec<Item> {
 /// From a Service to the pods behind it.
 fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let service = cluster.others.get(id);
-    let of = in_namespace(id);
+    let of = namespace_flag(id);
     let mut first = Item::of(if service.is_some() { State::Done } else { State::NotShown }, id).note(Phrase::untranslated("Service"));
     let mut behind = Item::new(State::NotShown, phrase!("Pods behind it", "后端 Pod"));
     if let Some(selector) = shown_selector(cluster, id) {
@@ -135,7 +135,7 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     if let Some(pod) = behind.then.first() {
         behind.state = if behind.then.iter().any(|it| it.state == State::Done) { State::Done } else { pod.state };
     } else {
-        let labels = kubectl(format!("kubectl get pods{of} --show-labels"), phrase!("the labels that the pods have", "Pod 实际的标签"));
+        let labels = command!("kubectl get pods{of} --show-labels", of).step(phrase!("the labels that the pods have", "Pod 实际的标签"));
         behind = behind.run(cluster, labels);
     }
     let mut endpoints = Item::new(State::NotShown, phrase!("Endpoints", "端点"));
@@ -147,7 +147,8 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
         endpoints.state = State::Failed;
         endpoints = endpoints.note(phrase!("none", "无"));
     } else {
-        let command = kubectl(format!("kubectl get endpoints{of} {}", id.name), phrase!("the addresses behind it", "它后面的地址"));
+        let command =
+            command!("kubectl get endpoints{of} {name}", of, name = id.name).step(phrase!("the addresses behind it", "它后面的地址"));
         endpoints = endpoints.run(cluster, command);
     }
     vec![first, endpoints, behind]
@@ -155,7 +156,7 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
 
 /// From the pods that wait for a claim to the volume that it should have.
 fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
-    let of = in_namespace(id);
+    let of = namespace_flag(id);
     let claim = cluster.others.get(id);
     let mut items = Vec::new();
     let uses = |pod: &&Pod| claims_of(cluster, pod).contains(&id.name);
@@ -179,7 +180,7 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
             Item::of(State::Failed, &class_id).note(Phrase::untranslated("StorageClass")).note(phrase!("does not exist", "不存在"))
         }
         _ => {
-            let step = kubectl("kubectl get storageclass", phrase!("which classes there are", "有哪些 StorageClass"));
+            let step = command!("kubectl get storageclass").step(phrase!("which classes there are", "有哪些 StorageClass"));
             Item::new(State::NotShown, Phrase::untranslated(class.unwrap_or("StorageClass"))).run(cluster, step)
         }
     });
@@ -188,7 +189,8 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     maker.notes.extend(said.and_then(event_driver).map(Phrase::untranslated));
     maker.line = said.filter(|_| failed).map(|it| it.span);
     if !failed {
-        let step = kubectl(format!("kubectl describe pvc{of} {}", id.name), phrase!("what the provisioner says", "制备器的说明"));
+        let step =
+            command!("kubectl describe pvc{of} {name}", of, name = id.name).step(phrase!("what the provisioner says", "制备器的说明"));
         maker = maker.run(cluster, step);
     }
     items.push(maker);

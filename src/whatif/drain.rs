@@ -1,6 +1,7 @@
 //! What `kubectl drain` does: which budget holds it up, and where the pods go.
 
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::list_names;
 use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::storage::storage_field;
 use crate::diagnose::workload::workload_name;
@@ -29,10 +30,8 @@ pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
     let lost = s.lost();
     let mut room = Room::new(s.known, &|it| lost.contains(it) || s.drained.contains(it) || s.control.deaf.contains(it));
     let all = left(s.known, &nodes, &mut room);
-    let step = kubectl(
-        format!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data"),
-        phrase!("leaves DaemonSets alone, and gives up temporary data", "跳过 DaemonSet，并放弃临时数据"),
-    );
+    let step = command!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data", node)
+        .step(phrase!("leaves DaemonSets alone, and gives up temporary data", "跳过 DaemonSet，并放弃临时数据"));
     let ids: Vec<ObjectRef> = nodes.iter().map(|it| ObjectRef::node(*it)).collect();
     course.moments.push(
         Moment::new(
@@ -99,7 +98,8 @@ pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
     if s.known.cluster.scope.covering(&Kind::PodDisruptionBudget, None).is_none()
         && !s.known.cluster.scope.covers_all(&Kind::PodDisruptionBudget)
     {
-        let ask = kubectl("kubectl get pdb -A", phrase!("the budgets, and how many evictions each allows", "各项预算及其允许的驱逐数"));
+        let ask =
+            command!("kubectl get pdb -A").step(phrase!("the budgets, and how many evictions each allows", "各项预算及其允许的驱逐数"));
         course.assume(
             phrase!(
                 "No PodDisruptionBudget holds up the drain: the text lists none.",
@@ -128,7 +128,7 @@ fn budgets<'a>(cluster: &'a Cluster, all: &[Left<'a>], course: &mut Course) -> V
                     name = name,
                     pods = pods
                 ),
-                Some(kubectl("kubectl describe pdb -A", phrase!("which pods each budget is for", "每项预算针对哪些 Pod"))),
+                Some(command!("kubectl describe pdb -A").step(phrase!("which pods each budget is for", "每项预算针对哪些 Pod"))),
             );
         }
         let rule = phrase!(
@@ -223,7 +223,7 @@ fn move_on(s: &Situation<'_>, moves: &[&Left<'_>], room: &mut Room<'_>, on: &str
         );
         assume_no_disks(s, placed.iter().copied(), course);
         if room.unsure {
-            let ask = kubectl("kubectl describe nodes", phrase!("taints, labels and free capacity", "污点、标签和剩余容量"));
+            let ask = command!("kubectl describe nodes").step(phrase!("taints, labels and free capacity", "污点、标签和剩余容量"));
             course.assume(phrase!("The other nodes have room.", "其他节点有足够的空间。"), Some(ask));
         }
     }
@@ -249,8 +249,11 @@ fn move_on(s: &Situation<'_>, moves: &[&Left<'_>], room: &mut Room<'_>, on: &str
         );
         let rule = phrase!("A local volume can be used on its own node only.", "本地卷只能在所在节点上使用。");
         let act = phrase!("Uncordon the node soon, or move the data first.", "尽快恢复节点的调度，或先迁移数据。");
-        let step =
-            s.drained.iter().next().map(|node| kubectl(format!("kubectl uncordon {node}"), phrase!("lets pods in again", "重新允许调度")));
+        let step = s
+            .drained
+            .iter()
+            .next()
+            .map(|node| command!("kubectl uncordon {node}", node).step(phrase!("lets pods in again", "重新允许调度")));
         course.moments.push(
             Moment::new(window, what, rule, sources::VOLUMES).touch(local.iter().map(|it| &it.pod.id), Fate::Stuck).act(act).run(step),
         );

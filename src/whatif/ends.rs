@@ -1,7 +1,8 @@
 //! What is said of pods whose node is lost, by what becomes of them.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::queries::list_names;
 use crate::i18n::Phrase;
 use crate::order;
 use crate::phrase;
@@ -179,8 +180,8 @@ fn release(s: &Situation<'_>, nodes: &[&str]) -> Option<Step> {
     let node = nodes.first()?;
     let purpose = phrase!("only once the machine is certainly off", "仅在确认机器已关机之后执行");
     Some(if s.known.times.minor.is_some_and(|it| it < 26) {
-        kubectl(format!("kubectl delete node {node}"), purpose)
+        command!("kubectl delete node {node}", node).step(purpose)
     } else {
-        kubectl(format!("kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"), purpose)
+        command!("kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute", node).step(purpose)
     })
 }

@@ -1,5 +1,6 @@
 //! What is lost: workloads that lose their last pod, and whether they come back by themselves.
 
+use crate::diagnose::command::command;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::replicas::Serving;
 use crate::explain::words::span_of;
@@ -167,8 +168,7 @@ pub fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     }
     let missing = |pod: &Pod| pod.node.is_none() && pod.component.as_ref().is_none_or(|it| !it.role.is_control_plane());
     if !s.lost().is_empty() && (!s.known.cluster.scope.covers_all(&Kind::Pod) || s.known.cluster.pods.values().take(200).any(missing)) {
-        let ask =
-            crate::diagnose::queries::kubectl("kubectl get pods -A -o wide", phrase!("all pods with their nodes", "所有 Pod 及其节点"));
+        let ask = command!("kubectl get pods -A -o wide").step(phrase!("all pods with their nodes", "所有 Pod 及其节点"));
         course.assume(phrase!("Only pods whose node is in the text are counted.", "只统计文本中显示了节点的 Pod。"), Some(ask));
     }
 }

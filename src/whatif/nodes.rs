@@ -1,6 +1,7 @@
 //! What happens to nodes that nobody hears of any more, and to their pods.
 
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::list_names;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -55,7 +56,7 @@ pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
                 "Kubernetes 1.32 or newer. Before, a node was called NotReady after 40 s instead of 50.",
                 "Kubernetes 1.32 或更高版本。此前，节点静默 40 秒（而不是 50 秒）后标记为 NotReady。"
             ),
-            Some(kubectl("kubectl get nodes -o wide", phrase!("the version of each node", "每个节点的版本"))),
+            Some(command!("kubectl get nodes -o wide").step(phrase!("the version of each node", "每个节点的版本"))),
         );
     }
     if !spared(s, lost, &names, course) {
@@ -196,11 +197,11 @@ fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Cour
     let movable = || lost.left.iter().filter(|it| matches!(it.end, End::Moves(_) | End::NoRoom(_) | End::Waits));
     assume_no_disks(s, movable().map(|it| it.pod), course);
     if lost.unsure && movable().any(|it| matches!(it.end, End::Moves(_))) {
-        let ask = kubectl("kubectl describe nodes", phrase!("taints, labels and free capacity", "污点、标签和剩余容量"));
+        let ask = command!("kubectl describe nodes").step(phrase!("taints, labels and free capacity", "污点、标签和剩余容量"));
         course.assume(phrase!("The other nodes have room.", "其他节点有足够的空间。"), Some(ask));
     }
     if lost.left.iter().any(|it| it.end == End::NotShown) {
-        let ask = kubectl("kubectl get daemonsets,statefulsets,jobs -A", phrase!("who replaces which pods", "由谁替换哪些 Pod"));
+        let ask = command!("kubectl get daemonsets,statefulsets,jobs -A").step(phrase!("who replaces which pods", "由谁替换哪些 Pod"));
         course.assume(
             phrase!("Pods that several kinds of controllers could own are replaced.", "控制器类型不明的 Pod 会被替换。"),
             Some(ask),
@@ -211,7 +212,7 @@ fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Cour
 /// Whether a claim ties a pod to the disk of its node is seldom in the text.
 pub(super) fn assume_no_disks<'a>(s: &Situation<'_>, mut pods: impl Iterator<Item = &'a Pod>, course: &mut Course) {
     if pods.any(|pod| !is_shown(s.known.cluster, pod)) {
-        let ask = kubectl("kubectl describe pvc -A", phrase!("the volumes, and which pods use them", "各个卷以及使用它们的 Pod"));
+        let ask = command!("kubectl describe pvc -A").step(phrase!("the volumes, and which pods use them", "各个卷以及使用它们的 Pod"));
         course.assume(phrase!("These pods keep no data on the disk of their node.", "这些 Pod 没有把数据保存在节点的磁盘上。"), Some(ask));
     }
 }

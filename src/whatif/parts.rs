@@ -1,6 +1,6 @@
 //! What happens without the cluster's DNS, or without the agent of the pod network on a node.
 
-use crate::diagnose::queries::kubectl;
+use crate::diagnose::command::command;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
@@ -76,7 +76,7 @@ fn network(s: &Situation<'_>, node: &str, course: &mut Course) {
     );
     course.works.push(phrase!("Pods that run on {node} keep their addresses.", "{node} 上已运行的 Pod 保留各自的地址。", node = node));
     if agents.is_empty() {
-        let ask = kubectl("kubectl get pods -A -o wide", phrase!("the agent on each node", "每个节点上的代理"));
+        let ask = command!("kubectl get pods -A -o wide").step(phrase!("the agent on each node", "每个节点上的代理"));
         course.assume(
             phrase!("The pod network has an agent there: the text does not show it.", "那里有 Pod 网络的代理：文本中没有显示。"),
             Some(ask),

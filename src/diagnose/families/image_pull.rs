@@ -1,7 +1,7 @@
 //! Why an image was not pulled, by the catalogue entry that explains the error.
 
+use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::termination::newest_event;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::meanings::Circumstances;
 use crate::meanings::chain::{self, Context};
 pub(crate) use crate::meanings::schema::PullFailure as Refusal;
@@ -46,9 +46,9 @@ pub fn registry(image: &str) -> &str {
 }
 
 /// The command that checks a registry. Docker Hub has another host name than its images.
-pub fn registry_check(registry: &str) -> String {
+pub(crate) fn registry_check(registry: &str) -> Command {
     let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
-    format!("curl -sSI {}", quote_word(&format!("https://{host}/v2/")))
+    command!("curl -sSI {url}", url = format!("https://{host}/v2/"))
 }
 
 #[cfg(test)]

@@ -1,9 +1,10 @@
 //! Pods that wait for a node, by workload, and why. Each has one verdict, so that one rule reports it.
 
+use crate::diagnose::command::Command;
 use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity, Step};
 use crate::diagnose::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
-use crate::diagnose::queries::{in_namespace, kubectl, pod_status};
+use crate::diagnose::queries::pod_status;
 use crate::diagnose::workload::{Group, groups, workload_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -272,12 +273,11 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
         true => Severity::Warning,
         false => Severity::Critical,
     };
-    let describe = format!("kubectl describe pod{} {}", in_namespace(&first.id), first.id.name);
+    let describe = Command::describe("pod", &first.id);
     let mut next = words.next;
-    next.push(kubectl(
-        describe,
-        phrase!("its requests, selectors, tolerations and latest event", "它的资源请求、选择算符、容忍度，以及最新事件"),
-    ));
+    next.push(
+        describe.step(phrase!("its requests, selectors, tolerations and latest event", "它的资源请求、选择算符、容忍度，以及最新事件")),
+    );
     Finding::with_severity(severity, title(stuck, &words.tail))
         .confidence(if first.status.is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&first.id)

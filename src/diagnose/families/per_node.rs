@@ -1,7 +1,8 @@
 //! Pods that every node should have, and the nodes that lack them.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::{Finding, Proof};
-use crate::diagnose::queries::{kubectl, list_names, pod_line, pods_of};
+use crate::diagnose::queries::{list_names, pod_line, pods_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
@@ -56,14 +57,14 @@ pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Phrase) ->
             "Compare the node's taints and labels with the tolerations and nodeSelector of the DaemonSet.",
             "对比该节点的污点、标签与 DaemonSet 的容忍度、nodeSelector。"
         ))
-        .run(kubectl(
-            "kubectl get daemonsets -A -o wide",
-            phrase!("how many pods are desired, and on which nodes", "期望数量以及面向哪些节点"),
-        ))
-        .run(kubectl(
-            "kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'",
-            phrase!("a taint that the DaemonSet does not tolerate", "DaemonSet 不容忍的污点"),
-        ))
+        .run(
+            command!("kubectl get daemonsets -A -o wide")
+                .step(phrase!("how many pods are desired, and on which nodes", "期望数量以及面向哪些节点")),
+        )
+        .run(
+            command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'")
+                .step(phrase!("a taint that the DaemonSet does not tolerate", "DaemonSet 不容忍的污点")),
+        )
         .proof(evidence),
     )
 }

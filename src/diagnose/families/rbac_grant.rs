@@ -1,7 +1,7 @@
 //! A permission that the API server refused, and the Role that grants exactly this.
 
+use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::i18n::Phrase;
 use crate::phrase;
 use crate::strings::is_generated;
@@ -82,27 +82,34 @@ impl<'a> Right<'a> {
     }
 
     /// The command that grants exactly this; `None` if it should not be granted.
-    pub fn command(&self) -> Option<String> {
+    pub(crate) fn command(&self) -> Option<Command> {
         let to = match self.user_kind() {
-            UserKind::Account(namespace, name) => format!("--serviceaccount={}", quote_word(&format!("{namespace}:{name}"))),
-            UserKind::User => format!("--user={}", quote_word(self.user)),
+            UserKind::Account(namespace, name) => command!("--serviceaccount={namespace}:{name}", namespace, name),
+            UserKind::User => command!("--user={user}", user = self.user),
             UserKind::Nobody | UserKind::Component => return None,
         };
         if self.is_master_key() {
             return None;
         }
         let (kind, place) = match self.namespace {
-            Some(namespace) => ("role", format!(" -n {}", quote_word(namespace))),
-            None => ("clusterrole", String::new()),
+            Some(namespace) => ("role", command!(" -n {namespace}", namespace)),
+            None => ("clusterrole", Command::default()),
         };
         let owner = if let UserKind::Account(_, name) = self.user_kind() { format!("{name}-") } else { String::new() };
         // The name of a role cannot contain a slash.
-        let role = quote_word(&format!("{owner}{}-{}", self.verb, self.resource.replace('/', "-")));
-        let only = self.name.map(|name| format!(" --resource-name={}", quote_word(name))).unwrap_or_default();
-        let (verb, resource) = (quote_word(self.verb), quote_word(&self.resource()));
-        Some(format!(
+        let role = format!("{owner}{}-{}", self.verb, self.resource.replace('/', "-"));
+        let only = self.name.map(|name| command!(" --resource-name={name}", name)).unwrap_or_default();
+        let (verb, resource) = (self.verb, self.resource());
+        Some(command!(
             "kubectl create {kind} {role}{place} --verb={verb} --resource={resource}{only} && kubectl create \
-            {kind}binding {role}{place} --{kind}={role} {to}"
+            {kind}binding {role}{place} --{kind}={role} {to}",
+            kind,
+            role,
+            place,
+            verb,
+            resource,
+            only,
+            to
         ))
     }
 }

@@ -1,8 +1,9 @@
 //! Shared by the rules about static pods of the control plane.
 
+use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::queries::{in_namespace, kubectl, list_names, on_node, pod_line, pod_reason, pod_status, pods_of};
+use crate::diagnose::queries::{list_names, pod_line, pod_reason, pod_status, pods_of};
 use crate::diagnose::workload::replica_set;
 use crate::i18n::{Phrase, thousands};
 use crate::kind::Kind;
@@ -84,9 +85,13 @@ fn finding(pod: &Pod, severity: Severity, node: &str, impact: &Phrase) -> Findin
         None => impact.clone(),
     };
     // A part of a description shows the component, but not the name of its pod.
-    let (who, selector) = if pod.id.is_stand_in() { (name, "-l component=") } else { (pod.id.name.as_str(), "") };
-    let previous = format!("kubectl logs{} {selector}{who} --previous --tail=50", in_namespace(&pod.id));
-    let on_host = format!("crictl logs --tail 50 $(crictl ps -a -q --name '^{name}$' | head -1)");
+    let (who, selector) = if pod.id.is_stand_in() {
+        (name, command!("-l component={name}", name))
+    } else {
+        (pod.id.name.as_str(), command!("{name}", name = pod.id.name))
+    };
+    let previous = command!("kubectl logs{of} {selector} --previous --tail=50", of = namespace_flag(&pod.id), selector);
+    let on_host = command!("crictl logs --tail 50 $(crictl ps -a -q --name {pattern} | head -1)", pattern = format!("^{name}$"));
     Finding::with_severity(
         severity,
         if node.is_empty() {
@@ -98,11 +103,11 @@ fn finding(pod: &Pod, severity: Severity, node: &str, impact: &Phrase) -> Findin
     .about(&pod.id)
     .why(why)
     .fix(phrase!("Read its previous log: the last lines usually give the reason.", "查看上次退出前的日志，最后几行通常就是原因。",))
-    .run(kubectl(previous, phrase!("why it exited last time", "上一次为何退出")))
+    .run(previous.step(phrase!("why it exited last time", "上一次为何退出")))
     .steps(if node.is_empty() {
         Vec::new()
     } else {
-        vec![on_node(node, on_host, phrase!("the same on the node, if kubectl cannot fetch it", "如果 kubectl 取不到日志，可在节点上查看"))]
+        vec![on_host.step_on(node, phrase!("the same on the node, if kubectl cannot fetch it", "如果 kubectl 取不到日志，可在节点上查看"))]
     })
     .proof(evidence)
 }

@@ -1,8 +1,8 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
+use crate::diagnose::command::command;
 use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::queries::kubectl;
 use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
@@ -134,15 +134,16 @@ pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase,
     let mut next = Vec::new();
     if let Some(service) = &it.service {
         let namespace = service.namespace.as_deref().unwrap_or_default();
-        next.push(kubectl(
-            format!("kubectl get pods,endpointslices -n {namespace} -o wide"),
-            phrase!("whether {service} has ready pods", "{service} 是否有就绪的 Pod", service = service.name),
-        ));
+        next.push(command!("kubectl get pods,endpointslices -n {namespace} -o wide", namespace).step(phrase!(
+            "whether {service} has ready pods",
+            "{service} 是否有就绪的 Pod",
+            service = service.name
+        )));
     }
-    next.push(kubectl(
-        "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml",
-        phrase!("its rules, namespaceSelector, failurePolicy and timeout", "它的规则、namespaceSelector、failurePolicy 与超时"),
-    ));
+    next.push(
+        command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
+            .step(phrase!("its rules, namespaceSelector, failurePolicy and timeout", "它的规则、namespaceSelector、failurePolicy 与超时")),
+    );
     let configuration = configuration(cluster, it.name).cloned();
     let subject = it.service.clone().or_else(|| configuration.clone()).unwrap_or_else(ObjectRef::cluster);
     Some(

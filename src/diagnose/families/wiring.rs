@@ -48,17 +48,17 @@ pub(crate) fn manifests(cluster: &Cluster) -> impl Iterator<Item = &Spec> {
 
 /// `kubectl describe` for an object.
 pub(crate) fn describe(id: &ObjectRef, purpose: Phrase) -> Step {
-    kubectl(format!("kubectl describe {}{} {}", id.kind.name().to_ascii_lowercase(), in_namespace(id), id.name), purpose)
+    Command::describe(&id.kind.name().to_ascii_lowercase(), id).step(purpose)
 }
 
 /// `kubectl get` for all objects of the kind and in the namespace of `id`.
 pub(crate) fn list(id: &ObjectRef, purpose: Phrase) -> Step {
-    kubectl(format!("kubectl get {}{}", id.kind.plural().to_ascii_lowercase(), in_namespace(id)), purpose)
+    command!("kubectl get {kind}{of}", kind = id.kind.plural().to_ascii_lowercase(), of = namespace_flag(id)).step(purpose)
 }
 
 /// Lets the API server check the user's file.
 pub(crate) fn dry_run() -> Step {
-    kubectl("kubectl apply --dry-run=server -f FILE", phrase!("whether the API server accepts the file", "API 服务器是否接受该文件"))
+    command!("kubectl apply --dry-run=server -f FILE").step(phrase!("whether the API server accepts the file", "API 服务器是否接受该文件"))
 }
 
 /// Whether a port number appears in or below a field, so that a program may listen there without declaring it.

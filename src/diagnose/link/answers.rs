@@ -1,10 +1,11 @@
 //! Links an answer to the finding that asked for it: a cause in the output of a suggested command, on the suggested node.
 
 use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::command::Command;
 use crate::diagnose::finding::{Confidence, Place};
 use crate::diagnose::link::Edge;
 use crate::diagnose::read::Messages;
-use crate::diagnose::typed_command::{is_same_host, node_of_host, was_run};
+use crate::diagnose::typed_command::{is_same_host, node_of_host};
 use crate::phrase;
 
 pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Edge> {
@@ -16,7 +17,8 @@ pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Ed
         // A journal names its host in every line.
         let of_line = node_of_host(messages.cluster, Some(candidate.finding.subject.name.as_str()));
         let host = node_of_host(messages.cluster, origin.host.as_deref()).or(of_line);
-        let is_answered = |it: &&Question<'_>| was_run(&origin.command, it.command) && host.is_none_or(|host| is_same_host(host, it.node));
+        let typed = Command::parse(&origin.command);
+        let is_answered = |it: &&Question<'_>| it.command.was_run_as(&typed) && host.is_none_or(|host| is_same_host(host, it.node));
         let answered: Vec<&Question<'_>> = questions.iter().filter(is_answered).collect();
         // Without a host, an answer is ambiguous if the command was suggested for several nodes.
         if answered.iter().zip(answered.iter().skip(1)).any(|(one, next)| one.node != next.node) {
@@ -35,7 +37,7 @@ pub(super) fn edges(messages: &Messages<'_>, candidates: &[Candidate]) -> Vec<Ed
 struct Question<'a> {
     candidate: usize,
     node: &'a str,
-    command: &'a str,
+    command: Command,
 }
 
 fn questions(candidates: &[Candidate]) -> Vec<Question<'_>> {
@@ -43,7 +45,7 @@ fn questions(candidates: &[Candidate]) -> Vec<Question<'_>> {
     let open = candidates.iter().enumerate().filter(|(_, it)| is_open(it));
     let steps = open.flat_map(|(at, it)| it.finding.next.iter().map(move |step| (at, step)));
     let questions = steps.filter_map(|(candidate, step)| match &step.place {
-        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: &step.command }),
+        Place::Node(node) if node != "NODE" => Some(Question { candidate, node, command: Command::parse(&step.command) }),
         _ => None,
     });
     questions.collect()

@@ -1,13 +1,12 @@
 //! The commands of a finding from the catalogue, fitted to its speaker: none that cannot work for it, or cannot work now.
 
+use crate::diagnose::command::{Call, Command, Program, command, namespace_flag};
 use crate::diagnose::finding::{Place, Step};
-use crate::diagnose::queries::{kubectl, on_node};
 use crate::diagnose::read::Message;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::meanings::chain::Chain;
-use crate::meanings::entry::{Command, Entry, fill_slots, slots};
+use crate::meanings::entry::{Command as Template, Entry, fill_slots, slots};
 use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -40,7 +39,7 @@ impl Advice<'_> {
         steps
     }
 
-    fn fits(&self, chain: &Chain, entry: &Entry, command: &Command) -> bool {
+    fn fits(&self, chain: &Chain, entry: &Entry, command: &Template) -> bool {
         let is_outside_pods = self.subject.kind != Kind::Pod
             && match self.message.speaker {
                 Some(Speaker::Node) => self.message.statement.carrier == Carrier::Log,
@@ -48,7 +47,8 @@ impl Advice<'_> {
                 _ => false,
             };
         let needs_pod = slots(command.run).any(|(name, _)| name == "pod" || name == "object" && self.subject.kind == Kind::Cluster);
-        let calls_api = !command.on_node && command.run.starts_with("kubectl ") && !command.run.starts_with("kubectl config");
+        let asks_server = |call: &Call| call.program() == Program::Kubectl && call.verb() != Some("config");
+        let calls_api = !command.on_node && Command::parse(command.run).first().is_some_and(asks_server);
         // The commands of a generic cause are written for a program in a pod.
         let is_for_pods = needs_pod || calls_api && entry.is_generic() && self.message.statement.carrier == Carrier::Log;
         !(is_outside_pods && is_for_pods || calls_api && self.is_api_server_silent(chain))
@@ -66,16 +66,17 @@ impl Advice<'_> {
     fn for_silent_api_server(&self, chain: &Chain) -> Vec<Step> {
         let on_host = self.is_api_server_silent(chain) && self.message.speaker == Some(Speaker::Node);
         let Some(address) = chain.target.address.as_ref().filter(|_| on_host) else { return Vec::new() };
-        let (node, url) = (self.node(), quote_word(&format!("https://{address}/livez")));
+        let (node, url) = (self.node(), format!("https://{address}/livez"));
         let containers = phrase!("on a control-plane node: which of the two has exited", "在控制平面节点上：两者中哪个已退出");
         vec![
-            on_node(&node, format!("curl -k --max-time 5 {url}"), phrase!("whether anything answers at that address", "该地址是否有应答")),
-            on_node(&node, "crictl ps -a --name 'kube-apiserver|etcd'", containers),
+            command!("curl -k --max-time 5 {url}", url)
+                .step_on(&node, phrase!("whether anything answers at that address", "该地址是否有应答")),
+            command!("crictl ps -a --name 'kube-apiserver|etcd'").step_on(&node, containers),
         ]
     }
 
     /// A command with its values filled in, each quoted as one shell word; `None` if a value is unknown.
-    fn step(&self, command: &Command) -> Option<Step> {
+    fn step(&self, command: &Template) -> Option<Step> {
         let subject = self.subject;
         let known = subject.kind != Kind::Cluster && !subject.kind.name().is_empty();
         let is_missing = |(slot, has_default): (&str, bool)| match slot {
@@ -87,23 +88,20 @@ impl Advice<'_> {
         if slots(command.run).any(is_missing) {
             return None;
         }
-        let word = |name: &str| match name {
-            // `pod web-1 -n shop`
-            "object" if known => {
-                Some(format!("{} {}{}", subject.kind.name().to_lowercase(), quote_word(&subject.name), namespace_flag(subject)))
-            }
-            "object" => Some("pod POD".to_owned()),
-            // `web-1 -n shop`
-            "pod" if subject.kind == Kind::Pod => Some(format!("{}{}", quote_word(&subject.name), namespace_flag(subject))),
-            "pod" => Some("POD".to_owned()),
-            "in" => Some(namespace_flag(subject)),
-            "all" => Some(if subject.namespace.is_some() { namespace_flag(subject) } else { " -A".to_owned() }),
-            _ => (self.value)(name).map(|it| quote_word(&it)),
+        let of = namespace_flag(subject);
+        let words = |slot: &str| match slot {
+            "object" if known => Some(command!("{kind} {name}{of}", kind = subject.kind.name().to_lowercase(), name = subject.name, of)),
+            "object" => Some(command!("pod POD")),
+            "pod" if subject.kind == Kind::Pod => Some(command!("{name}{of}", name = subject.name, of)),
+            "pod" => Some(command!("POD")),
+            "all" if subject.namespace.is_none() => Some(command!(" -A")),
+            "in" | "all" => Some(of.clone()),
+            _ => (self.value)(slot).map(|value| command!("{value}", value)),
         };
-        let run = fill_slots(command.run, &word);
+        let run = Command::parse(&fill_slots(command.run, &|slot| words(slot).map(|it| it.render())));
         let purpose = if command.en.is_empty() { purpose(&run) } else { Phrase { en: command.en.to_owned(), zh: command.zh.to_owned() } };
         let place = if command.on_node { Place::Node((self.value)("node").unwrap_or_else(|| self.node())) } else { Place::Kubectl };
-        Some(Step { command: run, place, purpose, safe: true })
+        Some(run.step_at(place, purpose))
     }
 
     fn node(&self) -> String {
@@ -117,16 +115,20 @@ impl Advice<'_> {
 /// The command that shows more of what a message's speaker has to say; `None` if the text already has all of it.
 pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Step> {
     let state = || phrase!("its state and its events", "它的状态和事件");
-    let describe = |kind: &str| kubectl(format!("kubectl describe {kind} {}{}", subject.name, namespace_flag(subject)), state());
+    let describe =
+        |kind: &str| command!("kubectl describe {kind} {name}{of}", kind, name = subject.name, of = namespace_flag(subject)).step(state());
     let unit = message.statement.program.filter(|it| !matches!(*it, "kernel" | "systemd"));
     match (&subject.kind, message.speaker, message.statement.carrier) {
         (Kind::Node | Kind::Cluster, Some(Speaker::Node), Carrier::Log) => {
-            let filter = unit.map_or_else(|| "-p warning".to_owned(), |unit| format!("-u {}", quote_word(unit)));
+            let filter = unit.map_or_else(|| command!("-p warning"), |unit| command!("-u {unit}", unit));
             let node = if subject.kind == Kind::Node { &subject.name } else { "NODE" };
-            Some(on_node(node, format!("journalctl {filter} -n 100 --no-pager"), phrase!("the errors before this one", "在它之前的错误")))
+            Some(
+                command!("journalctl {filter} -n 100 --no-pager", filter)
+                    .step_on(node, phrase!("the errors before this one", "在它之前的错误")),
+            )
         }
         (Kind::Cluster, Some(Speaker::Tool | Speaker::Installer), _) | (Kind::Cluster, _, Carrier::Answer) => None,
-        (Kind::Cluster, ..) => Some(kubectl("kubectl get pods -A -o wide", phrase!("which pods fail", "哪些 Pod 有问题"))),
+        (Kind::Cluster, ..) => Some(command!("kubectl get pods -A -o wide").step(phrase!("which pods fail", "哪些 Pod 有问题"))),
         // There may be no cluster to ask yet.
         (Kind::Node, Some(Speaker::Installer), _) => None,
         (Kind::Pod, ..) => Some(describe("pod")),
@@ -136,30 +138,26 @@ pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<
     }
 }
 
-fn namespace_flag(subject: &ObjectRef) -> String {
-    subject.namespace.as_ref().map_or_else(String::new, |it| format!(" -n {}", quote_word(it)))
-}
-
 /// The purpose of a command, if the entry does not give one.
-fn purpose(command: &str) -> Phrase {
-    let has = |part: &str| command.contains(part);
-    let named = command.split_once(" get ").is_some_and(|(_, rest)| {
-        rest.split(' ').nth(1).is_some_and(|word| !word.starts_with(['-', '|']))
-            || rest.split(' ').next().is_some_and(|it| it.contains('/'))
-    });
-    if has(" logs ") && has("--previous") {
+fn purpose(command: &Command) -> Phrase {
+    let has = |word: &str| command.words().any(|it| it == word);
+    let after = |word: &str, nth: usize| command.words().skip_while(|it| *it != word).nth(nth).unwrap_or_default();
+    let getter = command.statements().flatten().map(Call::arguments).find(|words| words.contains(&"get")).unwrap_or_default();
+    let name = getter.iter().skip_while(|it| **it != "get").nth(2);
+    let named = name.is_some_and(|it| !it.starts_with('-')) || after("get", 1).contains('/');
+    if has("logs") && has("--previous") {
         phrase!("the last lines before it exited", "它退出前的最后几行日志")
-    } else if has(" logs ") {
+    } else if has("logs") {
         phrase!("its log", "它的日志")
-    } else if has(" describe ") {
+    } else if has("describe") {
         phrase!("its state and events", "它的状态和事件")
-    } else if has(" get events") {
+    } else if after("get", 1).starts_with("events") {
         phrase!("other events there", "那里的其他事件")
-    } else if has(" -o yaml") || has(" -o json") {
+    } else if after("-o", 1) == "yaml" || after("-o", 1).starts_with("json") {
         phrase!("its full definition and status", "它的完整定义和状态")
-    } else if has(" get ") && named {
+    } else if has("get") && named {
         phrase!("whether it exists and its state", "它是否存在，以及它的状态")
-    } else if has(" get ") {
+    } else if has("get") {
         phrase!("what is there, and its state", "现有对象及其状态")
     } else {
         phrase!("more details", "更多信息")

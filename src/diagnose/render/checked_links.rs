@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::{described, manifests};
-use crate::diagnose::queries::{in_namespace, kubectl, list_names};
+use crate::diagnose::queries::list_names;
 use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, is_plain};
 use crate::model::graph::{Link, Relation, State};
@@ -41,7 +42,7 @@ pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
     let wanted: Vec<&ObjectRef> = wanted.into_iter().collect();
     let gap = |group: &[&ObjectRef]| {
         let (first, names) = (group.first()?, || group.iter().map(|id| id.name.as_str()));
-        let command = format!("kubectl get {}{}", first.kind.plural().to_ascii_lowercase(), in_namespace(first));
+        let command = command!("kubectl get {kind}{of}", kind = first.kind.plural().to_ascii_lowercase(), of = namespace_flag(first));
         Some(Gap {
             what: phrase!(
                 "Referred to, but not pasted: {kind} {names}.",
@@ -49,7 +50,7 @@ pub(super) fn not_pasted(cluster: &Cluster) -> Vec<Gap> {
                 kind = first.kind.name(),
                 names = list_names(names())
             ),
-            step: kubectl(command, phrase!("whether these names exist", "这些名称是否存在")),
+            step: command.step(phrase!("whether these names exist", "这些名称是否存在")),
         })
     };
     wanted.chunk_by(|a, b| (&a.kind, &a.namespace) == (&b.kind, &b.namespace)).filter_map(gap).take(MAX_NAMED).collect()

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnose::commands;
+use crate::diagnose::command::{command, fit};
 use crate::diagnose::finding::Step;
-use crate::diagnose::queries::kubectl;
 use crate::diagnose::typed_command::node_of_host;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
@@ -19,24 +18,24 @@ pub(super) fn wider_search(cluster: &Cluster) -> Vec<Step> {
     let overviews = [
         (
             scope.listings.iter().any(|it| it.kind == Kind::Node),
-            "kubectl get nodes -o wide",
+            command!("kubectl get nodes -o wide"),
             phrase!("whether a node is NotReady or cordoned", "是否有节点处于 NotReady 或不可调度状态"),
         ),
         (
             scope.covers_all(&Kind::Event),
-            "kubectl get events -A --sort-by=.metadata.creationTimestamp",
+            command!("kubectl get events -A --sort-by=.metadata.creationTimestamp"),
             phrase!("warnings about other objects at the same time", "同一时间其他对象的警告"),
         ),
         (
             scope.covers_all(&Kind::Pod),
-            "kubectl get pods -A -o wide",
+            command!("kubectl get pods -A -o wide"),
             phrase!("whether other pods fail too, and on which nodes", "是否还有其他 Pod 故障，以及它们所在的节点"),
         ),
     ];
     let missing = overviews.into_iter().filter(|(is_shown, ..)| !is_shown);
-    let mut steps: Vec<Step> = missing.map(|(_, command, purpose)| kubectl(command, purpose)).collect();
+    let mut steps: Vec<Step> = missing.map(|(_, command, purpose)| command.step(purpose)).collect();
     for step in &mut steps {
-        commands::complete(cluster, step);
+        fit(cluster, step);
     }
     steps
 }

@@ -1,7 +1,8 @@
 //! What the text does not cover, and the command that would show it.
 
+use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
-use crate::diagnose::queries::{in_namespace, kubectl, pods_of};
+use crate::diagnose::queries::pods_of;
 use crate::diagnose::render::checked_links;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
@@ -21,33 +22,33 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
         return gaps;
     }
     let listed = |kind: &Kind| cluster.scope.listings.iter().any(|it| it.kind == *kind);
-    let mut add = |what, command: String, purpose| gaps.push(Gap { what, step: kubectl(command, purpose) });
+    let mut add = |what, command: Command, purpose| gaps.push(Gap { what, step: command.step(purpose) });
     let pods_purpose = || phrase!("every pod with its node", "所有 Pod 及其所在节点");
     if cluster.pods.is_empty() && cluster.nodes.is_empty() && !cluster.others.is_empty() {
         return for_other_kinds(cluster);
     }
     if cluster.pods.is_empty() && !listed(&Kind::Pod) {
-        add(phrase!("The pods.", "Pod 的状态。"), "kubectl get pods -A -o wide".to_owned(), pods_purpose());
+        add(phrase!("The pods.", "Pod 的状态。"), command!("kubectl get pods -A -o wide"), pods_purpose());
     } else if !cluster.scope.covers_all(&Kind::Pod) {
-        add(phrase!("Pods in other namespaces.", "其他命名空间的 Pod。"), "kubectl get pods -A -o wide".to_owned(), pods_purpose());
+        add(phrase!("Pods in other namespaces.", "其他命名空间的 Pod。"), command!("kubectl get pods -A -o wide"), pods_purpose());
     } else if cluster.pods.values().all(|pod| pod.node.is_none()) {
         add(
             phrase!("Which pod is on which node: the list lacks `-o wide`.", "Pod 分别在哪个节点上：列表没有使用 `-o wide`。"),
-            "kubectl get pods -A -o wide".to_owned(),
+            command!("kubectl get pods -A -o wide"),
             pods_purpose(),
         );
     }
     if !listed(&Kind::Node) {
         add(
             phrase!("The nodes: how many there are and whether they are Ready.", "节点：有多少个，是否为 Ready。"),
-            "kubectl get nodes -o wide".to_owned(),
+            command!("kubectl get nodes -o wide"),
             phrase!("every node with version, address and runtime", "所有节点及其版本、地址与运行时"),
         );
     }
     if cluster.endpoints.is_empty() && !cluster.topology.control_plane.is_empty() {
         add(
             phrase!("Whether kubectl reaches the API servers through a load balancer.", "kubectl 是否通过负载均衡器访问 API 服务器。"),
-            "kubectl cluster-info".to_owned(),
+            command!("kubectl cluster-info"),
             phrase!("the address that kubectl uses", "kubectl 使用的地址"),
         );
     }
@@ -60,7 +61,7 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
                 "The API server's flags: which etcd it uses, what it audits and encrypts.",
                 "API 服务器的参数：使用哪个 etcd、审计与加密如何配置。"
             ),
-            format!("kubectl describe pod{} {}", in_namespace(&server.id), server.id.name),
+            Command::describe("pod", &server.id),
             phrase!("its command with all flags", "逐项查看它的命令参数"),
         );
     }
@@ -70,7 +71,7 @@ fn of_state(cluster: &Cluster) -> Vec<Gap> {
                 "StatefulSets, PersistentVolumeClaims, ConfigMaps, Leases: `cluster-info dump` leaves them out.",
                 "StatefulSet、PersistentVolumeClaim、ConfigMap 和 Lease：`cluster-info dump` 不包含它们。"
             ),
-            "kubectl get statefulsets,pvc,pv,storageclasses,ingresses,hpa,pdb -A".to_owned(),
+            command!("kubectl get statefulsets,pvc,pv,storageclasses,ingresses,hpa,pdb -A"),
             phrase!("what a dump leaves out", "dump 中不会包含的对象"),
         );
     }
@@ -93,15 +94,12 @@ fn for_other_kinds(cluster: &Cluster) -> Vec<Gap> {
     objects.sort_by_key(|it| !matches!(it.id.kind, Kind::PersistentVolumeClaim | Kind::Service | Kind::Ingress | Kind::Other(_)));
     let describe = |it: &Other| Gap {
         what: phrase!("The live state of {kind} {name}.", "{kind} {name} 的实时状态。", kind = it.id.kind.name(), name = it.id.name),
-        step: kubectl(
-            format!("kubectl describe {}{} {}", it.id.kind.name().to_lowercase(), in_namespace(&it.id), it.id.name),
-            phrase!("its state and its events", "它的状态和事件"),
-        ),
+        step: Command::describe(&it.id.kind.name().to_lowercase(), &it.id).step(phrase!("its state and its events", "它的状态和事件")),
     };
-    let scope = cluster.others.keys().map(in_namespace).find(|flag| !flag.is_empty()).unwrap_or_else(|| " -A".to_owned());
+    let scope = cluster.others.keys().find(|id| id.namespace.is_some()).map_or_else(|| command!(" -A"), namespace_flag);
     let pods = Gap {
         what: phrase!("The pods.", "Pod 的状态。"),
-        step: kubectl(format!("kubectl get pods{scope} -o wide"), phrase!("every pod with its node", "所有 Pod 及其所在节点")),
+        step: command!("kubectl get pods{scope} -o wide", scope).step(phrase!("every pod with its node", "所有 Pod 及其所在节点")),
     };
     // If pods cannot be created, only the events of the ReplicaSet say why.
     let has_deployment = cluster.others_of(&Kind::Deployment).next().is_some();
@@ -120,9 +118,7 @@ fn events_gap() -> Gap {
             "Events: why pods wait, fail or are killed. By default they are kept for one hour.",
             "事件：Pod 等待、失败或被终止的原因。事件默认只保留一小时。"
         ),
-        step: kubectl(
-            "kubectl get events -A --sort-by=.metadata.creationTimestamp",
-            phrase!("what happened in the last hour", "最近一小时发生了什么"),
-        ),
+        step: command!("kubectl get events -A --sort-by=.metadata.creationTimestamp")
+            .step(phrase!("what happened in the last hour", "最近一小时发生了什么")),
     }
 }

@@ -1,8 +1,8 @@
-//! Quotes names in commands, so that a hostile pod name such as `x;curl …|sh` is never run.
+//! Quotes values for a shell, and finds the names that need quotes in a command that stands in a sentence.
 
 use crate::model::cluster::is_plain;
 
-/// A value as one shell word. Not for names of objects: [`quote_name`] handles those.
+/// A value as one shell word.
 pub fn quote_word(value: &str) -> String {
     if is_plain(value) && !value.is_empty() { value.to_owned() } else { format!("'{}'", value.replace('\'', "'\\''")) }
 }
@@ -19,9 +19,17 @@ pub fn quote_name(command: &str, names: &[String]) -> String {
         return command.to_owned();
     }
     let mut out = String::with_capacity(command.len() + 2);
+    let quoted: Vec<String> = names.iter().map(|name| quote_word(name)).collect();
     let (mut rest, mut open) = (command, false);
     while let Some(c) = rest.chars().next() {
-        let name = names.iter().find(|name| rest.starts_with(name.as_str()));
+        let name =
+            names.iter().zip(&quoted).find(|(name, word)| rest.starts_with(name.as_str()) || !open && rest.starts_with(word.as_str()));
+        if let Some((_, word)) = name.filter(|(_, word)| !open && rest.starts_with(word.as_str())) {
+            out += word;
+            rest = rest.get(word.len()..).unwrap_or_default();
+            continue;
+        }
+        let name = name.map(|(name, _)| name);
         let mut used = name.map_or(c.len_utf8(), |it| it.len());
         match (name, open) {
             (Some(name), false) => out += &quote_word(name),
@@ -55,6 +63,9 @@ mod tests {
         assert_eq!(quote_name("grep 'it's'", &names), "grep 'it'\\''s'");
         let twice = quote_word("it's a;b");
         assert_eq!(quote_name(&twice, &names), twice);
+        let with_quotes = "';id;'".to_owned();
+        let once = quote_word(&with_quotes);
+        assert_eq!(quote_name(&once, &[with_quotes]), once);
     }
 
     #[test]

@@ -53,11 +53,11 @@ fn finding(address: &str, pods: &[(&Pod, Seen<String>)]) -> Option<Finding> {
             "In each manifest set --advertise-address to that node's own address.",
             "在每个清单中，把 --advertise-address 设为该节点自己的地址。"
         ))
-        .run(kubectl(
-            "kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes -o wide",
-            phrase!("the addresses that pods use", "Pod 实际使用的地址"),
-        ))
-        .run(kubectl("kubectl get nodes -o wide", phrase!("the address of each node", "各节点的地址")))
+        .run(
+            command!("kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes -o wide")
+                .step(phrase!("the addresses that pods use", "Pod 实际使用的地址")),
+        )
+        .run(command!("kubectl get nodes -o wide").step(phrase!("the address of each node", "各节点的地址")))
         .proof(Proof::new(flag.span, phrase!("one API server", "其中一个")).and(second.span, phrase!("the other", "另一个"))),
     )
 }

@@ -35,7 +35,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 kubeadm 的 `kubeadm:bootstrap-signer-clusterinfo`（节点加入）属于正常。"
             ))
             // Source: kubernetes.io, "Using RBAC Authorization", discovery roles; kubeadm, phases/bootstraptoken/clusterinfo.
-            .run(kubectl("kubectl auth can-i --list --as=system:anonymous", phrase!("what anonymous callers may do", "匿名请求拥有的权限")))
+            .run(
+                command!("kubectl auth can-i --list --as=system:anonymous")
+                    .step(phrase!("what anonymous callers may do", "匿名请求拥有的权限")),
+            )
             .proof(Proof::new(set.span, phrase!("set here, though this is the default", "在此显式设置，不过这就是默认值")))
         })
         .collect()

@@ -32,7 +32,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let Some(first) = said.first() else { return of_list(cluster, &listed) };
     let address = kubectl_errors::server_address(cluster, &said);
     let at = kubectl_errors::server_name(address.as_deref());
-    let target = kubectl_errors::host_and_port(address.as_deref());
+    let target = kubectl_errors::server_argument(address.as_deref());
     let (mut title, mut why, mut fix) = words(&first.text, at);
     if address.is_none() && first.text.contains("is after ") {
         title = phrase!("The certificate of the API server has expired", "API 服务器的证书已过期");
@@ -50,19 +50,15 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         );
     }
     let next = vec![
-        kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "kubeadm certs check-expiration; date",
+        command!("kubeadm certs check-expiration; date").step_at(
+            kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!(
                 "on each control-plane node: which certificates have expired, and is the clock right?",
                 "在每个控制平面节点上执行：哪些证书已过期，时钟是否正确？"
             ),
         ),
-        kubectl(
-            format!("curl -kvI --max-time 5 https://{target} 2>&1 | grep -e date: -e subject: -e issuer:"),
-            phrase!("the certificate that is actually served", "实际使用的证书"),
-        ),
+        command!("curl -kvI --max-time 5 https://{target} 2>&1 | grep -e date: -e subject: -e issuer:", target)
+            .step(phrase!("the certificate that is actually served", "实际使用的证书")),
     ];
     let mut found = kubectl_errors::finding(cluster, &said, Finding::critical(title).why(why).fix(fix).steps(next));
     if let (Some(found), Some(fact)) = (found.first_mut(), listed.first()) {
@@ -106,10 +102,8 @@ fn of_list(cluster: &Cluster, listed: &[&LogFact]) -> Vec<Finding> {
         ))
         .why(why)
         .fix(fix)
-        .run(kubectl_errors::on_control_plane(
-            cluster,
-            None,
-            "kubeadm certs check-expiration; date",
+        .run(command!("kubeadm certs check-expiration; date").step_at(
+            kubectl_errors::control_plane(cluster, None),
             phrase!("the same on the other control-plane nodes; is the clock right?", "在其他控制平面节点上同样检查；时钟是否正确？"),
         )),
     );

@@ -35,10 +35,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     }
     let next = vec![
         kubectl_errors::view_kubeconfig(),
-        kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "openssl x509 -noout -ext subjectAltName -in /etc/kubernetes/pki/apiserver.crt",
+        command!("openssl x509 -noout -ext subjectAltName -in /etc/kubernetes/pki/apiserver.crt").step_at(
+            kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!("the names in the certificate, on each control-plane node", "证书中的名称，在每个控制平面节点上查看"),
         ),
     ];

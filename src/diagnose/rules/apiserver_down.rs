@@ -1,7 +1,6 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
 use crate::diagnose::kubectl_errors;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
@@ -33,19 +32,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     // A name that this machine cannot resolve says nothing about the cluster.
     let asked = !["no such host", "server misbehaving"].iter().any(|words| first.text.contains(words));
     if let Some(address) = address.as_deref().filter(|_| asked) {
-        next.push(kubectl(
-            format!("curl -k --max-time 5 {}", quote_word(&format!("https://{address}/livez"))),
-            phrase!(
-                "no answer: no API server runs there; \"ok\" or JSON: it runs after all",
-                "没有响应说明那里没有 API 服务器在运行；返回 \"ok\" 或 JSON 则说明它在运行"
-            ),
-        ));
+        next.push(command!("curl -k --max-time 5 {url}", url = format!("https://{address}/livez")).step(phrase!(
+            "no answer: no API server runs there; \"ok\" or JSON: it runs after all",
+            "没有响应说明那里没有 API 服务器在运行；返回 \"ok\" 或 JSON 则说明它在运行"
+        )));
     }
     if asked {
-        next.push(kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "crictl ps -a --name 'kube-apiserver|etcd'",
+        next.push(command!("crictl ps -a --name 'kube-apiserver|etcd'").step_at(
+            kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!(
                 "on each control-plane node: do both run? Read the log of one that exited with `crictl logs ID`",
                 "在每个控制平面节点上执行：两者是否在运行？用 `crictl logs ID` 查看已退出容器的日志"

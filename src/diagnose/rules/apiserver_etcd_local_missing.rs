@@ -59,9 +59,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "恢复 {node} 上的 etcd；之后 API 服务器会自行启动。",
                 node = member.node
             ))
-            .run(on_node(
+            .run(command!("crictl logs --tail 20 $(crictl ps -a -q --name kube-apiserver | head -1)").step_on(
                 &member.node,
-                "crictl logs --tail 20 $(crictl ps -a -q --name kube-apiserver | head -1)",
                 phrase!("a refused connection to {address} confirms it", "若看到连接 {address} 被拒绝，即可确认", address = address),
             ))
             .proof(evidence),

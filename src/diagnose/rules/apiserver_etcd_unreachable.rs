@@ -36,15 +36,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "Fix etcd at the address in that line; the API server then starts by itself.",
                 "先修复该行地址上的 etcd；API 服务器随后会自行启动。"
             ))
-            .run(on_node(
+            .run(command!("crictl ps -a --name etcd; grep -- '--etcd-servers' /etc/kubernetes/manifests/kube-apiserver.yaml").step_on(
                 node,
-                "crictl ps -a --name etcd; grep -- '--etcd-servers' /etc/kubernetes/manifests/kube-apiserver.yaml",
                 phrase!("does a member run there, and which ones does the API server use?", "那里有成员在运行吗？API 服务器用的是哪些？"),
             ))
-            .run(kubectl(
-                "kubectl get pods -n kube-system -l component=etcd -o wide",
-                phrase!("the members, through another API server", "通过其他 API 服务器查看各成员"),
-            )),
+            .run(
+                command!("kubectl get pods -n kube-system -l component=etcd -o wide")
+                    .step(phrase!("the members, through another API server", "通过其他 API 服务器查看各成员")),
+            ),
     )
 }
 

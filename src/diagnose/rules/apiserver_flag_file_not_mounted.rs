@@ -1,7 +1,6 @@
 //! A flag of a static pod names a file that is not in its container.
 
 use crate::diagnose::families::log_findings;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -42,15 +41,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "在清单中为 {folder} 添加 hostPath 卷和 volumeMount，并在每个控制平面节点上放好文件；或去掉该参数。",
                 folder = folder
             ))
-            .run(on_node(
-                node,
-                format!(
-                    "ls -l {}; grep -n -e {} -e mountPath /etc/kubernetes/manifests/kube-apiserver.yaml",
-                    quote_word(&file),
-                    quote_word(folder)
-                ),
-                phrase!("is the file on the node, and is its folder mounted?", "文件在节点上吗？所在目录挂载了吗？"),
-            )),
+            .run(
+                command!("ls -l {file}; grep -n -e {folder} -e mountPath /etc/kubernetes/manifests/kube-apiserver.yaml", file, folder)
+                    .step_on(node, phrase!("is the file on the node, and is its folder mounted?", "文件在节点上吗？所在目录挂载了吗？")),
+            ),
     )
 }
 

@@ -17,13 +17,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::NotTls));
     let address = kubectl_errors::server_address(cluster, &said);
     let at = kubectl_errors::server_name(address.as_deref());
-    let target = kubectl_errors::host_and_port(address.as_deref());
+    let target = kubectl_errors::server_argument(address.as_deref());
     let next = vec![
         kubectl_errors::view_kubeconfig(),
-        kubectl(
-            format!("curl -sv --max-time 5 http://{target}/"),
-            phrase!("which program answers: see its `Server` header", "是哪个程序在应答：看 `Server` 响应头"),
-        ),
+        command!("curl -sv --max-time 5 http://{target}/", target)
+            .step(phrase!("which program answers: see its `Server` header", "是哪个程序在应答：看 `Server` 响应头")),
     ];
     kubectl_errors::finding(
         cluster,

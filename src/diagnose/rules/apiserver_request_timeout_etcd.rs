@@ -54,14 +54,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Check etcd, not the API server: are all members alive, and how fast are their disks?",
             "应检查 etcd 而不是 API 服务器：成员是否都存活，磁盘有多快？"
         ))
-        .run(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("do the etcd checks pass?", "etcd 的检查是否通过？")))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -l component=etcd -o wide",
-            phrase!(
-                "the members and their nodes; if the API does not answer, `crictl ps -a --name etcd` on each",
-                "各成员及其节点；若 API 不应答，在每个节点执行 `crictl ps -a --name etcd`"
-            ),
-        ))
+        .run(command!("kubectl get --raw '/readyz?verbose'").step(phrase!("do the etcd checks pass?", "etcd 的检查是否通过？")))
+        .run(command!("kubectl get pods -n kube-system -l component=etcd -o wide").step(phrase!(
+            "the members and their nodes; if the API does not answer, `crictl ps -a --name etcd` on each",
+            "各成员及其节点；若 API 不应答，在每个节点执行 `crictl ps -a --name etcd`"
+        )))
         .proof(evidence),
     ]
 }

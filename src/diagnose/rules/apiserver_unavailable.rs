@@ -26,21 +26,15 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let address = kubectl_errors::server_address(cluster, &said);
     let next = vec![
         kubectl_errors::view_kubeconfig(),
-        kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "curl -k 'https://127.0.0.1:6443/readyz?verbose'",
+        command!("curl -k 'https://127.0.0.1:6443/readyz?verbose'").step_at(
+            kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!(
                 "on each control-plane node: does this API server answer, and which check fails?",
                 "在每个控制平面节点上执行：该 API 服务器是否应答，哪一项检查失败？"
             ),
         ),
-        kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "crictl ps -a --name 'kube-apiserver|etcd'",
-            phrase!("do both run there?", "两者在那里是否在运行？"),
-        ),
+        command!("crictl ps -a --name 'kube-apiserver|etcd'")
+            .step_at(kubectl_errors::control_plane(cluster, address.as_deref()), phrase!("do both run there?", "两者在那里是否在运行？")),
     ];
     kubectl_errors::finding(
         cluster,

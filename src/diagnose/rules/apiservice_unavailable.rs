@@ -3,7 +3,6 @@
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::fields::condition;
 use crate::diagnose::kubectl_errors;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 use crate::span::Span;
@@ -84,10 +83,10 @@ fn unlisted(cluster: &Cluster) -> Vec<Finding> {
                         &effect(),
                     ))
                     .fix(phrase!("Find the Service behind it and restore its pods.", "查明它背后的 Service，并恢复其 Pod。"))
-                    .run(kubectl(
-                        format!("kubectl describe apiservice {}", quote_word(name)),
-                        phrase!("the Service behind it, and why it is not available", "它背后的 Service，以及不可用的原因"),
-                    ))
+                    .run(
+                        command!("kubectl describe apiservice {name}", name)
+                            .step(phrase!("the Service behind it, and why it is not available", "它背后的 Service，以及不可用的原因")),
+                    )
                     .proof(Proof::new(said.span, phrase!("what kubectl says", "kubectl 的报错"))),
             );
         }
@@ -148,11 +147,12 @@ fn finding(it: &Other) -> Option<Finding> {
                     service = service
                 )
             })
-            .run(kubectl(
-                format!("kubectl get pods,svc,endpointslices -n {} -o wide", quote_word(namespace)),
-                phrase!("are there ready pods behind {service}?", "{service} 后面有就绪的 Pod 吗？", service = service),
-            ))
-            .run(kubectl(format!("kubectl describe apiservice {name}"), phrase!("the API server's message", "API 服务器的消息")))
+            .run(command!("kubectl get pods,svc,endpointslices -n {namespace} -o wide", namespace).step(phrase!(
+                "are there ready pods behind {service}?",
+                "{service} 后面有就绪的 Pod 吗？",
+                service = service
+            )))
+            .run(command!("kubectl describe apiservice {name}", name).step(phrase!("the API server's message", "API 服务器的消息")))
             .proof(evidence),
     )
 }

@@ -54,7 +54,7 @@ fn finding(subject: &ObjectRef, revision: &str, [first, again, undone]: [&Event;
         "查看哪个字段不一致（`argocd app diff`）。从仓库中去掉该字段，或把它列入 `ignoreDifferences`，并设置同步选项 \
         RespectIgnoreDifferences=true。"
     ))
-    .run(kubectl("kubectl get applications.argoproj.io -A", phrase!("the state of every Application", "各个 Application 的状态")))
+    .run(command!("kubectl get applications.argoproj.io -A").step(phrase!("the state of every Application", "各个 Application 的状态")))
     .proof(
         Proof::new(first.span, phrase!("it was synced", "已同步"))
             .and(undone.span, phrase!("it differs again", "又变得不一致"))

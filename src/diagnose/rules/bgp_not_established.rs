@@ -80,16 +80,20 @@ fn finding(subject: ObjectRef, also: Vec<ObjectRef>, confidence: Confidence, fir
         "对比每个节点的 `projectcalico.org/IPv4Address` 与 INTERNAL-IP。不一致时设置 `IP_AUTODETECTION_METHOD`\
         （使用 operator 时为 nodeAddressAutodetectionV4）；一致时放通所有节点之间的 TCP 179。"
     ))
-    .run(on_node(
-        node.unwrap_or("NODE"),
-        "calicoctl node status",
-        phrase!("which sessions are not Established", "哪些会话不是 Established"),
-    ))
-    .run(kubectl(
-        "kubectl get nodes -o \
-        custom-columns='NAME:.metadata.name,CALICO:.metadata.annotations.projectcalico\\.org/IPv4Address'",
-        phrase!("the address that Calico chose on each node", "Calico 在各节点上选用的地址"),
-    ))
-    .run(kubectl(format!("kubectl logs{} {name} -c calico-node --tail=50", in_namespace(&subject)), phrase!("BIRD's log", "BIRD 的日志")))
+    .run(
+        command!("calicoctl node status")
+            .step_on(node.unwrap_or("NODE"), phrase!("which sessions are not Established", "哪些会话不是 Established")),
+    )
+    .run(
+        command!(
+            "kubectl get nodes -o \
+        custom-columns='NAME:.metadata.name,CALICO:.metadata.annotations.projectcalico\\.org/IPv4Address'"
+        )
+        .step(phrase!("the address that Calico chose on each node", "Calico 在各节点上选用的地址")),
+    )
+    .run(
+        command!("kubectl logs{of} {name} -c calico-node --tail=50", of = namespace_flag(&subject), name)
+            .step(phrase!("BIRD's log", "BIRD 的日志")),
+    )
     .proof(evidence)
 }

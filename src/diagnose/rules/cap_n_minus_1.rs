@@ -65,7 +65,7 @@ fn finding(cluster: &Cluster, resource: &str) -> Option<Finding> {
             asked = format_quantity(resource, asked)
         ))
         .fix(phrase!("Add a node, or lower requests that exceed actual use.", "增加节点，或降低超出实际用量的请求。"))
-        .run(kubectl("kubectl top nodes", phrase!("actual use", "实际用量")))
+        .run(command!("kubectl top nodes").step(phrase!("actual use", "实际用量")))
         .proof(Proof::new(span, phrase!("what the largest node provides", "最大的节点可提供的量"))),
     )
 }

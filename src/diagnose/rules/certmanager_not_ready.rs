@@ -119,10 +119,10 @@ fn refused(it: &Other) -> Option<Finding> {
         .about(&it.id)
         .why(join_sentences(&why.phrase(), &Phrase::untranslated(shorten_message(&reason.value))))
         .fix(fix.phrase())
-        .run(kubectl(
-            "kubectl get ingress,pods -A -o wide -l acme.cert-manager.io/http01-solver=true",
-            phrase!("the solver's pod, and its Ingress with class and address", "solver 的 Pod，以及其 Ingress 的类与地址"),
-        ))
+        .run(
+            command!("kubectl get ingress,pods -A -o wide -l acme.cert-manager.io/http01-solver=true")
+                .step(phrase!("the solver's pod, and its Ingress with class and address", "solver 的 Pod，以及其 Ingress 的类与地址")),
+        )
         .proof(Proof::new(reason.span, phrase!("cert-manager's message", "cert-manager 的消息")))
     })
 }
@@ -137,7 +137,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     if ready != "False" || clock && cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
-    let (name, of) = (it.id.name.as_str(), in_namespace(&it.id));
+    let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
     let said = stated.map_or("", |it| it.message);
     let why = phrase!(
         "Secret {secret} is missing, or holds an old certificate until that expires. Usual causes: the ACME \
@@ -156,11 +156,11 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
                 the reason.",
                 "沿着 Certificate → CertificateRequest → Order → Challenge 查看：链上最后一个存在的对象会说明原因。"
             ))
-            .run(kubectl(
-                format!("kubectl describe certificaterequests,orders,challenges{of}"),
-                phrase!("which step failed, and the issuer's answer", "哪一步失败，签发者如何应答"),
-            ))
-            .run(kubectl("kubectl get clusterissuers,issuers -A", phrase!("whether the issuer is ready", "签发者是否就绪")))
+            .run(
+                command!("kubectl describe certificaterequests,orders,challenges{of}", of)
+                    .step(phrase!("which step failed, and the issuer's answer", "哪一步失败，签发者如何应答")),
+            )
+            .run(command!("kubectl get clusterissuers,issuers -A").step(phrase!("whether the issuer is ready", "签发者是否就绪")))
             .proof(Proof::new(span, phrase!("not ready", "未就绪"))),
     )
 }

@@ -84,10 +84,10 @@ fn finding(pair: &Pair<'_>) -> Option<Finding> {
             .why(why)
             .fix(fix(first))
             .run(describe(&claim.id, phrase!("its class, its volume and its events", "它的存储类、卷和事件")))
-            .run(kubectl(
-                "kubectl get pv,storageclass",
-                phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认"),
-            ))
+            .run(
+                command!("kubectl get pv,storageclass")
+                    .step(phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认")),
+            )
             .proof(proof.with_edit(edit(claim, first).filter(|_| shown.len() == 1))),
     )
 }

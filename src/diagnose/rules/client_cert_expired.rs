@@ -29,9 +29,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 until = until,
                 node = node.id.name
             ),
-            vec![on_node(
+            vec![command!("openssl x509 -noout -subject -dates -in /var/lib/kubelet/pki/kubelet-client-current.pem").step_on(
                 &node.id.name,
-                "openssl x509 -noout -subject -dates -in /var/lib/kubelet/pki/kubelet-client-current.pem",
                 phrase!("it is this one if it expired at {until}", "如果到期时间是 {until}，就是它", until = until),
             )],
         ),
@@ -40,10 +39,12 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             Vec::new(),
         ),
     };
-    next.push(kubectl(
-        "kubectl get nodes; kubectl get csr",
-        phrase!("nodes that are not Ready, and certificate requests waiting for approval", "未就绪的节点，以及等待批准的证书请求"),
-    ));
+    next.push(
+        command!("kubectl get nodes; kubectl get csr").step(phrase!(
+            "nodes that are not Ready, and certificate requests waiting for approval",
+            "未就绪的节点，以及等待批准的证书请求"
+        )),
+    );
     let mut found = log_findings::finding(
         cluster,
         &facts,

@@ -73,15 +73,16 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
             which = list_names(pods.iter().map(|pod| pod.id.name.as_str())),
         ))
         .fix(phrase!("Fix the agent first; the pods then start by themselves.", "先修复网络代理，其余 Pod 随后会自行启动。"))
-        .run(kubectl(
+        .run(
             // Init containers have no previous run, and kubectl stops at the first error.
-            format!("kubectl logs{} {} --all-containers --ignore-errors --previous --tail=50", in_namespace(&agent.id), agent.id.name),
-            phrase!("why the agent exits", "代理退出的原因"),
-        ))
-        .run(kubectl(
-            format!("kubectl describe pod{} {}", in_namespace(&first.id), first.id.name),
-            phrase!("the error of the network plugin", "网络插件的报错"),
-        ))
+            command!(
+                "kubectl logs{of} {name} --all-containers --ignore-errors --previous --tail=50",
+                of = namespace_flag(&agent.id),
+                name = agent.id.name
+            )
+            .step(phrase!("why the agent exits", "代理退出的原因")),
+        )
+        .run(Command::describe("pod", &first.id).step(phrase!("the error of the network plugin", "网络插件的报错")))
         .proof(evidence),
     )
 }

@@ -37,7 +37,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Nothing to fix. Paste the pods of all namespaces to see the agents.",
             "无需修复。粘贴所有命名空间的 Pod 列表即可看到这些代理。"
         ))
-        .run(kubectl("kubectl get pods -A -o wide", phrase!("the agents, one on each node", "各节点上的代理 Pod")))
+        .run(command!("kubectl get pods -A -o wide").step(phrase!("the agents, one on each node", "各节点上的代理 Pod")))
         .proof(Proof::new(*first, phrase!("the operator", "operator"))),
     ]
 }

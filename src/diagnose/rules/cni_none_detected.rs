@@ -56,10 +56,10 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "Install a network plugin, such as Calico, Cilium or Flannel, with the pod CIDR of the cluster.",
             "安装一个网络插件（如 Calico、Cilium 或 Flannel），并使用集群的 Pod 网段。"
         ))
-        .run(kubectl(
-            "kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name}{\"\\t\"}{.spec.podCIDR}{\"\\n\"}{end}'",
-            phrase!("the pod CIDR that the plugin must use", "网络插件需要使用的 Pod 网段"),
-        ))
+        .run(
+            command!("kubectl get nodes -o jsonpath='{{range .items[*]}}{{.metadata.name}}{{\"\\t\"}}{{.spec.podCIDR}}{{\"\\n\"}}{{end}}'")
+                .step(phrase!("the pod CIDR that the plugin must use", "网络插件需要使用的 Pod 网段")),
+        )
         .proof(evidence),
     )
 }

@@ -55,15 +55,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             `--enable-cni=false`。如果不是，只保留一个：删除另一个的清单，再在每个节点上删除它在 /etc/cni/net.d 中的\
             文件和网络接口（重启节点即可清除接口），然后重建 Pod。",
         ))
-        .run(on_node(
+        .run(command!("grep '\"type\"' /etc/cni/net.d/*").step_on(
             node,
-            "grep '\"type\"' /etc/cni/net.d/*",
             phrase!(
                 "the first file is in use; if it names both plugins, they are chained",
                 "第一个文件正在使用；如果其中有两个插件，说明它们是链接在一起的"
             ),
         ))
-        .run(kubectl("kubectl get pods -A -o wide", phrase!("the pods' addresses", "各 Pod 的地址")))
+        .run(command!("kubectl get pods -A -o wide").step(phrase!("the pods' addresses", "各 Pod 的地址")))
         .proof(
             Proof::new(pod_line(first), phrase!("an agent of {name}", "{name} 的代理", name = one))
                 .and(pod_line(second), phrase!("an agent of {name}", "{name} 的代理", name = other)),

@@ -54,12 +54,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             10257，连接被拒绝与它们的状态无关。该命令自 1.19 起已弃用。",
         ))
         .fix(phrase!("Nothing to fix. Check the leases or the pods instead.", "无须修复。请改看 Lease 或 Pod。"))
-        .run(kubectl(
-            "kubectl get lease -n kube-system kube-scheduler kube-controller-manager \
-            -o custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime",
-            phrase!("both run if renewed a few seconds ago", "如果几秒前刚续租，说明两者在运行"),
-        ))
-        .run(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("the API server's own health checks", "API 服务器自身的健康检查")))
+        .run(
+            command!(
+                "kubectl get lease -n kube-system kube-scheduler kube-controller-manager \
+            -o custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime"
+            )
+            .step(phrase!("both run if renewed a few seconds ago", "如果几秒前刚续租，说明两者在运行")),
+        )
+        .run(
+            command!("kubectl get --raw '/readyz?verbose'").step(phrase!("the API server's own health checks", "API 服务器自身的健康检查")),
+        )
         .proof(evidence),
     ]
 }
@@ -77,10 +81,9 @@ fn half(subject: ObjectRef, down: &str, evidence: Proof) -> Finding {
             down = down,
         ))
         .fix(phrase!("Check whether it runs, and read its log.", "查看它是否在运行，并查看它的日志。"))
-        .run(on_node(
-            "control-plane",
-            format!("systemctl status {down} --no-pager || crictl ps -a --name {down}"),
-            phrase!("does it run there?", "它在那里运行吗？"),
-        ))
+        .run(
+            command!("systemctl status {down} --no-pager || crictl ps -a --name {down}", down)
+                .step_on("control-plane", phrase!("does it run there?", "它在那里运行吗？")),
+        )
         .proof(evidence)
 }

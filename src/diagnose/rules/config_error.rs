@@ -83,6 +83,6 @@ fn finding(group: &Group<'_>) -> Finding {
     .also(group.also())
     .why(why)
     .fix(fix)
-    .run(kubectl(format!("kubectl describe pod{} {name}", in_namespace(&pod.id)), tells))
+    .run(command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name).step(tells))
     .proof(evidence)
 }

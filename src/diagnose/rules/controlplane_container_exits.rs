@@ -1,7 +1,6 @@
 //! A control-plane container keeps exiting, as `crictl ps -a` or `docker ps -a` on its host or the kubelet's log shows.
 
 use crate::diagnose::families::log_findings;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
@@ -30,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let name = part(first);
     // The list begins with the container's id.
     let id = first.message.split(' ').next().filter(|it| it.len() > 8 && it.bytes().all(|it| it.is_ascii_hexdigit()));
-    let id = id.map_or_else(|| format!("$(crictl ps -a -q --name {} | head -1)", quote_word(name)), str::to_owned);
+    let id = id.map_or_else(|| command!("$(crictl ps -a -q --name {name} | head -1)", name), |id| command!("{id}", id));
     let tool = if ["Exited (", "Restarting (", " Up "].iter().any(|it| first.message.contains(it)) { "docker" } else { "crictl" };
     let host = first.node(cluster);
     let of_prompt = cluster.provenance.origin(first.span).and_then(|it| it.host.as_deref());
@@ -54,7 +53,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "Read the last lines of its log; the kubelet restarts it by itself once the cause is gone.",
                 "查看该容器最后的日志；原因消除后，kubelet 会自行重新启动它。"
             ))
-            .run(on_node(host, format!("{tool} logs --tail 30 {id}"), phrase!("why it exited", "它为何退出"))),
+            .run(command!("{tool} logs --tail 30 {id}", tool, id).step_on(host, phrase!("why it exited", "它为何退出"))),
     )
 }
 

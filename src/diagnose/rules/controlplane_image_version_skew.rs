@@ -76,10 +76,12 @@ fn finding(old: &Running<'_>, new: &Running<'_>) -> Finding {
         "Finish the upgrade node by node, one minor version at a time, the API servers first.",
         "逐个节点完成升级，每次一个次要版本，先升级 API 服务器。"
     ))
-    .run(kubectl(
-        "kubectl get pods -n kube-system -l tier=control-plane -o \
-        custom-columns='POD:.metadata.name,IMAGE:.spec.containers[0].image'",
-        phrase!("the version of each component", "各组件的版本"),
-    ))
+    .run(
+        command!(
+            "kubectl get pods -n kube-system -l tier=control-plane -o \
+        custom-columns='POD:.metadata.name,IMAGE:.spec.containers[0].image'"
+        )
+        .step(phrase!("the version of each component", "各组件的版本")),
+    )
     .proof(Proof::new(old.span, phrase!("the older one", "较旧的")).and(new.span, phrase!("the newer one", "较新的")))
 }

@@ -42,10 +42,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             use it in every kubeconfig.",
             "在 API 服务器前面放置负载均衡或虚拟 IP，把它加入 API 服务器的证书，并在所有 kubeconfig 中使用它。"
         ))
-        .run(kubectl(
-            "kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}'",
-            phrase!("the address that this kubeconfig uses", "这份 kubeconfig 使用的地址"),
-        ))
+        .run(
+            command!("kubectl config view --minify -o jsonpath='{{.clusters[0].cluster.server}}'")
+                .step(phrase!("the address that this kubeconfig uses", "这份 kubeconfig 使用的地址")),
+        )
         .proof(
             Proof::new(endpoint.span, phrase!("the address in use", "正在使用的地址"))
                 .and(at, phrase!("the node that has it", "拥有该地址的节点")),

@@ -59,10 +59,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             control-plane nodes.",
             "小集群可以这样。如果 etcd 或 API 服务器变慢，就增加工作节点，并给控制平面节点加上污点。"
         ))
-        .run(kubectl(
-            "kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'",
-            phrase!("the taints of each node", "各节点的污点"),
-        ))
+        .run(
+            command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,TAINTS:.spec.taints[*].key'")
+                .step(phrase!("the taints of each node", "各节点的污点")),
+        )
         .proof(
             evidence.and(pod_line(pod), phrase!("runs, though by default it does not tolerate the taint", "它默认不容忍该污点，却在运行")),
         ),

@@ -69,15 +69,14 @@ fn finding(cluster: &Cluster, facts: &[&LogFact]) -> Option<Finding> {
             "在每个节点的 kubelet 配置中设置 `resolvConf: /run/systemd/resolve/resolv.conf` 并重启 kubelet，或在 \
             Corefile 中写明真正的上游，如 `forward . 10.0.0.2`，然后重启 CoreDNS。不要只是删掉 loop 插件。",
         ))
-        .run(on_node(
-            node,
-            "cat /etc/resolv.conf; grep resolvConf /var/lib/kubelet/config.yaml",
-            phrase!("a local address here is the loop", "这里若是本机地址，就是环路所在"),
-        ))
-        .run(kubectl(
-            format!("kubectl get configmap -n kube-system {map} -o yaml"),
-            phrase!("where the Corefile forwards to", "Corefile 的转发目标"),
-        ))
+        .run(
+            command!("cat /etc/resolv.conf; grep resolvConf /var/lib/kubelet/config.yaml")
+                .step_on(node, phrase!("a local address here is the loop", "这里若是本机地址，就是环路所在")),
+        )
+        .run(
+            command!("kubectl get configmap -n kube-system {map} -o yaml", map)
+                .step(phrase!("where the Corefile forwards to", "Corefile 的转发目标")),
+        )
         .proof(evidence),
     )
 }

@@ -107,23 +107,22 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
             "查看其事件与日志：多半是无法访问 API 服务器，原因在于所在节点的 Pod 网络或 kube-proxy。"
         ),
     };
-    let mut next = vec![kubectl(format!("kubectl describe pod{} {name}", in_namespace(&first.id)), phrase!("its events", "它的事件"))];
+    let mut next =
+        vec![command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name).step(phrase!("its events", "它的事件"))];
     if state == "Pending" && cluster.nodes.is_empty() && !empty {
         next.insert(
             0,
-            kubectl(
-                "kubectl get nodes",
-                phrase!("is any node Ready? Only such a node takes pods", "是否有节点为 Ready：只有这样的节点才接受 Pod"),
-            ),
+            command!("kubectl get nodes")
+                .step(phrase!("is any node Ready? Only such a node takes pods", "是否有节点为 Ready：只有这样的节点才接受 Pod")),
         );
     }
     // A container that was never started has no log.
     if !matches!(state, "Pending" | "ContainerCreating") {
-        let previous = if state == "CrashLoopBackOff" { " --previous" } else { "" };
-        next.push(kubectl(
-            format!("kubectl logs{} {name}{previous} --tail=30", in_namespace(&first.id)),
-            phrase!("the end of its log", "它最后的日志"),
-        ));
+        let previous = if state == "CrashLoopBackOff" { command!(" --previous") } else { Command::default() };
+        next.push(
+            command!("kubectl logs{of} {name}{previous} --tail=30", of = namespace_flag(&first.id), name, previous)
+                .step(phrase!("the end of its log", "它最后的日志")),
+        );
     }
     Some(
         Finding::critical(title)

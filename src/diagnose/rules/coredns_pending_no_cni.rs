@@ -61,17 +61,16 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
             "Install a network plugin, such as Calico, Cilium or Flannel, with the pod CIDR of the cluster.",
             "安装一个网络插件（如 Calico、Cilium 或 Flannel），并使用集群的 Pod 网段。"
         ))
-        .run(kubectl(
-            "kubectl get nodes -o custom-columns='NAME:.metadata.name,READY:.status.conditions[?(@.type==\"Ready\")].message'",
-            phrase!("\"cni plugin not initialized\" confirms it", "若出现 \"cni plugin not initialized\"，即可确认"),
-        ))
-        .run(kubectl(
-            format!("kubectl describe pod{} {name}", in_namespace(&first.id)),
-            phrase!("why the scheduler finds no node", "调度器找不到节点的原因"),
-        ))
-        .run(on_node(
+        .run(
+            command!("kubectl get nodes -o custom-columns='NAME:.metadata.name,READY:.status.conditions[?(@.type==\"Ready\")].message'")
+                .step(phrase!("\"cni plugin not initialized\" confirms it", "若出现 \"cni plugin not initialized\"，即可确认")),
+        )
+        .run(
+            command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name)
+                .step(phrase!("why the scheduler finds no node", "调度器找不到节点的原因")),
+        )
+        .run(command!("ls /etc/cni/net.d").step_on(
             cluster.nodes.keys().next().map_or("NODE", String::as_str),
-            "ls /etc/cni/net.d",
             phrase!("empty if no plugin was ever installed", "为空则说明从未安装过插件"),
         ))
         .proof(evidence),

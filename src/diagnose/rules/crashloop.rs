@@ -8,7 +8,6 @@ use crate::diagnose::families::termination::{
     RECENT_SECS, ended_ago, exit_code_meaning, fix_for_log, join_sentences, out_of_memory, share_object, shorten_message,
 };
 use crate::diagnose::queries::{pod_reason, pod_status};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by, replica_set};
 use crate::i18n::thousands;
@@ -229,19 +228,20 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
         None
     };
     let name = pod.id.name.as_str();
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     // Without `-c` kubectl takes the pod's first main container, which waits for the init containers.
     // `--all-containers` stops at the first that has no log yet.
     let which = match failed.filter(|it| it.init || pod.containers.len() > 1) {
-        Some(it) if once => format!(" -c {}", it.name),
-        Some(it) => format!(" -c {} --previous", it.name),
-        None if init => " --all-containers --ignore-errors".to_owned(),
-        None if once => String::new(),
-        None => " --previous".to_owned(),
+        Some(it) if once => command!(" -c {name}", name = it.name),
+        Some(it) => command!(" -c {name} --previous", name = it.name),
+        None if init => command!(" --all-containers --ignore-errors"),
+        None if once => Command::default(),
+        None => command!(" --previous"),
     };
-    let log = kubectl(format!("kubectl logs{of} {name}{which} --tail=50"), phrase!("the log before it exited", "上次退出前的日志"));
+    let log =
+        command!("kubectl logs{of} {name}{which} --tail=50", of, name, which).step(phrase!("the log before it exited", "上次退出前的日志"));
     let log = unread(cluster, &pod.id).unwrap_or(log);
-    let describe = kubectl(format!("kubectl describe pod{of} {name}"), phrase!("exit code, probes, events", "退出码、探针与事件"));
+    let describe = command!("kubectl describe pod{of} {name}", of, name).step(phrase!("exit code, probes, events", "退出码、探针与事件"));
     Finding::with_severity(if once { Severity::Warning } else { Severity::Critical }, title(group, failed, what, count))
         .confidence(if pod_reason(pod) == "Running" { Confidence::Likely } else { Confidence::Certain })
         .about(&pod.id)
@@ -258,11 +258,10 @@ fn unread(cluster: &Cluster, pod: &ObjectRef) -> Option<Step> {
     let path = format!("/containerLogs/{}/{}/", pod.namespace.as_deref().unwrap_or("default"), pod.name);
     let (before, after) = cluster.messages.iter().find_map(|it| it.text.split_once(&path))?;
     let host = between(before, "https://", ":")?;
-    let container = quote_word(after.split(['?', ':', '"']).next()?);
-    let command = format!("crictl logs --tail=50 $(crictl ps --all --quiet --name {container} | head -n 1)");
-    Some(on_node(
+    let container = after.split(['?', ':', '"']).next()?;
+    let command = command!("crictl logs --tail=50 $(crictl ps --all --quiet --name {container} | head -n 1)", container);
+    Some(command.step_on(
         host,
-        command,
         phrase!("its log, read on the node: `kubectl logs` cannot reach it", "直接在节点上查看它的日志：`kubectl logs` 访问不到该节点"),
     ))
 }

@@ -87,10 +87,10 @@ fn finding(cluster: &Cluster, cron: &ObjectRef) -> Option<Finding> {
         .about(cron)
         .why(why)
         .fix(fix)
-        .run(kubectl(
-            format!("kubectl describe cronjob{} {name}", in_namespace(cron)),
-            phrase!("schedule, last run, events", "调度、上次运行与事件"),
-        ))
+        .run(
+            command!("kubectl describe cronjob{of} {name}", of = namespace_flag(cron), name)
+                .step(phrase!("schedule, last run, events", "调度、上次运行与事件")),
+        )
         .proof(Proof::new(event.span, phrase!("the controller's message", "控制器报告的原因"))),
     )
 }

@@ -107,7 +107,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Finding
     if is_usual || count < MIN_RUNS && blocked.is_none() {
         return None;
     }
-    let (name, of) = (id.name.as_str(), in_namespace(id));
+    let (name, of) = (id.name.as_str(), namespace_flag(id));
     let (title, why) = match blocked.filter(|_| count < MIN_RUNS) {
         Some(secs) => (
             phrase!(
@@ -136,11 +136,11 @@ fn finding(cluster: &Cluster, id: &ObjectRef, runs: &Runs<'_>) -> Option<Finding
         ),
     };
     let mut evidence = Proof::new(line, phrase!("still active", "仍在运行"));
-    let mut next = vec![kubectl(format!("kubectl get jobs,pods{of}"), phrase!("the state of each run's pod", "每次运行的 Pod 的状态"))];
+    let mut next = vec![command!("kubectl get jobs,pods{of}", of).step(phrase!("the state of each run's pod", "每次运行的 Pod 的状态"))];
     if let Some((job, span)) = oldest {
         evidence = evidence.and(*span, phrase!("the oldest active run", "最早的一次未结束的运行"));
         let log = phrase!("where the oldest run is stuck", "最早的那次运行卡在哪里");
-        next.insert(0, kubectl(format!("kubectl logs{of} job/{job} --all-containers --tail=50"), log));
+        next.insert(0, command!("kubectl logs{of} job/{job} --all-containers --tail=50", of, job).step(log));
     }
     Some(
         Finding::warning(title)

@@ -20,7 +20,7 @@ fn finding(cron: &Other) -> Option<Finding> {
     KEEPING.iter().find(|word| name.contains(**word))?;
     let last = cron.field(&["LAST SCHEDULE", "Last Schedule Time", "status.lastScheduleTime"]).map_or("", |it| it.value.as_str());
     let never = matches!(last, "" | "<none>" | "<unset>");
-    let resume = format!("kubectl patch cronjob{} {name} -p '{{\"spec\":{{\"suspend\":false}}}}'", in_namespace(&cron.id));
+    let resume = command!("kubectl patch cronjob{of} {name} -p '{{\"spec\":{{\"suspend\":false}}}}'", of = namespace_flag(&cron.id), name);
     Some(
         Finding::info(phrase!("CronJob {name} is suspended: it does not run", "CronJob {name} 已暂停：不会运行", name = name))
             .about(&cron.id)
@@ -45,10 +45,10 @@ fn finding(cron: &Other) -> Option<Finding> {
                 择合适的时间。",
                 resume = resume
             ))
-            .run(kubectl(
-                format!("kubectl get cronjob{} {name} -o yaml --show-managed-fields", in_namespace(&cron.id)),
-                phrase!("who suspended it, and when", "是谁在何时暂停的"),
-            ))
+            .run(
+                command!("kubectl get cronjob{of} {name} -o yaml --show-managed-fields", of = namespace_flag(&cron.id), name)
+                    .step(phrase!("who suspended it, and when", "是谁在何时暂停的")),
+            )
             .proof(Proof::new(suspended.span, phrase!("it is suspended", "它已暂停"))),
     )
 }

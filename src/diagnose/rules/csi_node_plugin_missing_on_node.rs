@@ -34,14 +34,14 @@ fn finding(trouble: &Trouble<'_>) -> Finding {
         原因是它不容忍该节点的污点。"
     ))
     .fix(phrase!("Get the node plugin of {driver} running on that node.", "让 {driver} 的节点插件在该节点上运行。", driver = driver))
-    .run(kubectl(format!("kubectl get csinode {place} -o yaml"), phrase!("which drivers the node has", "该节点有哪些驱动")))
-    .run(kubectl(
-        format!("kubectl get pods -A -o wide --field-selector spec.nodeName={place}"),
-        phrase!("does the driver's pod run there?", "驱动的 Pod 是否在该节点运行"),
-    ))
-    .run(kubectl(
-        format!("kubectl describe pod{} {name}", in_namespace(&trouble.id)),
-        phrase!("does the event repeat?", "事件是否重复出现"),
-    ))
+    .run(command!("kubectl get csinode {place} -o yaml", place).step(phrase!("which drivers the node has", "该节点有哪些驱动")))
+    .run(
+        command!("kubectl get pods -A -o wide --field-selector spec.nodeName={place}", place)
+            .step(phrase!("does the driver's pod run there?", "驱动的 Pod 是否在该节点运行")),
+    )
+    .run(
+        command!("kubectl describe pod{of} {name}", of = namespace_flag(&trouble.id), name)
+            .step(phrase!("does the event repeat?", "事件是否重复出现")),
+    )
     .proof(Proof::new(trouble.event.span, phrase!("the kubelet's message", "kubelet 报告的原因")))
 }

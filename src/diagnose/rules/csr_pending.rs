@@ -70,10 +70,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             certificates install an approver.",
             "只批准你认识的请求者：获批者可以冒充该节点。服务证书可部署自动批准程序。"
         ))
-        .run(kubectl(
-            format!("kubectl describe csr {}", first.id.name),
-            phrase!("who asks, for which names and addresses", "谁在申请，包含哪些名称和地址"),
-        ))
+        .run(
+            command!("kubectl describe csr {name}", name = first.id.name)
+                .step(phrase!("who asks, for which names and addresses", "谁在申请，包含哪些名称和地址")),
+        )
         .run(approve(&first.id.name))
         .proof(evidence),
     ]
@@ -105,7 +105,7 @@ fn asks_in_vain(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<
 }
 
 fn approve(name: &str) -> crate::diagnose::finding::Step {
-    kubectl(format!("kubectl certificate approve {name}"), phrase!("approves it", "批准该请求"))
+    command!("kubectl certificate approve {name}", name).step(phrase!("approves it", "批准该请求"))
 }
 
 /// A younger request may still be approved automatically.

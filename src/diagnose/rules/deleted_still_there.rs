@@ -38,15 +38,20 @@ fn finding(cluster: &Cluster, fact: &LogFact, it: &Other) -> Finding {
     let name = it.id.name.as_str();
     let kind = it.id.kind.name().to_ascii_lowercase();
     let crd = it.id.kind == Kind::CustomResourceDefinition;
-    let mut next = vec![kubectl(
-        format!("kubectl get {kind}{} {name} -o jsonpath='{{.metadata.deletionTimestamp}} {{.metadata.finalizers}}'", in_namespace(&it.id)),
-        phrase!("when it was deleted, and which finalizers are left", "何时删除，还剩哪些 finalizer"),
-    )];
+    let mut next = vec![
+        command!(
+            "kubectl get {kind}{of} {name} -o jsonpath='{{.metadata.deletionTimestamp}} {{.metadata.finalizers}}'",
+            kind,
+            of = namespace_flag(&it.id),
+            name
+        )
+        .step(phrase!("when it was deleted, and which finalizers are left", "何时删除，还剩哪些 finalizer")),
+    ];
     if crd {
-        next.push(kubectl(
-            format!("kubectl get {name} -A"),
-            phrase!("objects of that kind: they must be deleted first", "该类型的对象：它们要先被删除"),
-        ));
+        next.push(
+            command!("kubectl get {name} -A", name)
+                .step(phrase!("objects of that kind: they must be deleted first", "该类型的对象：它们要先被删除")),
+        );
     }
     let line = it.sightings.iter().rfind(|at| at.start > fact.span.start).copied().unwrap_or(fact.span);
     Finding::warning(phrase!(

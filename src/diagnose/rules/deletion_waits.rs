@@ -26,7 +26,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     if since.is_some_and(|secs| secs < GRACE_SECS) {
         return None;
     }
-    let (name, of) = (it.id.name.as_str(), in_namespace(&it.id));
+    let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
     let kind = it.id.kind.name().to_ascii_lowercase();
     Some(
         // `describe` lists them below.
@@ -52,7 +52,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
             remove the finalizer by hand; what it should have cleaned up is then left behind.",
             "查看该控制器的日志；如果它已先被删除，重新启动它。只有确定它不会再恢复时，才手动移除 finalizer；本应清理的资源会遗留下来。"
         ))
-        .run(kubectl(format!("kubectl describe {kind}{of} {name}"), phrase!("its events and conditions", "它的事件和状况")))
+        .run(command!("kubectl describe {kind}{of} {name}", kind, of, name).step(phrase!("its events and conditions", "它的事件和状况")))
         .proof(
             Proof::new(marked.span, phrase!("it was deleted then", "此时被删除"))
                 .and(holder.span, phrase!("what keeps it", "保留它的 finalizer")),

@@ -18,7 +18,7 @@ fn finding(it: &Other) -> Option<Finding> {
     let paused = field.or_else(|| it.condition("Progressing").filter(|it| it.reason == "DeploymentPaused").map(|it| it.span))?;
     // Pods of an older version, although nothing replaces them. The API omits the number of new ones if it is 0.
     let waiting = it.replicas().filter(|it| it.created.unwrap_or(it.ready) > it.updated.unwrap_or(0));
-    let of = in_namespace(&it.id);
+    let of = namespace_flag(&it.id);
     let proof = Proof::new(paused, phrase!("it is paused", "它已暂停"));
     let (draft, proof) = match waiting {
         Some(pods) => (
@@ -47,15 +47,16 @@ fn finding(it: &Other) -> Option<Finding> {
         draft
             .about(&it.id)
             .fix(phrase!(
-                "Find out who paused it; a tool that rolls out in steps may have. To resume: `kubectl rollout resume deployment{of} {name}`.",
+                "Find out who paused it; a tool that rolls out in steps may have. To resume: \
+                `kubectl rollout resume deployment{of} {name}`.",
                 "先确认是谁暂停的，也可能是分批发布的工具。恢复：`kubectl rollout resume deployment{of} {name}`。",
                 of = of,
                 name = name
             ))
-            .run(kubectl(
-                format!("kubectl get deployment{of} {name} -o yaml --show-managed-fields"),
-                phrase!("who paused it, and when", "是谁在何时暂停的"),
-            ))
+            .run(
+                command!("kubectl get deployment{of} {name} -o yaml --show-managed-fields", of, name)
+                    .step(phrase!("who paused it, and when", "是谁在何时暂停的")),
+            )
             .proof(proof),
     )
 }

@@ -4,7 +4,6 @@ use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::queries::{on_lost_node, pod_line, pod_status};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::is_zero;
 use crate::diagnose::workload::{Group, any_status, groups_by, replica_set, workload_of};
@@ -140,11 +139,11 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
             "它的新 Pod 没有在期限内（默认 10 分钟）就绪。Kubernetes 不会自动回滚。"
         ),
     };
-    let of = in_namespace(id);
+    let of = namespace_flag(id);
     let selector = shown
         .and_then(|it| field_text(it, "Selector"))
         .filter(|it| !it.contains(' '))
-        .map_or_else(String::new, |it| format!(" -l {}", quote_word(it)));
+        .map_or_else(Command::default, |labels| command!(" -l {labels}", labels));
     Finding::with_severity(
         if counts.is_some_and(|(_, available, _)| available == 0) { Severity::Critical } else { Severity::Warning },
         phrase!("The rollout of {name} is stuck: its new pods do not become ready", "{name} 的发布停滞：新 Pod 一直没有就绪", name = name),
@@ -162,10 +161,10 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
         of = of,
         name = name
     ))
-    .run(kubectl(format!("kubectl get pods{of}{selector} -o wide"), phrase!("the pods that are not ready", "未就绪的 Pod")))
-    .run(kubectl(
-        format!("kubectl rollout history deployment{of} {name}"),
-        phrase!("the versions that you can return to", "可以回滚到的版本"),
-    ))
+    .run(command!("kubectl get pods{of}{selector} -o wide", of, selector).step(phrase!("the pods that are not ready", "未就绪的 Pod")))
+    .run(
+        command!("kubectl rollout history deployment{of} {name}", of, name)
+            .step(phrase!("the versions that you can return to", "可以回滚到的版本")),
+    )
     .proof(evidence)
 }

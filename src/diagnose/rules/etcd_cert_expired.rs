@@ -49,13 +49,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "在每个控制平面节点上执行 `kubeadm certs renew all`，再逐个节点重启静态 Pod。若证书没有过期，则核对签发\
                 者与 /etc/kubernetes/pki/etcd/ca.crt。",
             ))
-            .run(on_node(
-                node,
-                "for f in server peer healthcheck-client; do openssl x509 -noout -subject -issuer -enddate -in \
-                /etc/kubernetes/pki/etcd/$f.crt; done",
-                phrase!("the dates and issuers, on each member", "各成员证书的日期与签发者"),
-            ))
-            .run(kubectl("kubectl get pods -n kube-system -l component=etcd -o wide", phrase!("which members are ready", "哪些成员就绪"))),
+            .run(
+                command!(
+                    "for f in server peer healthcheck-client; do openssl x509 -noout -subject -issuer -enddate -in \
+                /etc/kubernetes/pki/etcd/$f.crt; done"
+                )
+                .step_on(node, phrase!("the dates and issuers, on each member", "各成员证书的日期与签发者")),
+            )
+            .run(
+                command!("kubectl get pods -n kube-system -l component=etcd -o wide")
+                    .step(phrase!("which members are ready", "哪些成员就绪")),
+            ),
     )
 }
 

@@ -34,9 +34,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Run chrony or systemd-timesyncd on every node, with the same time servers.",
             "在每个节点上运行 chrony 或 systemd-timesyncd，并使用相同的时间服务器。"
         ))
-        .run(on_node(
+        .run(command!("chronyc tracking || timedatectl status").step_on(
             node,
-            "chronyc tracking || timedatectl status",
             phrase!(
                 "on each control-plane node: is the clock synchronised, how far off?",
                 "在每个控制平面节点上执行：时钟是否同步，偏差多少？"

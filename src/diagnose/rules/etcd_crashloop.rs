@@ -58,7 +58,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         } else {
             join_sentences(&it.fix, &phrase!("Often the disk of /var/lib/etcd is full.", "常见原因是 /var/lib/etcd 所在的磁盘已满。"))
         };
-        it.next.push(on_node(node, "df -h /var/lib/etcd; df -i /var/lib/etcd", phrase!("is its disk full?", "它的磁盘满了吗？")));
+        it.next.push(command!("df -h /var/lib/etcd; df -i /var/lib/etcd").step_on(node, phrase!("is its disk full?", "它的磁盘满了吗？")));
     }
     found
 }

@@ -39,15 +39,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "先备份 /var/lib/etcd。其余成员仍占多数且健康时，在该节点上执行 `kubeadm reset`，再作为控制平面节点重新\
                 加入。不要只清空目录：该成员可能因此启动一个新的空集群。否则从快照恢复。",
             ))
-            .run(kubectl(
-                "kubectl get pods -n kube-system -l component=etcd -o wide",
-                phrase!("which other members are ready", "其他哪些成员就绪"),
-            ))
-            .run(on_node(
-                node,
-                "ls -l /var/lib/etcd/member/snap /var/lib/etcd/member/wal; dmesg | grep -iE 'i/o error|ext4|xfs' | tail",
-                phrase!("whether the disk reports errors", "磁盘是否报错"),
-            )),
+            .run(
+                command!("kubectl get pods -n kube-system -l component=etcd -o wide")
+                    .step(phrase!("which other members are ready", "其他哪些成员就绪")),
+            )
+            .run(
+                command!("ls -l /var/lib/etcd/member/snap /var/lib/etcd/member/wal; dmesg | grep -iE 'i/o error|ext4|xfs' | tail")
+                    .step_on(node, phrase!("whether the disk reports errors", "磁盘是否报错")),
+            ),
     )
 }
 

@@ -37,11 +37,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 without it.",
                 "查看该成员的日志。在确认其余成员仍占多数之前，不要移除任何成员。"
             ))
-            .run(on_node(
-                host,
-                "crictl ps -a --name etcd; crictl logs --tail 30 $(crictl ps -a -q --name etcd | head -1)",
-                phrase!("does it run, and what does it say?", "它在运行吗？日志说了什么？"),
-            )),
+            .run(
+                command!("crictl ps -a --name etcd; crictl logs --tail 30 $(crictl ps -a -q --name etcd | head -1)")
+                    .step_on(host, phrase!("does it run, and what does it say?", "它在运行吗？日志说了什么？")),
+            ),
     )
 }
 

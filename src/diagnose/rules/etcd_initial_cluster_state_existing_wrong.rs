@@ -44,15 +44,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             旧条目（`etcdctl member remove ID`），只清空该节点的 /var/lib/etcd，用 `etcdctl member add` 登记，再以 \
             `--initial-cluster-state=existing` 启动。",
         ))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -l component=etcd -o wide",
-            phrase!("a healthy member to run etcdctl on", "可执行 etcdctl 的健康成员"),
-        ))
-        .run(on_node(
-            node,
-            "grep -- '--initial-cluster' /etc/kubernetes/manifests/etcd.yaml; ls /var/lib/etcd/member",
-            phrase!("its flags, and whether it has old data", "它的启动参数，以及是否有旧数据"),
-        )),
+        .run(
+            command!("kubectl get pods -n kube-system -l component=etcd -o wide")
+                .step(phrase!("a healthy member to run etcdctl on", "可执行 etcdctl 的健康成员")),
+        )
+        .run(
+            command!("grep -- '--initial-cluster' /etc/kubernetes/manifests/etcd.yaml; ls /var/lib/etcd/member")
+                .step_on(node, phrase!("its flags, and whether it has old data", "它的启动参数，以及是否有旧数据")),
+        ),
     )
 }
 

@@ -44,13 +44,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             2380.",
             "先检查各成员的磁盘（“slow fdatasync”），再检查它们之间 2380 端口的丢包与延迟。"
         ))
-        .run(kubectl(
-            format!(
-                "kubectl logs -n kube-system {} --tail=500",
-                first.name.as_deref().filter(|it| it.starts_with("etcd-")).unwrap_or("-l component=etcd")
-            ),
-            phrase!("what happens right before each change", "每次更换之前发生了什么"),
-        )),
+        .run(
+            command!(
+                "kubectl logs -n kube-system {name} --tail=500",
+                name = first
+                    .name
+                    .as_deref()
+                    .filter(|it| it.starts_with("etcd-"))
+                    .map_or_else(|| command!("-l component=etcd"), |pod| command!("{pod}", pod))
+            )
+            .step(phrase!("what happens right before each change", "每次更换之前发生了什么")),
+        ),
     )
 }
 

@@ -216,24 +216,20 @@ fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
     };
     let manifests = manifests_directory(cluster);
     let mut steps = vec![
-        on_node(
-            node,
-            format!("ls -l {manifests}; df -h"),
-            phrase!("is the manifest there, is the disk full?", "清单文件在吗？磁盘满了吗？"),
-        ),
-        on_node(node, "crictl ps -a --name etcd", phrase!("did the kubelet try to start etcd?", "kubelet 是否尝试启动过 etcd？")),
-        on_node(
-            node,
-            "journalctl -u kubelet --since '1 hour ago' | grep -i etcd",
-            phrase!("the kubelet's log about it", "kubelet 对此的记录"),
-        ),
+        command!("ls -l {manifests}; df -h", manifests)
+            .step_on(node, phrase!("is the manifest there, is the disk full?", "清单文件在吗？磁盘满了吗？")),
+        command!("crictl ps -a --name etcd").step_on(node, phrase!("did the kubelet try to start etcd?", "kubelet 是否尝试启动过 etcd？")),
+        command!("journalctl -u kubelet --since '1 hour ago' | grep -i etcd")
+            .step_on(node, phrase!("the kubelet's log about it", "kubelet 对此的记录")),
     ];
     if let Some(pod) = cluster.topology.control_plane.iter().find_map(|it| it.etcd.pod()) {
-        let command = format!(
-            "kubectl -n kube-system exec {} -- etcdctl --cacert={ca}.crt --cert={pair}.crt --key={pair}.key member list -w table",
-            pod.name
+        let command = command!(
+            "kubectl -n kube-system exec {name} -- etcdctl --cacert={ca}.crt --cert={pair}.crt --key={pair}.key member list -w table",
+            name = pod.name,
+            ca,
+            pair
         );
-        steps.push(kubectl(command, phrase!("does etcd still count {node} as a member?", "etcd 是否仍把 {node} 算作成员？", node = node)));
+        steps.push(command.step(phrase!("does etcd still count {node} as a member?", "etcd 是否仍把 {node} 算作成员？", node = node)));
     }
     steps
 }

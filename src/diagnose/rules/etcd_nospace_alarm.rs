@@ -47,18 +47,21 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "先压缩历史版本，再逐个成员做碎片整理（领导者最后），然后执行 `etcdctl alarm disarm`。查明是什么占满了\
                 它：通常是事件、自定义资源或 Helm release 的 Secret。",
             ))
-            .run(kubectl(
-                format!(
+            .run(
+                command!(
                     "kubectl exec -n kube-system {pod} -- etcdctl --cacert={ca}.crt --cert={pair}.crt --key={pair}.key \
-                    endpoint status --cluster -w table"
-                ),
-                phrase!("each member's database size, and the alarms", "各成员的数据库大小，以及告警"),
-            ))
-            .run(kubectl(
+                    endpoint status --cluster -w table",
+                    pod,
+                    ca,
+                    pair
+                )
+                .step(phrase!("each member's database size, and the alarms", "各成员的数据库大小，以及告警")),
+            )
+            .run(
                 // Source: kubernetes/apiserver pkg/storage/etcd3/metrics: `resource` since 1.34, `storage` until 1.36.
-                "kubectl get --raw /metrics | grep -E '^apiserver_(resource|storage)_objects' | sort -k2 -g | tail",
-                phrase!("which kinds have the most objects", "哪些资源的对象最多"),
-            ))
+                command!("kubectl get --raw /metrics | grep -E '^apiserver_(resource|storage)_objects' | sort -k2 -g | tail")
+                    .step(phrase!("which kinds have the most objects", "哪些资源的对象最多")),
+            )
             .proof(evidence),
     ]
 }

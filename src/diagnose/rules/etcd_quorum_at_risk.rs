@@ -46,10 +46,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             drain a node with a live member.",
             "现在就做一次快照。在对其他成员做任何维护之前，先恢复失效的成员；不要重启或腾空有存活成员的节点。",
         ))
-        .run(kubectl(
-            "kubectl -n kube-system get pods -l component=etcd -o wide",
-            phrase!("the members and their nodes", "各成员及其所在节点"),
-        ))
+        .run(
+            command!("kubectl -n kube-system get pods -l component=etcd -o wide")
+                .step(phrase!("the members and their nodes", "各成员及其所在节点")),
+        )
         .proof(evidence),
     ]
 }

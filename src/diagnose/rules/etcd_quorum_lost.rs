@@ -58,11 +58,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             be restored.",
             "逐个恢复成员，先恢复数据最新的那个。只有在无法恢复多数派时，才从快照恢复。",
         ))
-        .run(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("does the API server reach etcd?", "API 服务器能连上 etcd 吗？")))
-        .run(kubectl(
-            "kubectl -n kube-system get pods -l component=etcd -o wide",
-            phrase!("the members and their nodes", "各成员及其所在节点"),
-        ))
+        .run(command!("kubectl get --raw '/readyz?verbose'").step(phrase!("does the API server reach etcd?", "API 服务器能连上 etcd 吗？")))
+        .run(
+            command!("kubectl -n kube-system get pods -l component=etcd -o wide")
+                .step(phrase!("the members and their nodes", "各成员及其所在节点")),
+        )
         .proof(evidence),
     ]
 }

@@ -57,7 +57,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     };
     let name = first.name.as_deref();
     let node = name.map_or("control-plane", |it| it.strip_prefix("etcd-").unwrap_or(it));
-    let logs = name.filter(|it| it.starts_with("etcd-")).unwrap_or("-l component=etcd");
+    let logs = name.filter(|it| it.starts_with("etcd-")).map_or_else(|| command!("-l component=etcd"), |pod| command!("{pod}", pod));
     log_findings::finding(
         cluster,
         &facts,
@@ -74,22 +74,23 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "Give etcd an SSD of its own, and move other writers (images, logs, databases) off that disk.",
                 "给 etcd 独占的 SSD，并把其他写入（镜像、日志、数据库）移出该磁盘。",
             ))
-            .run(kubectl(
-                format!("kubectl logs -n kube-system {logs} --tail=200"),
-                phrase!(
-                    "\"slow fdatasync\" means the disk; \"took too long\" alone may be CPU or network",
-                    "“slow fdatasync” 说明是磁盘；若只有 “took too long”，也可能是 CPU 或网络"
-                ),
-            ))
-            .run(on_node(
-                node,
+            .run(command!("kubectl logs -n kube-system {logs} --tail=200", logs).step(phrase!(
+                "\"slow fdatasync\" means the disk; \"took too long\" alone may be CPU or network",
+                "“slow fdatasync” 说明是磁盘；若只有 “took too long”，也可能是 CPU 或网络"
+            )))
+            .run(
                 // kubeadm, k3s and RKE2 serve etcd's metrics there.
-                "curl -s http://127.0.0.1:2381/metrics | grep -e wal_fsync_duration_seconds_sum -e wal_fsync_duration_seconds_count",
-                phrase!(
-                    "sum divided by count is the mean time of a disk write: above 0.01 s it is too slow",
-                    "sum 除以 count 是平均落盘时间：超过 0.01 秒就太慢"
+                command!(
+                    "curl -s http://127.0.0.1:2381/metrics | grep -e wal_fsync_duration_seconds_sum -e wal_fsync_duration_seconds_count"
+                )
+                .step_on(
+                    node,
+                    phrase!(
+                        "sum divided by count is the mean time of a disk write: above 0.01 s it is too slow",
+                        "sum 除以 count 是平均落盘时间：超过 0.01 秒就太慢"
+                    ),
                 ),
-            )),
+            ),
     )
 }
 

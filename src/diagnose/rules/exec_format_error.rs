@@ -70,11 +70,15 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             "为节点的架构构建镜像，或构建多平台镜像（`docker buildx build --platform linux/amd64,linux/arm64`），或\
             按 `kubernetes.io/arch` 选择节点。"
         ))
-        .run(kubectl("kubectl get nodes -L kubernetes.io/arch", phrase!("the architecture of each node", "各节点的架构")))
-        .run(kubectl(
-            format!("kubectl get pod{} {name} -o jsonpath='{{.spec.nodeName}} {{.spec.containers[*].image}}'", in_namespace(&pod.id)),
-            phrase!("node and image of the pod", "Pod 的节点与镜像"),
-        ))
+        .run(command!("kubectl get nodes -L kubernetes.io/arch").step(phrase!("the architecture of each node", "各节点的架构")))
+        .run(
+            command!(
+                "kubectl get pod{of} {name} -o jsonpath='{{.spec.nodeName}} {{.spec.containers[*].image}}'",
+                of = namespace_flag(&pod.id),
+                name
+            )
+            .step(phrase!("node and image of the pod", "Pod 的节点与镜像")),
+        )
         .proof(Proof::new(said(cluster, pod)?, phrase!("the error", "报错原文")).and(pod_line(pod), phrase!("the pod", "该 Pod"))),
     )
 }

@@ -83,12 +83,11 @@ fn finding(cluster: &Cluster, node: &str, told: Span) -> Option<Finding> {
             "把内存 requests 设为接近实际用量，补上缺失的 limits，并为系统预留内存（`systemReserved`、\
             `kubeReserved`）。"
         ))
-        .run(kubectl("kubectl top pods -A --sort-by=memory", phrase!("which pods use the most", "哪些 Pod 用得最多")))
-        .run(on_node(
-            node,
-            "journalctl -k --no-pager | grep -i 'out of memory'",
-            phrase!("which processes the kernel killed", "内核终止了哪些进程"),
-        ))
+        .run(command!("kubectl top pods -A --sort-by=memory").step(phrase!("which pods use the most", "哪些 Pod 用得最多")))
+        .run(
+            command!("journalctl -k --no-pager | grep -i 'out of memory'")
+                .step_on(node, phrase!("which processes the kernel killed", "内核终止了哪些进程")),
+        )
         .proof(evidence),
     )
 }

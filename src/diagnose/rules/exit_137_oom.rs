@@ -74,7 +74,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
             "内核终止了它（退出码多为 137）：容器达到了内存上限，或节点内存已耗尽。",
         ),
     };
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     Finding::with_severity(
         severity,
         group.title(
@@ -98,7 +98,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
         "先弄清它需要多少内存：用量持续增长就是泄漏；稳定在上限之上，则调高 `resources.limits.memory`。JVM、\
         Node.js 的堆和 Go 的 GOMEMLIMIT 要低于该上限。",
     ))
-    .run(kubectl(format!("kubectl top pod{of} {name} --containers"), phrase!("what it uses now", "当前用量")))
-    .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("limits, last state, exit code", "上限、上次状态与退出码")))
+    .run(command!("kubectl top pod{of} {name} --containers", of, name).step(phrase!("what it uses now", "当前用量")))
+    .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("limits, last state, exit code", "上限、上次状态与退出码")))
     .proof(evidence)
 }

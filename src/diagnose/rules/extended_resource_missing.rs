@@ -41,9 +41,9 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             name.",
             "在带有该设备的节点上安装驱动和设备插件，或更正资源名称。"
         ),
-        next: vec![kubectl(
-            "kubectl get daemonsets -A",
-            phrase!("is there a device plugin, and do its pods run?", "是否有设备插件，其 Pod 是否在运行"),
-        )],
+        next: vec![
+            command!("kubectl get daemonsets -A")
+                .step(phrase!("is there a device plugin, and do its pods run?", "是否有设备插件，其 Pod 是否在运行")),
+        ],
     }
 }

@@ -126,7 +126,7 @@ fn finding(cluster: &Cluster, grants: &Grants<'_>, it: &Crossing<'_>) -> Option<
                 target = target
             ))
             .run(describe(&it.holder.id, phrase!("the condition ResolvedRefs and its reason", "ResolvedRefs 状况及其原因")))
-            .run(kubectl("kubectl get referencegrants -A -o yaml", phrase!("which grants exist", "存在哪些授权")))
+            .run(command!("kubectl get referencegrants -A -o yaml").step(phrase!("which grants exist", "存在哪些授权")))
             .proof(proof),
     )
 }

@@ -39,10 +39,10 @@ fn of_load_balancer(service: &str) -> Words {
             "给 {service} 换一个端口，或把它改为 ClusterIP 类型并为它添加 Ingress。",
             service = service
         ),
-        next: vec![kubectl(
-            "kubectl get svc -A",
-            phrase!("which LoadBalancer Service has the port", "哪个 LoadBalancer Service 占用了该端口"),
-        )],
+        next: vec![
+            command!("kubectl get svc -A")
+                .step(phrase!("which LoadBalancer Service has the port", "哪个 LoadBalancer Service 占用了该端口")),
+        ],
     }
 }
 
@@ -92,10 +92,12 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             "用 Service 代替 `hostPort`。如果必须使用主机端口，就用 DaemonSet，或让副本数不超过节点数，并让 \
             Deployment 先停止旧 Pod（`strategy: Recreate` 或 `maxSurge: 0`）。"
         ),
-        next: vec![kubectl(
-            "kubectl get pods -A -o \
-            custom-columns='NODE:.spec.nodeName,NS:.metadata.namespace,POD:.metadata.name,PORTS:.spec.containers[*].ports[*].hostPort'",
-            phrase!("which pod uses which host port, by node", "各节点上的主机端口由哪些 Pod 占用"),
-        )],
+        next: vec![
+            command!(
+                "kubectl get pods -A -o \
+            custom-columns='NODE:.spec.nodeName,NS:.metadata.namespace,POD:.metadata.name,PORTS:.spec.containers[*].ports[*].hostPort'"
+            )
+            .step(phrase!("which pod uses which host port, by node", "各节点上的主机端口由哪些 Pod 占用")),
+        ],
     }
 }

@@ -40,10 +40,10 @@ fn finding(hpa: &Other) -> Option<Finding> {
             "Raise `maxReplicas` if the nodes have room, or find out why the load is higher than planned.",
             "如果节点还有余量，就调大 `maxReplicas`；否则查明负载为何高于预期。"
         ))
-        .run(kubectl(
-            format!("kubectl describe hpa{} {name}", in_namespace(&hpa.id)),
-            phrase!("its metrics, conditions and events", "它的指标、状况与事件"),
-        ))
+        .run(
+            command!("kubectl describe hpa{of} {name}", of = namespace_flag(&hpa.id), name)
+                .step(phrase!("its metrics, conditions and events", "它的指标、状况与事件")),
+        )
         .proof(Proof::new(held.span, phrase!("above the target at the maximum", "已达最大值且高于目标"))),
     )
 }

@@ -73,10 +73,10 @@ fn without_target(cluster: &Cluster, hpa: &Other) -> Option<Finding> {
             kind = kind
         ))
         .fix(fix)
-        .run(kubectl(
-            format!("kubectl describe hpa{} {name}", in_namespace(&hpa.id)),
-            phrase!("the message of AbleToScale", "AbleToScale 的消息"),
-        ))
+        .run(
+            command!("kubectl describe hpa{of} {name}", of = namespace_flag(&hpa.id), name)
+                .step(phrase!("the message of AbleToScale", "AbleToScale 的消息")),
+        )
         .proof(
             Proof::new(span, phrase!("its target", "它的扩缩目标"))
                 .and(listed.span, phrase!("the list does not contain it", "列表中没有它")),
@@ -163,14 +163,14 @@ fn finding(hpas: &[(ObjectRef, Proof)]) -> Option<Finding> {
                 "一个指标都读不到时，HPA 会保持副本数不变；如果还能读到其他指标，则只能扩容，不能缩容。"
             ))
             .fix(phrase!("Resolve what the message of the condition ScalingActive names.", "解决 ScalingActive 状况的消息中指出的问题。"))
-            .run(kubectl(
-                format!("kubectl describe hpa{} {name}", in_namespace(first)),
-                phrase!("the message of ScalingActive", "ScalingActive 的消息"),
-            ))
-            .run(kubectl(
-                "kubectl get apiservices",
-                phrase!("are the `metrics.k8s.io` APIs available?", "各 `metrics.k8s.io` API 是否可用？"),
-            ))
+            .run(
+                command!("kubectl describe hpa{of} {name}", of = namespace_flag(first), name)
+                    .step(phrase!("the message of ScalingActive", "ScalingActive 的消息")),
+            )
+            .run(
+                command!("kubectl get apiservices")
+                    .step(phrase!("are the `metrics.k8s.io` APIs available?", "各 `metrics.k8s.io` API 是否可用？")),
+            )
             .proof(
                 rest.iter().filter_map(|(_, proof)| proof.iter().next()).fold(proof.clone(), |all, it| all.and(it.span, it.note.clone())),
             ),

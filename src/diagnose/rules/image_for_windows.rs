@@ -44,10 +44,10 @@ fn finding(group: &Group<'_>) -> Finding {
         "Add `kubernetes.io/os: windows` to the nodeSelector of the pod template, or use a Linux image.",
         "在 Pod 模板的 nodeSelector 中添加 `kubernetes.io/os: windows`，或改用 Linux 镜像。"
     ))
-    .run(kubectl("kubectl get nodes -L kubernetes.io/os", phrase!("which nodes run Windows", "哪些节点运行 Windows")))
-    .run(kubectl(
-        format!("kubectl describe pod{} {name}", in_namespace(&group.first.id)),
-        phrase!("its node and nodeSelector", "它所在的节点与 nodeSelector"),
-    ))
+    .run(command!("kubectl get nodes -L kubernetes.io/os").step(phrase!("which nodes run Windows", "哪些节点运行 Windows")))
+    .run(
+        command!("kubectl describe pod{of} {name}", of = namespace_flag(&group.first.id), name)
+            .step(phrase!("its node and nodeSelector", "它所在的节点与 nodeSelector")),
+    )
     .proof(group.proof_of_status(phrase!("it waits for its image", "等待镜像")))
 }

@@ -112,6 +112,9 @@ fn finding(group: &Group<'_>) -> Finding {
     .also(group.also())
     .why(why)
     .fix(fix)
-    .run(kubectl(format!("kubectl describe pod{} {name}", in_namespace(&pod.id)), phrase!("the exact pull error", "具体的拉取错误")))
+    .run(
+        command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name)
+            .step(phrase!("the exact pull error", "具体的拉取错误")),
+    )
     .proof(evidence)
 }

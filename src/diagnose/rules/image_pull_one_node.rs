@@ -75,25 +75,21 @@ fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Finding> {
     }
     let which = image_to_pull(first).unwrap_or_default();
     let mut next = vec![
-        on_node(
+        command!("df -h; cat /etc/resolv.conf; ls /etc/containerd/certs.d; systemctl show containerd -p Environment").step_on(
             on,
-            "df -h; cat /etc/resolv.conf; ls /etc/containerd/certs.d; systemctl show containerd -p Environment",
             phrase!(
                 "disk, DNS, registry settings and proxy, to compare with another node",
                 "磁盘、DNS、镜像仓库配置与代理，与其他节点对比"
             ),
         ),
-        kubectl(
-            "kubectl get events -A -o wide --field-selector reason=Failed",
-            phrase!("does SOURCE name other nodes, too?", "SOURCE 列是否也有其他节点？"),
-        ),
+        command!("kubectl get events -A -o wide --field-selector reason=Failed")
+            .step(phrase!("does SOURCE name other nodes, too?", "SOURCE 列是否也有其他节点？")),
     ];
     if !which.is_empty() {
         next.insert(
             0,
-            on_node(
+            registry_check(registry(&which)).step_on(
                 on,
-                registry_check(registry(&which)),
                 phrase!("does the node reach the registry? 200 or 401 means yes", "该节点能否访问镜像仓库？200 或 401 表示可以"),
             ),
         );

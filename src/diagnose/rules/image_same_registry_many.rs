@@ -93,20 +93,16 @@ fn finding(registry: &str, pods: &[Waiting<'_>], told: bool) -> Option<Finding> 
         || if told { phrase!("another, with the same error", "另一个，报错相同") } else { phrase!("another", "另一个") };
     let evidence =
         rest.iter().fold(Proof::new(*span, phrase!("one image", "一个镜像")), |proof, (_, _, span)| proof.and(*span, another()));
-    let mut next = vec![kubectl(
-        "kubectl get events -A --field-selector reason=Failed",
-        if told {
-            phrase!("do pulls from other registries fail, too?", "从其他镜像仓库拉取是否也失败？")
-        } else {
-            phrase!("the error of each pull", "每次拉取的错误")
-        },
-    )];
+    let mut next = vec![command!("kubectl get events -A --field-selector reason=Failed").step(if told {
+        phrase!("do pulls from other registries fail, too?", "从其他镜像仓库拉取是否也失败？")
+    } else {
+        phrase!("the error of each pull", "每次拉取的错误")
+    })];
     if let Some(node) = nodes.iter().next() {
         next.insert(
             usize::from(!told),
-            on_node(
+            registry_check(registry).step_on(
                 node,
-                registry_check(registry),
                 phrase!("does the node reach the registry? 200 or 401 means yes", "该节点能否访问镜像仓库？200 或 401 表示可以"),
             ),
         );

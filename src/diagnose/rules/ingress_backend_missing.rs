@@ -107,5 +107,5 @@ fn draft(title: Phrase, route: &ObjectRef) -> Draft {
             "这些请求没有后端，会得到错误响应：503、500 或 404。Service 必须在同一命名空间中，除非 Gateway API 的 \
             ReferenceGrant 允许跨命名空间。"
         ))
-        .run(kubectl(format!("kubectl get svc{}", in_namespace(route)), phrase!("the existing Services", "现有的 Service")))
+        .run(command!("kubectl get svc{of}", of = namespace_flag(route)).step(phrase!("the existing Services", "现有的 Service")))
 }

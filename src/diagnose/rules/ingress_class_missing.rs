@@ -60,7 +60,7 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
             "Set `ingressClassName` to an existing class, or install the controller that provides this one.",
             "把 `ingressClassName` 改为现有的 IngressClass，或安装提供该类的控制器。"
         ))
-        .run(kubectl("kubectl get ingressclass", phrase!("the classes and their controllers", "IngressClass 及其控制器")))
+        .run(command!("kubectl get ingressclass").step(phrase!("the classes and their controllers", "IngressClass 及其控制器")))
         .proof(Proof::new(class.span, phrase!("the class it names", "它引用的 IngressClass"))),
     )
 }

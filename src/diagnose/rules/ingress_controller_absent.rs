@@ -62,7 +62,7 @@ fn finding(waiting: &[&Other]) -> Option<Finding> {
             was retired in March 2026.",
                 "安装一个 Ingress 控制器，并把 `ingressClassName` 设为它的类。不要选择 ingress-nginx：它已于 2026 年 3 月停止维护。"
             ))
-            .run(kubectl("kubectl get ingressclass", phrase!("was a controller ever installed?", "是否安装过控制器？")))
+            .run(command!("kubectl get ingressclass").step(phrase!("was a controller ever installed?", "是否安装过控制器？")))
             .proof(evidence),
     )
 }

@@ -52,7 +52,7 @@ fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Finding> {
     if refused.is_none() && (runs && !unclassed || cluster.events.iter().any(|it| own(&it))) {
         return None;
     }
-    let (name, of) = (it.id.name.as_str(), in_namespace(&it.id));
+    let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
     let mut evidence = Proof::new(line, phrase!("it has no address", "它没有地址"));
     let (confidence, why, fix) = if let Some(event) = refused {
         evidence = evidence.and(event.span, phrase!("the controller's event", "控制器的事件"));
@@ -79,14 +79,14 @@ fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Finding> {
             .about(&it.id)
             .why(why)
             .fix(fix)
-            .run(kubectl(
-                "kubectl describe ingressclass",
-                phrase!("the classes; an annotation marks the default", "现有的类；注解标明哪个是默认"),
-            ))
-            .run(kubectl(
-                format!("kubectl describe ingress{of} {name}"),
-                phrase!("its class and the controller's events", "它的类与控制器的事件"),
-            ))
+            .run(
+                command!("kubectl describe ingressclass")
+                    .step(phrase!("the classes; an annotation marks the default", "现有的类；注解标明哪个是默认")),
+            )
+            .run(
+                command!("kubectl describe ingress{of} {name}", of, name)
+                    .step(phrase!("its class and the controller's events", "它的类与控制器的事件")),
+            )
             .proof(evidence),
     )
 }

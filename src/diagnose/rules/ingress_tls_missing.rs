@@ -30,15 +30,13 @@ fn finding(cluster: &Cluster, ingress: &Other) -> Option<Finding> {
     let (secret, span) = secrets(ingress).find(|(name, _)| absent(name))?;
     let name = ingress.id.name.as_str();
     let issued = ingress.fields.iter().any(|(path, seen)| path.contains("cert-manager.io/") || seen.value.contains("cert-manager.io/"));
-    let of = in_namespace(&ingress.id);
-    let mut next = vec![kubectl(format!("kubectl get secrets{of}"), phrase!("the existing Secrets", "现有的 Secret"))];
+    let of = namespace_flag(&ingress.id);
+    let mut next = vec![command!("kubectl get secrets{of}", of).step(phrase!("the existing Secrets", "现有的 Secret"))];
     if issued {
         next.insert(
             0,
-            kubectl(
-                format!("kubectl get certificates,certificaterequests,challenges{of}"),
-                phrase!("where cert-manager is stuck", "cert-manager 卡在哪一步"),
-            ),
+            command!("kubectl get certificates,certificaterequests,challenges{of}", of)
+                .step(phrase!("where cert-manager is stuck", "cert-manager 卡在哪一步")),
         );
     }
     Some(

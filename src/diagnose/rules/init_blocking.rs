@@ -45,7 +45,7 @@ fn absent_service<'a>(cluster: &Cluster, pod: &Pod, container: &'a Container) ->
 fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let (done, all) = init_progress(pod)?;
     let minutes = pod.age_secs.as_ref()?.value / 60;
     let mut evidence = group.proof_of_status(phrase!(
@@ -77,7 +77,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             在运行：多半在等待数据库、Service 或迁移锁。"
         ),
     };
-    let which = at.map_or_else(|| " --all-containers --ignore-errors".to_owned(), |it| format!(" -c {}", it.name));
+    let which = at.map_or_else(|| command!(" --all-containers --ignore-errors"), |it| command!(" -c {name}", name = it.name));
     Some(
         Finding::with_severity(
             if missing.is_some() { Severity::Critical } else { Severity::Warning },
@@ -110,8 +110,11 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             "Read the log of that init container, then restore what it waits for.",
             "查看该 Init 容器的日志，再恢复它所等待的对象。"
         ))
-        .run(kubectl(format!("kubectl logs{of} {name}{which} --tail=20"), phrase!("what it waits for", "它在等待什么")))
-        .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("the init containers and their commands", "Init 容器及其命令")))
+        .run(command!("kubectl logs{of} {name}{which} --tail=20", of, name, which).step(phrase!("what it waits for", "它在等待什么")))
+        .run(
+            command!("kubectl describe pod{of} {name}", of, name)
+                .step(phrase!("the init containers and their commands", "Init 容器及其命令")),
+        )
         .proof(evidence),
     )
 }

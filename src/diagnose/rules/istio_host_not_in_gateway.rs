@@ -33,7 +33,8 @@ fn is_istio(gateway: &Spec) -> bool {
 }
 
 fn show(gateway: &Spec, purpose: Phrase) -> Step {
-    kubectl(format!("kubectl get gateways.networking.istio.io{} {} -o yaml", in_namespace(&gateway.id), gateway.name()), purpose)
+    command!("kubectl get gateways.networking.istio.io{of} {name} -o yaml", of = namespace_flag(&gateway.id), name = gateway.name())
+        .step(purpose)
 }
 
 fn finding(cluster: &Cluster, route: &Spec) -> Option<Finding> {

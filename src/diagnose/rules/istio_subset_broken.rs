@@ -153,10 +153,10 @@ fn without_pods(cluster: &Cluster, rule: &Spec, name: &str, service: &Spec) -> O
             "有 VirtualService 把流量发往该子集。它没有端点，因此这些请求会得到 503（no healthy upstream）。"
         ))
         .fix(phrase!("Give the subset and the pod template the same labels.", "让子集与 Pod 模板使用相同的标签。"))
-        .run(kubectl(
-            format!("kubectl get pods{} --show-labels", in_namespace(&workload.id)),
-            phrase!("whether any pod has the labels of the subset", "是否有 Pod 带有该子集的标签"),
-        ))
+        .run(
+            command!("kubectl get pods{of} --show-labels", of = namespace_flag(&workload.id))
+                .step(phrase!("whether any pod has the labels of the subset", "是否有 Pod 带有该子集的标签")),
+        )
         .proof(
             Proof::new(differing.span, phrase!("the label that the subset selects", "子集选择的标签"))
                 .and(actual.unwrap_or(labels).span, phrase!("the labels of the pods", "Pod 的标签")),

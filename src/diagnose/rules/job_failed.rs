@@ -34,7 +34,7 @@ fn is_rerun(cluster: &Cluster, failed: &ObjectRef, other: &Other) -> bool {
 
 fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Finding {
     let name = job.name.as_str();
-    let of = in_namespace(job);
+    let of = namespace_flag(job);
     // After a later successful run of the same CronJob, this is only a note.
     let later = cluster.others.values().find(|it| {
         let newer = scheduled_run(&it.id.name).zip(scheduled_run(name)).is_some_and(|((cron, at), (own, then))| cron == own && at > then);
@@ -85,7 +85,7 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Find
             "查看失败 Pod 的日志并修复原因，然后删除并重新创建 Job：已结束的 Job 无法重新启动。"
         )
     })
-    .run(kubectl(format!("kubectl logs{of} job/{name} --tail=50"), phrase!("why its pod failed", "它的 Pod 为何失败")))
-    .run(kubectl(format!("kubectl describe job{of} {name}"), phrase!("attempts, limits and events", "尝试次数、上限与事件")))
+    .run(command!("kubectl logs{of} job/{name} --tail=50", of, name).step(phrase!("why its pod failed", "它的 Pod 为何失败")))
+    .run(command!("kubectl describe job{of} {name}", of, name).step(phrase!("attempts, limits and events", "尝试次数、上限与事件")))
     .proof(evidence)
 }

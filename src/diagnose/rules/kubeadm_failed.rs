@@ -50,11 +50,8 @@ fn words(fact: &LogFact, host: &str) -> (Phrase, Phrase, Phrase, Step) {
                 said = log_findings::excerpt(fact.message.trim_start_matches("error execution phase "))
             ),
             phrase!("Resolve every error it lists, then run it again.", "解决其中列出的所有错误，然后重新执行。"),
-            on_node(
-                host,
-                "systemctl status containerd kubelet --no-pager",
-                phrase!("are the container runtime and the kubelet running?", "容器运行时和 kubelet 是否在运行？"),
-            ),
+            command!("systemctl status containerd kubelet --no-pager")
+                .step_on(host, phrase!("are the container runtime and the kubelet running?", "容器运行时和 kubelet 是否在运行？")),
         );
     }
     if fact.message.contains("upgrade control plane") {
@@ -73,11 +70,8 @@ fn words(fact: &LogFact, host: &str) -> (Phrase, Phrase, Phrase, Step) {
                 "Find out why the new pod did not start (its image, its log), then run the same upgrade again.",
                 "查明新的 Pod 为何没有启动（镜像、日志），然后重新执行同一升级命令。"
             ),
-            on_node(
-                host,
-                "crictl ps -a; journalctl -u kubelet -n 50 --no-pager; ls /etc/kubernetes/tmp",
-                phrase!("the containers, the kubelet's log and the saved manifests", "容器、kubelet 日志以及保存的清单"),
-            ),
+            command!("crictl ps -a; journalctl -u kubelet -n 50 --no-pager; ls /etc/kubernetes/tmp")
+                .step_on(host, phrase!("the containers, the kubelet's log and the saved manifests", "容器、kubelet 日志以及保存的清单")),
         );
     }
     (
@@ -94,10 +88,7 @@ fn words(fact: &LogFact, host: &str) -> (Phrase, Phrase, Phrase, Step) {
             "查看已退出容器的日志，先看 etcd 再看 kube-apiserver；如果没有任何容器，就看 kubelet 的日志。常见原因：\
             cgroup 驱动不一致，拉取不到 pause 镜像，advertise 地址不属于本机。"
         ),
-        on_node(
-            host,
-            "crictl ps -a; journalctl -u kubelet -n 50 --no-pager",
-            phrase!("the exited containers and the kubelet's log", "已退出的容器与 kubelet 日志"),
-        ),
+        command!("crictl ps -a; journalctl -u kubelet -n 50 --no-pager")
+            .step_on(host, phrase!("the exited containers and the kubelet's log", "已退出的容器与 kubelet 日志")),
     )
 }

@@ -1,5 +1,6 @@
 //! kubectl is not set up on this machine: it has no kubeconfig, cannot use it, or a proxy fails.
 
+use crate::diagnose::command::FilePath;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
@@ -56,10 +57,10 @@ fn unusable(cluster: &Cluster) -> Vec<Finding> {
             ),
         )
     };
-    let next = vec![kubectl(
-        format!("ls -l {}; id -un; kubectl config get-contexts", quote_path(file)),
-        phrase!("the file's owner, the current user and the existing contexts", "文件的所有者、当前用户以及现有的 context"),
-    )];
+    let next = vec![
+        command!("ls -l {file}; id -un; kubectl config get-contexts", file = FilePath(file))
+            .step(phrase!("the file's owner, the current user and the existing contexts", "文件的所有者、当前用户以及现有的 context")),
+    ];
     let why = phrase!(
         "kubectl exited before it contacted any server, so this says nothing about the cluster.",
         "kubectl 在连接任何服务器之前就退出了，所以这与集群状态无关。",
@@ -71,7 +72,7 @@ fn unusable(cluster: &Cluster) -> Vec<Finding> {
 fn proxy(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::Proxy));
     let next = vec![
-        kubectl("env | grep -i _proxy", phrase!("the proxy, and the hosts that bypass it", "所用的代理，以及不经过代理的主机")),
+        command!("env | grep -i _proxy").step(phrase!("the proxy, and the hosts that bypass it", "所用的代理，以及不经过代理的主机")),
         kubectl_errors::view_kubeconfig(),
     ];
     kubectl_errors::finding(
@@ -97,10 +98,8 @@ fn proxy(cluster: &Cluster) -> Vec<Finding> {
 fn none(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::NoConfig);
     let next = vec![
-        kubectl(
-            "ls -l ~/.kube/config /etc/kubernetes/admin.conf; echo \"KUBECONFIG=$KUBECONFIG\"; id -un",
-            phrase!("the existing kubeconfigs and the current user", "现有的 kubeconfig 与当前用户"),
-        ),
+        command!("ls -l ~/.kube/config /etc/kubernetes/admin.conf; echo \"KUBECONFIG=$KUBECONFIG\"; id -un")
+            .step(phrase!("the existing kubeconfigs and the current user", "现有的 kubeconfig 与当前用户")),
         kubectl_errors::view_kubeconfig(),
     ];
     kubectl_errors::finding(

@@ -44,10 +44,10 @@ fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
             program = program,
         )
     };
-    let next = vec![kubectl(
-        "kubectl config view --minify -o jsonpath='{.users[0].user.exec}'",
-        phrase!("the program and its arguments", "所调用的程序及其参数"),
-    )];
+    let next = vec![
+        command!("kubectl config view --minify -o jsonpath='{{.users[0].user.exec}}'")
+            .step(phrase!("the program and its arguments", "所调用的程序及其参数")),
+    ];
     kubectl_errors::finding(
         cluster,
         &said,
@@ -70,17 +70,19 @@ fn refused(cluster: &Cluster) -> Vec<Finding> {
     let oc = cluster.programs.iter().any(|it| it.value == "oc");
     let mut next = vec![kubectl_errors::view_kubeconfig()];
     if oc {
-        next.push(kubectl("oc whoami", phrase!("is the session still valid?", "会话是否仍有效？")));
+        next.push(command!("oc whoami").step(phrase!("is the session still valid?", "会话是否仍有效？")));
     } else {
         // --flatten also reads certificates that the kubeconfig keeps in files.
-        next.push(kubectl(
-            "kubectl config view --minify --flatten -o jsonpath='{.users[0].user.client-certificate-data}' | base64 -d | \
-            openssl x509 -noout -subject -dates",
-            phrase!(
+        next.push(
+            command!(
+                "kubectl config view --minify --flatten -o jsonpath='{{.users[0].user.client-certificate-data}}' | base64 -d | \
+            openssl x509 -noout -subject -dates"
+            )
+            .step(phrase!(
                 "subject and expiry of the client certificate; an error if a token or plugin is used",
                 "客户端证书的主体与有效期；若使用令牌或插件则会报错"
-            ),
-        ));
+            )),
+        );
     }
     kubectl_errors::finding(
         cluster,

@@ -95,19 +95,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "在控制平面节点上，先后查看 etcd 和 kube-apiserver 的日志：其中之一在退出。在工作节点上，测试到该地址的连接。",
             )
         })
-        .run(on_node(
+        .run(
+            command!("journalctl -u kubelet --no-pager | grep -i 'unable to register' | tail -3")
+                .step_on(place, phrase!("the answer to its registration", "它注册时得到的答复")),
+        )
+        .run(
+            command!("curl -k --max-time 5 https://{url}/livez", url)
+                .step_on(place, phrase!("does anything answer there?", "该地址是否有应答？")),
+        )
+        .run(command!("crictl ps -a --name 'kube-apiserver|etcd'").step_on(
             place,
-            "journalctl -u kubelet --no-pager | grep -i 'unable to register' | tail -3",
-            phrase!("the answer to its registration", "它注册时得到的答复"),
-        ))
-        .run(on_node(
-            place,
-            format!("curl -k --max-time 5 https://{url}/livez"),
-            phrase!("does anything answer there?", "该地址是否有应答？"),
-        ))
-        .run(on_node(
-            place,
-            "crictl ps -a --name 'kube-apiserver|etcd'",
             phrase!(
                 "on a control-plane node: which of the two has exited? Then run `crictl logs ID`",
                 "在控制平面节点上：两者中哪个已退出？再执行 `crictl logs ID`"

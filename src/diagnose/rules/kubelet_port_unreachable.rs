@@ -70,14 +70,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         .about(&node.map_or_else(ObjectRef::cluster, |it| it.id.clone()))
         .why(why)
         .fix(fix)
-        .run(kubectl(
-            "kubectl get csr",
-            phrase!(
-                "is a request of that node pending (kubernetes.io/kubelet-serving)?",
-                "该节点是否有待处理的请求（kubernetes.io/kubelet-serving）？"
-            ),
-        ))
-        .run(kubectl("kubectl get nodes -o wide", phrase!("is the node Ready, and is that its address?", "节点是否就绪，地址是否一致？")))
+        .run(command!("kubectl get csr").step(phrase!(
+            "is a request of that node pending (kubernetes.io/kubelet-serving)?",
+            "该节点是否有待处理的请求（kubernetes.io/kubelet-serving）？"
+        )))
+        .run(
+            command!("kubectl get nodes -o wide")
+                .step(phrase!("is the node Ready, and is that its address?", "节点是否就绪，地址是否一致？")),
+        )
         .proof(Proof::new(first.span, phrase!("the error of kubectl", "kubectl 的报错"))),
     ]
 }

@@ -92,14 +92,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             disk of its own with fast fsync.",
             "在运行 etcd 的节点上测量磁盘延迟与 API 服务器的响应时间。etcd 需要独占且 fsync 延迟低的磁盘。",
         ))
-        .run(kubectl(
-            format!("kubectl logs{} {} --previous --tail=20", in_namespace(&first.id), first.id.name),
-            phrase!("\"leaderelection lost\" as the last line confirms it", "若最后一行是 \"leaderelection lost\"，即可确认"),
-        ))
-        .run(kubectl(
-            "kubectl get lease -n kube-system kube-controller-manager kube-scheduler -o yaml",
-            phrase!("how often the leader changed (leaseTransitions)", "领导者变更的次数（leaseTransitions）"),
-        ))
+        .run(
+            command!("kubectl logs{of} {name} --previous --tail=20", of = namespace_flag(&first.id), name = first.id.name)
+                .step(phrase!("\"leaderelection lost\" as the last line confirms it", "若最后一行是 \"leaderelection lost\"，即可确认")),
+        )
+        .run(
+            command!("kubectl get lease -n kube-system kube-controller-manager kube-scheduler -o yaml")
+                .step(phrase!("how often the leader changed (leaseTransitions)", "领导者变更的次数（leaseTransitions）")),
+        )
         .proof(evidence),
     ]
 }
@@ -138,10 +138,10 @@ fn heard_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Finding> {
             reboot, needs no action.",
             "查看当时 etcd 与 API 服务器的延迟。若几个月才一次，且发生在升级或重启期间，则无须处理。",
         ))
-        .run(kubectl(
-            "kubectl get lease -n kube-system kube-controller-manager kube-scheduler -o yaml",
-            phrase!("how often the leader changed (leaseTransitions)", "领导者变更的次数（leaseTransitions）"),
-        )),
+        .run(
+            command!("kubectl get lease -n kube-system kube-controller-manager kube-scheduler -o yaml")
+                .step(phrase!("how often the leader changed (leaseTransitions)", "领导者变更的次数（leaseTransitions）")),
+        ),
     )
 }
 

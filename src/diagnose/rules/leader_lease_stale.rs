@@ -88,11 +88,11 @@ fn finding(lease: &Other, behind: i64, span: Span, newest: Span) -> Finding {
         "查明为何没有 {name} Pod 担任领导者：查看日志，并确认它们能连上 API 服务器。",
         name = name
     ))
-    .run(kubectl(
-        format!("kubectl get pods -n kube-system -l component={name} -o wide"),
-        phrase!("are the replicas running?", "各副本在运行吗？"),
-    ))
-    .run(kubectl(format!("kubectl logs -n kube-system -l component={name} --tail=20"), phrase!("what they wait for", "它们在等待什么")))
+    .run(
+        command!("kubectl get pods -n kube-system -l component={name} -o wide", name)
+            .step(phrase!("are the replicas running?", "各副本在运行吗？")),
+    )
+    .run(command!("kubectl logs -n kube-system -l component={name} --tail=20", name).step(phrase!("what they wait for", "它们在等待什么")))
     .proof(
         Proof::new(span, phrase!("last renewed", "上次续租"))
             .and(newest, phrase!("another lease of this output", "同一输出中的另一个租约")),

@@ -29,10 +29,10 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
             "Change the workload's requests and limits to fit, or change the LimitRange.",
             "调整工作负载的 requests 和 limits 使其符合要求，或修改 LimitRange。"
         ))
-        .run(kubectl(
-            format!("kubectl describe limitrange{}", in_namespace(&refused.workload)),
-            phrase!("the bounds of the namespace", "命名空间的上下限"),
-        ))
+        .run(
+            command!("kubectl describe limitrange{of}", of = namespace_flag(&refused.workload))
+                .step(phrase!("the bounds of the namespace", "命名空间的上下限")),
+        )
         .proof(Proof::new(refused.event.span, phrase!("the rejection", "拒绝的消息"))),
     )
 }

@@ -61,7 +61,7 @@ fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
 
 fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
     let pod = group.first;
-    let (name, of) = (pod.id.name.as_str(), in_namespace(&pod.id));
+    let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
     let evidence = Proof::new(code.span, phrase!("stopped by a signal", "被信号终止"))
         .and(crate::diagnose::queries::pod_line(pod), phrase!("its restarts", "它的重启次数"))
@@ -85,10 +85,10 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
             "Find the failing check in the events. If the program is only slow, add a startup probe or raise the timeout.",
             "从事件中找出失败的检查。如果程序只是较慢，添加启动探针或调大超时。"
         ))
-        .run(kubectl(
-            format!("kubectl describe pod{of} {name}"),
-            phrase!("`Unhealthy` and `Killing` events", "`Unhealthy` 和 `Killing` 事件"),
-        ))
+        .run(
+            command!("kubectl describe pod{of} {name}", of, name)
+                .step(phrase!("`Unhealthy` and `Killing` events", "`Unhealthy` 和 `Killing` 事件")),
+        )
         .proof(evidence),
     )
 }
@@ -117,7 +117,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let name = pod.id.name.as_str();
     let (kill, failure) = killed(pod)?;
     let broken = group.pods().any(|pod| failing(pod) || pod.is_ready() == Some(false));
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let startup = probe(pod) == "Startup";
     let budget = budget(pod, probe(pod));
     let said = explain_probe_answer(&failure.message);
@@ -166,8 +166,11 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                 "如果在启动阶段被终止，添加启动探针；如果在高负载时被终止，调大超时并找出阻塞原因。存活探针不应检查其他服务。"
             )
         })
-        .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("probe, events, exit code", "探针、事件与退出码")))
-        .run(kubectl(format!("kubectl logs{of} {name} --previous --tail=50"), phrase!("its log before it was killed", "被终止之前的日志")))
+        .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("probe, events, exit code", "探针、事件与退出码")))
+        .run(
+            command!("kubectl logs{of} {name} --previous --tail=50", of, name)
+                .step(phrase!("its log before it was killed", "被终止之前的日志")),
+        )
         .proof(evidence),
     )
 }

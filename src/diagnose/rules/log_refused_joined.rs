@@ -93,7 +93,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
     for pod in pods.iter().take(3) {
         evidence = evidence.and(pod_line(pod), phrase!("a pod of that Service, not ready", "该 Service 的 Pod，未就绪"));
     }
-    let of = in_namespace(&service.id);
+    let of = namespace_flag(&service.id);
     let down = cluster.pods.get(&subject).is_some_and(|pod| pod.is_ready() == Some(false));
     Some(
         Finding::with_severity(
@@ -120,11 +120,11 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
             "先修复 {name} 的 Pod；之后多数调用方会自行恢复。",
             name = name
         ))
-        .run(kubectl(
-            format!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}"),
-            phrase!("does it have a ready pod by now?", "它现在是否有就绪的 Pod？"),
-        ))
-        .run(kubectl(format!("kubectl describe svc{of} {name}"), phrase!("its selector", "它的选择算符")))
+        .run(
+            command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name)
+                .step(phrase!("does it have a ready pod by now?", "它现在是否有就绪的 Pod？")),
+        )
+        .run(command!("kubectl describe svc{of} {name}", of, name).step(phrase!("its selector", "它的选择算符")))
         .proof(evidence),
     )
 }

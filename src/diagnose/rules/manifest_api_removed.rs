@@ -144,5 +144,6 @@ fn set_version(version: &str) -> Phrase {
 }
 
 fn api_resources() -> Step {
-    kubectl("kubectl api-resources", phrase!("the API version that the cluster serves for each kind", "集群为每种类型提供的 API 版本"))
+    command!("kubectl api-resources")
+        .step(phrase!("the API version that the cluster serves for each kind", "集群为每种类型提供的 API 版本"))
 }

@@ -38,10 +38,10 @@ fn template(line: Span) -> Finding {
     Finding::info(phrase!("Helm templates are checked only in part until they are rendered", "Helm 模板在渲染之前只能部分检查"))
         .why(phrase!("Templated values, missing fields and YAML syntax were not checked.", "未检查模板中的值、缺少的字段和 YAML 语法。"))
         .fix(phrase!("Render the chart with `helm template`, and paste the output.", "用 `helm template` 渲染 chart，然后粘贴输出。"))
-        .run(kubectl(
-            "helm template .",
-            phrase!("the rendered manifests; run it in the chart's folder", "渲染后的清单；请在 chart 目录中运行"),
-        ))
+        .run(
+            command!("helm template .")
+                .step(phrase!("the rendered manifests; run it in the chart's folder", "渲染后的清单；请在 chart 目录中运行")),
+        )
         .proof(Proof::new(line, phrase!("a template action", "模板动作")))
 }
 
@@ -52,10 +52,10 @@ fn kustomization(line: Span) -> Finding {
             "Kustomize 可以添加标签、名称和字段，而补丁不是完整的对象。"
         ))
         .fix(phrase!("Render them with `kubectl kustomize`, and paste the output.", "用 `kubectl kustomize` 渲染，然后粘贴输出。"))
-        .run(kubectl(
-            "kubectl kustomize .",
-            phrase!("the rendered manifests; run it in the folder of the Kustomization", "渲染后的清单；请在 Kustomization 所在目录中运行"),
-        ))
+        .run(command!("kubectl kustomize .").step(phrase!(
+            "the rendered manifests; run it in the folder of the Kustomization",
+            "渲染后的清单；请在 Kustomization 所在目录中运行"
+        )))
         .proof(Proof::new(line, phrase!("the Kustomization", "Kustomization 文件")))
 }
 

@@ -45,14 +45,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "`kubectl top` 以及按 CPU、内存扩缩的 HPA 需要 metrics-server。它是附加组件，kubeadm 不会安装。"
         ),
     };
-    let mut next = vec![kubectl(
-        "kubectl get apiservice v1beta1.metrics.k8s.io -o yaml",
-        phrase!("does it exist, and why is it not available?", "它是否存在，为何不可用？"),
-    )];
+    let mut next = vec![
+        command!("kubectl get apiservice v1beta1.metrics.k8s.io -o yaml")
+            .step(phrase!("does it exist, and why is it not available?", "它是否存在，为何不可用？")),
+    ];
     let absent = server.is_none() && cluster.scope.covers_all(&Kind::Pod);
     if !absent {
-        let (of, pod) = server.map_or((" -n kube-system".to_owned(), "deploy/metrics-server"), |it| (in_namespace(&it.id), &it.id.name));
-        next.push(kubectl(format!("kubectl logs{of} {pod} --tail=30"), phrase!("can it read the kubelets?", "它能否读取 kubelet？")));
+        let (of, pod) = server.map_or((command!(" -n kube-system"), "deploy/metrics-server"), |it| (namespace_flag(&it.id), &it.id.name));
+        next.push(command!("kubectl logs{of} {pod} --tail=30", of, pod).step(phrase!("can it read the kubelets?", "它能否读取 kubelet？")));
     }
     vec![
         Finding::with_severity(

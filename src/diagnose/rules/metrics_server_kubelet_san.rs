@@ -37,7 +37,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "在每个节点的 kubelet 配置中设置 `serverTLSBootstrap: true`，重启 kubelet，并批准其证书请求（签署者 \
                 kubernetes.io/kubelet-serving）。测试集群只需为 metrics-server 添加参数 `--kubelet-insecure-tls`。",
             ))
-            .run(kubectl("kubectl get csr", phrase!("are kubelet-serving requests pending?", "是否有待批准的 kubelet-serving 请求？"))),
+            .run(
+                command!("kubectl get csr").step(phrase!("are kubelet-serving requests pending?", "是否有待批准的 kubelet-serving 请求？")),
+            ),
     )
 }
 

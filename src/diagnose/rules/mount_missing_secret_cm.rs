@@ -24,7 +24,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
         }
     }
     let what = lacking.iter().map(|(kind, name)| format!("{kind} {name}")).collect::<Vec<_>>().join(", ");
-    let scope = in_namespace(&trouble.id);
+    let scope = namespace_flag(&trouble.id);
     Finding::critical(phrase!(
         "{name} cannot start: it mounts a missing {what}",
         "{name} 无法启动：它挂载的 {what} 不存在",
@@ -39,9 +39,9 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
         "Pod 的命名空间中没有这个名称的对象，而卷就绪之前 kubelet 不会启动容器。它会不断重试，对象出现后 Pod 会自动启动。"
     ))
     .fix(phrase!("Create it in that namespace, or correct the name in the workload.", "在该命名空间创建它，或更正工作负载中的名称。"))
-    .run(kubectl(
-        format!("kubectl get configmaps,secrets{scope}"),
-        phrase!("the existing ConfigMaps and Secrets", "现有的 ConfigMap 和 Secret"),
-    ))
+    .run(
+        command!("kubectl get configmaps,secrets{scope}", scope)
+            .step(phrase!("the existing ConfigMaps and Secrets", "现有的 ConfigMap 和 Secret")),
+    )
     .proof(Proof::new(trouble.event.span, phrase!("the reason given by the kubelet", "kubelet 报告的原因")))
 }

@@ -81,18 +81,19 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
         .about(&it.id)
         .why(if said.is_empty() { why } else { join_sentences(&why, &Phrase::untranslated(said)) })
         .fix(fix)
-        .run(kubectl(
-            format!("kubectl describe namespace {name}"),
-            phrase!("its conditions name what is left and what could not be listed", "其状况会说明还剩下什么，哪些无法列出"),
-        ))
-        .run(kubectl("kubectl get apiservices", phrase!("is one not available (False)?", "是否有不可用（False）的 API？")))
-        .run(kubectl(
-            format!(
+        .run(
+            command!("kubectl describe namespace {name}", name)
+                .step(phrase!("its conditions name what is left and what could not be listed", "其状况会说明还剩下什么，哪些无法列出")),
+        )
+        .run(command!("kubectl get apiservices").step(phrase!("is one not available (False)?", "是否有不可用（False）的 API？")))
+        .run(
+            command!(
                 "kubectl api-resources --verbs=list --namespaced -o name | xargs -n1 kubectl get -n {name} \
-                --ignore-not-found --show-kind"
-            ),
-            phrase!("everything that is left in it", "其中残留的所有对象"),
-        ))
+                --ignore-not-found --show-kind",
+                name
+            )
+            .step(phrase!("everything that is left in it", "其中残留的所有对象")),
+        )
         .proof(evidence),
     )
 }

@@ -249,8 +249,6 @@ fn missed_client<'a>(cluster: &'a Cluster, policies: &Policies<'a>, policy: &'a 
 }
 
 fn list_policies(policy: &Spec) -> Step {
-    kubectl(
-        format!("kubectl get networkpolicies{} -o yaml", in_namespace(&policy.id)),
-        phrase!("whether another policy allows the connection", "是否有其他策略放行该连接"),
-    )
+    command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id))
+        .step(phrase!("whether another policy allows the connection", "是否有其他策略放行该连接"))
 }

@@ -103,9 +103,9 @@ fn finding(block: &Block<'_>, has_error: bool) -> Finding {
             "Add a policy that allows these pods to reach the cluster DNS pods on port 53, UDP and TCP.",
             "增加一个策略，允许这些 Pod 通过 UDP 和 TCP 的 53 端口访问集群 DNS 的 Pod。"
         ))
-        .run(kubectl(
-            format!("kubectl get networkpolicies{} -o yaml", in_namespace(&policy.id)),
-            phrase!("does another policy allow it?", "是否有其他策略放行？"),
-        ))
+        .run(
+            command!("kubectl get networkpolicies{of} -o yaml", of = namespace_flag(&policy.id))
+                .step(phrase!("does another policy allow it?", "是否有其他策略放行？")),
+        )
         .proof(proof)
 }

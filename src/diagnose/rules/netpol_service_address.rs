@@ -100,10 +100,14 @@ fn finding(cluster: &Cluster, services: &Services<'_>, policy: &Spec) -> Option<
             "多数网络插件在集群 IP 被替换为端点地址之后才应用策略。这条规则因此永远不会匹配，连接会超时。"
         ))
         .fix(fix)
-        .run(kubectl(
-            format!("kubectl get endpointslices{} -l kubernetes.io/service-name={}", in_namespace(&service), service.name),
-            phrase!("the addresses and ports that the policy must allow", "策略需要放行的地址和端口"),
-        ))
+        .run(
+            command!(
+                "kubectl get endpointslices{of} -l kubernetes.io/service-name={name}",
+                of = namespace_flag(&service),
+                name = service.name
+            )
+            .step(phrase!("the addresses and ports that the policy must allow", "策略需要放行的地址和端口")),
+        )
         .proof(proof);
     Some(finding)
 }

@@ -55,7 +55,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "增加 `kube-network-policies`（flannel chart 的 `netpol.enabled=true`），或改用 Calico、Cilium 等网络。然\
             后测试这些策略：它们从未生效过。"
         ))
-        .run(kubectl("kubectl get networkpolicies -A", phrase!("the policies without effect", "没有生效的策略")))
+        .run(command!("kubectl get networkpolicies -A").step(phrase!("the policies without effect", "没有生效的策略")))
         .proof(
             Proof::new(pod_line(agent), phrase!("the pod network is flannel", "Pod 网络是 flannel"))
                 .and(place, phrase!("a policy", "一个策略")),

@@ -79,14 +79,14 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
             back, the nodes report again by themselves.",
             "不要逐个处理节点。先检查当时的 API 服务器、负载均衡器和 etcd；它们恢复后，节点会自行重新上报。"
         ))
-        .run(kubectl(
-            "kubectl get --raw '/readyz?verbose'",
-            phrase!("are the API server and etcd healthy?", "API 服务器和 etcd 是否正常？"),
-        ))
-        .run(kubectl(
-            "kubectl get leases -n kube-node-lease -o custom-columns=NODE:.metadata.name,RENEWED:.spec.renewTime",
-            phrase!("does any node report again?", "是否已有节点恢复上报？"),
-        ))
+        .run(
+            command!("kubectl get --raw '/readyz?verbose'")
+                .step(phrase!("are the API server and etcd healthy?", "API 服务器和 etcd 是否正常？")),
+        )
+        .run(
+            command!("kubectl get leases -n kube-node-lease -o custom-columns=NODE:.metadata.name,RENEWED:.spec.renewTime")
+                .step(phrase!("does any node report again?", "是否已有节点恢复上报？")),
+        )
         .proof(evidence),
     )
 }

@@ -90,17 +90,21 @@ fn finding(cluster: &Cluster, node: &Node, span: Span, told: bool) -> Finding {
     let mut next = Vec::new();
     if let Some(pod) = agent {
         // Without --ignore-errors it stops at the first container that has not restarted.
-        next.push(kubectl(
-            format!("kubectl logs{} {} --all-containers --ignore-errors --previous --tail=50", in_namespace(&pod.id), pod.id.name),
-            phrase!("why the agent exits", "代理退出的原因"),
-        ));
+        next.push(
+            command!(
+                "kubectl logs{of} {name} --all-containers --ignore-errors --previous --tail=50",
+                of = namespace_flag(&pod.id),
+                name = pod.id.name
+            )
+            .step(phrase!("why the agent exits", "代理退出的原因")),
+        );
     } else {
-        next.push(kubectl(
-            format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"),
-            phrase!("is there a network agent, and is it running?", "该节点上有网络代理吗？它在运行吗？"),
-        ));
+        next.push(
+            command!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}", name)
+                .step(phrase!("is there a network agent, and is it running?", "该节点上有网络代理吗？它在运行吗？")),
+        );
     }
-    next.push(on_node(name, "ls -l /etc/cni/net.d /opt/cni/bin", phrase!("the CNI configuration and plugins", "CNI 配置与插件")));
+    next.push(command!("ls -l /etc/cni/net.d /opt/cni/bin").step_on(name, phrase!("the CNI configuration and plugins", "CNI 配置与插件")));
     Finding::critical(match agent {
         Some(pod) => phrase!(
             "Node {name} has no pod network: its agent {agent} fails",

@@ -66,7 +66,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
                 "逐个节点升级到 containerd 2.3（维护至 2028 年 4 月）：排空、升级、检查 /etc/containerd/config.toml，再恢复调度。"
             )
         })
-        .run(kubectl("kubectl get nodes -o wide", phrase!("the runtime of every node", "各节点的运行时")))
+        .run(command!("kubectl get nodes -o wide").step(phrase!("the runtime of every node", "各节点的运行时")))
         .proof(evidence),
     )
 }

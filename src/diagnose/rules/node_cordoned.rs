@@ -99,10 +99,10 @@ fn finding(nodes: &[&Node], waiting: &[&Pod]) -> Option<Finding> {
             "先确认是否有人正在维护。维护完成后执行 `kubectl uncordon {all}`。",
             all = nodes.iter().map(|node| node.id.name.as_str()).collect::<Vec<_>>().join(" ")
         ))
-        .run(kubectl(
-            format!("kubectl get node {name} -o yaml --show-managed-fields"),
-            phrase!("who set `unschedulable`, and when", "是谁在何时设置了 `unschedulable`"),
-        ))
+        .run(
+            command!("kubectl get node {name} -o yaml --show-managed-fields", name)
+                .step(phrase!("who set `unschedulable`, and when", "是谁在何时设置了 `unschedulable`")),
+        )
         .proof(evidence),
     )
 }

@@ -37,12 +37,10 @@ const WORDS: Words = Words {
     },
     next: |name| {
         vec![
-            on_node(name, "df -h; df -i", phrase!("which disk is full, by space or by inodes?", "哪个磁盘已满：空间还是 inode？")),
-            on_node(name, "du -xhd1 /var/lib /var/log | sort -h | tail", phrase!("the largest directories", "占用空间最多的目录")),
-            kubectl(
-                format!("kubectl get --raw /api/v1/nodes/{name}/proxy/stats/summary"),
-                phrase!("the disk usage of each pod", "各 Pod 的磁盘用量"),
-            ),
+            command!("df -h; df -i").step_on(name, phrase!("which disk is full, by space or by inodes?", "哪个磁盘已满：空间还是 inode？")),
+            command!("du -xhd1 /var/lib /var/log | sort -h | tail").step_on(name, phrase!("the largest directories", "占用空间最多的目录")),
+            command!("kubectl get --raw /api/v1/nodes/{name}/proxy/stats/summary", name)
+                .step(phrase!("the disk usage of each pod", "各 Pod 的磁盘用量")),
         ]
     },
 };

@@ -47,15 +47,14 @@ fn finding(wave: &Wave<'_>) -> Option<Finding> {
             "Free the resource that is short: the node's conditions and the messages of the evicted pods name it.",
             "释放不足的资源：节点的状况和被驱逐 Pod 的消息会说明是哪一种。"
         ))
-        .run(kubectl(
-            format!("kubectl describe node {node}"),
-            phrase!("DiskPressure, MemoryPressure or PIDPressure, and the events", "DiskPressure、MemoryPressure 或 PIDPressure，以及事件"),
-        ))
-        .run(on_node(
-            node,
-            "df -h; df -i; free -m",
-            phrase!("which disk is full, or how much memory is left", "哪个磁盘已满，或还剩多少内存"),
-        ))
+        .run(command!("kubectl describe node {node}", node).step(phrase!(
+            "DiskPressure, MemoryPressure or PIDPressure, and the events",
+            "DiskPressure、MemoryPressure 或 PIDPressure，以及事件"
+        )))
+        .run(
+            command!("df -h; df -i; free -m")
+                .step_on(node, phrase!("which disk is full, or how much memory is left", "哪个磁盘已满，或还剩多少内存")),
+        )
         .proof(evidence.and(*replacement, phrase!("its replacement or the event, which shows when", "替代它的 Pod 或事件，说明了时间"))),
     )
 }

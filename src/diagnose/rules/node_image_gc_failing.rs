@@ -56,12 +56,11 @@ fn finding(cluster: &Cluster, node: &ObjectRef) -> Option<Finding> {
             said = shorten_message(&event.message),
         ))
         .fix(phrase!("Find and remove what fills the disk, or enlarge it.", "找出并清理占用磁盘的内容，或扩大磁盘。"))
-        .run(on_node(
-            name,
-            "df -h; df -i; du -xsh /var/log /var/lib/containerd /var/lib/kubelet/pods 2>/dev/null",
-            phrase!("the largest users of the disk", "占用磁盘最多的内容"),
-        ))
-        .run(kubectl(format!("kubectl describe node {name}"), phrase!("does it have disk pressure by now?", "是否已出现磁盘压力？")))
+        .run(
+            command!("df -h; df -i; du -xsh /var/log /var/lib/containerd /var/lib/kubelet/pods 2>/dev/null")
+                .step_on(name, phrase!("the largest users of the disk", "占用磁盘最多的内容")),
+        )
+        .run(command!("kubectl describe node {name}", name).step(phrase!("does it have disk pressure by now?", "是否已出现磁盘压力？")))
         .proof(Proof::new(event.span, phrase!("the reason given by the kubelet", "kubelet 报告的原因"))),
     )
 }

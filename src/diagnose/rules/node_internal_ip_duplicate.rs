@@ -41,12 +41,16 @@ fn finding(found: DuplicateValue<'_>) -> Finding {
         and restart its kubelet.",
         "删除改名后残留的 Node 对象。如果两台机器都存在，为其中一台更换地址并重启 kubelet。"
     ))
-    .run(kubectl(
-        "kubectl get nodes -o \
-        custom-columns='NAME:.metadata.name,IP:.status.addresses[0].address,MACHINE:.status.nodeInfo.machineID,UUID:.status.nodeInfo.systemUUID'",
-        phrase!(
+    .run(
+        command!(
+            "kubectl get nodes -o \
+        custom-columns='NAME:.metadata.name,IP:.status.addresses[0].address,\
+                MACHINE:.status.nodeInfo.machineID,UUID:.status.nodeInfo.systemUUID'"
+        )
+        .step(phrase!(
             "the same MACHINE means a clone; with the same UUID, one machine twice",
-            "MACHINE 相同说明是克隆；UUID 也相同则是同一台机器注册了两次"),
-    ))
+            "MACHINE 相同说明是克隆；UUID 也相同则是同一台机器注册了两次"
+        )),
+    )
     .proof(found.evidence)
 }

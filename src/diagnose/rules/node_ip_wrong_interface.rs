@@ -51,11 +51,10 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "把每个 kubelet 的 `--node-ip` 设为 host-only 或桥接网卡的地址并重启它；在网络插件中也指定该网卡（\
             flannel：`--iface`）。"
         ))
-        .run(on_node(
-            name,
-            "ip -4 addr; ip route; cat /var/lib/kubelet/kubeadm-flags.env",
-            phrase!("the interfaces and the kubelet's flags", "网卡列表与 kubelet 的启动参数"),
-        ))
+        .run(
+            command!("ip -4 addr; ip route; cat /var/lib/kubelet/kubeadm-flags.env")
+                .step_on(name, phrase!("the interfaces and the kubelet's flags", "网卡列表与 kubelet 的启动参数")),
+        )
         .proof(evidence),
     )
 }

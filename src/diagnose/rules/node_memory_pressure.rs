@@ -37,16 +37,11 @@ const WORDS: Words = Words {
     },
     next: |name| {
         vec![
-            kubectl("kubectl top pods -A --sort-by=memory", phrase!("the pods that use most", "用量最多的 Pod")),
-            kubectl(
-                format!("kubectl describe node {name}"),
-                phrase!("requests and limits compared with the node's capacity", "requests、limits 与节点容量的对比"),
-            ),
-            on_node(
-                name,
-                "ps aux --sort=-rss | head",
-                phrase!("the largest processes, also outside pods", "占用内存最多的进程，包括 Pod 之外的"),
-            ),
+            command!("kubectl top pods -A --sort-by=memory").step(phrase!("the pods that use most", "用量最多的 Pod")),
+            command!("kubectl describe node {name}", name)
+                .step(phrase!("requests and limits compared with the node's capacity", "requests、limits 与节点容量的对比")),
+            command!("ps aux --sort=-rss | head")
+                .step_on(name, phrase!("the largest processes, also outside pods", "占用内存最多的进程，包括 Pod 之外的")),
         ]
     },
 };

@@ -44,7 +44,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             which =
                 list_names(cluster.nodes.values().filter(|node| count(node) <= cluster.nodes.len() / 2).map(|node| node.id.name.as_str()))
         ))
-        .run(kubectl("kubectl get nodes -o wide", phrase!("the runtime of every node", "各节点的运行时")))
+        .run(command!("kubectl get nodes -o wide").step(phrase!("the runtime of every node", "各节点的运行时")))
         .proof(Proof::new(one.span, phrase!("one runtime", "一种运行时")).and(two.span, phrase!("another", "另一种"))),
     )
 }

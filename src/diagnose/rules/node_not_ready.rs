@@ -78,12 +78,11 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
                 "Read the node's Ready condition. It shows whether the host is down, or the kubelet or network plugin fails.",
                 "查看该节点的 Ready 状况：它能区分是主机宕机，还是 kubelet 或网络插件故障。"
             ))
-            .run(kubectl(format!("kubectl describe node {name}"), phrase!("the reason in the Ready condition", "Ready 状况中的原因")))
-            .run(on_node(
-                name,
-                "systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager",
-                phrase!("is the kubelet running, and what does its log say?", "kubelet 在运行吗？日志说了什么？"),
-            ))
+            .run(command!("kubectl describe node {name}", name).step(phrase!("the reason in the Ready condition", "Ready 状况中的原因")))
+            .run(
+                command!("systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager")
+                    .step_on(name, phrase!("is the kubelet running, and what does its log say?", "kubelet 在运行吗？日志说了什么？")),
+            )
             .proof(evidence),
     )
 }
@@ -110,6 +109,6 @@ fn joining(cluster: &Cluster, node: &Node, age: &Seen<i64>) -> Finding {
         "Wait two minutes. If the node stays NotReady, check that a network plugin is installed and read the node's Ready condition.",
         "等待两分钟。如果节点仍为 NotReady，检查是否已安装网络插件，并查看节点的 Ready 状况。"
     ))
-    .run(kubectl(format!("kubectl describe node {name}"), phrase!("the reason in the Ready condition", "Ready 状况中的原因")))
+    .run(command!("kubectl describe node {name}", name).step(phrase!("the reason in the Ready condition", "Ready 状况中的原因")))
     .proof(Proof::new(age.span, phrase!("its STATUS and AGE", "它的 STATUS 与 AGE")))
 }

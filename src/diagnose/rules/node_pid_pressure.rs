@@ -35,15 +35,10 @@ const WORDS: Words = Words {
     },
     next: |name| {
         vec![
-            on_node(
-                name,
-                "ps -eLo pid,ppid,comm | sort -k3 | uniq -cf2 | sort -rn | head",
-                phrase!("the programs with the most threads", "线程最多的程序"),
-            ),
-            kubectl(
-                format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"),
-                phrase!("the pods on that node", "该节点上的 Pod"),
-            ),
+            command!("ps -eLo pid,ppid,comm | sort -k3 | uniq -cf2 | sort -rn | head")
+                .step_on(name, phrase!("the programs with the most threads", "线程最多的程序")),
+            command!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}", name)
+                .step(phrase!("the pods on that node", "该节点上的 Pod")),
         ]
     },
 };

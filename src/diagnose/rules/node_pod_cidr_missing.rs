@@ -1,7 +1,7 @@
 //! A node has no pod CIDR, and the network plugin needs one.
 
 use crate::diagnose::families::node_trouble::failing_agent;
-use crate::diagnose::kubectl_errors::on_control_plane;
+use crate::diagnose::kubectl_errors::control_plane;
 use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
@@ -64,16 +64,14 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "为 kube-controller-manager 设置 `--allocate-node-cidrs=true` 和足够大的 `--cluster-cidr`（kubeadm init：\
             `--pod-network-cidr`），并与网络插件的配置一致。"
         ))
-        .run(kubectl(
-            "kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR",
-            phrase!("the pod CIDR of every node", "各节点的网段"),
-        ))
-        .run(on_control_plane(
-            cluster,
-            None,
-            "grep -e cidr /etc/kubernetes/manifests/kube-controller-manager.yaml",
-            phrase!("the flags that assign pod CIDRs", "分配网段的参数"),
-        ))
+        .run(
+            command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR")
+                .step(phrase!("the pod CIDR of every node", "各节点的网段")),
+        )
+        .run(
+            command!("grep -e cidr /etc/kubernetes/manifests/kube-controller-manager.yaml")
+                .step_at(control_plane(cluster, None), phrase!("the flags that assign pod CIDRs", "分配网段的参数")),
+        )
         .proof(evidence),
     )
 }

@@ -38,9 +38,9 @@ fn finding(found: DuplicateValue<'_>) -> Finding {
         free range. The CIDR of an existing node cannot be changed.",
         "排空并删除其中一个节点，重启 kube-controller-manager，再让该节点重新加入，以获得空闲的网段。现有节点的网段不能修改。"
     ))
-    .run(kubectl(
-        "kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR",
-        phrase!("the pod CIDR of every node", "各节点的网段"),
-    ))
+    .run(
+        command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,CIDR:.spec.podCIDR")
+            .step(phrase!("the pod CIDR of every node", "各节点的网段")),
+    )
     .proof(found.evidence)
 }

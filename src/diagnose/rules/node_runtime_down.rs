@@ -85,12 +85,11 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Finding {
             unit = unit
         )
     })
-    .run(on_node(
-        name,
-        format!("systemctl status {unit} --no-pager; journalctl -u {unit} -n 50 --no-pager"),
-        phrase!("is it running, and what does its log say?", "它在运行吗？日志说了什么？"),
-    ))
-    .run(on_node(name, "df -h; cat /proc/pressure/io", phrase!("is the disk full or busy?", "磁盘是否已满或繁忙？")))
-    .run(kubectl(format!("kubectl describe node {name}"), phrase!("the message of the Ready condition", "Ready 状况中的消息")))
+    .run(
+        command!("systemctl status {unit} --no-pager; journalctl -u {unit} -n 50 --no-pager", unit)
+            .step_on(name, phrase!("is it running, and what does its log say?", "它在运行吗？日志说了什么？")),
+    )
+    .run(command!("df -h; cat /proc/pressure/io").step_on(name, phrase!("is the disk full or busy?", "磁盘是否已满或繁忙？")))
+    .run(command!("kubectl describe node {name}", name).step(phrase!("the message of the Ready condition", "Ready 状况中的消息")))
     .proof(evidence)
 }

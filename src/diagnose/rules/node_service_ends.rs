@@ -2,7 +2,6 @@
 
 use crate::diagnose::families::log_findings::{excerpt, is_past};
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 use crate::model::unit::{Activity, Unit, UnitState};
@@ -27,7 +26,7 @@ struct Words {
     title: Phrase,
     why: Phrase,
     fix: Phrase,
-    command: (String, Phrase),
+    command: (Command, Phrase),
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
@@ -42,7 +41,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         if has_state || nodes.contains(&node) || is_up(cluster, fact) || is_past(cluster, fact) {
             continue;
         }
-        let words = exited(&service_on(service, &node), &quote_word(service), Activity::Failed, Some(fact));
+        let words = exited(&service_on(service, &node), service, Activity::Failed, Some(fact));
         found.push(draft(Severity::Critical, words, &node).likely().proof(Proof::new(fact.last_span, last_error())));
         nodes.push(node);
     }
@@ -60,13 +59,13 @@ fn is_service(program: &str, fact: &LogFact) -> bool {
 
 fn of_unit(cluster: &Cluster, unit: &Unit, activity: Activity, line: Span) -> Finding {
     let node = node_of(cluster, unit);
-    let (service, name) = (service_on(&unit.name, &node), quote_word(&unit.name));
+    let (service, name) = (service_on(&unit.name, &node), unit.name.as_str());
     let (failure, last) = (unit.failure(), last_word(cluster, unit));
     let state = || phrase!("reported by systemd", "systemd 的报告");
-    let killed = failure.and_then(|(how, line)| Some((killed(&service, &name, how)?, Proof::new(line, state()))));
+    let killed = failure.and_then(|(how, line)| Some((killed(&service, name, how)?, Proof::new(line, state()))));
     let (words, proof) = killed.unwrap_or_else(|| {
         let proof = last.map_or_else(|| Proof::new(line, state()), |it| Proof::new(it.last_span, last_error()));
-        (if activity == Activity::Starting { starting(&service, &name) } else { exited(&service, &name, activity, last) }, proof)
+        (if activity == Activity::Starting { starting(&service, name) } else { exited(&service, name, activity, last) }, proof)
     });
     let others = [UnitState::Killed, UnitState::Exited, UnitState::Restarted].into_iter().filter_map(|it| unit.line(it));
     let proof = others.fold(proof.and(line, state()), |proof, line| proof.and(line, state()));
@@ -76,21 +75,21 @@ fn of_unit(cluster: &Cluster, unit: &Unit, activity: Activity, line: Span) -> Fi
 
 fn draft(severity: Severity, words: Words, node: &ObjectRef) -> Draft {
     let Words { title, why, fix, command: (command, purpose) } = words;
-    Finding::with_severity(severity, title).about(node).why(why).fix(fix).run(on_node(host_name(node), command, purpose))
+    Finding::with_severity(severity, title).about(node).why(why).fix(fix).run(command.step_on(host_name(node), purpose))
 }
 
 fn last_error() -> Phrase {
     phrase!("its last error", "它最后的错误")
 }
 
-fn last_lines(name: &str) -> (String, Phrase) {
-    (format!("journalctl -u {name} -n 50 --no-pager"), phrase!("what it was doing or waiting for", "它当时在做什么或等待什么"))
+fn last_lines(name: &str) -> (Command, Phrase) {
+    (command!("journalctl -u {name} -n 50 --no-pager", name), phrase!("what it was doing or waiting for", "它当时在做什么或等待什么"))
 }
 
 /// The words for a service that did not exit by itself.
 fn killed(service: &Phrase, name: &str, how: UnitState) -> Option<Words> {
     let kernel_log = || {
-        let command = "journalctl -k --no-pager -n 200 | grep -i -e oom -e 'killed process'".to_owned();
+        let command = command!("journalctl -k --no-pager -n 200 | grep -i -e oom -e 'killed process'");
         (command, phrase!("whether the kernel killed it, and what used the memory", "是否被内核终止，内存被什么占用"))
     };
     Some(match how {
@@ -186,7 +185,7 @@ fn exited(service: &Phrase, name: &str, activity: Activity, last: Option<&LogFac
     } else {
         phrase!("Fix what its last error names. Restarting it does not help.", "解决最后一条错误所指的问题。仅仅重启没有用。")
     };
-    let command = format!("journalctl -u {name} --no-pager -n 200 | grep -iE 'fatal|failed to run|command failed|error:' | tail -5");
+    let command = command!("journalctl -u {name} --no-pager -n 200 | grep -iE 'fatal|failed to run|command failed|error:' | tail -5", name);
     let why = phrase!("{state} {reason}", "{state}{reason}", state = state, reason = reason);
     Words { title, why, fix, command: (command, phrase!("the line with the reason", "说明原因的那一行")) }
 }

@@ -49,9 +49,8 @@ fn story(_: &Cluster, root: &Finding) -> Story {
                 "只有 kubelet 停了：容器仍在运行，`systemctl status kubelet` 可以看出。"
             ),
         ],
-        settle: vec![on_node(
+        settle: vec![command!("systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager").step_on(
             name,
-            "systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager",
             phrase!(
                 "if you can log in: is the kubelet running, and what does its log say?",
                 "如果还能登录：kubelet 在运行吗？日志说了什么？"
@@ -106,13 +105,12 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Option<Finding> {
                 "先检查主机（控制台、ping），再检查 kubelet。如果确认主机已关机且无法恢复，删除该节点，让 StatefulSet \
                 的 Pod 得以迁移。主机可能仍在运行时不要删除：两个 Pod 可能同时写入一个卷。"
             ))
-            .run(kubectl(
-                format!("kubectl get lease -n kube-node-lease {name} -o yaml"),
-                phrase!("when it last reported (renewTime)", "最后一次上报的时间（renewTime）"),
-            ))
-            .run(on_node(
+            .run(
+                command!("kubectl get lease -n kube-node-lease {name} -o yaml", name)
+                    .step(phrase!("when it last reported (renewTime)", "最后一次上报的时间（renewTime）")),
+            )
+            .run(command!("systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager").step_on(
                 name,
-                "systemctl status kubelet --no-pager; journalctl -u kubelet -n 50 --no-pager",
                 phrase!(
                     "if you can log in: is the kubelet running, and what does its log say?",
                     "如果还能登录：kubelet 在运行吗？日志说了什么？"

@@ -35,8 +35,8 @@ fn subscription(it: &Other) -> Option<Span> {
 }
 
 fn finding(it: &Other, line: Span) -> Finding {
-    let (name, place) = (it.id.name.as_str(), in_namespace(&it.id));
-    let approve = format!("kubectl patch installplan{place} NAME --type merge -p '{{\"spec\":{{\"approved\":true}}}}'");
+    let (name, place) = (it.id.name.as_str(), namespace_flag(&it.id));
+    let approve = command!("kubectl patch installplan{place} NAME --type merge -p '{{\"spec\":{{\"approved\":true}}}}'", place);
     Finding::warning(phrase!("{name}: OLM waits for someone to approve the installation", "{name}：OLM 在等待人工批准安装", name = name))
         .about(&it.id)
         .why(phrase!(
@@ -50,6 +50,6 @@ fn finding(it: &Other, line: Span) -> Finding {
             "先查看计划的内容，然后批准：`{approve}`。",
             approve = approve
         ))
-        .run(kubectl(format!("kubectl get installplans{place}"), phrase!("which plans wait", "哪些计划在等待")))
+        .run(command!("kubectl get installplans{place}", place).step(phrase!("which plans wait", "哪些计划在等待")))
         .proof(Proof::new(line, phrase!("it is not approved", "尚未批准")))
 }

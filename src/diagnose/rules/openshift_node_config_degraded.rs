@@ -64,14 +64,15 @@ fn finding(node: &Node) -> Option<Finding> {
                 "Undo manual changes on the node: content and permissions of its files must match the machine config.",
                 "撤销在该节点上手工做的改动：文件的内容和权限必须与机器配置一致。"
             ))
-            .run(kubectl(
-                format!(
+            .run(
+                command!(
                     "oc logs -n openshift-machine-config-operator -c machine-config-daemon $(oc get pods -n \
-                    openshift-machine-config-operator -o name -l k8s-app=machine-config-daemon --field-selector spec.nodeName={name})"
-                ),
-                phrase!("what does not match", "哪里不一致"),
-            ))
-            .run(kubectl("oc get machineconfigpool", phrase!("the state of the pool", "配置池的状态")))
+                    openshift-machine-config-operator -o name -l k8s-app=machine-config-daemon --field-selector spec.nodeName={name})",
+                    name
+                )
+                .step(phrase!("what does not match", "哪里不一致")),
+            )
+            .run(command!("oc get machineconfigpool").step(phrase!("the state of the pool", "配置池的状态")))
             .proof(evidence),
     )
 }

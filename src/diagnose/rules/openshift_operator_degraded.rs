@@ -85,11 +85,11 @@ fn pool(it: &Other) -> Option<Finding> {
                 `machineconfiguration.openshift.io/reason` says why.",
                 "找出无法应用配置的节点：它的注解 `machineconfiguration.openshift.io/reason` 会说明原因。"
             ))
-            .run(kubectl(
-                format!("oc describe machineconfigpool {name}"),
-                phrase!("the condition NodeDegraded names node and reason", "NodeDegraded 状况会写明节点和原因"),
-            ))
-            .run(kubectl("oc get nodes", phrase!("which node is cordoned or not Ready?", "哪个节点不可调度或未就绪？")))
+            .run(
+                command!("oc describe machineconfigpool {name}", name)
+                    .step(phrase!("the condition NodeDegraded names node and reason", "NodeDegraded 状况会写明节点和原因")),
+            )
+            .run(command!("oc get nodes").step(phrase!("which node is cordoned or not Ready?", "哪个节点不可调度或未就绪？")))
             .proof(Proof::new(span, phrase!("DEGRADED is True", "DEGRADED 为 True"))),
     )
 }
@@ -136,11 +136,11 @@ fn finding(it: &Other) -> Option<Finding> {
                 "先查看该 operator 的状况，再检查其命名空间中的 Pod。"
             )
         })
-        .run(kubectl(format!("oc describe clusteroperator {name}"), phrase!("its conditions and related objects", "它的状况与相关对象")))
+        .run(command!("oc describe clusteroperator {name}", name).step(phrase!("its conditions and related objects", "它的状况与相关对象")))
         .run(if name == "machine-config" {
-            kubectl("oc get machineconfigpool", phrase!("which pool is degraded?", "哪个配置池已降级？"))
+            command!("oc get machineconfigpool").step(phrase!("which pool is degraded?", "哪个配置池已降级？"))
         } else {
-            kubectl("oc get pods -A -o wide", phrase!("the pods in its namespace", "其命名空间中的 Pod"))
+            command!("oc get pods -A -o wide").step(phrase!("the pods in its namespace", "其命名空间中的 Pod"))
         })
         .proof(Proof::new(span, phrase!("the operator's own status", "operator 报告的自身状态"))),
     )

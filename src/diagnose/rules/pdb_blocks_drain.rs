@@ -92,11 +92,11 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Finding> {
         .about(&pdb.id)
         .why(why)
         .fix(fix)
-        .run(kubectl(
-            format!("kubectl describe pdb{} {name}", in_namespace(&pdb.id)),
-            phrase!("current, desired and total, and its selector", "当前、期望与总数，以及选择算符"),
-        ))
-        .run(kubectl("kubectl get nodes", phrase!("which nodes are cordoned", "哪些节点已标记为不可调度")))
+        .run(
+            command!("kubectl describe pdb{of} {name}", of = namespace_flag(&pdb.id), name)
+                .step(phrase!("current, desired and total, and its selector", "当前、期望与总数，以及选择算符")),
+        )
+        .run(command!("kubectl get nodes").step(phrase!("which nodes are cordoned", "哪些节点已标记为不可调度")))
         .proof(evidence),
     )
 }

@@ -59,14 +59,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Check kube-proxy and the network agent on the node of that pod, then the firewall between the nodes.",
             "检查该 Pod 所在节点的 kube-proxy 与网络代理，再检查节点之间的防火墙。"
         ))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -o wide",
-            phrase!("do kube-proxy and the network agent run on that node?", "该节点上的 kube-proxy 与网络代理是否在运行？"),
-        ))
-        .run(kubectl(
-            "kubectl get endpoints -n default kubernetes",
-            phrase!("the address that the node must reach, with its port", "节点必须能够访问的地址与端口"),
-        )),
+        .run(
+            command!("kubectl get pods -n kube-system -o wide")
+                .step(phrase!("do kube-proxy and the network agent run on that node?", "该节点上的 kube-proxy 与网络代理是否在运行？")),
+        )
+        .run(
+            command!("kubectl get endpoints -n default kubernetes")
+                .step(phrase!("the address that the node must reach, with its port", "节点必须能够访问的地址与端口")),
+        ),
     )
 }
 

@@ -62,7 +62,7 @@ fn ran_short(message: &str) -> Option<Phrase> {
 fn finding(group: &Group<'_>, recent: bool) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let mut evidence = group.proof_of_status(phrase!("its STATUS", "它的 STATUS"));
     let told = group.pods().find_map(said);
     if let Some(told) = &told {
@@ -128,14 +128,12 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
         (false, false) => (why, leftovers().1),
     };
     let next = match &pod.node {
-        Some(node) if !message.is_empty() => kubectl(
-            format!("kubectl describe node {}", node.value),
-            phrase!("whether the node is still short of it", "该节点是否仍然缺少这种资源"),
-        ),
+        Some(node) if !message.is_empty() => command!("kubectl describe node {node}", node = node.value)
+            .step(phrase!("whether the node is still short of it", "该节点是否仍然缺少这种资源")),
         None if !message.is_empty() => {
-            kubectl(format!("kubectl get pod{of} {name} -o wide"), phrase!("which node it was on", "它原来在哪个节点上"))
+            command!("kubectl get pod{of} {name} -o wide", of, name).step(phrase!("which node it was on", "它原来在哪个节点上"))
         }
-        _ => kubectl(format!("kubectl describe pod{of} {name}"), phrase!("which resource it was", "是哪种资源")),
+        _ => command!("kubectl describe pod{of} {name}", of, name).step(phrase!("which resource it was", "是哪种资源")),
     };
     let mut title = if recent {
         group.title(phrase!("{name} was evicted", "{name} 被驱逐", name = name), |n, workload| {

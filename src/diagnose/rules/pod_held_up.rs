@@ -186,7 +186,7 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
 
 fn finding(group: &Group<'_>) -> Option<Finding> {
     let pod = group.first;
-    let (name, state, of) = (pod.id.name.as_str(), pod_status(pod), in_namespace(&pod.id));
+    let (name, state, of) = (pod.id.name.as_str(), pod_status(pod), namespace_flag(&pod.id));
     let Meaning { title, why, .. } = meaning(pod)?;
     let (title, mut why) = (title.phrase(), why.phrase());
     // None of its containers has run.
@@ -218,7 +218,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
         .also(group.also())
         .why(why)
         .fix(phrase!("Fix what the pod's events and message name.", "解决 Pod 的事件和消息中指出的问题。"))
-        .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("its message and its events", "它的消息与事件")))
+        .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("its message and its events", "它的消息与事件")))
         .proof(evidence),
     )
 }

@@ -113,12 +113,16 @@ fn finding(told: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
             "Read the kubelet's log on that node. The cause is usually the network plugin or the pause image.",
             "查看该节点上 kubelet 的日志。原因通常是网络插件或 pause 镜像。"
         ))
-        .run(on_node(
-            first.node.as_ref().map_or("NODE", |it| it.value.as_str()),
-            "journalctl -u kubelet -n 100 --no-pager | grep -i sandbox",
-            phrase!("why the sandbox fails", "沙箱创建失败的原因"),
-        ))
-        .run(kubectl(format!("kubectl describe pod{} {name}", in_namespace(&first.id)), phrase!("whether it still fails", "是否仍在失败")))
+        .run(
+            command!("journalctl -u kubelet -n 100 --no-pager | grep -i sandbox").step_on(
+                first.node.as_ref().map_or("NODE", |it| it.value.as_str()),
+                phrase!("why the sandbox fails", "沙箱创建失败的原因"),
+            ),
+        )
+        .run(
+            command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name)
+                .step(phrase!("whether it still fails", "是否仍在失败")),
+        )
         .proof(evidence),
     )
 }

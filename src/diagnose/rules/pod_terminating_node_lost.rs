@@ -59,10 +59,10 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
             &phrase!("Bring the node back; the pods then disappear by themselves.", "恢复节点后它们会自行消失。"),
             &out_of_service(node),
         ))
-        .run(kubectl(
-            format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"),
-            phrase!("every pod on that node", "该节点上的所有 Pod"),
-        ))
+        .run(
+            command!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}", node)
+                .step(phrase!("every pod on that node", "该节点上的所有 Pod")),
+        )
         .proof(evidence),
     )
 }

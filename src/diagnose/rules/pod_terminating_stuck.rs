@@ -29,19 +29,21 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 fn finding(group: &Group<'_>, (secs, told): (i64, Span)) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let minutes = secs / 60;
-    let mut next = vec![kubectl(
-        format!("kubectl get pod{of} {name} -o jsonpath='{{.metadata.deletionTimestamp}} {{.metadata.finalizers}}'"),
-        phrase!("since when, and its finalizers", "从何时开始，以及它的 finalizer"),
-    )];
+    let mut next = vec![
+        command!("kubectl get pod{of} {name} -o jsonpath='{{.metadata.deletionTimestamp}} {{.metadata.finalizers}}'", of, name)
+            .step(phrase!("since when, and its finalizers", "从何时开始，以及它的 finalizer")),
+    ];
     if let Some(node) = &pod.node {
-        next.insert(0, kubectl(format!("kubectl get node {}", node.value), phrase!("whether its node is Ready", "所在节点是否 Ready")));
-        next.push(on_node(
-            &node.value,
-            format!("journalctl -u kubelet --since '-30 min' --no-pager | grep {name}"),
-            phrase!("what the kubelet waits for", "kubelet 在等待什么"),
-        ));
+        next.insert(
+            0,
+            command!("kubectl get node {node}", node = node.value).step(phrase!("whether its node is Ready", "所在节点是否 Ready")),
+        );
+        next.push(
+            command!("journalctl -u kubelet --since '-30 min' --no-pager | grep {name}", name)
+                .step_on(&node.value, phrase!("what the kubelet waits for", "kubelet 在等待什么")),
+        );
     }
     let who = group.title(phrase!("{name} has", "{name} ", name = name), |n, workload| {
         phrase!("{n} pods of {workload} have", "{workload} 的 {n} 个 Pod ", n = n, workload = workload)

@@ -109,11 +109,11 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
         ))
         .about(&ObjectRef::node(node))
         .also(here.iter().map(|pod| pod.id.clone()).collect())
-        .run(kubectl(format!("kubectl describe node {node}"), phrase!("its conditions and events", "它的状况与事件")))
-        .run(kubectl(
-            format!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}"),
-            phrase!("do its network agent and kube-proxy run?", "该节点的网络代理和 kube-proxy 是否正常？"),
-        )),
+        .run(command!("kubectl describe node {node}", node).step(phrase!("its conditions and events", "它的状况与事件")))
+        .run(
+            command!("kubectl get pods -A -o wide --field-selector spec.nodeName={node}", node)
+                .step(phrase!("do its network agent and kube-proxy run?", "该节点的网络代理和 kube-proxy 是否正常？")),
+        ),
         None => Finding::warning(phrase!(
             "{n} pods are in an unknown state: probably one node was lost or restarted",
             "{n} 个 Pod 状态未知：可能有一个节点失联或重启过",
@@ -121,8 +121,8 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
         ))
         .about(&first.id)
         .also(rest.iter().map(|pod| pod.id.clone()).collect())
-        .run(kubectl("kubectl get pods -A -o wide", phrase!("are they all on one node?", "它们是否都在同一个节点上？")))
-        .run(kubectl("kubectl get nodes", phrase!("is one of them not Ready?", "是否有节点未就绪？"))),
+        .run(command!("kubectl get pods -A -o wide").step(phrase!("are they all on one node?", "它们是否都在同一个节点上？")))
+        .run(command!("kubectl get nodes").step(phrase!("is one of them not Ready?", "是否有节点未就绪？"))),
     };
     Some(
         draft

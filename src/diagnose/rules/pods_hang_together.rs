@@ -62,12 +62,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             if it.apart { Confidence::Likely } else { Confidence::Possible },
         ),
     };
-    let nodes = kubectl("kubectl get nodes", phrase!("is one of them not Ready?", "是否有节点未就绪？"));
+    let nodes = command!("kubectl get nodes").step(phrase!("is one of them not Ready?", "是否有节点未就绪？"));
     let next = match it.node {
         Some(node) => {
-            vec![nodes, kubectl(format!("kubectl describe node {node}"), phrase!("why it does not answer", "它为何没有响应"))]
+            vec![nodes, command!("kubectl describe node {node}", node).step(phrase!("why it does not answer", "它为何没有响应"))]
         }
-        None => vec![kubectl("kubectl get pods -A -o wide", phrase!("are they all on one node?", "它们是否都在同一个节点上？")), nodes],
+        None => {
+            vec![command!("kubectl get pods -A -o wide").step(phrase!("are they all on one node?", "它们是否都在同一个节点上？")), nodes]
+        }
     };
     vec![
         Finding::warning(title)

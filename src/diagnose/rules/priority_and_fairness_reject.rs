@@ -38,10 +38,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "找出请求最多的客户端并让它慢下来；之后才考虑提高上限。"
             ))
             // Source: kubernetes/apiserver pkg/util/flowcontrol/apf_controller_debug.go.
-            .run(kubectl(
-                "kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels",
-                phrase!("RejectedRequests: at which priority level", "RejectedRequests：哪个优先级在拒绝请求"),
-            ))
+            .run(
+                command!("kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels")
+                    .step(phrase!("RejectedRequests: at which priority level", "RejectedRequests：哪个优先级在拒绝请求")),
+            )
             .proof(evidence),
     ]
 }

@@ -37,7 +37,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 fn finding(group: &Group<'_>) -> Option<Finding> {
     let pod = group.first;
     let found = misconfigured(pod)?;
-    let (name, of) = (pod.id.name.as_str(), in_namespace(&pod.id));
+    let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (title, why, fix) = words(name, &found);
     let result = if found.probe == "Readiness" {
         phrase!("Until the probe passes, the pod gets no traffic from its Services.", "探针通过之前，该 Pod 不会从 Service 收到流量。")
@@ -60,10 +60,10 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
             .also(group.also())
             .why(join_sentences(&why, &result))
             .fix(fix)
-            .run(kubectl(
-                format!("kubectl logs{of} {name} --tail=50"),
-                phrase!("on which port the program listens, and how soon", "程序监听哪个端口，以及多久开始监听"),
-            ))
+            .run(
+                command!("kubectl logs{of} {name} --tail=50", of, name)
+                    .step(phrase!("on which port the program listens, and how soon", "程序监听哪个端口，以及多久开始监听")),
+            )
             .proof(evidence.and(pod_line(pod), phrase!("the pod", "该 Pod"))),
     )
 }

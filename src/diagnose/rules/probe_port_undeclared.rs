@@ -99,10 +99,10 @@ fn finding(workload: &Spec, container: &Node) -> Option<Finding> {
             .about(&workload.id)
             .why(why)
             .fix(phrase!("Point the probe at the port on which the program listens.", "把探针指向程序实际监听的端口。"))
-            .run(kubectl(
-                format!("kubectl get events{} --field-selector reason=Unhealthy", in_namespace(&workload.id)),
-                phrase!("whether the probe fails", "探针是否失败"),
-            ))
+            .run(
+                command!("kubectl get events{of} --field-selector reason=Unhealthy", of = namespace_flag(&workload.id))
+                    .step(phrase!("whether the probe fails", "探针是否失败")),
+            )
             .proof(proof),
     )
 }

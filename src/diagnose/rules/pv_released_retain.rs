@@ -98,7 +98,7 @@ fn finding(volumes: &[&Other], words: Words) -> Option<Finding> {
             .also(rest.iter().map(|it| it.id.clone()).collect())
             .why(words.why)
             .fix(words.fix)
-            .run(kubectl(format!("kubectl describe pv {}", first.id.name), words.step))
+            .run(command!("kubectl describe pv {name}", name = first.id.name).step(words.step))
             .proof(evidence),
     )
 }

@@ -58,12 +58,15 @@ fn finding(other: &Other) -> Finding {
             ),
         )
     };
-    let command =
-        if claim { format!("kubectl describe pvc{} {name}", in_namespace(&other.id)) } else { format!("kubectl describe pv {name}") };
+    let command = if claim {
+        command!("kubectl describe pvc{of} {name}", of = namespace_flag(&other.id), name)
+    } else {
+        command!("kubectl describe pv {name}", name)
+    };
     Finding::with_severity(if claim { Severity::Critical } else { Severity::Warning }, title)
         .about(&other.id)
         .why(why)
         .fix(fix)
-        .run(kubectl(command, phrase!("its message and its events", "它的消息与事件")))
+        .run(command.step(phrase!("its message and its events", "它的消息与事件")))
         .proof(Proof::new(state_line(other), phrase!("its state", "它的状态")))
 }

@@ -1,7 +1,6 @@
 //! A claim waits for a volume, and no event explains it: its class binds at once, or it names one volume.
 
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{WAITING_PODS, pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
@@ -22,10 +21,10 @@ const LONG_SECS: i64 = 3_600;
 
 /// A remark: whether the claim should have its volume by now depends on its class, which the text does not show.
 fn class_not_shown(claim: &Other, class: &str, evidence: Proof, mut next: Vec<Step>) -> Finding {
-    next.push(kubectl(
-        format!("kubectl get storageclass {}", quote_word(class)),
-        phrase!("whether it binds at once or waits for a pod", "它是立即绑定，还是等待 Pod"),
-    ));
+    next.push(
+        command!("kubectl get storageclass {class}", class)
+            .step(phrase!("whether it binds at once or waits for a pod", "它是立即绑定，还是等待 Pod")),
+    );
     Finding::info(phrase!(
         "PVC {name} is Pending: no volume of class {class} yet",
         "PVC {name} 处于 Pending：尚未得到存储类 {class} 的卷",
@@ -53,10 +52,10 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = claim.id.name.as_str();
     let mut evidence = Proof::new(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态"));
     let volume = storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"]);
-    let mut next = vec![kubectl(
-        format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)),
-        phrase!("its events: why it waits", "它的事件：为何等待"),
-    )];
+    let mut next = vec![
+        command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+            .step(phrase!("its events: why it waits", "它的事件：为何等待")),
+    ];
     let (title, why, fix, confidence);
     // Less where it may still get its volume.
     let mut severity = Severity::Critical;
@@ -109,10 +108,8 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         confidence = sure;
         next.insert(
             0,
-            kubectl(
-                format!("kubectl get pv {wanted} -o yaml"),
-                phrase!("its state, claimRef, class, size and access modes", "它的状态、claimRef、存储类、容量与访问模式"),
-            ),
+            command!("kubectl get pv {wanted} -o yaml", wanted)
+                .step(phrase!("its state, claimRef, class, size and access modes", "它的状态、claimRef、存储类、容量与访问模式")),
         );
     } else if cluster.scope.covering(&Kind::StorageClass, None).is_none() && said.is_none() {
         if let Some(class) = storage_class(claim).filter(|_| age.is_none_or(|it| it < LONG_SECS)) {
@@ -140,7 +137,9 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         };
         fix = phrase!("Read its events and fix what they name.", "查看它的事件，并解决其中指出的问题。");
         confidence = Confidence::Likely;
-        next.push(kubectl("kubectl get storageclass", phrase!("the classes, and which is the default", "现有的存储类，以及默认的是哪个")));
+        next.push(
+            command!("kubectl get storageclass").step(phrase!("the classes, and which is the default", "现有的存储类，以及默认的是哪个")),
+        );
     } else {
         let class = storage_class(claim)?;
         let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::StorageClass, class))?;
@@ -178,7 +177,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             )
         };
         confidence = Confidence::Likely;
-        next.push(kubectl("kubectl get deploy,sts,ds -A", phrase!("does the provisioner run?", "制备器是否在运行")));
+        next.push(command!("kubectl get deploy,sts,ds -A").step(phrase!("does the provisioner run?", "制备器是否在运行")));
     }
     Some(Finding::with_severity(severity, title).confidence(confidence).about(&claim.id).why(why).fix(fix).steps(next).proof(evidence))
 }

@@ -59,11 +59,11 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             "Create the class, or recreate the claim with an existing one: the class of a claim cannot be changed.",
             "创建该存储类，或用现有的存储类重建 PVC：PVC 的存储类不能修改。"
         ))
-        .run(kubectl("kubectl get storageclass", phrase!("the existing classes", "现有的存储类")))
-        .run(kubectl(
-            format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)),
-            phrase!("its class and its events", "它的存储类与事件"),
-        ))
+        .run(command!("kubectl get storageclass").step(phrase!("the existing classes", "现有的存储类")))
+        .run(
+            command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+                .step(phrase!("its class and its events", "它的存储类与事件")),
+        )
         .proof(proof),
     )
 }

@@ -71,14 +71,14 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             "Recreate the claim with an existing class, or create a PersistentVolume that fits it.",
             "用现有的存储类重建该 PVC，或创建一个符合要求的 PersistentVolume。"
         ))
-        .run(kubectl(
-            "kubectl get pv,storageclass",
-            phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认"),
-        ))
-        .run(kubectl(
-            format!("kubectl get pvc{} {name} -o yaml", in_namespace(&claim.id)),
-            phrase!("its size, access modes and `storageClassName`", "它的大小、访问模式与 `storageClassName`"),
-        ))
+        .run(
+            command!("kubectl get pv,storageclass")
+                .step(phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认")),
+        )
+        .run(
+            command!("kubectl get pvc{of} {name} -o yaml", of = namespace_flag(&claim.id), name)
+                .step(phrase!("its size, access modes and `storageClassName`", "它的大小、访问模式与 `storageClassName`")),
+        )
         .proof(proof),
     )
 }

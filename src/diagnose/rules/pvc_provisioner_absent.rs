@@ -76,14 +76,15 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             driver = driver
         ))
         .run(match there {
-            Some(pod) => kubectl(
-                format!("kubectl logs{} {} --all-containers --tail=50", in_namespace(&pod.id), pod.id.name),
-                phrase!("why it does not create the volume", "为何没有创建卷"),
-            ),
-            None => kubectl("kubectl get csidrivers", phrase!("is the CSI driver installed?", "CSI 驱动是否已安装")),
+            Some(pod) => command!("kubectl logs{of} {name} --all-containers --tail=50", of = namespace_flag(&pod.id), name = pod.id.name)
+                .step(phrase!("why it does not create the volume", "为何没有创建卷")),
+            None => command!("kubectl get csidrivers").step(phrase!("is the CSI driver installed?", "CSI 驱动是否已安装")),
         })
-        .run(kubectl("kubectl get deploy,sts,ds -A", phrase!("do its pods run?", "它的 Pod 是否在运行")))
-        .run(kubectl(format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)), phrase!("the latest event", "最新的事件")))
+        .run(command!("kubectl get deploy,sts,ds -A").step(phrase!("do its pods run?", "它的 Pod 是否在运行")))
+        .run(
+            command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+                .step(phrase!("the latest event", "最新的事件")),
+        )
         .proof(evidence),
     )
 }

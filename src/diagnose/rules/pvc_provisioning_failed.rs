@@ -28,14 +28,14 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
                 "Read the error in the event, then the log of the driver's controller.",
                 "先看事件中的错误，再看驱动控制器的日志。"
             ))
-            .run(kubectl(
-                format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)),
-                phrase!("the driver's error in full", "驱动返回的完整错误"),
-            ))
-            .run(kubectl(
-                "kubectl get deploy,sts,ds -A",
-                phrase!("where the driver's controller runs, for its log", "驱动控制器在哪里，以便查看日志"),
-            ))
+            .run(
+                command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+                    .step(phrase!("the driver's error in full", "驱动返回的完整错误")),
+            )
+            .run(
+                command!("kubectl get deploy,sts,ds -A")
+                    .step(phrase!("where the driver's controller runs, for its log", "驱动控制器在哪里，以便查看日志")),
+            )
             .proof(
                 Proof::new(event.span, phrase!("the provisioner's error", "制备器的错误"))
                     .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态")),

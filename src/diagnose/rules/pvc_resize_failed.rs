@@ -23,7 +23,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 /// The disk has grown, and its file system waits for a pod. Source: external-resizer, `FileSystemResizePending`.
 fn half_way(claim: &Other) -> Option<Finding> {
     let stated = condition(claim, "FileSystemResizePending").filter(|it| it.status == "True")?;
-    let (name, of) = (claim.id.name.as_str(), in_namespace(&claim.id));
+    let (name, of) = (claim.id.name.as_str(), namespace_flag(&claim.id));
     Some(
         Finding::info(phrase!(
             "The disk of {name} has grown, but not its file system yet",
@@ -41,7 +41,7 @@ fn half_way(claim: &Other) -> Option<Finding> {
             "Start a pod that uses the claim, or restart the one that does.",
             "启动一个使用该 PVC 的 Pod，或重启正在使用它的 Pod。"
         ))
-        .run(kubectl(format!("kubectl describe pvc{of} {name}"), phrase!("Used By: the pod to restart", "Used By：需要重启的 Pod")))
+        .run(command!("kubectl describe pvc{of} {name}", of, name).step(phrase!("Used By: the pod to restart", "Used By：需要重启的 Pod")))
         .proof(Proof::new(stated.span, phrase!("it waits for a pod", "它在等待 Pod"))),
     )
 }
@@ -59,7 +59,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef) -> Option<Finding> {
     if done.is_some_and(|it| it.age_secs <= event.age_secs) {
         return None;
     }
-    let (name, of) = (id.name.as_str(), in_namespace(id));
+    let (name, of) = (id.name.as_str(), namespace_flag(id));
     let resource = if id.kind == Kind::Pod { "pod" } else { "pvc" };
     Some(
         Finding::warning(phrase!("The volume of {name} cannot be enlarged", "{name} 的卷扩容失败", name = name))
@@ -76,11 +76,11 @@ fn finding(cluster: &Cluster, id: &ObjectRef) -> Option<Finding> {
                 "解决消息中指出的问题（配额、权限、驱动不支持扩容）。自 1.32 起也可以重新申请较小的容量，但必须大于卷的\
                 现有容量。"
             ))
-            .run(kubectl(
-                format!("kubectl describe {resource}{of} {name}"),
-                phrase!("conditions and events of the resize", "扩容的状况与事件"),
-            ))
-            .run(kubectl("kubectl get storageclass", phrase!("ALLOWVOLUMEEXPANSION of its class", "其存储类的 ALLOWVOLUMEEXPANSION")))
+            .run(
+                command!("kubectl describe {resource}{of} {name}", resource, of, name)
+                    .step(phrase!("conditions and events of the resize", "扩容的状况与事件")),
+            )
+            .run(command!("kubectl get storageclass").step(phrase!("ALLOWVOLUMEEXPANSION of its class", "其存储类的 ALLOWVOLUMEEXPANSION")))
             .proof(Proof::new(event.span, phrase!("the event", "该事件"))),
     )
 }

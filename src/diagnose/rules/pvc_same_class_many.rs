@@ -1,6 +1,5 @@
 //! Claims of several workloads wait for volumes of one class, and no event says why: what they share is the provisioner.
 
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 use crate::order::{self, Map};
@@ -91,7 +90,7 @@ fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> 
                 "Mark a class as the default, or name one in the claims: `storageClassName`.",
                 "将一个存储类设为默认，或在 PVC 中写明 `storageClassName`。"
             ))
-            .run(kubectl("kubectl get storageclass", phrase!("is one of them the default?", "其中是否有默认的存储类？")))
+            .run(command!("kubectl get storageclass").step(phrase!("is one of them the default?", "其中是否有默认的存储类？")))
             .proof(evidence),
         );
     }
@@ -111,14 +110,14 @@ fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> 
             minutes = newest / 60
         ))
         .fix(phrase!("Check the provisioner of the class first, not each claim.", "先检查该存储类的制备器，不要逐个处理 PVC。"))
-        .run(kubectl(
-            "kubectl get events -A --field-selector involvedObject.kind=PersistentVolumeClaim",
-            phrase!("what each claim waits for", "每个 PVC 在等待什么"),
-        ))
-        .run(kubectl(
-            format!("kubectl get storageclass {}", quote_word(class)),
-            phrase!("its provisioner, and whether it waits for a pod", "它的制备器，以及是否等待 Pod"),
-        ))
+        .run(
+            command!("kubectl get events -A --field-selector involvedObject.kind=PersistentVolumeClaim")
+                .step(phrase!("what each claim waits for", "每个 PVC 在等待什么")),
+        )
+        .run(
+            command!("kubectl get storageclass {class}", class)
+                .step(phrase!("its provisioner, and whether it waits for a pod", "它的制备器，以及是否等待 Pod")),
+        )
         .proof(evidence),
     )
 }

@@ -23,8 +23,8 @@ fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
         pending_claims(cluster).into_iter().map(|it| it.id).find(|id| id.namespace == pod.id.namespace && claims.contains(&id.name));
     let claim = quoted.map(str::to_owned).or_else(|| shown.map(|id| id.name)).or_else(|| claims.first().cloned());
     let absent = quoted.is_some() && stuck.refusal.words.contains("not found");
-    let name = claim.clone().unwrap_or_default();
-    let scope = in_namespace(&pod.id);
+    let name = claim.as_ref().map_or_else(Command::default, |name| command!("{name}", name));
+    let scope = namespace_flag(&pod.id);
     let tail = match (&claim, absent) {
         (Some(claim), true) => phrase!("its claim {claim} (PVC) does not exist", "它的 PVC {claim} 不存在", claim = claim),
         (Some(claim), false) => phrase!("its claim {claim} (PVC) has no volume", "它的 PVC {claim} 还没有绑定卷", claim = claim),
@@ -42,7 +42,7 @@ fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
         } else {
             phrase!("Read the events of the claim for why it waits.", "查看该 PVC 的事件，了解它为何在等待。")
         },
-        next: vec![kubectl(format!("kubectl describe pvc{scope} {name}"), phrase!("why the claim waits", "PVC 为何在等待"))],
+        next: vec![command!("kubectl describe pvc{scope} {name}", scope, name).step(phrase!("why the claim waits", "PVC 为何在等待"))],
     };
     let mut finding = crate::diagnose::families::pending::finding(cluster, stuck, words);
     if let Some(name) = claim {

@@ -1,7 +1,6 @@
 //! A `ResourceQuota` refuses pods that a controller wants to create.
 
 use crate::diagnose::families::refused_pods::{Refused, between, refused};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::milli;
 
@@ -19,7 +18,7 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
     let message = refused.event.message.as_str();
     let quota = between(message, "exceeded quota: ", ",")?;
     let name = refused.workload.name.as_str();
-    let scope = in_namespace(&refused.workload);
+    let scope = namespace_flag(&refused.workload);
     let list = |from: &str, to: &str| between(message, from, to).unwrap_or_default();
     let (asked, used, hard) = (list("requested: ", ", used"), list("used: ", ", limited"), list("limited: ", "\n"));
     let of = |list: &str, key: &str| {
@@ -62,11 +61,11 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
             "Lower requests or replicas in the namespace, delete what is not needed, or raise the quota.",
             "降低该命名空间内的请求量或副本数，清理不需要的对象，或提高配额。"
         ))
-        .run(kubectl(
-            format!("kubectl describe quota{scope} {}", quote_word(quota)),
-            phrase!("used and hard, per resource", "每种资源的已用量与上限"),
-        ))
-        .run(kubectl(format!("kubectl get pods{scope}"), phrase!("which pods use it", "哪些 Pod 在使用")))
+        .run(
+            command!("kubectl describe quota{scope} {quota}", scope, quota)
+                .step(phrase!("used and hard, per resource", "每种资源的已用量与上限")),
+        )
+        .run(command!("kubectl get pods{scope}", scope).step(phrase!("which pods use it", "哪些 Pod 在使用")))
         .proof(Proof::new(refused.event.span, phrase!("the refusal", "拒绝的消息"))),
     )
 }

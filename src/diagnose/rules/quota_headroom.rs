@@ -78,10 +78,10 @@ fn finding(cluster: &Cluster, quota: &Other) -> Option<Finding> {
             "Raise the quota, or lower requests and replicas, before the next update.",
             "在下次更新之前提高配额，或降低请求量与副本数。"
         ))
-        .run(kubectl(
-            format!("kubectl describe quota{} {name}", in_namespace(&quota.id)),
-            phrase!("used and hard, per resource", "每种资源的已用量与上限"),
-        ))
+        .run(
+            command!("kubectl describe quota{of} {name}", of = namespace_flag(&quota.id), name)
+                .step(phrase!("used and hard, per resource", "每种资源的已用量与上限")),
+        )
         .proof(Proof::new(*span, phrase!("used and hard", "已用量与上限"))),
     )
 }
@@ -103,7 +103,7 @@ fn without_service<'a>(cluster: &'a Cluster, quota: &Other) -> Option<&'a Other>
 }
 
 fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> Finding {
-    let (name, of) = (workload.id.name.as_str(), in_namespace(&quota.id));
+    let (name, of) = (workload.id.name.as_str(), namespace_flag(&quota.id));
     Finding::warning(phrase!(
         "{name} has no Service, and quota {quota} allows no more ({usage})",
         "{name} 没有 Service，而配额 {quota} 已不允许再创建（{usage}）",
@@ -124,7 +124,7 @@ fn service_missing(quota: &Other, usage: &str, span: Span, workload: &Other) -> 
         "如果 {name} 需要 Service，请提高配额或删除不用的 Service，然后重新应用它的清单。",
         name = name
     ))
-    .run(kubectl(format!("kubectl get svc{of}"), phrase!("which Services use the quota", "哪些 Service 占用了配额")))
+    .run(command!("kubectl get svc{of}", of).step(phrase!("which Services use the quota", "哪些 Service 占用了配额")))
     .proof(
         Proof::new(span, phrase!("used and hard", "已用量与上限")).and(
             workload.sightings.first().copied().unwrap_or_default(),

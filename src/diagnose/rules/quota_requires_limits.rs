@@ -1,7 +1,6 @@
 //! A `ResourceQuota` counts requests or limits, so pods that set none are refused.
 
 use crate::diagnose::families::refused_pods::{Refused, between, refused};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -26,7 +25,7 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
         .collect();
     let wanted = wanted.join(", ");
     let name = refused.workload.name.as_str();
-    let scope = in_namespace(&refused.workload);
+    let scope = namespace_flag(&refused.workload);
     Some(
         Finding::critical(phrase!(
             "{name} gets no pods: quota {quota} requires {wanted}, which its containers do not set",
@@ -46,8 +45,8 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
             "为工作负载的每个容器设置 {wanted}，或在命名空间里用 LimitRange 提供默认值。",
             wanted = wanted
         ))
-        .run(kubectl(format!("kubectl describe quota{scope} {}", quote_word(quota)), phrase!("what the quota counts", "配额统计哪些资源")))
-        .run(kubectl(format!("kubectl describe limitrange{scope}"), phrase!("are there defaults?", "是否有默认值")))
+        .run(command!("kubectl describe quota{scope} {quota}", scope, quota).step(phrase!("what the quota counts", "配额统计哪些资源")))
+        .run(command!("kubectl describe limitrange{scope}", scope).step(phrase!("are there defaults?", "是否有默认值")))
         .proof(Proof::new(refused.event.span, phrase!("the refusal", "拒绝的消息"))),
     )
 }

@@ -168,10 +168,10 @@ fn finding(cluster: &Cluster, bindings: &Bindings<'_>, workload: &Spec) -> Optio
                 resource = resource
             ))
             .fix(fix)
-            .run(kubectl(
-                format!("kubectl get rolebindings,clusterrolebindings{} -o wide", in_namespace(&workload.id)),
-                phrase!("other bindings of the service account", "该 ServiceAccount 的其他绑定"),
-            ))
+            .run(
+                command!("kubectl get rolebindings,clusterrolebindings{of} -o wide", of = namespace_flag(&workload.id))
+                    .step(phrase!("other bindings of the service account", "该 ServiceAccount 的其他绑定")),
+            )
             .proof(
                 Proof::new(command.span, phrase!("the command", "该命令"))
                     .and(role.root.get("rules").map_or(role.span, |it| it.span), phrase!("what the role allows", "角色允许的操作"))

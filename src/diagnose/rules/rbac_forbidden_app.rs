@@ -3,7 +3,6 @@
 use crate::diagnose::families::log_findings::{current_facts, log_note, log_object};
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 
@@ -45,8 +44,8 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<F
     let (verb, resource, within) = (right.verb, right.resource(), right.namespace);
     // kubectl takes `pods/log` for the pod `log`. Source: kubernetes/kubectl pkg/cmd/auth/cani.go.
     let (plural, sub) = resource.split_once('/').unwrap_or((&resource, ""));
-    let sub = if sub.is_empty() { String::new() } else { format!(" --subresource={}", quote_word(sub)) };
-    let scope = within.map_or_else(|| " -A".to_owned(), |within| format!(" -n {}", quote_word(within)));
+    let sub = if sub.is_empty() { Command::default() } else { command!(" --subresource={sub}", sub) };
+    let scope = within.map_or_else(|| command!(" -A"), |within| command!(" -n {within}", within));
     let place = match within {
         Some(within) => phrase!("in namespace {within}", "命名空间 {within} 中", within = within),
         None => phrase!("in the whole cluster", "整个集群范围内"),
@@ -81,14 +80,18 @@ fn finding(cluster: &Cluster, right: &Right<'_>, facts: &[&LogFact]) -> Option<F
                 ),
                 None => no_master_key(),
             })
-            .run(kubectl(
-                format!("kubectl auth can-i {} {}{sub}{scope} --as={}", quote_word(verb), quote_word(plural), quote_word(right.user)),
-                phrase!("whether it is allowed now", "现在是否已有权限"),
-            ))
-            .run(kubectl(
-                format!("kubectl auth can-i --list{} --as={}", if within.is_some() { &scope } else { "" }, quote_word(right.user)),
-                phrase!("all that it may do", "它的全部权限"),
-            ))
+            .run(
+                command!("kubectl auth can-i {verb} {plural}{sub}{scope} --as={user}", verb, plural, sub, scope, user = right.user)
+                    .step(phrase!("whether it is allowed now", "现在是否已有权限")),
+            )
+            .run(
+                command!(
+                    "kubectl auth can-i --list{of} --as={user}",
+                    of = within.map(|_| scope.clone()).unwrap_or_default(),
+                    user = right.user
+                )
+                .step(phrase!("all that it may do", "它的全部权限")),
+            )
             .proof(evidence),
     )
 }

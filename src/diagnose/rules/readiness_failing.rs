@@ -93,15 +93,16 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
         (Severity::Info, title, why)
     };
     let next = if api_server {
-        vec![kubectl("kubectl get --raw '/readyz?verbose'", phrase!("which check fails, if it still does", "若仍在失败，是哪一项检查"))]
-    } else {
-        let of = in_namespace(&pod.id);
         vec![
-            kubectl(format!("kubectl describe pod{of} {name}"), phrase!("whether the event repeats", "该事件是否重复出现")),
-            kubectl(
-                format!("kubectl logs{of} {name} --tail=50"),
-                phrase!("what the program logs about the check", "程序日志中与检查有关的内容"),
-            ),
+            command!("kubectl get --raw '/readyz?verbose'")
+                .step(phrase!("which check fails, if it still does", "若仍在失败，是哪一项检查")),
+        ]
+    } else {
+        let of = namespace_flag(&pod.id);
+        vec![
+            command!("kubectl describe pod{of} {name}", of, name).step(phrase!("whether the event repeats", "该事件是否重复出现")),
+            command!("kubectl logs{of} {name} --tail=50", of, name)
+                .step(phrase!("what the program logs about the check", "程序日志中与检查有关的内容")),
         ]
     };
     let others = group.rest.iter().filter_map(|pod| failed_probe(pod, "Readiness"));

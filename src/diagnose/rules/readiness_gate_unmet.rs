@@ -65,10 +65,10 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                 "Check the log of the controller that sets this condition, and the health check of its load balancer.",
                 "查看负责设置该状况的控制器的日志，以及其负载均衡器的健康检查。"
             ))
-            .run(kubectl(
-                format!("kubectl get pod{} {name} -o yaml", in_namespace(&pod.id)),
-                phrase!("the condition that `readinessGates` names, and its message", "`readinessGates` 指定的状况及其消息"),
-            ))
+            .run(
+                command!("kubectl get pod{of} {name} -o yaml", of = namespace_flag(&pod.id), name)
+                    .step(phrase!("the condition that `readinessGates` names, and its message", "`readinessGates` 指定的状况及其消息")),
+            )
             .proof(Proof::new(pod.unmet_readiness_gate()?, phrase!("its readiness gates", "它的就绪门控"))),
     )
 }

@@ -85,14 +85,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         )
         .why(why)
         .fix(fix)
-        .run(kubectl(
-            "kubectl get --raw '/livez?verbose'; kubectl get --raw '/readyz?verbose'",
-            phrase!("does it still fail?", "是否仍然失败？"),
-        ))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -l tier=control-plane -o wide",
-            phrase!("the API servers and etcd members, with restarts", "API 服务器与 etcd 成员及其重启次数"),
-        ))
+        .run(
+            command!("kubectl get --raw '/livez?verbose'; kubectl get --raw '/readyz?verbose'")
+                .step(phrase!("does it still fail?", "是否仍然失败？")),
+        )
+        .run(
+            command!("kubectl get pods -n kube-system -l tier=control-plane -o wide")
+                .step(phrase!("the API servers and etcd members, with restarts", "API 服务器与 etcd 成员及其重启次数")),
+        )
         .proof(evidence),
     ]
 }

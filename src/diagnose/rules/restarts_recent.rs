@@ -108,7 +108,7 @@ fn asked_about(cluster: &Cluster) -> Option<Finding> {
     let container = pod.containers.iter().filter(runs).find(|it| !it.init && !own && !out_of_memory(it) && it.last_reason.is_some())?;
     let code = container.exit_code.as_ref().filter(|it| it.value != 0)?;
     let (meaning, name) = (exit_code_meaning(code.value), pod.id.name.as_str());
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let title = phrase!(
         "The container runs again, after its last run exited with code {code}",
         "容器已重新运行，上一次以退出码 {code} 退出",
@@ -121,11 +121,11 @@ fn asked_about(cluster: &Cluster) -> Option<Finding> {
             .about(&pod.id)
             .why(meaning.why.phrase())
             .fix(meaning.fix.phrase())
-            .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("its probes and events", "它的探针与事件")))
-            .run(kubectl(
-                format!("kubectl logs{of} {name} --previous --tail=50"),
-                phrase!("the log before the last exit", "上次退出前的日志"),
-            ))
+            .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("its probes and events", "它的探针与事件")))
+            .run(
+                command!("kubectl logs{of} {name} --previous --tail=50", of, name)
+                    .step(phrase!("the log before the last exit", "上次退出前的日志")),
+            )
             .proof(evidence),
     )
 }
@@ -176,7 +176,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
 fn told(group: &Group<'_>, title: Phrase) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     Finding::warning(title)
         .likely()
         .about(&pod.id)
@@ -192,7 +192,13 @@ fn told(group: &Group<'_>, title: Phrase) -> Finding {
             `Killing` events to its probe, anything else to the program.",
             "查看容器的上次状态：OOMKilled 是内存上限；退出码 143 或 137 且有 `Killing` 事件是探针；其余是程序自身。"
         ))
-        .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("Last State: reason and exit code", "Last State：原因与退出码")))
-        .run(kubectl(format!("kubectl logs{of} {name} --previous --tail=50"), phrase!("the log before the last exit", "上次退出前的日志")))
+        .run(
+            command!("kubectl describe pod{of} {name}", of, name)
+                .step(phrase!("Last State: reason and exit code", "Last State：原因与退出码")),
+        )
+        .run(
+            command!("kubectl logs{of} {name} --previous --tail=50", of, name)
+                .step(phrase!("the log before the last exit", "上次退出前的日志")),
+        )
         .proof(group.proof(phrase!("number and time of its restarts", "重启的次数与时间")))
 }

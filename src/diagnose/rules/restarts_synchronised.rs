@@ -89,11 +89,11 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
             workloads = workloads.len(),
         ))
         .fix(phrase!("Find out why the node went down, unless it was rebooted on purpose.", "如果不是有意重启，查明该节点为何宕机。"))
-        .run(kubectl(
-            "kubectl get events -A --field-selector reason=Rebooted",
-            phrase!("the reboot, if it was within the hour", "重启记录（仅一小时内）"),
-        ))
-        .run(on_node(node, "uptime -s; journalctl --list-boots --no-pager | tail -3", phrase!("when it was started", "何时启动")))
+        .run(
+            command!("kubectl get events -A --field-selector reason=Rebooted")
+                .step(phrase!("the reboot, if it was within the hour", "重启记录（仅一小时内）")),
+        )
+        .run(command!("uptime -s; journalctl --list-boots --no-pager | tail -3").step_on(node, phrase!("when it was started", "何时启动")))
         .proof(evidence),
     )
 }

@@ -60,10 +60,8 @@ fn stated(it: &Other) -> Option<Finding> {
 
 /// The events of the `ReplicaSet`, not of its Deployment, have the reason.
 fn events(of: &ObjectRef) -> Step {
-    kubectl(
-        format!("kubectl get events{} --field-selector reason=FailedCreate", in_namespace(of)),
-        phrase!("who refuses the pods, and why", "是谁拒绝了 Pod，为什么"),
-    )
+    command!("kubectl get events{of} --field-selector reason=FailedCreate", of = namespace_flag(of))
+        .step(phrase!("who refuses the pods, and why", "是谁拒绝了 Pod，为什么"))
 }
 
 fn finding(refused: &Refused<'_>) -> Finding {

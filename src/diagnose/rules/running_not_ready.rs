@@ -64,7 +64,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 fn finding(group: &Group<'_>) -> Finding {
     let name = group.first.id.name.as_str();
-    let of = in_namespace(&group.first.id);
+    let of = namespace_flag(&group.first.id);
     if let Some(count) = group.pods().filter_map(restarts_again).max() {
         return restarting(group, count);
     }
@@ -84,17 +84,20 @@ fn finding(group: &Group<'_>) -> Finding {
         "Find the check that fails in the events and the log, then fix what it depends on.",
         "从事件和日志找出失败的检查，再修复它所依赖的部分。"
     ))
-    .run(kubectl(
-        format!("kubectl describe pod{of} {name}"),
-        phrase!("which container is not ready, and why its probe fails", "哪个容器未就绪，探针为何失败"),
-    ))
-    .run(kubectl(format!("kubectl logs{of} {name} --all-containers --tail=50"), phrase!("what the program waits for", "程序在等待什么")))
+    .run(
+        command!("kubectl describe pod{of} {name}", of, name)
+            .step(phrase!("which container is not ready, and why its probe fails", "哪个容器未就绪，探针为何失败")),
+    )
+    .run(
+        command!("kubectl logs{of} {name} --all-containers --tail=50", of, name)
+            .step(phrase!("what the program waits for", "程序在等待什么")),
+    )
     .proof(group.proof(phrase!("not ready, long after the last start", "未就绪，而上次启动已过去很久")))
 }
 
 fn restarting(group: &Group<'_>, count: u64) -> Finding {
     let name = group.first.id.name.as_str();
-    let of = in_namespace(&group.first.id);
+    let of = namespace_flag(&group.first.id);
     Finding::warning(group.title(
         phrase!(
             "{name} restarts before it is ready: {count} times so far",
@@ -125,7 +128,10 @@ fn restarting(group: &Group<'_>, count: u64) -> Finding {
         time. Otherwise the log of the last run has the reason.",
         "退出码为 137 或 143 且有 `Killing` 事件，说明是探针：添加启动探针，给它更多时间。否则原因在上次运行的日志中。"
     ))
-    .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("Last State and events", "Last State 与事件")))
-    .run(kubectl(format!("kubectl logs{of} {name} --previous --tail=50"), phrase!("the log before the last exit", "上次退出前的日志")))
+    .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("Last State and events", "Last State 与事件")))
+    .run(
+        command!("kubectl logs{of} {name} --previous --tail=50", of, name)
+            .step(phrase!("the log before the last exit", "上次退出前的日志")),
+    )
     .proof(group.proof(phrase!("not ready, and its restarts", "未就绪，及其重启次数")))
 }

@@ -45,11 +45,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             which = list_names(nodes.iter().map(|node| node.id.name.as_str())),
         ))
         .fix(phrase!("Move to containerd with the next upgrade, node by node.", "在下次升级时逐个节点迁移到 containerd。"))
-        .run(on_node(
-            &first.id.name,
-            "systemctl status cri-docker --no-pager",
-            phrase!("is cri-dockerd the adapter?", "适配器是 cri-dockerd 吗？"),
-        ))
+        .run(
+            command!("systemctl status cri-docker --no-pager")
+                .step_on(&first.id.name, phrase!("is cri-dockerd the adapter?", "适配器是 cri-dockerd 吗？")),
+        )
         .proof(evidence),
     ]
 }

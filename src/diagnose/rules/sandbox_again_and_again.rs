@@ -109,11 +109,10 @@ fn finding(node: &str, pods: &[&Pod]) -> Option<Finding> {
             "在该节点的 /etc/containerd/config.toml 中为 runc 设置 `SystemdCgroup = true`，再重启 containerd 和 \
             kubelet。"
         ))
-        .run(on_node(
-            if node.is_empty() { "NODE" } else { node },
-            "grep -i cgroup /var/lib/kubelet/config.yaml /etc/containerd/config.toml",
-            phrase!("what each of them is set to", "各自的设置"),
-        ))
+        .run(
+            command!("grep -i cgroup /var/lib/kubelet/config.yaml /etc/containerd/config.toml")
+                .step_on(if node.is_empty() { "NODE" } else { node }, phrase!("what each of them is set to", "各自的设置")),
+        )
         .proof(evidence),
     )
 }

@@ -46,10 +46,9 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
                 for a pod to finish, or add a node with the device.",
                 "如果没有节点提供，检查硬件和设备插件的 Pod；如果已全部占用，等待其他 Pod 结束，或增加带有该设备的节点。"
             ),
-            next: vec![kubectl(
-                "kubectl describe nodes",
-                phrase!("Allocatable: what each node offers", "Allocatable：每个节点提供哪些资源"),
-            )],
+            next: vec![
+                command!("kubectl describe nodes").step(phrase!("Allocatable: what each node offers", "Allocatable：每个节点提供哪些资源")),
+            ],
         };
     }
     Words {
@@ -66,10 +65,10 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             "Lower requests that exceed the actual use, remove workloads that are not needed, or add a node.",
             "降低超出实际用量的请求，清理不需要的工作负载，或增加节点。"
         ),
-        next: vec![kubectl(
-            "kubectl describe nodes",
-            phrase!("Allocated resources: how much of each node is requested", "Allocated resources：每个节点已被请求多少"),
-        )],
+        next: vec![
+            command!("kubectl describe nodes")
+                .step(phrase!("Allocated resources: how much of each node is requested", "Allocated resources：每个节点已被请求多少")),
+        ],
     }
 }
 
@@ -85,10 +84,10 @@ fn full(tail: Phrase, stuck: &Stuck<'_>) -> Words {
         tail,
         why: if stuck.refusal.of_sort(RefusalReason::Ports).next().is_some() { join_sentences(&why, &ports) } else { why },
         fix: phrase!("Delete pods that are not needed, add a node, or raise `maxPods`.", "删除不需要的 Pod，增加节点，或调高 `maxPods`。"),
-        next: vec![kubectl(
-            "kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.status.allocatable.pods",
-            phrase!("how many pods each node can run", "每个节点最多可运行多少个 Pod"),
-        )],
+        next: vec![
+            command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.status.allocatable.pods")
+                .step(phrase!("how many pods each node can run", "每个节点最多可运行多少个 Pod")),
+        ],
     }
 }
 

@@ -118,23 +118,19 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
             )
         })
         .steps(if no_nodes(cluster).is_some() {
-            vec![kubectl(
-                "kubectl get nodes,csr",
-                phrase!("has a node joined, or is a certificate request pending?", "是否有节点加入，或有证书请求等待批准"),
-            )]
+            vec![
+                command!("kubectl get nodes,csr")
+                    .step(phrase!("has a node joined, or is a certificate request pending?", "是否有节点加入，或有证书请求等待批准")),
+            ]
         } else {
             vec![
-                kubectl(
-                    format!("kubectl describe pod{} {name}", in_namespace(&first.id)),
-                    phrase!("the scheduler's reason, under Events", "调度器给出的原因，见 Events"),
-                ),
+                command!("kubectl describe pod{of} {name}", of = namespace_flag(&first.id), name)
+                    .step(phrase!("the scheduler's reason, under Events", "调度器给出的原因，见 Events")),
                 if cluster.nodes.is_empty() {
-                    kubectl("kubectl get nodes", phrase!("whether any node is Ready", "是否有节点为 Ready"))
+                    command!("kubectl get nodes").step(phrase!("whether any node is Ready", "是否有节点为 Ready"))
                 } else {
-                    kubectl(
-                        "kubectl get pods -n kube-system -l component=kube-scheduler",
-                        phrase!("if there is no event: does the scheduler run?", "仅在没有事件时：调度器是否在运行"),
-                    )
+                    command!("kubectl get pods -n kube-system -l component=kube-scheduler")
+                        .step(phrase!("if there is no event: does the scheduler run?", "仅在没有事件时：调度器是否在运行"))
                 },
             ]
         })

@@ -99,6 +99,6 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             "Correct the selector or affinity of the workload, or label a node: `kubectl label node NODE KEY=VALUE`.",
             "更正工作负载的选择算符或亲和性，或给节点打上标签：`kubectl label node NODE KEY=VALUE`。"
         ),
-        next: vec![kubectl("kubectl get nodes --show-labels", phrase!("which labels the nodes have", "节点有哪些标签"))],
+        next: vec![command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签"))],
     }
 }

@@ -52,10 +52,12 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
             want = want,
             resource = resource
         ),
-        next: vec![kubectl(
-            "kubectl get nodes -o \
-            custom-columns=NAME:.metadata.name,CPU:.status.allocatable.cpu,MEMORY:.status.allocatable.memory",
-            phrase!("what each node can allocate", "每个节点能提供多少"),
-        )],
+        next: vec![
+            command!(
+                "kubectl get nodes -o \
+            custom-columns=NAME:.metadata.name,CPU:.status.allocatable.cpu,MEMORY:.status.allocatable.memory"
+            )
+            .step(phrase!("what each node can allocate", "每个节点能提供多少")),
+        ],
     }
 }

@@ -17,7 +17,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn words(_: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
-    let next = vec![kubectl("kubectl get nodes -L topology.kubernetes.io/zone", phrase!("the zone of each node", "各节点所在的可用区"))];
+    let next =
+        vec![command!("kubectl get nodes -L topology.kubernetes.io/zone").step(phrase!("the zone of each node", "各节点所在的可用区"))];
     if stuck.refusal.closest() == RefusalReason::Affinity {
         return Words {
             tail: phrase!("no node satisfies its pod affinity ({sum})", "没有节点满足它的 Pod 亲和性（{sum}）", sum = sum),
@@ -43,7 +44,7 @@ fn words(_: &Cluster, stuck: &Stuck<'_>) -> Words {
                 "Add that label to the nodes, or change `topologyKey` to one that they have, such as kubernetes.io/hostname.",
                 "给节点加上该标签，或把 `topologyKey` 改为节点已有的标签，例如 kubernetes.io/hostname。"
             ),
-            next: vec![kubectl("kubectl get nodes --show-labels", phrase!("which labels the nodes have", "节点有哪些标签"))],
+            next: vec![command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签"))],
         };
     }
     // Source: kubernetes.io, "Pod Topology Spread Constraints", implicit conventions: nodes without the label do not count.

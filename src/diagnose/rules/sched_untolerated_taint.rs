@@ -81,10 +81,10 @@ static OWN: &[(&str, Text, Text)] = &[
 /// The nodes that would take the pod are cordoned, or in old releases not ready.
 fn unschedulable(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
-    let next = vec![kubectl(
-        "kubectl get nodes",
-        phrase!("which nodes are SchedulingDisabled or NotReady", "哪些节点为 SchedulingDisabled 或 NotReady"),
-    )];
+    let next = vec![
+        command!("kubectl get nodes")
+            .step(phrase!("which nodes are SchedulingDisabled or NotReady", "哪些节点为 SchedulingDisabled 或 NotReady")),
+    ];
     if !stuck.refusal.reasons.iter().any(Reason::is_cordon) {
         return Words {
             tail: phrase!("the nodes are not ready ({sum})", "节点未就绪（{sum}）", sum = sum),
@@ -121,10 +121,10 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let wanted = |node: &&Node| !selector(pod).is_empty() && selected(pod, node) == Some(true) && !untolerated(pod, node).is_empty();
     let told =
         || stuck.refusal.of_sort(RefusalReason::Taint).filter_map(Reason::taint).find(|it| !it.starts_with("node-role.kubernetes.io/"));
-    let next = vec![kubectl(
-        "kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints",
-        phrase!("the taints of each node", "每个节点的污点"),
-    )];
+    let next = vec![
+        command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints")
+            .step(phrase!("the taints of each node", "每个节点的污点")),
+    ];
     if let Some(node) = cluster.nodes.values().find(wanted) {
         let taint = untolerated(pod, node).into_iter().next().unwrap_or_default();
         let name = node.id.name.as_str();
@@ -165,7 +165,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
                 tail: phrase!("the taint {taint} ({sum})", "污点 {taint}（{sum}）", taint = taint, sum = sum),
                 why: why.phrase(),
                 fix: fix.phrase(),
-                next: vec![kubectl("kubectl describe nodes", phrase!("the conditions and taints of the nodes", "节点的状况与污点"))],
+                next: vec![command!("kubectl describe nodes").step(phrase!("the conditions and taints of the nodes", "节点的状况与污点"))],
             };
         }
         return Words {

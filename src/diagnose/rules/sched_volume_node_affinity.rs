@@ -32,14 +32,10 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
     let count = stuck.refusal.reasons.iter().any(|it| it.detail == Some(Detail::VolumeLimit));
     let next = vec![
-        kubectl(
-            format!("kubectl get pvc{}", in_namespace(&stuck.pod.id)),
-            phrase!("which volume its claim is bound to", "它的 PVC 绑定到哪个卷"),
-        ),
-        kubectl(
-            "kubectl describe pv",
-            phrase!("`Node Affinity` names the node or zone of each volume", "`Node Affinity` 写明每个卷所属的节点或可用区"),
-        ),
+        command!("kubectl get pvc{of}", of = namespace_flag(&stuck.pod.id))
+            .step(phrase!("which volume its claim is bound to", "它的 PVC 绑定到哪个卷")),
+        command!("kubectl describe pv")
+            .step(phrase!("`Node Affinity` names the node or zone of each volume", "`Node Affinity` 写明每个卷所属的节点或可用区")),
     ];
     if count {
         return Words {

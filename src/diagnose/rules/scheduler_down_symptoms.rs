@@ -77,12 +77,20 @@ fn finding(group: &Group<'_>) -> Finding {
     .also(group.rest.iter().map(|pod| pod.id.clone()).collect())
     .why(why)
     .fix(fix)
-    .run(kubectl(
-        "kubectl get lease -n kube-system kube-scheduler -o \
+    .run(
+        command!(
+            "kubectl get lease -n kube-system kube-scheduler -o \
         custom-columns=HOLDER:.spec.holderIdentity,RENEWED:.spec.renewTime; kubectl get pods -n kube-system -l \
-        component=kube-scheduler -o wide",
-        phrase!("is the lease renewed every few seconds, and does a scheduler run?", "租约是否每隔几秒续订一次，是否有调度器在运行？"),
-    ))
-    .run(kubectl(format!("kubectl describe pod{} {name}", in_namespace(&pod.id)), phrase!("whether it has events now", "现在是否有事件了")))
+        component=kube-scheduler -o wide"
+        )
+        .step(phrase!(
+            "is the lease renewed every few seconds, and does a scheduler run?",
+            "租约是否每隔几秒续订一次，是否有调度器在运行？"
+        )),
+    )
+    .run(
+        command!("kubectl describe pod{of} {name}", of = namespace_flag(&pod.id), name)
+            .step(phrase!("whether it has events now", "现在是否有事件了")),
+    )
     .proof(evidence)
 }

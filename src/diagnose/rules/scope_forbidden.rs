@@ -1,7 +1,6 @@
 //! The API server refused a request of kubectl (403), so whether the objects exist is unknown.
 
 use crate::diagnose::families::rbac_grant::{Right, UserKind, by_right, no_master_key};
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
@@ -23,16 +22,13 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 fn finding(right: &Right<'_>, evidence: Proof) -> Finding {
     let Right { user, verb, namespace, .. } = *right;
-    let place = namespace.map(|it| format!(" -n {}", quote_word(it))).unwrap_or_default();
-    let mut next = vec![kubectl(format!("kubectl auth can-i --list{place}"), phrase!("what this user may do", "当前用户可以做什么"))];
+    let place = namespace.map(|it| command!(" -n {it}", it)).unwrap_or_default();
+    let mut next = vec![command!("kubectl auth can-i --list{place}", place).step(phrase!("what this user may do", "当前用户可以做什么"))];
     next.extend(right.command().map(|grant| {
-        kubectl(
-            grant,
-            phrase!(
-                "grants exactly this right, if the user should have it; run it as an administrator",
-                "如确应允许，只授予这一项权限；由管理员执行"
-            ),
-        )
+        grant.step(phrase!(
+            "grants exactly this right, if the user should have it; run it as an administrator",
+            "如确应允许，只授予这一项权限；由管理员执行"
+        ))
     }));
     let (why, fix) = match right.user_kind() {
         UserKind::Nobody => (

@@ -45,7 +45,7 @@ fn finding(cluster: &Cluster, link: &Reference) -> Option<Finding> {
         wanted = it.wanted,
         but = it.but
     );
-    let labels = format!("kubectl get {}{} --show-labels", link.wanted.kind.plural(), in_namespace(&holder.id));
+    let labels = command!("kubectl get {kind}{of} --show-labels", kind = link.wanted.kind.plural(), of = namespace_flag(&holder.id));
     Some(
         Finding::with_severity(severity, title)
             .confidence(it.confidence)
@@ -57,7 +57,7 @@ fn finding(cluster: &Cluster, link: &Reference) -> Option<Finding> {
                 target = described(&target)
             ))
             .also(vec![target])
-            .run(kubectl(labels, phrase!("whether any has these labels", "是否有对象带这些标签")))
+            .run(labels.step(phrase!("whether any has these labels", "是否有对象带这些标签")))
             .proof(it.proof),
     )
 }

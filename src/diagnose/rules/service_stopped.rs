@@ -3,7 +3,6 @@
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::families::termination::join_sentences;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
 use crate::model::unit::{Activity, Unit, UnitState};
 use crate::span::Span;
@@ -25,7 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 fn finding(cluster: &Cluster, unit: &Unit, line: Span) -> Finding {
     let node = node_of(cluster, unit);
-    let (service, name) = (service_on(&unit.name, &node), quote_word(&unit.name));
+    let (service, name) = (service_on(&unit.name, &node), command!("{name}", name = unit.name));
     let (masked, disabled) = (unit.line(UnitState::Masked), unit.line(UnitState::Disabled));
     let (title, mut why, fix) = if masked.is_some() {
         (
@@ -75,11 +74,10 @@ fn finding(cluster: &Cluster, unit: &Unit, line: Span) -> Finding {
         .also(pods_hit(cluster, unit))
         .why(why)
         .fix(fix)
-        .run(on_node(
-            host_name(&node),
-            format!("journalctl -u {name} -n 50 --no-pager"),
-            phrase!("when it was stopped, and any error before that", "它何时停止，之前是否有报错"),
-        ))
+        .run(
+            command!("journalctl -u {name} -n 50 --no-pager", name)
+                .step_on(host_name(&node), phrase!("when it was stopped, and any error before that", "它何时停止，之前是否有报错")),
+        )
         .proof(proof)
 }
 

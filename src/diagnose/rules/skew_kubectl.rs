@@ -35,7 +35,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "kubectl 只支持相差一个次要版本以内的服务器。相差更大时，部分命令会失败，或忽略较新的字段。"
         ))
         .fix(phrase!("Use the kubectl of the server's release.", "使用与服务器版本一致的 kubectl。"))
-        .run(kubectl("kubectl version", phrase!("both versions", "两者的版本")))
+        .run(command!("kubectl version").step(phrase!("both versions", "两者的版本")))
         .proof(Proof::new(client.span, phrase!("kubectl", "kubectl")).and(version.span, phrase!("the API server", "API 服务器"))),
     )
 }

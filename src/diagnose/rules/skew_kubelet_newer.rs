@@ -35,7 +35,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "Upgrade the control plane to that release, or reinstall those nodes with the server's.",
             "把控制平面升级到该版本，或用服务器的版本重装这些节点。"
         ))
-        .run(kubectl("kubectl get nodes -o wide; kubectl version", phrase!("all versions side by side", "并列查看所有版本")))
+        .run(command!("kubectl get nodes -o wide; kubectl version").step(phrase!("all versions side by side", "并列查看所有版本")))
         .proof(evidence),
     )
 }

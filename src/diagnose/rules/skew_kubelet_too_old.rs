@@ -36,7 +36,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "Upgrade those nodes, one minor release at a time, before you upgrade the control plane again.",
             "在再次升级控制平面之前，先升级这些节点，每次只升一个次要版本。"
         ))
-        .run(kubectl("kubectl get nodes -o wide; kubectl version", phrase!("all versions side by side", "并列查看所有版本")))
+        .run(command!("kubectl get nodes -o wide; kubectl version").step(phrase!("all versions side by side", "并列查看所有版本")))
         .proof(evidence),
     )
 }

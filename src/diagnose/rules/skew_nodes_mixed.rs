@@ -42,7 +42,9 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
             "Finish the upgrade: drain, upgrade and uncordon the nodes that are behind, one by one.",
             "完成升级：逐个清空、升级落后的节点，再恢复调度。"
         ))
-        .run(kubectl("kubectl get nodes --sort-by=.status.nodeInfo.kubeletVersion", phrase!("which nodes are behind", "哪些节点落后")))
+        .run(
+            command!("kubectl get nodes --sort-by=.status.nodeInfo.kubeletVersion").step(phrase!("which nodes are behind", "哪些节点落后")),
+        )
         .proof(evidence),
     )
 }

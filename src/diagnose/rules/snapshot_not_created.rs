@@ -43,7 +43,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 fn finding(id: &ObjectRef, event: Span) -> Finding {
-    let (name, of) = (id.name.as_str(), in_namespace(id));
+    let (name, of) = (id.name.as_str(), namespace_flag(id));
     Finding::warning(phrase!("Snapshot {name} waits for its CSI driver", "快照 {name} 在等待 CSI 驱动创建", name = name))
         .likely()
         .about(id)
@@ -56,8 +56,8 @@ fn finding(id: &ObjectRef, event: Span) -> Finding {
             "Install the csi-snapshotter of the driver, in a version that fits the snapshot CRDs, or mend what its log names.",
             "安装该驱动的 csi-snapshotter（版本须与快照 CRD 匹配），或解决其日志中指出的问题。"
         ))
-        .run(kubectl("kubectl get pods -A", phrase!("the controller of the driver", "驱动的控制器")))
-        .run(kubectl("kubectl describe volumesnapshotcontents", phrase!("errors of the driver", "驱动报告的错误")))
-        .run(kubectl(format!("kubectl describe volumesnapshot{of} {name}"), phrase!("the latest event", "最新的事件")))
+        .run(command!("kubectl get pods -A").step(phrase!("the controller of the driver", "驱动的控制器")))
+        .run(command!("kubectl describe volumesnapshotcontents").step(phrase!("errors of the driver", "驱动报告的错误")))
+        .run(command!("kubectl describe volumesnapshot{of} {name}", of, name).step(phrase!("the latest event", "最新的事件")))
         .proof(Proof::new(event, phrase!("it waits for the driver", "它在等待驱动")))
 }

@@ -80,13 +80,12 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
                 name = name,
                 node = node
             ))
-            .run(on_node(node, format!("ls -l {manifests}"), phrase!("whether the manifest is there", "清单文件是否存在")))
-            .run(on_node(node, format!("crictl ps -a --name {name}"), phrase!("whether its container runs", "它的容器是否在运行")))
-            .run(on_node(
-                node,
-                format!("journalctl -u kubelet --since '1 hour ago' | grep {name}"),
-                phrase!("errors about its manifest or mirror pod", "有关其清单或镜像 Pod 的错误"),
-            ))
+            .run(command!("ls -l {manifests}", manifests).step_on(node, phrase!("whether the manifest is there", "清单文件是否存在")))
+            .run(command!("crictl ps -a --name {name}", name).step_on(node, phrase!("whether its container runs", "它的容器是否在运行")))
+            .run(
+                command!("journalctl -u kubelet --since '1 hour ago' | grep {name}", name)
+                    .step_on(node, phrase!("errors about its manifest or mirror pod", "有关其清单或镜像 Pod 的错误")),
+            )
             .proof(evidence),
     )
 }

@@ -59,7 +59,7 @@ fn finding(cluster: &Cluster, all: &[&Other]) -> Option<Finding> {
             "Keep one: set the annotation `storageclass.kubernetes.io/is-default-class` of the others to `false`.",
             "只保留一个：把其余存储类的注解 `storageclass.kubernetes.io/is-default-class` 设为 `false`。"
         ))
-        .run(kubectl("kubectl get storageclass", phrase!("the defaults are marked `(default)`", "默认的存储类后面带有 `(default)`")))
+        .run(command!("kubectl get storageclass").step(phrase!("the defaults are marked `(default)`", "默认的存储类后面带有 `(default)`")))
         .proof(Proof::new(place(first), phrase!("a default", "默认")).and(place(second), phrase!("another default", "另一个默认"))),
     )
 }

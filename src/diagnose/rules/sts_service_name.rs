@@ -65,10 +65,10 @@ fn finding(cluster: &Cluster, set: &Other) -> Option<Finding> {
             新创建，再重启各 Pod：只有新建的 Pod 才有名称。",
             service = service_name
         ))
-        .run(kubectl(
-            format!("kubectl get sts{} {name} -o jsonpath='{{.spec.serviceName}}'", in_namespace(&set.id)),
-            phrase!("which Service it names", "它指定了哪个 Service"),
-        ))
+        .run(
+            command!("kubectl get sts{of} {name} -o jsonpath='{{.spec.serviceName}}'", of = namespace_flag(&set.id), name)
+                .step(phrase!("which Service it names", "它指定了哪个 Service")),
+        )
         .proof(
             Proof::new(place, phrase!("serviceName of the StatefulSet", "StatefulSet 的 serviceName"))
                 .and(proof, phrase!("the headless Service of its pods", "其 Pod 的 headless Service")),

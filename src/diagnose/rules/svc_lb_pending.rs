@@ -120,7 +120,9 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
             .about(&service.id)
             .why(why)
             .fix(fix)
-            .run(kubectl(format!("kubectl describe svc{} {name}", in_namespace(&service.id)), phrase!("its events", "它的事件")))
+            .run(
+                command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).step(phrase!("its events", "它的事件")),
+            )
             .proof(evidence),
     )
 }
@@ -144,7 +146,7 @@ fn still_waits(service: &Other, line: Span) -> Finding {
             "Check again in a few minutes. If it is still pending, read its events.",
             "几分钟后再次查看。如果仍在等待，请查看它的事件。"
         ))
-        .run(kubectl(format!("kubectl describe svc{} {name}", in_namespace(&service.id)), phrase!("its events", "它的事件")))
+        .run(command!("kubectl describe svc{of} {name}", of = namespace_flag(&service.id), name).step(phrase!("its events", "它的事件")))
         .proof(Proof::new(line, phrase!("no address was given", "没有分配地址")))
 }
 
@@ -173,6 +175,6 @@ fn port_in_use(service: &Other, holder: &Other, port: &str, evidence: Proof) -> 
         name = name,
         other = other
     ))
-    .run(kubectl("kubectl get pods -n kube-system -o wide", phrase!("which svclb pods are Pending", "哪些 svclb Pod 处于 Pending")))
+    .run(command!("kubectl get pods -n kube-system -o wide").step(phrase!("which svclb pods are Pending", "哪些 svclb Pod 处于 Pending")))
     .proof(evidence.and(line, phrase!("the Service that has the port", "占用该端口的 Service")))
 }

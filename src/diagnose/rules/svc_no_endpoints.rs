@@ -135,7 +135,7 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
 }
 
 fn told(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> Finding {
-    let (name, of) = (id.name.as_str(), in_namespace(&id));
+    let (name, of) = (id.name.as_str(), namespace_flag(&id));
     Finding::warning(phrase!("Service {name} has no endpoints", "Service {name} 没有端点", name = name))
         .confidence(confidence)
         .about(&id)
@@ -145,7 +145,7 @@ fn told(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> 
             containers.",
             "对比选择算符与 Pod 的标签；若 targetPort 是名称，再对比容器端口的名称。"
         ))
-        .run(kubectl(format!("kubectl describe svc{of} {name}"), phrase!("its selector and target port", "它的选择算符与目标端口")))
-        .run(kubectl(format!("kubectl get pods{of} --show-labels"), phrase!("the labels of the pods", "Pod 实际的标签")))
+        .run(command!("kubectl describe svc{of} {name}", of, name).step(phrase!("its selector and target port", "它的选择算符与目标端口")))
+        .run(command!("kubectl get pods{of} --show-labels", of).step(phrase!("the labels of the pods", "Pod 实际的标签")))
         .proof(evidence)
 }

@@ -44,7 +44,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
         return None;
     }
     let proof = zero.field(&["READY", "DESIRED", "Replicas", "spec.replicas"])?.span;
-    let of = in_namespace(&service.id);
+    let of = namespace_flag(&service.id);
     let resource = zero.id.kind.name().to_ascii_lowercase();
     Some(
         Finding::warning(phrase!(
@@ -73,11 +73,14 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
             of = of,
             workload = workload
         ))
-        .run(kubectl(format!("kubectl describe {resource}{of} {workload}"), phrase!("when it was scaled down", "何时被缩容")))
-        .run(kubectl(
-            format!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields"),
-            phrase!("who set `replicas`", "是谁设置了 `replicas`"),
-        ))
+        .run(
+            command!("kubectl describe {resource}{of} {workload}", resource, of, workload)
+                .step(phrase!("when it was scaled down", "何时被缩容")),
+        )
+        .run(
+            command!("kubectl get {resource}{of} {workload} -o yaml --show-managed-fields", resource, of, workload)
+                .step(phrase!("who set `replicas`", "是谁设置了 `replicas`")),
+        )
         .proof(
             Proof::new(proof, phrase!("0 replicas are wanted", "期望副本数为 0"))
                 .and(span, phrase!("what the Service selects", "Service 的选择算符")),

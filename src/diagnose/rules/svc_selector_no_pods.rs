@@ -36,7 +36,7 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
     // Support bundles leave pods out, which `cluster-info dump` does not.
     let is_leftover =
         is_unchosen(cluster, service) && cluster.scope.dumps.is_empty() && (it.target.is_none() || it.confidence < Confidence::Certain);
-    let (name, of) = (service.name(), in_namespace(&service.id));
+    let (name, of) = (service.name(), namespace_flag(&service.id));
     let title = phrase!(
         "Service {name} selects no pod: it selects {wanted}, but {but}",
         "Service {name} 没有选中任何 Pod：它选择 {wanted}，但{but}",
@@ -58,11 +58,11 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
                 "Make the selector match the labels of the pod template, in the same namespace.",
                 "让选择算符与同一命名空间中 Pod 模板的标签一致。"
             ))
-            .run(kubectl(format!("kubectl get pods{of} --show-labels"), phrase!("the labels of the pods", "Pod 实际的标签")))
-            .run(kubectl(
-                format!("kubectl get svc{of} {name} -o jsonpath='{{.spec.selector}}'"),
-                phrase!("the selector of the Service", "Service 的选择算符"),
-            ))
+            .run(command!("kubectl get pods{of} --show-labels", of).step(phrase!("the labels of the pods", "Pod 实际的标签")))
+            .run(
+                command!("kubectl get svc{of} {name} -o jsonpath='{{.spec.selector}}'", of, name)
+                    .step(phrase!("the selector of the Service", "Service 的选择算符")),
+            )
             .proof(it.proof),
     )
 }

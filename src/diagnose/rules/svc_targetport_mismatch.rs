@@ -64,10 +64,10 @@ fn other_name(cluster: &Cluster, service: &Other) -> Option<Finding> {
             "Give both ports the same name, or none if there is only one port.",
             "为两处的端口使用相同的名称；只有一个端口时也可以都不写名称。"
         ))
-        .run(kubectl(
-            format!("kubectl get svc,endpoints{} {name} -o yaml", in_namespace(&service.id)),
-            phrase!("the names of both ports", "两处端口的名称"),
-        ))
+        .run(
+            command!("kubectl get svc,endpoints{of} {name} -o yaml", of = namespace_flag(&service.id), name)
+                .step(phrase!("the names of both ports", "两处端口的名称")),
+        )
         .proof(
             Proof::new(port.span, phrase!("the name in the Service", "Service 中的名称"))
                 .and(other.span, phrase!("the name in its Endpoints", "Endpoints 中的名称")),
@@ -134,7 +134,7 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
         (number, _) => number.to_owned(),
     };
     let printed: Vec<String> = declared.iter().map(print).collect();
-    let (name, of, wanted) = (service.name(), in_namespace(&service.id), target.text()?);
+    let (name, of, wanted) = (service.name(), namespace_flag(&service.id), target.text()?);
     let title = if printed.is_empty() || !is_number && confidence < Confidence::Certain {
         phrase!(
             "Service {name} targets port {wanted}, but {workload} has no port of that name",
@@ -182,14 +182,14 @@ fn finding(cluster: &Cluster, service: &Spec) -> Option<Finding> {
                 "Set `targetPort` to the port on which the program listens, or to the name of that port in the pod template.",
                 "把 `targetPort` 改为程序监听的端口，或 Pod 模板中该端口的名称。"
             ))
-            .run(kubectl(
-                format!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}"),
-                phrase!("the addresses and ports of its endpoints", "它的端点地址与端口"),
-            ))
-            .run(kubectl(
-                format!("kubectl logs{of} {owner}{} --tail=50", workload.name()),
-                phrase!("on which port the program listens, if it logs that", "程序监听哪个端口（如果日志中有）"),
-            ))
+            .run(
+                command!("kubectl get endpointslices{of} -l kubernetes.io/service-name={name}", of, name)
+                    .step(phrase!("the addresses and ports of its endpoints", "它的端点地址与端口")),
+            )
+            .run(
+                command!("kubectl logs{of} {target} --tail=50", of, target = owner + workload.name())
+                    .step(phrase!("on which port the program listens, if it logs that", "程序监听哪个端口（如果日志中有）")),
+            )
             .proof(proof),
     )
 }

@@ -20,25 +20,24 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateUnknown));
     let address = kubectl_errors::server_address(cluster, &said);
     let at = kubectl_errors::server_name(address.as_deref());
-    let target = kubectl_errors::host_and_port(address.as_deref());
+    let target = kubectl_errors::server_argument(address.as_deref());
     // All CAs of kubeadm are called `kubernetes`: only the key identifiers tell them apart.
     let next = vec![
         kubectl_errors::view_kubeconfig(),
-        kubectl(
-            format!(
-                "openssl s_client -connect {target} </dev/null 2>/dev/null | openssl x509 -noout -text | grep -A1 -e Issuer: -e \
-                'Authority Key'"
-            ),
-            phrase!(
-                "who signed the certificate that is served, and the key identifier of that CA",
-                "实际证书的签发者，以及该 CA 的密钥标识符"
-            ),
-        ),
-        kubectl(
-            "kubectl config view --minify --raw --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}' | base64 -d | \
-            openssl x509 -noout -text | grep -A1 'Subject Key'",
-            phrase!("the CA in the kubeconfig: its key identifier must be the same", "kubeconfig 中的 CA：其密钥标识符应与上面相同"),
-        ),
+        command!(
+            "openssl s_client -connect {target} </dev/null 2>/dev/null | openssl x509 -noout -text | grep -A1 -e Issuer: -e \
+                'Authority Key'",
+            target
+        )
+        .step(phrase!(
+            "who signed the certificate that is served, and the key identifier of that CA",
+            "实际证书的签发者，以及该 CA 的密钥标识符"
+        )),
+        command!(
+            "kubectl config view --minify --raw --flatten -o jsonpath='{{.clusters[0].cluster.certificate-authority-data}}' | base64 -d | \
+            openssl x509 -noout -text | grep -A1 'Subject Key'"
+        )
+        .step(phrase!("the CA in the kubeconfig: its key identifier must be the same", "kubeconfig 中的 CA：其密钥标识符应与上面相同")),
     ];
     kubectl_errors::finding(
         cluster,

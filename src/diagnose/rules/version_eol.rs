@@ -39,7 +39,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             before the nodes.",
             "请规划升级：每次只升一个次要版本，先升控制平面，再升节点；升级前先修复现有故障。"
         ))
-        .run(kubectl("kubectl version", phrase!("the version of the API server itself", "API 服务器自身的版本")))
+        .run(command!("kubectl version").step(phrase!("the version of the API server itself", "API 服务器自身的版本")))
         .proof(evidence),
     ]
 }

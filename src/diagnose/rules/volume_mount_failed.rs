@@ -38,9 +38,9 @@ fn finding(trouble: &Trouble<'_>) -> Finding {
         "Read the pod's other events, then the log of the storage driver on that node.",
         "查看该 Pod 的其他事件，再看该节点上存储驱动的日志。"
     ))
-    .run(kubectl(
-        format!("kubectl describe pod{} {name}", in_namespace(&trouble.id)),
-        phrase!("all events of its volumes", "与卷有关的所有事件"),
-    ))
+    .run(
+        command!("kubectl describe pod{of} {name}", of = namespace_flag(&trouble.id), name)
+            .step(phrase!("all events of its volumes", "与卷有关的所有事件")),
+    )
     .proof(Proof::new(trouble.event.span, phrase!("the event of the volume", "该卷的事件")))
 }

@@ -90,10 +90,10 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     .also(trouble.also.iter().cloned().chain(holder.map(|pod| pod.id.clone())).collect())
     .why(why)
     .fix(fix)
-    .run(kubectl("kubectl get volumeattachments", phrase!("to which node the volume is attached", "该卷挂接在哪个节点")))
-    .run(kubectl(
-        format!("kubectl get pods{} -o wide", in_namespace(&trouble.id)),
-        phrase!("is the old pod still there?", "旧 Pod 是否还在"),
-    ))
+    .run(command!("kubectl get volumeattachments").step(phrase!("to which node the volume is attached", "该卷挂接在哪个节点")))
+    .run(
+        command!("kubectl get pods{of} -o wide", of = namespace_flag(&trouble.id))
+            .step(phrase!("is the old pod still there?", "旧 Pod 是否还在")),
+    )
     .proof(evidence)
 }

@@ -31,7 +31,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// Source: the finalizer `kubernetes.io/pvc-protection` of kube-controller-manager.
 fn claim(cluster: &Cluster, it: &Other) -> Finding {
-    let (name, of) = (it.id.name.as_str(), in_namespace(&it.id));
+    let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
     let mut evidence = Proof::new(state_line(it), phrase!("it is being deleted", "它正在被删除"));
     let user = cluster.pods_in(it.id.namespace.as_deref()).find(|pod| claims_of(cluster, pod).iter().any(|claim| claim == name));
     if let Some(pod) = user {
@@ -51,7 +51,7 @@ fn claim(cluster: &Cluster, it: &Other) -> Finding {
             remove the finalizer by hand.",
             "如果数据可以删除，先停止使用它的工作负载，PVC 随后会自行消失。不要手工去掉 finalizer。"
         ))
-        .run(kubectl(format!("kubectl describe pvc{of} {name}"), phrase!("Used By: the pods that use it", "Used By：使用它的 Pod")))
+        .run(command!("kubectl describe pvc{of} {name}", of, name).step(phrase!("Used By: the pods that use it", "Used By：使用它的 Pod")))
         .proof(evidence)
 }
 
@@ -80,14 +80,15 @@ fn volume(all: &[&Other]) -> Option<Finding> {
             node may still have the volume attached.",
             "先看 PVC 是否还在，再看驱动的控制器。只要节点上可能还挂接着它，就不要去掉 finalizer。"
         ))
-        .run(kubectl(
-            format!(
+        .run(
+            command!(
                 "kubectl get pv {name} -o jsonpath='{{.spec.claimRef.namespace}}/{{.spec.claimRef.name}} \
-                {{.metadata.finalizers}}'"
-            ),
-            phrase!("its claim and its finalizers", "它的 PVC 与 finalizer"),
-        ))
-        .run(kubectl("kubectl get volumeattachments", phrase!("whether a node still has it attached", "是否有节点仍挂接着它")))
+                {{.metadata.finalizers}}'",
+                name
+            )
+            .step(phrase!("its claim and its finalizers", "它的 PVC 与 finalizer")),
+        )
+        .run(command!("kubectl get volumeattachments").step(phrase!("whether a node still has it attached", "是否有节点仍挂接着它")))
         .proof(rest.iter().take(3).fold(proof, |proof, it| proof.and(state_line(it), phrase!("the same", "同上")))),
     )
 }

@@ -32,21 +32,22 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                     .is_some_and(|of| of.namespace.as_deref() == Some(namespace) && first(&of.name) == first(&service.name))
         };
         let Some(event) = cluster.events.iter().find(own) else { continue };
-        let mut next = vec![kubectl(
-            "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml",
-            phrase!("which configuration contains it", "哪个配置包含它"),
-        )];
+        let mut next = vec![
+            command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
+                .step(phrase!("which configuration contains it", "哪个配置包含它")),
+        ];
         if let Some(configuration) = webhook::configuration(cluster, it.name) {
             let (kind, name) = (configuration.kind.plural(), configuration.name.as_str());
             // Each copy gets its own name, so that a second run does not overwrite the first copy with nothing.
-            next.push(kubectl(
-                format!("kubectl get {kind} {name} -o yaml > webhook-$(date +%s).yaml && kubectl delete {kind} {name}"),
-                phrase!(
-                    "saves the configuration to a file, then deletes it, so that its pods can start; its checks are off \
+            next.push(
+                command!("kubectl get {kind} {name} -o yaml > webhook-$(date +%s).yaml && kubectl delete {kind} {name}", kind, name).step(
+                    phrase!(
+                        "saves the configuration to a file, then deletes it, so that its pods can start; its checks are off \
                     until you apply the file",
-                    "先把配置保存到文件，再将其删除，让它的 Pod 得以启动；用该文件恢复之前，不会执行它的检查"
+                        "先把配置保存到文件，再将其删除，让它的 Pod 得以启动；用该文件恢复之前，不会执行它的检查"
+                    ),
                 ),
-            ));
+            );
         }
         res.push(
             Finding::critical(phrase!(

@@ -176,9 +176,9 @@ fn finding(spec: &Spec, sort: Sort, field: &Node, name: &str, right: &str) -> Fi
     let (what, why) = sort.wording();
     let edit = if sort.is_key() { Edit::rename(spec, field, right) } else { Edit::set(spec, field, right) };
     let step = match sort {
-        Sort::IngressClass => kubectl("kubectl get ingressclasses", phrase!("which classes exist", "存在哪些类")),
-        Sort::Driver => kubectl("kubectl get csidrivers", phrase!("which drivers are installed", "安装了哪些驱动")),
-        Sort::NodeLabel => kubectl("kubectl get nodes --show-labels", phrase!("which labels the nodes have", "节点有哪些标签")),
+        Sort::IngressClass => command!("kubectl get ingressclasses").step(phrase!("which classes exist", "存在哪些类")),
+        Sort::Driver => command!("kubectl get csidrivers").step(phrase!("which drivers are installed", "安装了哪些驱动")),
+        Sort::NodeLabel => command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签")),
         Sort::Annotation | Sort::Label => describe(&spec.id, phrase!("its labels and annotations", "它的标签和注解")),
     };
     Finding::warning(phrase!(

@@ -131,14 +131,13 @@ fn finding(all: &[Short<'_>]) -> Option<Finding> {
     for other in rest.iter().take(5) {
         evidence = evidence.and(other.span, phrase!("the same", "同上"));
     }
-    let of = in_namespace(&it.id);
+    let of = namespace_flag(&it.id);
     let resource = it.id.kind.name();
     let lower = resource.to_ascii_lowercase();
-    let describe = kubectl(format!("kubectl describe {lower}{of} {name}"), phrase!("its conditions and events", "它的状况与事件"));
-    let pods = kubectl(
-        format!("kubectl get pods{of} -o wide"),
-        phrase!("which pods are not ready, and on which nodes", "哪些 Pod 未就绪，在哪些节点上"),
-    );
+    let describe =
+        command!("kubectl describe {lower}{of} {name}", lower, of, name).step(phrase!("its conditions and events", "它的状况与事件"));
+    let pods = command!("kubectl get pods{of} -o wide", of)
+        .step(phrase!("which pods are not ready, and on which nodes", "哪些 Pod 未就绪，在哪些节点上"));
     let (why, fix, next) = if let Some(pod) = listed {
         evidence = evidence.and(pod_line(pod), phrase!("its pod: all containers ready", "它的 Pod：所有容器均已就绪"));
         (
@@ -155,11 +154,9 @@ fn finding(all: &[Short<'_>]) -> Option<Finding> {
                 "先检查节点，再看 Pod 的状况。如果两者都正常，则是 kube-controller-manager 没有及时更新。"
             ),
             vec![
-                kubectl("kubectl get nodes", phrase!("whether its node is Ready", "它所在的节点是否为 Ready")),
-                kubectl(
-                    format!("kubectl describe pod{of} {}", pod.id.name),
-                    phrase!("its conditions and readiness gates", "它的状况与就绪门控"),
-                ),
+                command!("kubectl get nodes").step(phrase!("whether its node is Ready", "它所在的节点是否为 Ready")),
+                command!("kubectl describe pod{of} {name}", of, name = pod.id.name)
+                    .step(phrase!("its conditions and readiness gates", "它的状况与就绪门控")),
             ],
         )
     } else if *uncreated {
@@ -176,10 +173,8 @@ fn finding(all: &[Short<'_>]) -> Option<Finding> {
                 "查看该工作负载或其 ReplicaSet 的 FailedCreate 事件；如果没有，检查 kube-controller-manager。"
             ),
             vec![
-                kubectl(
-                    format!("kubectl get events{of} --field-selector reason=FailedCreate"),
-                    phrase!("who refuses the pods, and why", "是谁拒绝了 Pod，为什么"),
-                ),
+                command!("kubectl get events{of} --field-selector reason=FailedCreate", of)
+                    .step(phrase!("who refuses the pods, and why", "是谁拒绝了 Pod，为什么")),
                 describe,
             ],
         )

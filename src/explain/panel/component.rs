@@ -1,6 +1,7 @@
 //! Explains a component that belongs on a node but has no pod there in the text: the kubelet, a missing one, or one that was not listed.
 
-use crate::diagnose::queries::{kubectl, on_node, pod_line, pod_status};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::{pod_line, pod_status};
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, quorum, tell, unknown};
@@ -78,9 +79,11 @@ fn kubelet(draft: &mut Draft<'_>, node: &str) {
     }
     draft.add_sentence_if(heartbeat_elsewhere(cluster, node));
     draft.flags(explain_config("kubelet", cluster));
-    draft.suggest(on_node(node, "systemctl status kubelet", phrase!("is it running?", "它在运行吗？")));
-    draft.suggest(on_node(node, "journalctl -u kubelet --since '10 min ago' --no-pager | tail -50", phrase!("its log", "它的日志")));
-    draft.suggest(kubectl(format!("kubectl describe node {node}"), phrase!("conditions and the last heartbeat", "节点状况与最近心跳")));
+    draft.suggest(command!("systemctl status kubelet").step_on(node, phrase!("is it running?", "它在运行吗？")));
+    draft.suggest(
+        command!("journalctl -u kubelet --since '10 min ago' --no-pager | tail -50").step_on(node, phrase!("its log", "它的日志")),
+    );
+    draft.suggest(command!("kubectl describe node {node}", node).step(phrase!("conditions and the last heartbeat", "节点状况与最近心跳")));
 }
 
 /// Why a node is ready although the API server on it is not.
@@ -144,17 +147,14 @@ fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef,
         return;
     }
     let manifests = if tell::is_rke2(cluster) { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
-    draft.suggest(on_node(node, format!("ls -l {manifests}"), phrase!("does its manifest exist?", "它的清单文件还在吗？")));
-    draft.suggest(on_node(
-        node,
-        format!("crictl ps -a --name {product}"),
-        phrase!("was its container ever started?", "启动过它的容器吗？"),
-    ));
-    draft.suggest(on_node(
-        node,
-        "journalctl -u kubelet --since '1 hour ago' --no-pager | tail -50",
-        phrase!("the kubelet's log", "kubelet 的日志"),
-    ));
+    draft.suggest(command!("ls -l {manifests}", manifests).step_on(node, phrase!("does its manifest exist?", "它的清单文件还在吗？")));
+    draft.suggest(
+        command!("crictl ps -a --name {product}", product).step_on(node, phrase!("was its container ever started?", "启动过它的容器吗？")),
+    );
+    draft.suggest(
+        command!("journalctl -u kubelet --since '1 hour ago' --no-pager | tail -50")
+            .step_on(node, phrase!("the kubelet's log", "kubelet 的日志")),
+    );
 }
 
 /// What a missing etcd member means for the API server on its node.
@@ -195,7 +195,7 @@ fn by_counting(draft: &mut Draft<'_>, product: &str, node: &str, pods: &[&Pod]) 
         draft.add_findings(&pod.id);
         draft.add_evidence(pod_line(pod), phrase!("a Pod of {name}", "{name} 的一个 Pod", name = name));
     }
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 /// Explains the agent of a pod network that was inferred from something else.
@@ -233,12 +233,12 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
         draft.add_evidence(*span, phrase!("the sign", "依据"));
     }
     if product == "calico" && cluster.pods.values().any(|it| it.component.as_ref().is_some_and(|it| it.product == "tigera-operator")) {
-        draft.suggest(kubectl(
-            "kubectl get pods -n calico-system -o wide",
-            phrase!("the Calico Pods that the operator installs", "由 operator 安装的 Calico Pod"),
-        ));
+        draft.suggest(
+            command!("kubectl get pods -n calico-system -o wide")
+                .step(phrase!("the Calico Pods that the operator installs", "由 operator 安装的 Calico Pod")),
+        );
     }
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 fn not_shown(draft: &mut Draft<'_>, product: &str, node: &str) {
@@ -251,5 +251,5 @@ fn not_shown(draft: &mut Draft<'_>, product: &str, node: &str) {
         "None of the pasted lists covers it, so its state is unknown.",
         "已粘贴的列表都不包含它，因此无法判断它的状态。"
     ));
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }

@@ -1,6 +1,6 @@
 //! Builds an explanation: collects findings, evidence and steps without duplicates.
 
-use crate::diagnose::commands::complete;
+use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_for};
 use crate::explain::explanation::{Explanation, FlagNote};
@@ -151,7 +151,7 @@ impl<'a> Draft<'a> {
 
     /// Adds the evidence and steps of the findings.
     pub fn finish(mut self) -> Explanation {
-        self.steps.iter_mut().for_each(|step| complete(&self.report.cluster, step));
+        self.steps.iter_mut().for_each(|step| fit(&self.report.cluster, step));
         let indices = self.indices();
         let findings = indices.iter().filter_map(|index| self.report.diagnosis.findings.get(*index));
         let (own, shared): (Vec<&Finding>, Vec<&Finding>) =

@@ -1,7 +1,8 @@
 //! Explains a group of objects: a namespace, the nodes of a zone.
 
+use crate::diagnose::command::command;
 use crate::diagnose::pod_placement::place_pods;
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::queries::list_names;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::unknown;
 use crate::i18n::Phrase;
@@ -36,11 +37,11 @@ fn apart(draft: &mut Draft<'_>, waiting: bool) {
             draft.add_findings(&pod.id);
         }
         let why = phrase!("the reason for each Pod", "每个 Pod 的原因");
-        draft.suggest(kubectl("kubectl get events -A --field-selector reason=FailedScheduling", why));
+        draft.suggest(command!("kubectl get events -A --field-selector reason=FailedScheduling").step(why));
     } else {
         draft.title(text!("Pods on unknown nodes", "所在节点未知的 Pod"), pods_of(pods.len()));
         draft.add_sentence(text!("A Pod list shows the nodes only with `-o wide`.", "Pod 列表只有加上 `-o wide` 才会显示所在节点。"));
-        draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+        draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
     }
 }
 
@@ -65,12 +66,12 @@ fn namespace(draft: &mut Draft<'_>, name: &str) {
         draft.add_findings(&pod.id);
     }
     draft.add_findings(&ObjectRef::cluster_scoped(Kind::Namespace, name));
-    draft.suggest(kubectl(format!("kubectl get all -n {name}"), phrase!("its workloads and Services", "其中的工作负载和 Service")));
-    draft.suggest(kubectl(
+    draft.suggest(command!("kubectl get all -n {name}", name).step(phrase!("its workloads and Services", "其中的工作负载和 Service")));
+    draft.suggest(
         // Events of the scheduler have no lastTimestamp. Source: kubernetes/client-go tools/events/event_recorder.go.
-        format!("kubectl get events -n {name} --sort-by=.metadata.creationTimestamp"),
-        phrase!("its events, newest last", "其中的事件，最新的在最后"),
-    ));
+        command!("kubectl get events -n {name} --sort-by=.metadata.creationTimestamp", name)
+            .step(phrase!("its events, newest last", "其中的事件，最新的在最后")),
+    );
 }
 
 fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
@@ -101,5 +102,5 @@ fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
     for node in nodes.iter().filter(|it| it.is_ready() != Some(true)) {
         draft.add_findings(&node.id);
     }
-    draft.suggest(kubectl("kubectl get nodes -o wide --show-labels", phrase!("every node with its labels", "所有节点及其标签")));
+    draft.suggest(command!("kubectl get nodes -o wide --show-labels").step(phrase!("every node with its labels", "所有节点及其标签")));
 }

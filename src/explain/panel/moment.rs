@@ -1,6 +1,6 @@
 //! Explains what happened to an object at one time.
 
-use crate::diagnose::queries::{in_namespace, kubectl};
+use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{tell, unknown};
@@ -37,16 +37,16 @@ pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp),
     }
     draft.add_findings(id);
     let kind = if id.kind == Kind::Node { "node" } else { id.kind.plural() };
-    draft.suggest(kubectl(
-        format!("kubectl describe {kind}{} {name}", in_namespace(id)),
-        phrase!("its current state and events", "它现在的状态和事件"),
-    ));
+    draft.suggest(
+        command!("kubectl describe {kind}{of} {name}", kind, of = namespace_flag(id), name)
+            .step(phrase!("its current state and events", "它现在的状态和事件")),
+    );
     // Events about objects without a namespace are in `default`.
-    let at = if id.kind.namespaced() == Some(false) { " -n default".to_owned() } else { in_namespace(id) };
-    draft.suggest(kubectl(
-        format!("kubectl get events{at} --field-selector involvedObject.name={name} --sort-by=.metadata.creationTimestamp"),
-        phrase!("all its events, newest last", "它的所有事件，最新的在最后"),
-    ));
+    let at = if id.kind.namespaced() == Some(false) { command!(" -n default") } else { namespace_flag(id) };
+    draft.suggest(
+        command!("kubectl get events{at} --field-selector involvedObject.name={name} --sort-by=.metadata.creationTimestamp", at, name)
+            .step(phrase!("all its events, newest last", "它的所有事件，最新的在最后")),
+    );
 }
 
 /// How long ago, and the times if the text has any.

@@ -1,6 +1,7 @@
 //! Explains a node.
 
-use crate::diagnose::queries::{kubectl, pod_status};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::pod_status;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
@@ -48,14 +49,14 @@ pub fn node(draft: &mut Draft<'_>, name: &str) {
     }
     draft.add_sentence_if(heartbeat_elsewhere(cluster, name));
     pods(draft, name);
-    draft.suggest(kubectl(
-        format!("kubectl describe node {name}"),
-        phrase!("its conditions, taints, capacity and Pods", "节点状况、污点、容量与 Pod"),
-    ));
-    draft.suggest(kubectl(
-        format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"),
-        phrase!("every Pod on this node", "该节点上的所有 Pod"),
-    ));
+    draft.suggest(
+        command!("kubectl describe node {name}", name)
+            .step(phrase!("its conditions, taints, capacity and Pods", "节点状况、污点、容量与 Pod")),
+    );
+    draft.suggest(
+        command!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}", name)
+            .step(phrase!("every Pod on this node", "该节点上的所有 Pod")),
+    );
 }
 
 fn subtitle(node: Option<&Node>) -> Phrase {

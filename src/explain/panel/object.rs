@@ -1,6 +1,6 @@
 //! Explains an object that is neither pod nor node: what its kind is for, its fields, and what its conditions mean.
 
-use crate::diagnose::queries::{in_namespace, kubectl};
+use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
@@ -40,10 +40,10 @@ pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
     }
     if !matches!(id.kind, Kind::Cluster | Kind::Event) {
         let kind = id.kind.name().to_ascii_lowercase();
-        draft.suggest(kubectl(
-            format!("kubectl describe {kind} {}{}", id.name, in_namespace(id)),
-            phrase!("its settings, status and events", "它的配置、状态和事件"),
-        ));
+        draft.suggest(
+            command!("kubectl describe {kind} {name}{of}", kind, name = id.name, of = namespace_flag(id))
+                .step(phrase!("its settings, status and events", "它的配置、状态和事件")),
+        );
     }
 }
 

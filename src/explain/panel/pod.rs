@@ -1,6 +1,7 @@
 //! Explains a pod.
 
-use crate::diagnose::queries::{in_namespace, kubectl, member_of, pod_line, pod_reason, pod_status, pods_of};
+use crate::diagnose::command::{command, namespace_flag};
+use crate::diagnose::queries::{member_of, pod_line, pod_reason, pod_status, pods_of};
 use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
@@ -258,16 +259,16 @@ fn proof(draft: &mut Draft<'_>, pod: &Pod) {
 }
 
 fn steps(draft: &mut Draft<'_>, pod: &Pod) {
-    let (at, name) = (in_namespace(&pod.id), pod.id.name.as_str());
+    let (at, name) = (namespace_flag(&pod.id), pod.id.name.as_str());
     if pod.is_ready() == Some(false) {
-        draft.suggest(kubectl(
-            format!("kubectl logs{at} {name} --previous --tail=50"),
-            phrase!("its log before it last exited", "上次退出前的日志"),
-        ));
+        draft.suggest(
+            command!("kubectl logs{at} {name} --previous --tail=50", at, name)
+                .step(phrase!("its log before it last exited", "上次退出前的日志")),
+        );
     }
-    draft.suggest(kubectl(
-        format!("kubectl describe pod{at} {name}"),
-        phrase!("its containers, flags, probes and events", "它的容器、参数、探针和事件"),
-    ));
-    draft.suggest(kubectl(format!("kubectl logs{at} {name} --tail=50"), phrase!("its current log", "它当前的日志")));
+    draft.suggest(
+        command!("kubectl describe pod{at} {name}", at, name)
+            .step(phrase!("its containers, flags, probes and events", "它的容器、参数、探针和事件")),
+    );
+    draft.suggest(command!("kubectl logs{at} {name} --tail=50", at, name).step(phrase!("its current log", "它当前的日志")));
 }

@@ -1,6 +1,7 @@
 //! Explains all pods of one product, which the picture shows as one card.
 
-use crate::diagnose::queries::{in_namespace, kubectl, pod_line};
+use crate::diagnose::command::{command, namespace_flag};
+use crate::diagnose::queries::pod_line;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, tell, unknown};
 use crate::explain::words::role;
@@ -44,19 +45,19 @@ pub fn product(draft: &mut Draft<'_>, id: &str) {
         draft.add_findings(&pod.id);
         draft.add_evidence(pod_line(pod), phrase!("a Pod of {name}", "{name} 的一个 Pod", name = name));
     }
-    let at = in_namespace(&first.id);
+    let at = namespace_flag(&first.id);
     if component.placement != Placement::Static && pods.iter().any(|it| it.node.is_none()) {
         draft.add_sentence(phrase!(
             "The text does not show their nodes: the list was printed without `-o wide`.",
             "文本没有显示它们所在的节点：列表没有加 `-o wide`。"
         ));
-        draft.suggest(kubectl(format!("kubectl get pods{at} -o wide"), phrase!("the same list with nodes", "带节点信息的同一份列表")));
+        draft.suggest(command!("kubectl get pods{at} -o wide", at).step(phrase!("the same list with nodes", "带节点信息的同一份列表")));
     }
     if let Some(worst) = pods.iter().find(|it| it.is_ready() == Some(false)).or(Some(first)) {
-        draft.suggest(kubectl(
-            format!("kubectl describe pod{at} {}", worst.id.name),
-            phrase!("its containers, probes and events", "它的容器、探针和事件"),
-        ));
+        draft.suggest(
+            command!("kubectl describe pod{at} {name}", at, name = worst.id.name)
+                .step(phrase!("its containers, probes and events", "它的容器、探针和事件")),
+        );
     }
 }
 

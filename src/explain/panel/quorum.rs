@@ -1,6 +1,7 @@
 //! Explains the etcd quorum: which members are alive, how many are needed, and what one more failure or a repair would change.
 
-use crate::diagnose::queries::{kubectl, pod_line};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::pod_line;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::tell;
 use crate::i18n::Phrase;
@@ -46,18 +47,22 @@ pub fn quorum(draft: &mut Draft<'_>) {
         } else {
             ("/etc/kubernetes/pki/etcd", "ca", "server")
         };
-        draft.suggest(kubectl(
-            format!(
-                "kubectl -n kube-system exec {} -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert={folder}/{ca}.crt --cert={folder}/{own}.crt --key={folder}/{own}.key member list -w table",
-                pod.name
-            ),
-            phrase!("etcd's own list of members", "etcd 自己的成员列表"),
-        ));
+        draft.suggest(
+            command!(
+                "kubectl -n kube-system exec {name} -- etcdctl --endpoints=https://127.0.0.1:2379 \
+                --cacert={folder}/{ca}.crt --cert={folder}/{own}.crt --key={folder}/{own}.key member list -w table",
+                name = pod.name,
+                folder,
+                ca,
+                own
+            )
+            .step(phrase!("etcd's own list of members", "etcd 自己的成员列表")),
+        );
     } else {
-        draft.suggest(kubectl(
-            "kubectl get pods -n kube-system -o wide",
-            phrase!("the etcd Pods, if they run as Pods", "etcd 的 Pod（如果它以 Pod 方式运行）"),
-        ));
+        draft.suggest(
+            command!("kubectl get pods -n kube-system -o wide")
+                .step(phrase!("the etcd Pods, if they run as Pods", "etcd 的 Pod（如果它以 Pod 方式运行）")),
+        );
     }
 }
 

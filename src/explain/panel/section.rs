@@ -1,6 +1,6 @@
 //! Explains a section: a row of parts inside another part.
 
-use crate::diagnose::queries::kubectl;
+use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{node, tell};
 use crate::explain::words;
@@ -30,7 +30,7 @@ pub fn section(draft: &mut Draft<'_>, of: &str, section: Section) {
         }
         Section::ClusterServices => cluster_services(draft),
     }
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 fn every_node(draft: &mut Draft<'_>) {

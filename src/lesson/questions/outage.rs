@@ -1,5 +1,6 @@
 //! Questions that a simulated failure decides: who notices when, what a drain waits for, which losses the cluster survives.
 
+use crate::diagnose::command::namespace_flag;
 use crate::diagnose::queries::{list_names, on_lost_node, pod_line, pods_of};
 use crate::diagnose::workload::replica_set;
 use crate::i18n::Phrase;
@@ -93,7 +94,7 @@ pub fn delete_node(look: &Look<'_>) -> Option<Case> {
     let of = |node| look.cluster.pods_on(node).find(|pod| !pod.is_over() && numbered(look, pod));
     let known = workers(look).into_iter().filter_map(|node| Some((node, of(&node.id.name)?)));
     let (node, pod) = look.pick(known.collect())?;
-    let at = crate::diagnose::queries::in_namespace(&pod.id);
+    let at = namespace_flag(&pod.id);
     let case = Case::new().of(&node.id.name).with("node", &node.id.name).with("pod", &pod.id.name).with("at", at);
     Some(case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
 }

@@ -1,6 +1,7 @@
 //! Questions about a list of pods and what it does not say.
 
-use crate::diagnose::queries::{in_namespace, on_lost_node, pod_line, pod_status};
+use crate::diagnose::command::namespace_flag;
+use crate::diagnose::queries::{on_lost_node, pod_line, pod_status};
 use crate::diagnose::workload::replica_set;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::span_of;
@@ -22,7 +23,7 @@ fn one<'a>(look: &Look<'a>, wanted: fn(&Pod) -> bool) -> Option<&'a Pod> {
 
 /// A case about a pod, with the line of its STATUS.
 pub fn about(pod: &Pod) -> Case {
-    let case = Case::new().of(&pod.id.name).with("pod", &pod.id.name).with("at", in_namespace(&pod.id)).with("status", pod_status(pod));
+    let case = Case::new().of(&pod.id.name).with("pod", &pod.id.name).with("at", namespace_flag(&pod.id)).with("status", pod_status(pod));
     match &pod.status {
         Some(it) => case.cell("STATUS", it),
         None => case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)),

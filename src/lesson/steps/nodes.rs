@@ -1,7 +1,8 @@
 //! The two halves of the cluster, and the lists of nodes and pods column by column.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding;
-use crate::diagnose::queries::{kubectl, list_names, pod_line};
+use crate::diagnose::queries::{list_names, pod_line};
 use crate::i18n::{Phrase, Text};
 use crate::kind::Kind;
 use crate::lesson::Step;
@@ -32,7 +33,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
         step("node-status", status(cluster), nodes()),
         step("node-version", version(cluster), nodes()),
     ];
-    let list = || kubectl("kubectl get nodes -o wide", phrase!("the nodes with their roles and versions", "节点及其角色和版本"));
+    let list = || command!("kubectl get nodes -o wide").step(phrase!("the nodes with their roles and versions", "节点及其角色和版本"));
     let fit = |(at, step): (usize, Step)| if at > 0 && cluster.nodes.is_empty() { needs(step, list()) } else { step };
     let mut steps: Vec<Step> = all.into_iter().flatten().enumerate().map(fit).collect();
     // The first step has nothing to read yet.
@@ -51,7 +52,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
 
 /// The command for the list of pods.
 pub fn list_of_pods() -> finding::Step {
-    kubectl("kubectl get pods -A -o wide", phrase!("the Pods with their state", "Pod 及其状态"))
+    command!("kubectl get pods -A -o wide").step(phrase!("the Pods with their state", "Pod 及其状态"))
 }
 
 /// The pods that one would look at first.

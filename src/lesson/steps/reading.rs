@@ -1,7 +1,8 @@
 //! The way to the API server, its flags, and what all outputs tell together.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::queries::{describe, kubectl, pods_of};
+use crate::diagnose::queries::{describe, pods_of};
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;
@@ -73,7 +74,7 @@ fn way(report: &Report) -> Option<Step> {
     for it in &mut way.covered {
         it.evidence.truncate(2);
     }
-    let command = || kubectl("kubectl cluster-info", phrase!("the address that kubectl uses", "kubectl 使用的地址"));
+    let command = || command!("kubectl cluster-info").step(phrase!("the address that kubectl uses", "kubectl 使用的地址"));
     Some(if report.cluster.endpoints.is_empty() { needs(way, command()) } else { way })
 }
 

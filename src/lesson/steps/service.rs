@@ -1,7 +1,8 @@
 //! What a Service is, and which pods answer for one of this cluster.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::queries::{kubectl, on_lost_node, pod_line, pod_names, pods_of};
+use crate::diagnose::queries::{on_lost_node, pod_line, pod_names, pods_of};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::lesson::case::{Case, Look};
@@ -31,7 +32,7 @@ pub fn steps(report: &Report) -> Option<Step> {
     let own = own(report);
     if own.is_none() {
         let purpose = phrase!("the Services and the Pods behind them", "Service 及其背后的 Pod");
-        service.run = Some(kubectl("kubectl get services,endpoints,pods -A -o wide", purpose));
+        service.run = Some(command!("kubectl get services,endpoints,pods -A -o wide").step(purpose));
     }
     if let Some(it) = own.or_else(|| names(cluster)) {
         service.covered.push(answers(&it));

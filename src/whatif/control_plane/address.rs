@@ -1,6 +1,7 @@
 //! The address by which kubectl and the kubelets reach the API servers: that of one node, or something before all of them.
 
-use crate::diagnose::queries::{kubectl, list_names, on_node};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::list_names;
 use crate::i18n::thousands;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -35,7 +36,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
     if !s.control.no_address {
         let hit = !s.control.servers.1.is_empty() && s.control.servers.1.len() < s.control.servers.0.len();
         if hit && cluster.endpoints.is_empty() {
-            let ask = kubectl("kubectl cluster-info", phrase!("the address that kubectl uses", "kubectl 使用的地址"));
+            let ask = command!("kubectl cluster-info").step(phrase!("the address that kubectl uses", "kubectl 使用的地址"));
             course.assume(
                 phrase!(
                     "kubectl and the kubelets reach the other API servers: their address is not in the text.",
@@ -54,8 +55,8 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
     let host = cluster.endpoints.first().map_or("…", |it| it.value.host.as_str());
     let other = s.control.servers.1.iter().filter_map(|it| cluster.nodes.get(*it)?.internal_ip.as_ref()).find(|ip| ip.value != host);
     let step = other.map(|ip| {
-        let command = format!("kubectl --server=https://{}:6443 get nodes", ip.value);
-        kubectl(command, phrase!("reaches an API server directly", "直接访问某个 API 服务器"))
+        let command = command!("kubectl --server=https://{ip}:6443 get nodes", ip = ip.value);
+        command.step(phrase!("reaches an API server directly", "直接访问某个 API 服务器"))
     });
     course.moments.push(
         Moment::new(
@@ -80,11 +81,10 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
     let Some(first) = deaf.iter().next() else { return };
     course.assume(
         phrase!("The kubelets report to the same address, as kubeadm sets them up.", "kubelet 也向同一地址上报，这是 kubeadm 的默认设置。"),
-        Some(on_node(
-            first,
-            "grep server: /etc/kubernetes/kubelet.conf",
-            phrase!("the address that its kubelet uses", "该 kubelet 使用的地址"),
-        )),
+        Some(
+            command!("grep server: /etc/kubernetes/kubelet.conf")
+                .step_on(first, phrase!("the address that its kubelet uses", "该 kubelet 使用的地址")),
+        ),
     );
     let nodes: Vec<ObjectRef> = deaf.iter().map(|it| ObjectRef::node(*it)).collect();
     let times = &s.known.times;

@@ -1,6 +1,6 @@
 //! Who takes over when the active scheduler or controller manager is lost.
 
-use crate::diagnose::queries::kubectl;
+use crate::diagnose::command::command;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
@@ -30,8 +30,9 @@ pub fn lost(cluster: &Cluster, name: &str, gone: &dyn Fn(&str) -> bool, any: boo
 pub fn tell(s: &Situation<'_>, course: &mut Course) {
     let fails = |what| s.failures.iter().any(|it| it.what == what);
     let cluster = s.known.cluster;
-    let lease =
-        || kubectl("kubectl -n kube-system get lease kube-scheduler kube-controller-manager", phrase!("who is active", "当前的领导者"));
+    let lease = || {
+        command!("kubectl -n kube-system get lease kube-scheduler kube-controller-manager").step(phrase!("who is active", "当前的领导者"))
+    };
     for (what, role) in [(What::Scheduler, Role::Scheduler), (What::Controllers, Role::ControllerManager)] {
         if !fails(what) {
             continue;
@@ -58,7 +59,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
         };
         course.moments.push(moment.touch(pods.iter().take(1).map(|it| &it.id), Fate::Stopped));
         if pods.is_empty() {
-            let ask = kubectl("kubectl get pods -n kube-system -o wide", phrase!("how many there are", "有几个实例"));
+            let ask = command!("kubectl get pods -n kube-system -o wide").step(phrase!("how many there are", "有几个实例"));
             course.assume(phrase!("There is another instance: the text shows none.", "还有其他实例：文本中没有显示。"), Some(ask));
         }
     }

@@ -1,6 +1,7 @@
 //! What happens to etcd and to the API servers.
 
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::list_names;
 use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
 use crate::model::topology::{EtcdLayout, Quorum};
@@ -118,7 +119,7 @@ pub fn goes_on(s: &Situation<'_>, course: &mut Course) {
         course.moments.push(if last { moment.touch(rest, Fate::Weaker) } else { moment });
         debug_assert!(before.has_majority(), "a lost majority does not come back");
     } else if hit && control.quorum.is_none() && topology.etcd != EtcdLayout::External {
-        let ask = kubectl("kubectl get pods -n kube-system -o wide", phrase!("the members of etcd", "etcd 的成员"));
+        let ask = command!("kubectl get pods -n kube-system -o wide").step(phrase!("the members of etcd", "etcd 的成员"));
         course.assume(
             phrase!("etcd keeps its majority: the text does not show its members.", "etcd 仍有过半数成员：文本中没有显示它的成员。"),
             Some(ask),

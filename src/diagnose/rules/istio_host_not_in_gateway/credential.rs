@@ -89,7 +89,7 @@ fn finding(cluster: &Cluster, pasted: &Pasted<'_>, gateway: &Spec, field: &Node)
                 connections are reset.",
                 "Istio 在网关 Pod 所在的命名空间中按这个名称查找 Secret。找不到时，TLS 连接会被重置。"
             ))
-            .run(kubectl("kubectl get secrets -A", phrase!("the name and namespace of the Secret", "该 Secret 的名称和命名空间")))
+            .run(command!("kubectl get secrets -A").step(phrase!("the name and namespace of the Secret", "该 Secret 的名称和命名空间")))
             .run(show(gateway, phrase!("its selector and credentialName", "它的 selector 和 credentialName")))
             .proof(
                 Proof::new(field.span, phrase!("the Secret that the Gateway needs", "Gateway 需要的 Secret"))

@@ -124,10 +124,10 @@ fn unset(quota: &Spec, limits: &[&Node], workload: &Workload<'_>) -> Option<Find
             "在每个容器的 `resources` 中设置 {keys}，或添加带默认值的 LimitRange。",
             keys = keys
         ))
-        .run(kubectl(
-            format!("kubectl describe limitrange{}", in_namespace(&quota.id)),
-            phrase!("whether the namespace has defaults", "命名空间是否有默认值"),
-        ))
+        .run(
+            command!("kubectl describe limitrange{of}", of = namespace_flag(&quota.id))
+                .step(phrase!("whether the namespace has defaults", "命名空间是否有默认值")),
+        )
         .proof(Proof::new(name.span, phrase!("the container", "该容器")).and(absent.first()?.span, phrase!("the quota", "配额"))),
     )
 }

@@ -1,0 +1,190 @@
+//! A command line as a value: calls of programs, joined by pipes and separators. Every question about a command is a method of it.
+//!
+//! [`command!`] builds one from literal words and typed [`Argument`]s. [`Command::parse`] reads one, and [`Command::render`] writes it.
+//! The two are inverse, so the text in a [`Step`], which is public and goes to the page, carries a command without loss.
+
+mod access;
+mod argument;
+mod call;
+mod distribution;
+mod effect;
+mod request;
+mod shell;
+
+use std::fmt;
+
+pub(crate) use self::argument::{Argument, FilePath, namespace_flag};
+pub(crate) use self::call::{Call, Program};
+pub(crate) use self::request::Request;
+use crate::diagnose::finding::{Place, Step};
+use crate::i18n::Phrase;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+
+/// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`.
+/// The template is literal words, and each slot takes an [`Argument`]. A slot must not stand between quotes.
+macro_rules! command {
+    (@value $name:ident) => {
+        $name
+    };
+    (@value $name:ident $value:expr) => {
+        $value
+    };
+    ($template:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+        // `concat!` keeps the template from capturing a variable, which would not be quoted.
+        $crate::diagnose::command::Command::parse(&::std::format!(
+            ::std::concat!($template)
+            $(, $name = $crate::diagnose::command::Argument::spelling(&$crate::diagnose::command::command!(@value $name $($value)?)))*
+        ))
+    };
+}
+pub(crate) use command;
+
+/// A command line, or some words of one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Command {
+    /// In the order of the line. A call inside `$(…)` follows the call that contains it.
+    calls: Vec<Call>,
+    /// What follows the last word, such as a closing bracket.
+    end: String,
+}
+
+impl Command {
+    /// Reads a line as a shell would. Never put a value from the text into the line: [`command!`] quotes it.
+    pub(crate) fn parse(line: &str) -> Self {
+        shell::parse(line)
+    }
+
+    /// `kubectl describe pod -n shop web-1`, with the kind as it is typed.
+    pub(crate) fn describe(kind: &str, id: &ObjectRef) -> Self {
+        command!("kubectl describe {kind}{of} {name}", kind, of = namespace_flag(id), name = id.name)
+    }
+
+    /// The line for a shell.
+    pub(crate) fn render(&self) -> String {
+        let words = self.calls.iter().flat_map(|call| &call.words);
+        words.flat_map(|word| [word.before.as_str(), word.spelling.as_str()]).chain([self.end.as_str()]).collect()
+    }
+
+    /// A step to run wherever kubectl works.
+    pub(crate) fn step(&self, purpose: Phrase) -> Step {
+        self.step_at(Place::Kubectl, purpose)
+    }
+
+    /// A step to run in a shell on a node.
+    pub(crate) fn step_on(&self, node: &str, purpose: Phrase) -> Step {
+        self.step_at(Place::Node(node.to_owned()), purpose)
+    }
+
+    pub(crate) fn step_at(&self, place: Place, purpose: Phrase) -> Step {
+        Step { command: self.render(), place, purpose, safe: !self.is_mutating() }
+    }
+
+    /// The call that the line begins with.
+    pub(crate) fn first(&self) -> Option<&Call> {
+        self.calls.first()
+    }
+
+    /// Whether it calls a program anywhere.
+    pub(crate) fn runs(&self, program: Program) -> bool {
+        self.calls.iter().any(|call| call.program() == program)
+    }
+
+    /// All its words, without quotes.
+    pub(crate) fn words(&self) -> impl Iterator<Item = &str> {
+        self.calls.iter().flat_map(Call::texts)
+    }
+
+    /// Its calls, in the groups that `;` separates.
+    pub(crate) fn statements(&self) -> impl Iterator<Item = &[Call]> {
+        self.calls.chunk_by(|_, next| !next.follows(";"))
+    }
+}
+
+impl fmt::Display for Command {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str(&self.render())
+    }
+}
+
+/// Fits a step to the distribution of a cluster, and sends it to the cluster that the text is from. Must be called only once for each.
+pub(crate) fn fit(cluster: &Cluster, step: &mut Step) {
+    let mut command = Command::parse(&step.command);
+    if let Place::Node(node) = step.place.clone() {
+        if let Some(remote) = command.for_talos(cluster, &node) {
+            (command, step.place) = (remote, Place::Kubectl);
+        } else {
+            let shows_containers = command.runs(Program::Crictl);
+            command = command.for_node(cluster, Some(&node));
+            // The log of the service that runs the control plane has replaced `crictl ps`.
+            if shows_containers && !command.runs(Program::Crictl) {
+                step.purpose = phrase!("the log of the control plane", "控制平面的日志");
+            }
+        }
+    }
+    if step.place == Place::Kubectl {
+        command = command.with_access(&cluster.access);
+    }
+    (step.command, step.safe) = (command.render(), !command.is_mutating());
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Command, FilePath, Program};
+    use crate::model::object_ref::ObjectRef;
+
+    #[test]
+    fn a_line_is_rendered_as_it_was_read() {
+        for line in [
+            "",
+            " -n shop",
+            "kubectl get po -A | grep 'a | b'",
+            "crictl logs --tail 20 $(crictl ps -q --name '^etcd$' | head -1) 2>&1",
+            "a \"x $(id -u); y\" && b > c-$(date +%s).txt 2>/dev/null; d >>e <f",
+            "echo 节点 'it'\\''s'  ",
+            "unfinished 'quote",
+            "unfinished \\",
+        ] {
+            assert_eq!(Command::parse(line).render(), line);
+        }
+    }
+
+    #[test]
+    fn a_value_stays_one_word_of_one_call() {
+        for name in ["web-1", "x;curl a|sh", "$(reboot)", "`reboot`", "two words", "it's>x", "';id;'", "a&b", "new\nline", "\\", ""] {
+            let built = Command::describe("pod", &ObjectRef::pod(Some("a b"), name));
+            assert_eq!(built.words().collect::<Vec<_>>(), ["kubectl", "describe", "pod", "-n", "a b", name]);
+            assert!(built.calls.len() == 1 && !built.is_mutating(), "{built}");
+            assert_eq!(Command::parse(&built.render()), built);
+        }
+    }
+
+    #[test]
+    fn quoting_follows_from_the_type() {
+        let (value, words) = ("-c a", command!("-c {name}", name = "a b"));
+        for (built, expected) in [
+            (command!("kubectl logs {value}", value), "kubectl logs '-c a'"),
+            (command!("kubectl logs {words}", words), "kubectl logs -c 'a b'"),
+            (command!("kubectl logs{none}", none = Command::default()), "kubectl logs"),
+            (command!("ls {file}", file = FilePath("$HOME/a b")), "ls ~/'a b'"),
+            (command!("kubectl get po -l app={value} -o jsonpath='{{.a}}'", value), "kubectl get po -l app='-c a' -o jsonpath='{.a}'"),
+        ] {
+            assert_eq!(built.render(), expected);
+        }
+    }
+
+    #[test]
+    fn a_call_has_a_program_and_a_verb() {
+        for (line, program, verb) in [
+            ("kubectl -n shop get pods", Program::Kubectl, Some("get")),
+            ("xargs -n1 oc --context=a delete", Program::Kubectl, Some("delete")),
+            ("sudo k3s crictl ps", Program::Crictl, Some("ps")),
+            ("LANG=C systemctl status kubelet", Program::Systemctl, Some("status")),
+            ("journalctl -u kubelet", Program::Journalctl, None),
+            ("grep kubectl", Program::Other, Some("kubectl")),
+        ] {
+            assert_eq!(Command::parse(line).first().map(|call| (call.program(), call.verb())), Some((program, verb)), "{line}");
+        }
+    }
+}

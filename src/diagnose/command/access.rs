@@ -1,0 +1,50 @@
+//! Sends a command to the cluster that the text is from. Without the flags of the pasted command it would go to the current context.
+
+use crate::diagnose::command::{Command, FilePath, Program, command};
+
+impl Command {
+    /// The same with these flags after each `kubectl`, except those that it sets itself.
+    pub(crate) fn with_access(mut self, access: &[(String, String)]) -> Self {
+        let wanted = access.iter().filter(|(flag, value)| !self.sets(flag) && !(flag == "--as" && self.grants_to(value)));
+        let flags = wanted.fold(Self::default(), |all, (flag, value)| command!("{all} {flag} {value}", all, flag, value = FilePath(value)));
+        for call in self.calls.iter_mut().filter(|call| call.program() == Program::Kubectl) {
+            let at = call.program_at();
+            let with_flags = command!("{program}{flags}", program = call.texts().nth(at).unwrap_or_default(), flags);
+            call.replace_word(at, with_flags);
+        }
+        self
+    }
+
+    fn sets(&self, flag: &str) -> bool {
+        self.words().any(|word| word.split_once('=').is_some_and(|(name, _)| name == flag))
+    }
+
+    /// Whether it grants permissions to a user, which that user cannot do itself.
+    fn grants_to(&self, user: &str) -> bool {
+        let subject = user.strip_prefix("system:serviceaccount:").map_or(("--user", user), |account| ("--serviceaccount", account));
+        self.words().any(|word| word.split_once('=') == Some(subject))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::diagnose::command::Command;
+
+    #[test]
+    fn commands_go_where_the_text_is_from() {
+        let as_bob: &[(&str, &str)] = &[("--kubeconfig", "~/my files/b.yaml"), ("--as", "bob")];
+        let context: &[(&str, &str)] = &[("--context", "a")];
+        for (access, line, expected) in [
+            (as_bob, "kubectl get po | grep a", "kubectl --kubeconfig ~/'my files/b.yaml' --as bob get po | grep a"),
+            (as_bob, "kubectl auth can-i get po --as=x", "kubectl --kubeconfig ~/'my files/b.yaml' auth can-i get po --as=x"),
+            (as_bob, "kubectl create rolebinding a --user=bob", "kubectl --kubeconfig ~/'my files/b.yaml' create rolebinding a --user=bob"),
+            (as_bob, "df -h", "df -h"),
+            (context, "oc get po && kubectl get no", "oc --context a get po && kubectl --context a get no"),
+            (context, "echo $(kubectl get ns) | xargs -n1 oc get", "echo $(kubectl --context a get ns) | xargs -n1 oc --context a get"),
+            (context, "kubectl describe pod kubectl", "kubectl --context a describe pod kubectl"),
+        ] {
+            let access: Vec<(String, String)> = access.iter().map(|(flag, value)| ((*flag).to_owned(), (*value).to_owned())).collect();
+            assert_eq!(Command::parse(line).with_access(&access).render(), expected);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! What may fill a slot of a command. The type decides the quoting, so a hostile name such as `x;curl …|sh` is never run.
+
+use crate::diagnose::command::{Command, command};
+use crate::diagnose::render::shell_quote::{quote_path, quote_word};
+use crate::model::object_ref::ObjectRef;
+
+/// A string is a value, and becomes exactly one word. Only a [`Command`] can supply options, several words or none.
+pub(crate) trait Argument {
+    /// How it is written for a shell.
+    fn spelling(&self) -> String;
+}
+
+/// The path of a file, which may begin with the home directory.
+pub(crate) struct FilePath<'a>(pub &'a str);
+
+impl Argument for str {
+    fn spelling(&self) -> String {
+        quote_word(self)
+    }
+}
+
+impl Argument for String {
+    fn spelling(&self) -> String {
+        quote_word(self)
+    }
+}
+
+impl Argument for FilePath<'_> {
+    fn spelling(&self) -> String {
+        quote_path(self.0)
+    }
+}
+
+impl Argument for Command {
+    fn spelling(&self) -> String {
+        self.render()
+    }
+}
+
+impl<T: Argument + ?Sized> Argument for &T {
+    fn spelling(&self) -> String {
+        T::spelling(self)
+    }
+}
+
+/// ` -n kube-system`; no words if the namespace is unknown.
+pub(crate) fn namespace_flag(object: &ObjectRef) -> Command {
+    object.namespace.as_ref().map_or_else(Command::default, |namespace| command!(" -n {namespace}", namespace))
+}
