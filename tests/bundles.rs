@@ -41,3 +41,21 @@ fn a_terminating_pod_in_a_bundle_may_fail_its_readiness_probe() {
     assert!(found("Terminating").iter().all(|id| !id.contains("probe") && !id.contains("readiness")));
     assert!(!found("Running").is_empty());
 }
+
+#[test]
+fn a_sandbox_on_the_pod_network_ends_the_errors_about_its_configuration() {
+    let found = |pod: &str| {
+        let line = |secs: u32, rest: &str| {
+            format!("Sep 08 07:12:{secs} pier-1 containerd[412]: time=\"2026-09-08T07:12:{secs}.402113000Z\" {rest}\n")
+        };
+        let error = "level=error msg=\"failed to reload cni configuration\" error=\"cni plugin not initialized\"";
+        let started = format!(
+            "level=info msg=\"RunPodSandbox for &PodSandboxMetadata{{Name:{pod},Uid:d125,Namespace:kube-system,Attempt:0,}} \
+             returns sandbox id \\\"8d5e\\\"\""
+        );
+        let log = [line(10, error), line(25, error), line(40, error), line(45, &started)].concat();
+        incidents(&[("export/pier-1/containerd.log".to_owned(), log)])
+    };
+    assert!(found("coredns-5d8f7c6b94-x2x4z").is_empty());
+    assert_eq!(found("kube-proxy-x2x4z"), ["node-network-not-ready"]);
+}

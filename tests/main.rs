@@ -27,6 +27,7 @@ mod advice;
 mod answers;
 mod architecture;
 mod bad_input;
+mod bundles;
 mod catalogue;
 #[cfg(feature = "cli")]
 mod cli;

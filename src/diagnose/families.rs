@@ -7,7 +7,6 @@ pub(crate) mod dns;
 pub(crate) mod duplicate_values;
 pub(crate) mod etcd_members;
 pub(crate) mod evictions;
-pub(crate) mod fixed_words;
 pub(crate) mod image_pull;
 pub(crate) mod init_wait;
 pub(crate) mod jobs;

@@ -66,6 +66,8 @@ pub(crate) enum Resolution {
     Isolated,
     /// It is in one of a bundle's files, and about nothing whose state the bundle shows.
     Unchosen,
+    /// It is part of the normal replacement of a pod.
+    Rollout,
 }
 
 /// What happened to each object, for looking up what followed a message.
@@ -102,7 +104,7 @@ impl<'a> Timeline<'a> {
     pub(super) fn standing(&self, statement: &Statement<'_>, record: Record<'a>, chain: Option<&Chain>) -> Standing {
         match (record, &statement.object) {
             _ if self.rollouts.is_wait(statement) || self.is_beside_state(statement.span) && self.rollouts.is_shutdown(statement) => {
-                Standing::Resolved(Resolution::Isolated)
+                Standing::Resolved(Resolution::Rollout)
             }
             (Record::Event(event), _) => self.of_event(event),
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),

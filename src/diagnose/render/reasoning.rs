@@ -90,6 +90,7 @@ pub(super) fn why_resolved(resolution: Resolution) -> Phrase {
         Resolution::Gone => phrase!("its object no longer exists", "相关对象已不存在"),
         Resolution::Old => phrase!("it has stopped", "该消息已不再出现"),
         Resolution::Isolated => phrase!("it does not recur", "该消息没有反复出现"),
+        Resolution::Rollout => phrase!("it is normal while an old pod terminates", "旧 Pod 终止期间的正常现象"),
         Resolution::Unchosen => phrase!("no object in the bundle shows harm from it", "诊断包中没有对象因此受到影响"),
     }
 }

@@ -353,6 +353,7 @@
   severity: critical
   role: cause
   speakers: any
+  unless: fork/exec
   patterns:
     - 'exec {program}: no such file or directory'
     - 'exec user process caused: no such file or directory'

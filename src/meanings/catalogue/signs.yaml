@@ -83,6 +83,14 @@
   requires_program: true
   matches_info: true
   patterns: is up and running
+# A pod on the host network gets a sandbox without a network plugin. Such pods are usually in the namespaces of the system.
+- signal: pod-network-up
+  matches_info: true
+  unless: ['-system', operator, flannel, cilium, calico, openshift-, monitoring, exporter, ingress]
+  patterns: 'RunPodSandbox for … returns sandbox id'
+- signal: pod-network-up
+  matches_info: true
+  patterns: ['RunPodSandbox for … Name:coredns … returns sandbox id', Found CNI network]
 - signal: kubelet-api-unreachable
   programs: kubelet
   patterns:
