@@ -4,7 +4,7 @@ use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::families::webhook::{any_pod_behind, is_pod_behind, selector_of};
+use crate::diagnose::families::webhook::{any_pod_behind, called_service, is_pod_behind, selector_of};
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::{on_lost_node, pods_of};
@@ -13,6 +13,9 @@ use crate::diagnose::workload::workload_of;
 use crate::diagnose::{pdb, storage};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::eviction::{Pressure, pressures};
+use crate::meanings::said::Said;
+use crate::meanings::webhook_call::FailedCall;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
@@ -85,11 +88,7 @@ pub fn rollout(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<P
 
 /// A webhook rejects the pods that the rollout waits for.
 pub fn refused_pods(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let named = |message: &str| {
-        let service = &cause.subject;
-        let host = format!("//{}.{}.svc", service.name, service.namespace.as_deref().unwrap_or_default());
-        service.kind == Kind::Service && message.contains(&host)
-    };
+    let named = |message: &str| FailedCall::read(message).and_then(|call| called_service(&call)).is_some_and(|id| id == cause.subject);
     let told = refused(cluster, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
     let its = told.map(|it| it.event).any(|event| named(&event.message) || cause.evidence.iter().any(|line| line.span == event.span));
     its.then(|| phrase!("this webhook rejects the pods of the rollout", "该 Webhook 拒绝了发布要创建的 Pod"))
@@ -223,18 +222,16 @@ pub fn evicts(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Ph
     let under_pressure = |node: &&Node| node.conditions.iter().any(|(name, it)| name.ends_with("Pressure") && it.value.status == "True");
     let is_only_one = cluster.nodes.values().filter(under_pressure).all(|node| about_node(cause, &node.id.name));
     let here = |pod: &Pod| pod.node.as_ref().map_or(is_only_one, |node| about_node(cause, &node.value));
-    // Source: pkg/kubelet/eviction, helpers.go: "The node was low on resource: …", "The node had condition: [DiskPressure]".
-    let words: &[&str] = match cause.rule.as_str() {
-        "node-disk-pressure" => &["ephemeral-storage", "inodes", "nodefs", "imagefs", "DiskPressure"],
-        "node-memory-pressure" => &["low on resource: memory", "MemoryPressure"],
-        _ => &["low on resource: pids", "PIDPressure"],
+    let pressure = match cause.rule.as_str() {
+        "node-disk-pressure" => Pressure::Disk,
+        "node-memory-pressure" => Pressure::Memory,
+        _ => Pressure::Pids,
     };
     let told = |pod: &Pod| {
         let message = pod.fields.get("message").map(|it| it.value.as_str());
         let said = message.into_iter().chain(pod.events.iter().filter(|it| it.reason == "Evicted").map(|it| it.message.as_str()));
-        let mut of_node = said.filter(|it| !it.contains("exceed")).peekable();
         let silent = message.is_none() && pod.events.iter().all(|it| it.reason != "Evicted");
-        silent || of_node.any(|it| words.iter().any(|word| it.contains(word)))
+        silent || said.flat_map(pressures).any(|it| it == pressure)
     };
     pods(cluster, effect)
         .any(|pod| here(pod) && told(pod))
@@ -246,7 +243,7 @@ pub fn disk_of_etcd(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Opt
     let same = effect.subject.name.strip_prefix("etcd-") == Some(cause.subject.name.as_str());
     // If the log names another reason, that counts.
     let last = log_findings::worst_line(cluster, &effect.subject);
-    let fits = last.is_none_or(|it| ["no space left", "disk quota exceeded", "ENOSPC"].iter().any(|words| it.message.contains(words)));
+    let fits = last.is_none_or(|it| Said::DiskFull.is_in(&it.message));
     (same && fits).then(|| {
         phrase!("etcd exits when it cannot write, and the disk of its node is full", "etcd 无法写入时会退出，而其所在节点的磁盘已满")
     })

@@ -5,6 +5,7 @@ use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
+use crate::meanings::probe::{Answer, Probe, answer};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -73,7 +74,11 @@ pub fn misses_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option
         return Some(phrase!("its log says that names cannot be resolved", "它自己的日志表明域名解析失败"));
     }
     // A program that answers 503 is running.
-    let answers = |it: &Event| it.reason == "Unhealthy" && it.message.starts_with("Readiness") && it.message.contains("statuscode: 503");
+    let answers = |it: &Event| {
+        it.reason == "Unhealthy"
+            && Probe::that_failed(&it.message) == Some(Probe::Readiness)
+            && answer(&it.message) == Some(Answer::Status(503))
+    };
     let pod = cluster.pods.get(&effect.subject)?;
     (effect.rule == "readiness-failing" && pod.events.iter().any(answers)).then(|| {
         phrase!(

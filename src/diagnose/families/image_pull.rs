@@ -4,6 +4,7 @@ use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::termination::newest_event;
 use crate::meanings::Circumstances;
 use crate::meanings::chain::{self, Context};
+use crate::meanings::container_start::{self, Setback, setback};
 pub(crate) use crate::meanings::schema::PullFailure as Refusal;
 use crate::meanings::schema::Speaker;
 use crate::model::pod::Pod;
@@ -11,7 +12,7 @@ use crate::span::Seen;
 
 /// The newest pull error of a pod, from its events or its waiting container.
 pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
-    let event = newest_event(pod.events.iter().filter(|it| it.message.starts_with("Failed to pull image")));
+    let event = newest_event(pod.events.iter().filter(|it| setback(&it.message) == Some(Setback::PullFailed)));
     let waits = pod
         .containers
         .iter()
@@ -29,8 +30,9 @@ pub(crate) fn classify_pull_error(message: &str) -> Option<Refusal> {
 
 /// The image that a pod waits for, from its error, its waiting container or an event such as `Back-off pulling image "…"`.
 pub fn image_to_pull(pod: &Pod) -> Option<String> {
-    let quoted = |it: &str| Some(it.split_once("image \"")?.1.split_once('"')?.0.to_owned());
-    let waited_for = || pod.events.iter().filter(|it| it.message.starts_with("Back-off pulling")).find_map(|it| quoted(&it.message));
+    let quoted = |it: &str| container_start::image(it).map(str::to_owned);
+    let waited_for =
+        || pod.events.iter().filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
     let named = pull_error(pod).and_then(|it| quoted(&it.value)).or_else(waited_for);
     let waits = |it: &&crate::model::pod::Container| it.reason.as_ref().is_some_and(|it| it.value.contains("Image"));
     named.or_else(|| pod.containers.iter().find(waits)?.image.as_ref().map(|it| it.value.clone()))

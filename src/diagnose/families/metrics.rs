@@ -3,6 +3,7 @@
 use crate::diagnose::finding::Finding;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::said::Said;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
@@ -24,7 +25,7 @@ pub fn link_unread_metrics(cluster: &Cluster, cause: &Finding, effect: &Finding)
         let failed = |it: &&crate::model::event::Event| it.object.as_ref() == Some(id) && it.reason.starts_with("FailedGet");
         match cluster.events.iter().filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX)) {
             // Without requests there is no percentage, even if the metrics API works.
-            Some(event) if event.message.contains("missing request for") => false,
+            Some(event) if Said::RequestMissing.is_in(&event.message) => false,
             Some(event) if group == "metrics.k8s.io" => {
                 matches!(event.reason.as_str(), "FailedGetResourceMetric" | "FailedGetContainerResourceMetric")
             }

@@ -2,6 +2,8 @@
 
 use crate::diagnose::families::probes::{budget_of, failed_probe};
 use crate::diagnose::families::termination::{newest_event, out_of_memory};
+use crate::meanings::probe::{Answer, Probe, answer};
+use crate::meanings::said::Said;
 use crate::model::event::Event;
 use crate::model::pod::{Container, Pod};
 use crate::span::Seen;
@@ -51,10 +53,10 @@ fn of_probe<'a>(pod: &'a Pod, probe: &'static str) -> Option<Misconfigured<'a>> 
     let failure = failed_probe(pod, probe)?;
     let container = container_of(pod, probe, failure);
     let definition = container.and_then(|it| it.probes.get(probe));
-    let kills = format!("failed {} probe", probe.to_ascii_lowercase());
-    let kill = newest_event(pod.events.iter().filter(|it| it.reason == "Killing" && it.message.contains(&kills)));
+    let is_kill = |it: &&Event| it.reason == "Killing" && Probe::that_killed(&it.message) == Probe::named(probe);
+    let kill = newest_event(pod.events.iter().filter(is_kill));
     let mistake = wrong_protocol(&failure.message).or_else(|| {
-        let container = container.filter(|_| got_no_answer(&failure.message))?;
+        let container = container.filter(|_| Said::ProbeUnanswered.is_in(&failure.message))?;
         wrong_port(pod, container, probe, failure).or_else(|| no_time(container, probe, kill?))
     })?;
     // A probe that passes now only failed while something else answered on its port.
@@ -72,16 +74,13 @@ fn container_of<'a>(pod: &'a Pod, probe: &str, failure: &Event) -> Option<&'a Co
     }
 }
 
-/// Sources: Go's net/http and grpc-go. A TLS server answers with a record that begins with `\x15\x03`, which the catalogue explains.
+/// The catalogue explains the answer of a TLS server.
 fn wrong_protocol(message: &str) -> Option<Mistake<'static>> {
-    if message.contains("malformed HTTP") && !message.contains("\\x15\\x03") {
-        return Some(Mistake::NotHttp);
+    match answer(message)? {
+        Answer::NotHttp => Some(Mistake::NotHttp),
+        Answer::NotGrpc => Some(Mistake::NotGrpc),
+        Answer::Status(_) | Answer::Tls => None,
     }
-    message.contains("http2: frame too large").then_some(Mistake::NotGrpc)
-}
-
-fn got_no_answer(message: &str) -> bool {
-    ["connection refused", "failed to connect", "i/o timeout", "deadline exceeded", "Client.Timeout"].iter().any(|it| message.contains(it))
 }
 
 fn wrong_port<'a>(pod: &Pod, container: &'a Container, probe: &str, failure: &Event) -> Option<Mistake<'a>> {

@@ -5,6 +5,7 @@ use crate::diagnose::finding::Finding;
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::render::entry::fix;
 use crate::i18n::{Phrase, Text};
+use crate::meanings::container_start::{Setback, setback};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
@@ -160,7 +161,8 @@ pub fn ended_ago(cluster: &Cluster, pod: &Pod) -> Option<i64> {
     let shown = pod.restarts.as_ref().and_then(|it| it.value.last_ago_secs);
     let finished = pod.containers.iter().filter_map(|it| it.last_finished.as_ref()).map(|it| it.value).max();
     // The kubelet repeats this event at least every five minutes while it waits.
-    let waited = || newest_event(pod.events.iter().filter(|it| it.reason == "BackOff" && it.message.contains("restarting")))?.age_secs;
+    let is_back_off = |it: &&Event| it.reason == "BackOff" && setback(&it.message) == Some(Setback::RestartBackOff);
+    let waited = || newest_event(pod.events.iter().filter(is_back_off))?.age_secs;
     let Some((finished, now)) = finished.zip(cluster.now.as_ref().map(|it| it.value)) else { return shown.or_else(waited) };
     let by_stamp = (now.0 - finished.0).max(0);
     let started = pod.containers.iter().filter_map(|it| it.started.as_ref()).map(|it| it.value.0).max();

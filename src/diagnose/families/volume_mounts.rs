@@ -5,6 +5,8 @@ use crate::diagnose::queries::pod_status;
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::mention::mention;
+use crate::meanings::said::Said;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
@@ -42,42 +44,39 @@ pub enum MountProblem {
 }
 
 fn sort(event: &Event) -> Option<MountProblem> {
-    let says = |words: &str| event.message.contains(words);
     match event.reason.as_str() {
-        "FailedAttachVolume" if says("Multi-Attach") => Some(MountProblem::MultiAttach),
+        "FailedAttachVolume" if Said::AttachedElsewhere.is_in(&event.message) => Some(MountProblem::MultiAttach),
         "FailedAttachVolume" => Some(MountProblem::Attach),
-        "FailedMount" if says("list of registered CSI drivers") => Some(MountProblem::NoDriver),
-        "FailedMount" if missing_object(event).is_some() => Some(MountProblem::Missing),
-        "FailedMount" if says("nable to attach or mount volumes") || says("nable to mount volumes") => Some(MountProblem::TimedOut),
-        "FailedMount" | "FailedMapVolume" => Some(MountProblem::Mount),
+        "FailedMount" => Some(match Said::first_in(&[Said::DriverMissing, Said::MountTimedOut], &event.message) {
+            Some(Said::DriverMissing) => MountProblem::NoDriver,
+            _ if missing_object(event).is_some() => MountProblem::Missing,
+            Some(_) => MountProblem::TimedOut,
+            None => MountProblem::Mount,
+        }),
+        "FailedMapVolume" => Some(MountProblem::Mount),
         _ => None,
     }
 }
 
-/// Kind and name of the missing object of a volume. Before 1.9 the kind is in the plural.
+/// Kind and name of the missing object of a volume.
 pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
-    let named = |kind: &'static str| {
-        let (_, rest) = event.message.split_once(kind)?;
-        let (name, rest) = rest.strip_prefix('s').unwrap_or(rest).strip_prefix(" \"")?.split_once('"')?;
-        rest.contains("not found").then_some((kind, name))
-    };
-    named("configmap").or_else(|| named("secret"))
+    ["configmap", "secret"].into_iter().find_map(|kind| mention(&event.message, kind).filter(|it| it.is_missing).map(|it| (kind, it.name)))
 }
 
 /// The pods with one case, by workload.
 pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_>> {
-    let mut by_pod: Map<ObjectRef, &Event> = Map::new();
+    let mut by_pod: Map<ObjectRef, (&Event, MountProblem)> = Map::new();
     for (at, event) in cluster.events.iter().enumerate() {
         let Some(of) = sort(event) else { continue };
         let Some(id) = about(cluster, at, event).filter(|id| still(cluster, id, event)) else { continue };
-        let best = by_pod.slot(id, || event);
+        let best = by_pod.slot(id, || (event, of));
         let rank = |it: &Event, of: MountProblem| (of == MountProblem::TimedOut, it.age_secs.unwrap_or(i64::MAX));
-        if sort(best).is_none_or(|have| rank(event, of) < rank(best, have)) {
-            *best = event;
+        if rank(event, of) < rank(best.0, best.1) {
+            *best = (event, of);
         }
     }
     let mut by_workload: Map<(Option<String>, String), Trouble<'_>> = Map::new();
-    for (id, event) in by_pod.iter().filter(|(_, event)| sort(event) == Some(wanted)) {
+    for (id, (event, _)) in by_pod.iter().filter(|(_, (_, of))| *of == wanted) {
         let pod = cluster.pods.get(id);
         let workload = pod.map_or_else(|| workload_of(&Pod::new(id.clone())), workload_of);
         let trouble = by_workload.slot((id.namespace.clone(), workload), || Trouble { id: id.clone(), pod, also: Vec::new(), event });

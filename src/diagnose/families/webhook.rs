@@ -7,6 +7,7 @@ use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::webhook_call::FailedCall;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -78,17 +79,14 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: Map<&str, Failing<'_>> = Map::new();
     for (text, span) in said.chain(recent).chain(logs).chain(conditions) {
-        let Some((_, rest)) = text.split_once("ailed calling webhook") else { continue };
-        let rest = rest.trim_start_matches([' ', ',', ':']);
-        let ignored = rest.contains("failing open") || text.contains("failing open");
-        let mut quoted = rest.split(['"', '\\']).filter(|it| it.contains('.') && !it.contains([' ', '/']));
-        let Some(name) = quoted.next().or_else(|| rest.strip_prefix("failing open ")?.split(':').next()) else { continue };
+        let Some(call) = FailedCall::read(text) else { continue };
+        let FailedCall { webhook: name, is_ignored: ignored, error: rest } = call;
         if webhook_failure(rest) != Some(wanted) {
             continue;
         }
         let slot =
             res.slot(name, || Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
-        slot.service = slot.service.take().or_else(|| service(rest));
+        slot.service = slot.service.take().or_else(|| called_service(&call));
         slot.ignored &= ignored;
         if slot.spans.len() < MAX_LINES {
             slot.spans.push(span);
@@ -97,13 +95,9 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     res.into_values().collect()
 }
 
-/// `https://kyverno-svc.kyverno.svc:443/…` → the Service.
-fn service(error: &str) -> Option<ObjectRef> {
-    let (_, rest) = error.split_once("https://")?;
-    let host = rest.split([':', '/', '?']).next()?;
-    let mut parts = host.split('.');
-    let (name, namespace) = (parts.next()?, parts.next()?);
-    (parts.next() == Some("svc")).then(|| ObjectRef::namespaced(Kind::Service, namespace, name))
+/// The Service that a call went to.
+pub(crate) fn called_service(call: &FailedCall<'_>) -> Option<ObjectRef> {
+    call.service().map(|(namespace, name)| ObjectRef::namespaced(Kind::Service, namespace, name))
 }
 
 /// The configuration object with the webhook, if the text shows it.

@@ -1,6 +1,7 @@
 //! Argo CD syncs the same commit again and again: something else changes the objects back.
 
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::argo::{SyncEvent, sync_event};
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -20,18 +21,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             continue;
         }
         let same: Vec<&Event> = cluster.events.iter().filter(|it| it.object == event.object).collect();
-        let Some(revision) = synced(event) else { continue };
-        let Some(again) = same.iter().find(|it| it.span != event.span && synced(it) == Some(revision)) else { continue };
+        let Some(SyncEvent::Synced(revision)) = sync_event(&event.message) else { continue };
+        let Some(again) = same.iter().find(|it| it.span != event.span && sync_event(&it.message) == Some(SyncEvent::Synced(revision)))
+        else {
+            continue;
+        };
         // Two syncs by hand leave it in sync.
-        let Some(undone) = same.iter().find(|it| it.message.contains("Synced -> OutOfSync")) else { continue };
+        let Some(undone) = same.iter().find(|it| sync_event(&it.message) == Some(SyncEvent::Drifted)) else { continue };
         found.push(finding(&subject, revision, [event, again, undone]));
     }
     found
-}
-
-/// The commit that was synced. Source: argoproj/argo-cd, controller/appcontroller.go.
-fn synced(event: &Event) -> Option<&str> {
-    event.message.strip_prefix("Sync operation to ")?.strip_suffix(" succeeded")
 }
 
 fn finding(subject: &ObjectRef, revision: &str, [first, again, undone]: [&Event; 3]) -> Finding {

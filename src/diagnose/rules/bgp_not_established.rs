@@ -1,6 +1,7 @@
 //! Calico nodes do not exchange routes, because their BGP sessions are down.
 
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::event::Event;
 use crate::span::Span;
 
@@ -49,7 +50,7 @@ const SAME: Because = |_, cause, effect| {
 };
 
 fn says(event: &&Event) -> bool {
-    event.reason == "Unhealthy" && event.message.contains("BGP not established")
+    event.reason == "Unhealthy" && Said::BgpDown.is_in(&event.message)
 }
 
 fn finding(subject: ObjectRef, also: Vec<ObjectRef>, confidence: Confidence, first: Span, rest: &[Span], node: Option<&str>) -> Finding {

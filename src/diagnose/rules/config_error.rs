@@ -4,6 +4,8 @@ use crate::diagnose::families::termination::{newest_event, share_object, shorten
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
+use crate::meanings::container_start::{Setback, setback};
+use crate::model::event::Event;
 use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
@@ -24,12 +26,14 @@ fn waiting(pod: &Pod) -> bool {
 fn said(pod: &Pod) -> Option<Seen<String>> {
     let mut waits = pod.containers.iter().filter(|it| it.reason.as_ref().is_some_and(|it| it.value.starts_with("CreateContainer")));
     let message = waits.find_map(|it| it.message.clone());
-    let event = newest_event(
-        pod.events
-            .iter()
-            .filter(|it| it.reason == "Failed" && it.message.starts_with("Error: ") && !it.message.contains("CreateContainer")),
-    );
-    message.or_else(|| event.map(|it| Seen::new(it.message.trim_start_matches("Error: ").to_owned(), it.span)))
+    let event = newest_event(pod.events.iter().filter(|it| error_of(it).is_some()));
+    message.or_else(|| event.and_then(|it| Some(Seen::new(error_of(it)?.to_owned(), it.span))))
+}
+
+/// The error in an event, unless it only repeats the container's state.
+fn error_of(event: &Event) -> Option<&str> {
+    let Some(Setback::Error(error)) = setback(&event.message) else { return None };
+    (event.reason == "Failed" && !matches!(error, "CreateContainerConfigError" | "CreateContainerError")).then_some(error)
 }
 
 fn finding(group: &Group<'_>) -> Finding {

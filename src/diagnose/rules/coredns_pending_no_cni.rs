@@ -4,6 +4,7 @@ use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::pod_network::dns_waits;
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::scheduler;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -29,7 +30,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The scheduler says that nodes are not ready.
 fn not_ready(event: &&Event) -> bool {
-    event.reason == "FailedScheduling" && event.message.contains("node.kubernetes.io/not-ready")
+    event.reason == "FailedScheduling"
+        && scheduler::read(&event.message).reasons.iter().any(|it| it.taint() == Some("node.kubernetes.io/not-ready"))
 }
 
 fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {

@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
 use crate::span::Span;
@@ -30,11 +31,10 @@ struct Target<'a> {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
+    let found: Vec<Finding> = cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect();
     // The controller's own message names the container, and the catalogue reports it.
-    if cluster.events.iter().any(|it| it.message.contains("missing request for")) {
-        return Vec::new();
-    }
-    cluster.graph.of_kind("HorizontalPodAutoscaler").iter().filter_map(|hpa| finding(cluster, hpa)).collect()
+    let is_reported = !found.is_empty() && cluster.events.iter().any(|it| Said::RequestMissing.is_in(&it.message));
+    if is_reported { Vec::new() } else { found }
 }
 
 /// Source: kubernetes/kubernetes pkg/apis/autoscaling/v2/defaults.go: without metrics, the target is 80% of the CPU request.
@@ -58,7 +58,8 @@ fn may_fail(cluster: &Cluster, hpa: &Spec) -> bool {
     let Some(other) = cluster.others.get(&hpa.id) else { return false };
     let has = |text: &str| other.fields.iter().any(|(_, it)| it.value.contains(text));
     let shows_state = hpa.form != Form::Manifest || other.fields.contains_key("TARGETS") || is_unchosen(cluster, hpa);
-    !has("missing request for") && (!shows_state || has("<unknown>") || has("FailedGetResourceMetric"))
+    let is_reported = other.fields.iter().any(|(_, it)| Said::RequestMissing.is_in(&it.value));
+    !is_reported && (!shows_state || has("<unknown>") || has("FailedGetResourceMetric"))
 }
 
 /// A request defaults to the limit.

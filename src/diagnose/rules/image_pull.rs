@@ -5,6 +5,8 @@ use crate::diagnose::families::termination::share_object;
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by};
+use crate::meanings::container_start::{Setback, setback};
+use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -36,6 +38,11 @@ fn alike(pod: &Pod) -> &str {
     if pod_reason(pod) == "ErrImagePull" { "ImagePullBackOff" } else { pod_reason(pod) }
 }
 
+fn is_about_image(event: &Event) -> bool {
+    matches!(event.reason.as_str(), "InspectFailed" | "ErrImageNeverPull" | "FailedToRetrieveImagePullSecret")
+        || matches!(setback(&event.message), Some(Setback::PullFailed | Setback::PullBackOff))
+}
+
 fn finding(group: &Group<'_>) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
@@ -45,7 +52,7 @@ fn finding(group: &Group<'_>) -> Finding {
     if let Some(told) = &told {
         evidence = evidence.and(told.span, phrase!("the error of the registry or the runtime", "镜像仓库或运行时返回的错误"));
     }
-    for event in pod.events.iter().filter(|it| told.is_none() && it.kind == "Warning" && it.message.contains("image")).take(1) {
+    for event in pod.events.iter().filter(|it| told.is_none() && it.kind == "Warning" && is_about_image(it)).take(1) {
         evidence = evidence.and(event.span, phrase!("the reason given by the kubelet", "kubelet 报告的原因"));
     }
     let (what, why, fix) = match state {

@@ -6,6 +6,8 @@ use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, jo
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by};
+use crate::meanings::container_start::{Setback, setback};
+use crate::meanings::probe::{Answer, Probe, answer};
 use crate::model::event::Event;
 use crate::model::pod::Container;
 
@@ -34,12 +36,14 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     let failure = failed_probe(pod, "Liveness").or_else(|| failed_probe(pod, "Startup"))?;
     // Without that event: a program that often answers with an error status is killed, it does not exit by itself.
     let by_itself = |it: &Container| it.exit_code.as_ref().is_some_and(|code| !matches!(code.value, 137 | 143));
-    let answers = failure.message.contains("statuscode: ") && !pod.containers.iter().any(by_itself);
+    let answers = matches!(answer(&failure.message), Some(Answer::Status(_))) && !pod.containers.iter().any(by_itself);
     let often = answers && failure.count.is_some_and(|it| it >= THRESHOLD);
-    let newest_of =
-        |reason: &str, word: &str| newest_event(pod.events.iter().filter(|it| it.reason == reason && it.message.contains(word)));
-    let many = || Some(failure).filter(|it| it.count.is_some_and(|it| it >= MANY_CHECKS) && it.message.starts_with("Liveness"));
-    let kill = newest_of("Killing", "probe").or_else(|| newest_of("BackOff", "restarting").filter(|_| often)).or_else(many)?;
+    let is_kill = |it: &&Event| it.reason == "Killing" && Probe::that_killed(&it.message).is_some();
+    let is_back_off = |it: &&Event| it.reason == "BackOff" && setback(&it.message) == Some(Setback::RestartBackOff);
+    let back_off = || newest_event(pod.events.iter().filter(is_back_off)).filter(|_| often);
+    let is_liveness = Probe::that_failed(&failure.message) == Some(Probe::Liveness);
+    let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|it| it >= MANY_CHECKS));
+    let kill = newest_event(pod.events.iter().filter(is_kill)).or_else(back_off).or_else(many)?;
     let old = kill.age_secs.is_some_and(|age| age > RECENT_SECS) || pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))

@@ -3,6 +3,7 @@
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -32,7 +33,7 @@ fn failed(event: &&Event) -> bool {
     let recent = event.age_secs.is_none_or(|it| it < 3600);
     matches!(event.reason.as_str(), "FreeDiskSpaceFailed" | "ImageGCFailed")
         && recent
-        && !event.message.contains("invalid capacity")
+        && !Said::KubeletStarting.is_in(&event.message)
         && event.object.as_ref().is_some_and(|it| it.kind == Kind::Node)
 }
 

@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::node::Node;
 use crate::span::Span;
 
@@ -39,7 +40,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Finding {
     for fact in kubelet_facts(cluster, node, "node-runtime-down") {
         evidence = evidence.and(fact.last_span, phrase!("its log says the same", "其日志中也有同样的记录"));
     }
-    let slow = message.contains("PLEG") && !message.contains("runtime is down");
+    let slow = Said::SlowRuntime.is_in(message);
     let unit = match node.runtime.as_ref().and_then(|it| it.value.split_once("://")).map(|it| it.0) {
         Some("docker") => "docker",
         Some("cri-o") => "crio",

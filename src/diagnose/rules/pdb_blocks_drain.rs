@@ -3,6 +3,8 @@
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::storage_field;
+use crate::meanings::eviction::drained_namespaces;
+use crate::meanings::said::Said;
 use crate::model::cluster::KubectlMessage;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -27,9 +29,8 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Finding> {
     let name = pdb.id.name.as_str();
     let namespace = pdb.id.namespace.as_deref();
     // A drain that it blocks, or a cordoned node, which is most likely being drained.
-    let of = namespace.map(|it| format!("-n \"{it}\""));
-    let here = |it: &&KubectlMessage| it.text.contains("evicting pod") && of.as_ref().is_none_or(|of| it.text.contains(of.as_str()));
-    let drain = cluster.messages.iter().filter(here).max_by_key(|it| it.text.contains("disruption budget"));
+    let here = |it: &&KubectlMessage| drained_namespaces(&it.text).any(|of| namespace.is_none() || of == namespace);
+    let drain = cluster.messages.iter().filter(here).max_by_key(|it| Said::BudgetForbidsEviction.is_in(&it.text));
     let cordoned = cluster.nodes.values().find(|node| node.is_cordoned());
     let mut evidence = Proof::new(allowed.span, phrase!("no disruption is allowed", "不允许任何干扰"));
     if let Some(said) = drain {

@@ -2,6 +2,7 @@
 
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -16,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let class = storage_class(claim)?;
     let name = claim.id.name.as_str();
-    let said = pending_event(cluster, claim).filter(|it| it.message.contains("storageclass") && it.message.contains("not found"));
+    let said = pending_event(cluster, claim).filter(|it| Said::ClassMissing.is_in(&it.message));
     let proof = match said {
         Some(event) => Proof::new(event.span, phrase!("the class is not found", "找不到该存储类"))
             .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态")),

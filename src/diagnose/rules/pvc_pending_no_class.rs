@@ -3,6 +3,7 @@
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -18,7 +19,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = claim.id.name.as_str();
     let said = pending_event(cluster, claim);
     let proof = match said {
-        Some(event) if event.message.contains("no storage class is set") => {
+        Some(event) if Said::NoClass.is_in(&event.message) => {
             Proof::new(event.span, phrase!("no volume for it, and no class to create one", "没有可用的卷，也没有能创建卷的存储类"))
                 .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态"))
         }

@@ -2,6 +2,7 @@
 
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -16,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = crate::diagnose::storage::claim_name(claim);
     // Source: sig-storage-lib-external-provisioner controller/controller.go.
-    let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !it.message.contains("storageclass"))?;
+    let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !Said::ClassMissing.is_in(&it.message))?;
     Some(
         Finding::critical(phrase!("No volume could be created for PVC {name}", "无法为 PVC {name} 创建卷", name = name))
             .about(&claim.id)

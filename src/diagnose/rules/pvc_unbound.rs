@@ -3,6 +3,7 @@
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdict};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{claims_of, pending_claims};
+use crate::meanings::mention::mention;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -17,12 +18,12 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, stuck: &Stuck<'_>) -> Finding {
     let pod = stuck.pod;
     let claims = claims_of(cluster, pod);
-    let quoted = stuck.refusal.words.split_once("persistentvolumeclaim \"").and_then(|(_, rest)| rest.split('"').next());
+    let quoted = mention(stuck.refusal.words, "persistentvolumeclaim");
     // The claim in question: the one that the message names, else one that the text shows waiting, else the first.
     let shown =
         pending_claims(cluster).into_iter().map(|it| it.id).find(|id| id.namespace == pod.id.namespace && claims.contains(&id.name));
-    let claim = quoted.map(str::to_owned).or_else(|| shown.map(|id| id.name)).or_else(|| claims.first().cloned());
-    let absent = quoted.is_some() && stuck.refusal.words.contains("not found");
+    let claim = quoted.map(|it| it.name.to_owned()).or_else(|| shown.map(|id| id.name)).or_else(|| claims.first().cloned());
+    let absent = quoted.is_some_and(|it| it.is_missing);
     let name = claim.as_ref().map_or_else(Command::default, |name| command!("{name}", name));
     let scope = namespace_flag(&pod.id);
     let tail = match (&claim, absent) {

@@ -6,6 +6,7 @@ use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by};
+use crate::meanings::probe::{Answer, answer};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -79,7 +80,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                 )
             },
         );
-        let why = if api_server && event.message.contains("statuscode: 500") {
+        let why = if api_server && answer(&event.message) == Some(Answer::Status(500)) {
             // Source: kubernetes/apiserver pkg/server/healthz/healthz.go.
             phrase!(
                 "It is ready now. But an API server answers `/readyz` with 500 only if one of its checks fails, usually \

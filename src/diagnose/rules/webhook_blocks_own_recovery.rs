@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::webhook_call::FailedCall;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -22,8 +23,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         // The refused object belongs to the Service, by namespace and the first part of the name.
         let first = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
         let own = |event: &&Event| {
-            let refused = event.message.contains("ailed calling webhook")
-                && event.message.contains(it.name)
+            let refused = FailedCall::read(&event.message).is_some_and(|call| call.webhook == it.name)
                 && event.age_secs.is_none_or(|age| age <= 3600);
             refused
                 && event

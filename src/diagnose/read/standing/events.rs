@@ -3,6 +3,7 @@
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
 use crate::kind::Kind;
+use crate::meanings::container_start::{Setback, setback};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::health::Health;
@@ -120,11 +121,12 @@ fn is_later(other: &Event, event: &Event) -> bool {
 }
 
 fn success_reasons(event: &Event) -> Option<&'static [&'static str]> {
-    if event.reason == "Failed" && event.message.starts_with("Failed to pull image") {
+    if event.reason == "Failed" && setback(&event.message) == Some(Setback::PullFailed) {
         return Some(&["Pulled", "Started"]);
     }
     // The kubelet backs off from pulls and from restarts with the same reason.
-    let reason = if event.reason == "BackOff" && event.message.contains("pulling") { "Failed" } else { &event.reason };
+    let waits_to_pull = event.reason == "BackOff" && setback(&event.message) == Some(Setback::PullBackOff);
+    let reason = if waits_to_pull { "Failed" } else { &event.reason };
     START_FAILURES.iter().find(|(failures, _)| failures.contains(&reason)).map(|(_, successes)| *successes)
 }
 

@@ -1,0 +1,43 @@
+//! The grammar of the kubelet's `Failed` and `BackOff` events, whose reasons do not tell which step of a container's start they are about.
+//! Source: kubernetes/kubernetes, `pkg/kubelet/images` and `pkg/kubelet/kuberuntime`.
+
+/// Why a container does not start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Setback<'a> {
+    PullFailed,
+    /// The kubelet waits before the next pull.
+    PullBackOff,
+    /// The kubelet waits before the next restart.
+    RestartBackOff,
+    /// Another step failed, with this error or the name of the container's state.
+    Error(&'a str),
+}
+
+/// Reads the message of an event.
+pub(crate) fn setback(message: &str) -> Option<Setback<'_>> {
+    if let Some(error) = message.strip_prefix("Error: ") {
+        return Some(Setback::Error(error));
+    }
+    let beginnings = [
+        ("Failed to pull image", Setback::PullFailed),
+        ("Back-off pulling", Setback::PullBackOff),
+        ("Back-off restarting", Setback::RestartBackOff),
+    ];
+    beginnings.into_iter().find(|(words, _)| message.starts_with(*words)).map(|(_, setback)| setback)
+}
+
+/// The image that a message about a pull names.
+pub(crate) fn image(message: &str) -> Option<&str> {
+    Some(message.split_once("image \"")?.1.split_once('"')?.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Setback, setback};
+
+    #[test]
+    fn names_do_not_change_the_step() {
+        assert_eq!(setback("Back-off restarting failed container pulling in pod loom-0"), Some(Setback::RestartBackOff));
+        assert_eq!(setback("Back-off pulling image \"restarting:1\""), Some(Setback::PullBackOff));
+    }
+}

@@ -1,0 +1,29 @@
+//! How Kubernetes names an object in an error: `secret "tls" not found`. Source: kubernetes/apimachinery, `pkg/api/errors`.
+
+/// An object that a message names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Mention<'a> {
+    pub name: &'a str,
+    /// Whether the message says that it does not exist.
+    pub is_missing: bool,
+}
+
+/// The first object of a resource, such as `secret`, that a message names. Old releases write the resource in the plural.
+pub(crate) fn mention<'a>(message: &'a str, resource: &str) -> Option<Mention<'a>> {
+    message.match_indices(resource).find_map(|(at, _)| {
+        let rest = message.get(at + resource.len()..)?;
+        let (name, rest) = rest.strip_prefix('s').unwrap_or(rest).strip_prefix(" \"")?.split_once('"')?;
+        Some(Mention { name, is_missing: rest.trim_start().starts_with("not found") })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Mention, mention};
+
+    #[test]
+    fn the_name_of_a_volume_is_no_resource() {
+        let message = "MountVolume.SetUp failed for volume \"secret-files\" : secret \"loom\" not found";
+        assert_eq!(mention(message, "secret"), Some(Mention { name: "loom", is_missing: true }));
+    }
+}
