@@ -3,15 +3,26 @@
 //! An entry is data (`meanings/catalogue/*.yaml`): the wordings of a sentence, what it means, what to do and what to run next, in both
 //! languages. Nothing here knows where a sentence stood: an event, a log, a chat.
 
+pub(crate) mod argo;
 pub mod catalogue;
 pub(crate) mod chain;
 pub mod complaint;
+pub(crate) mod connection;
+pub(crate) mod container_start;
 pub mod entry;
+pub(crate) mod eviction;
 mod finder;
 pub mod level;
+pub(crate) mod mention;
+pub(crate) mod probe;
+pub(crate) mod said;
 pub(crate) mod scheduler;
 pub(crate) mod schema;
+pub(crate) mod server_answer;
+pub(crate) mod stated;
 pub(crate) mod target;
+pub(crate) mod validity;
+pub(crate) mod webhook_call;
 mod wording;
 
 use std::sync::OnceLock;

@@ -6,12 +6,19 @@ pub use crate::compat::commands::{host_and_port, on_control_plane};
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::finding::{Confidence, Draft, Finding, Place, Proof, Severity, Step};
 use crate::i18n::Phrase;
+use crate::meanings::server_answer::is_answer;
+use crate::meanings::{Circumstances, look_up};
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::phrase;
 
 /// The messages that `wanted` selects.
 pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {
     cluster.messages.iter().filter(|it| wanted(it)).collect()
+}
+
+/// Whether the message matches an entry of the catalogue with this signal.
+pub(crate) fn has_signal(said: &KubectlMessage, signal: &str) -> bool {
+    look_up(&said.text, Circumstances::default()).sign == signal
 }
 
 /// Whether the message is about the connection to the API server itself. `Error from server` is an answer of that server, about a kubelet
@@ -22,7 +29,7 @@ pub fn is_connection_error(said: &KubectlMessage) -> bool {
     let asked = text.contains("Get \"https://") && (text.contains("/api") || text.contains(":6443"));
     // `kubectl apply -f https://…` prints the same about the server with the file.
     let manifest = ["github", "185.199.1", "unable to read URL"].iter().any(|it| text.contains(it));
-    !manifest && !text.starts_with("Error from server") && (asked || to_server.iter().any(|it| text.contains(it)))
+    !manifest && !is_answer(text) && (asked || to_server.iter().any(|it| text.contains(it)))
 }
 
 /// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself does, or it could not say so.

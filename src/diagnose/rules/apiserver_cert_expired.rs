@@ -6,6 +6,7 @@ use crate::diagnose::families::node_trouble::{lost_together, ready_changed};
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::validity::Validity;
 use crate::model::cluster::MessageClass;
 use crate::model::log_fact::LogFact;
 use crate::time::Stamp;
@@ -33,12 +34,13 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let address = kubectl_errors::server_address(cluster, &said);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
-    let (mut title, mut why, mut fix) = words(&first.text, at);
-    if address.is_none() && first.text.contains("is after ") {
+    let validity = Validity::read(&first.text);
+    let (mut title, mut why, mut fix) = words(validity, at);
+    if address.is_none() && validity.ended.is_some() {
         title = phrase!("The certificate of the API server has expired", "API 服务器的证书已过期");
     }
     // Before Go 1.14, the message does not say which end of the validity was missed.
-    let is_ambiguous = !first.text.contains("current time ") && listed.is_empty();
+    let is_ambiguous = validity.now.is_none() && listed.is_empty();
     let early = cluster.logs.iter().find(|it| is_ambiguous && NOT_YET_VALID.contains(&it.signature.as_str()));
     if early.is_some() {
         (title, why, fix) = wrong_clock();
@@ -91,7 +93,7 @@ fn synchronise_clocks() -> Phrase {
 
 /// The finding where only kubeadm's list is shown.
 fn of_list(cluster: &Cluster, listed: &[&LogFact]) -> Vec<Finding> {
-    let (_, why, fix) = words("", "");
+    let (_, why, fix) = words(Validity::default(), "");
     let mut found = log_findings::finding(
         cluster,
         listed,
@@ -128,20 +130,15 @@ fn both_expired(_: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
 /// The nodes stopped reporting within an hour after it expired.
 fn expired_then(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
     let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
-    let until = said.iter().find_map(|it| Stamp::parse(instant(&it.text, "is after ")?))?;
+    let until = said.iter().find_map(|it| Stamp::parse(Validity::read(&it.text).ended?))?;
     let since = lost_together(cluster).into_iter().find_map(ready_changed)?;
     (0..3600).contains(&(since - until.0)).then(|| phrase!("the nodes stopped reporting when it expired", "节点正是在它过期时停止上报的"))
 }
 
-/// The time stamp after `mark`.
-fn instant<'a>(text: &'a str, mark: &str) -> Option<&'a str> {
-    text.split_once(mark)?.1.split([' ', '"', '\\', ',', ']']).next().filter(|it| it.starts_with("20"))
-}
-
 /// Title, reason and fix.
-fn words(text: &str, at: &str) -> (Phrase, Phrase, Phrase) {
-    if let Some(from) = instant(text, "is before ") {
-        let now = instant(text, "current time ").unwrap_or("?");
+fn words(validity: Validity<'_>, at: &str) -> (Phrase, Phrase, Phrase) {
+    if let Some(from) = validity.begins {
+        let now = validity.now.unwrap_or("?");
         return (
             phrase!("The certificate of {at} is not valid yet: a clock is wrong", "{at} 的证书尚未生效：有时钟不准", at = at),
             phrase!(
@@ -160,7 +157,7 @@ fn words(text: &str, at: &str) -> (Phrase, Phrase, Phrase) {
         "kubeadm 签发的证书有效期为一年，只在升级时续期。已运行的 Pod 不受影响，但校验证书的客户端（包括 kubelet \
         和控制器）都无法使用 API。"
     );
-    if let (Some(until), Some(now)) = (instant(text, "is after "), instant(text, "current time ")) {
+    if let (Some(until), Some(now)) = (validity.ended, validity.now) {
         let dates = phrase!(
             "It expired at {until}; this machine's clock says {now}.",
             "证书已在 {until} 过期；本机时钟是 {now}。",

@@ -2,6 +2,7 @@
 
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::Failure;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -30,7 +31,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let (title, why, fix) = words(first, at, host);
     let mut next = Vec::new();
     // A name that this machine cannot resolve says nothing about the cluster.
-    let asked = !["no such host", "server misbehaving"].iter().any(|words| first.text.contains(words));
+    let asked = !Failure::read(&first.text).is_some_and(Failure::is_of_name);
     if let Some(address) = address.as_deref().filter(|_| asked) {
         next.push(command!("curl -k --max-time 5 {url}", url = format!("https://{address}/livez")).step(phrase!(
             "no answer: no API server runs there; \"ok\" or JSON: it runs after all",
@@ -55,7 +56,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 const SAME: Because = |_, _, _| Some(phrase!("the same server at another moment", "同一台服务器，只是时刻不同"));
 
 fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase) {
-    let text = said.text.as_str();
+    let failure = Failure::read(&said.text);
     let title = phrase!("kubectl cannot reach the API server at {at}", "kubectl 连不上 API 服务器 {at}", at = at);
     if said.class == MessageClass::Refused {
         return (
@@ -78,7 +79,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("no such host") || text.contains("server misbehaving") {
+    if failure.is_some_and(Failure::is_of_name) {
         return (
             phrase!("The API server's name {host} cannot be resolved", "无法解析 API 服务器的域名 {host}", host = host),
             phrase!(
@@ -93,7 +94,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("TLS handshake timeout") {
+    if failure == Some(Failure::HandshakeTimeout) {
         return (
             title,
             phrase!(
@@ -108,7 +109,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("EOF") || text.contains("connection reset") {
+    if matches!(failure, Some(Failure::Closed | Failure::Reset)) {
         return (
             title,
             phrase!(
@@ -123,7 +124,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("no route to host") || text.contains("network is unreachable") {
+    if matches!(failure, Some(Failure::NoRoute | Failure::NetworkUnreachable)) {
         return (
             title,
             phrase!(

@@ -1,7 +1,9 @@
 //! etcd does not answer the API server in time.
 
 use crate::diagnose::families::log_findings;
+use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -18,7 +20,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "apiserver-request-timeout-etcd");
     // A full database has a rule of its own.
     let of_etcd =
-        |it: &&KubectlMessage| it.class == MessageClass::Etcd && !it.text.contains("space exceeded") && !it.text.contains("no space");
+        |it: &&KubectlMessage| it.class == MessageClass::Etcd && !has_signal(it, "etcd-nospace-alarm") && !Said::DiskFull.is_in(&it.text);
     let said = cluster.messages.iter().find(of_etcd);
     let evidence = match (said, facts.first()) {
         (Some(said), _) => Proof::new(said.span, phrase!("kubectl shows etcd's error", "kubectl 显示了 etcd 的错误")),
@@ -26,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         _ => return Vec::new(),
     };
     let evidence = facts.iter().fold(evidence, |proof, fact| proof.and(fact.last_span, log_findings::log_note(fact)));
-    let no_leader = said.is_some_and(|it| it.text.contains("no leader"));
+    let no_leader = said.is_some_and(|it| has_signal(it, "etcd-no-leader"));
     vec![
         Finding::with_severity(
             if said.is_some() { Severity::Critical } else { Severity::Warning },

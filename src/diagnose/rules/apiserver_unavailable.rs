@@ -2,6 +2,7 @@
 
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::server_answer::Request;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -19,9 +20,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         it.class == MessageClass::Unavailable
             && !it.text.contains("URL")
             // Only the way to a kubelet is closed.
-            && !["pods/log", "pods/exec", "pods/attach", "pods/portforward"].iter().any(|asked| it.text.contains(asked))
+            && !Request::read(&it.text).is_some_and(Request::is_for_kubelet)
             && kubectl_errors::unavailable_api_groups(&it.text).next().is_none()
-            && !it.text.rsplit_once("(get ").is_some_and(|(_, asked)| asked.contains('.'))
+            && !Request::read(&it.text).is_some_and(Request::reads_group)
     });
     let address = kubectl_errors::server_address(cluster, &said);
     let next = vec![

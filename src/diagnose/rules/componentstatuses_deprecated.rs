@@ -1,6 +1,7 @@
 //! `kubectl get cs` shows scheduler and controller manager as unhealthy although they run.
 
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::{Failure, host_on_port};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -14,7 +15,9 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers ask the
     // insecure ports 10251 and 10252, which `--port=0` (kubeadm) closes; newer ones ask 10259 and 10257, where a refusal means something.
-    let closed = |message: &str| message.contains("connection refused") && (message.contains(":10251/") || message.contains(":10252/"));
+    let closed = |message: &str| {
+        Failure::read(message) == Some(Failure::Refused) && [10251, 10252].into_iter().any(|port| host_on_port(message, port).is_some())
+    };
     // If one of the two answers there, those ports are in use and the other component is down.
     let answers = |name: &str| {
         let mut all = cluster.others.values().filter(|it| it.id.kind == Kind::ComponentStatus && it.id.name == name);

@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::stated::states;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -20,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-cert-expired");
     // A single rejected connection may be a client without a certificate, such as a metrics scraper. An expiry counts at once.
-    let expired = facts.iter().any(|it| it.message.contains("expired"));
+    let expired = facts.iter().any(|it| states("x509-expired", &it.message));
     let Some(first) = facts.first().filter(|_| expired || log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");

@@ -3,6 +3,7 @@
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::component::Role;
 use crate::model::topology::Quorum;
 
@@ -48,7 +49,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     for it in &mut found {
         let node = cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
         let node = node.or(it.subject.name.strip_prefix("etcd-")).unwrap_or("NODE");
-        it.fix = if log_findings::worst_line(cluster, &it.subject).is_some_and(|it| it.message.contains("no space left")) {
+        it.fix = if log_findings::worst_line(cluster, &it.subject).is_some_and(|it| Said::DiskFull.is_in(&it.message)) {
             phrase!(
                 "The disk of /var/lib/etcd is full. Free space on it (old images, logs, backups), but never delete \
                 etcd's own files; etcd then starts by itself.",

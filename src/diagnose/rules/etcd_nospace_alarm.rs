@@ -1,6 +1,7 @@
 //! The database of etcd has reached its quota: etcd refuses writes.
 
 use crate::diagnose::families::log_findings;
+use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -15,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-nospace-alarm");
-    let said = cluster.messages.iter().find(|it| it.text.contains("database space exceeded"));
+    let said = cluster.messages.iter().find(|it| has_signal(it, "etcd-nospace-alarm"));
     let evidence = match (facts.first(), said) {
         (_, Some(said)) => Proof::new(said.span, phrase!("a write is refused", "写入被拒绝")),
         (Some(fact), None) => log_findings::log_proof(fact),

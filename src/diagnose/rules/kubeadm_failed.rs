@@ -3,6 +3,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::stated::{slot, states};
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::Outcome;
@@ -27,15 +28,15 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let Some(first) = facts.first() else { return Vec::new() };
     let mut evidence = Proof::new(first.span, phrase!("the error of kubeadm", "kubeadm 的报错"));
     // The first error says more than `[preflight] Some fatal errors occurred:`.
-    let named = facts.iter().find(|it| it.message.contains("[ERROR ")).map(|it| it.span);
+    let named = facts.iter().find(|it| states("kubeadm-check-other", &it.message)).map(|it| it.span);
     for fact in &facts {
         evidence =
             evidence.and(fact.span, phrase!("another error", "另一个错误")).and(fact.last_span, phrase!("another error", "另一个错误"));
     }
     // `[WARNING Hostname]: hostname "cp-1" could not be reached`
     let mut beside = cluster.logs.iter().filter(|it| it.span.source == first.span.source);
-    let host = beside.find_map(|it| it.message.split_once("hostname \"")?.1.split('"').next()).unwrap_or("NODE");
-    let (title, why, fix, next) = words(first, host);
+    let host = beside.find_map(|it| slot(&["kubeadm-warnings"], "host", &it.message));
+    let (title, why, fix, next) = words(first, host.as_deref().unwrap_or("NODE"));
     vec![Finding::critical(title).why(why).fix(fix).run(next).proof(evidence.led_by(named.unwrap_or_default()))]
 }
 
@@ -54,7 +55,7 @@ fn words(fact: &LogFact, host: &str) -> (Phrase, Phrase, Phrase, Step) {
                 .step_on(host, phrase!("are the container runtime and the kubelet running?", "容器运行时和 kubelet 是否在运行？")),
         );
     }
-    if fact.message.contains("upgrade control plane") {
+    if states("kubeadm-upgrade-stuck", &fact.message) {
         return (
             phrase!(
                 "kubeadm upgrade failed and tried to restore the previous control plane",

@@ -4,6 +4,7 @@ use crate::diagnose::command::FilePath;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::stated::states;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -18,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 /// A kubeconfig that this user may not read, or that names a missing file or context.
 fn unusable(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::Kubeconfig);
-    let denied = said.iter().any(|it| it.text.contains("permission denied"));
+    let denied = said.iter().any(|it| states("file-not-permitted", &it.text));
     let file = said.iter().find_map(|it| it.text.split_once("open ")?.1.split_once(": ")).map_or("~/.kube/config", |it| it.0);
     // Never `~/.kube/config`, which may hold the access to other clusters.
     let copy =

@@ -2,6 +2,8 @@
 
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::server_answer::Request;
+use crate::meanings::stated::{slot, states};
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -25,8 +27,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 /// The credential program of the kubeconfig is missing or failed, so no request was sent.
 fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
     let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::CredentialPlugin);
-    let program = said.iter().find_map(|it| it.text.split_once("executable ")?.1.split([' ', '"', '\\']).next()).unwrap_or("`user.exec`");
-    let missing = said.iter().any(|it| it.text.contains("not found"));
+    let program = said.iter().find_map(|it| slot(&["kube-exec-plugin-missing", "kube-exec-plugin-failed"], "plugin", &it.text));
+    let program = program.as_deref().unwrap_or("`user.exec`");
+    let missing = said.iter().any(|it| states("kube-exec-plugin-missing", &it.text));
     let fix = if missing {
         phrase!(
             "Install {program} and make sure it is in the PATH of the shell that runs kubectl.",
@@ -66,7 +69,9 @@ fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
 /// A server answered 401.
 fn refused(cluster: &Cluster) -> Vec<Finding> {
     // With `( pods/log web)`, the kubelet refuses the API server.
-    let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::Unauthorized && !it.text.contains("( pods/"));
+    let said = kubectl_errors::messages_where(cluster, |it| {
+        it.class == MessageClass::Unauthorized && !Request::read(&it.text).is_some_and(Request::is_for_kubelet)
+    });
     let oc = cluster.programs.iter().any(|it| it.value == "oc");
     let mut next = vec![kubectl_errors::view_kubeconfig()];
     if oc {

@@ -3,6 +3,7 @@
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::{OF_SERVICE, is_up};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::Failure;
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -15,11 +16,12 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// The second is `node "x" not found`, logged ten times a second until the kubelet has registered.
-const SIGNS: [&str; 2] = ["kubelet-api-unreachable", "kubelet-node-not-found"];
+/// `node "x" not found`, logged ten times a second until the kubelet has registered.
+const NODE_MISSING: &str = "kubelet-node-not-found";
+const SIGNS: [&str; 2] = ["kubelet-api-unreachable", NODE_MISSING];
 /// Errors of a connection without an answer.
-const NO_WAY: [&str; 6] =
-    ["connection refused", "no route to host", "i/o timeout", "deadline exceeded", "TLS handshake timeout", "no such host"];
+const NO_WAY: [Failure; 6] =
+    [Failure::Refused, Failure::NoRoute, Failure::Timeout, Failure::Deadline, Failure::HandshakeTimeout, Failure::UnknownHost];
 /// Fewer lines than this belong to a normal start.
 const FEWEST: u64 = 3;
 
@@ -29,9 +31,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         kubelet && SIGNS.contains(&it.signature.as_str()) && !log_findings::is_past(cluster, it)
     };
     let facts: Vec<&LogFact> = cluster.logs.iter().filter(own).collect();
-    let told = facts.iter().find_map(|it| Some((*it, *NO_WAY.iter().find(|words| it.message.contains(**words))?)));
+    let told = facts.iter().find_map(|it| Some((*it, Failure::read(&it.message).filter(|how| NO_WAY.contains(how))?.words())));
     // The end of a log may have nothing else.
-    let alone = || facts.iter().find(|it| it.message.contains("not found") && !refused(cluster, it)).map(|it| (*it, ""));
+    let alone = || facts.iter().find(|it| it.signature == NODE_MISSING && !refused(cluster, it)).map(|it| (*it, ""));
     let Some((fact, how)) = told.or_else(alone).filter(|_| log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
     // A starting control-plane node logs a hundred such lines before its API server runs.
     if facts.iter().any(|it| is_up(cluster, it)) {

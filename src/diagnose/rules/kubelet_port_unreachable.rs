@@ -2,6 +2,10 @@
 
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::{Failure, host_on_port};
+use crate::meanings::server_answer::is_answer;
+use crate::meanings::stated::states;
+use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -12,19 +16,23 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+const KUBELET_PORT: u16 = 10250;
+
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // Source: kubernetes/kubernetes, `pkg/registry/core/pod/strategy.go` (`containerLogs`, `exec`), apimachinery `proxy`: "error dialing backend".
     let said = kubectl_errors::messages_where(cluster, |it| {
-        it.text.starts_with("Error from server") && (it.text.contains(":10250") || it.text.contains("error dialing backend"))
+        is_answer(&it.text) && (host_on_port(&it.text, KUBELET_PORT).is_some() || it.text.contains("error dialing backend"))
     });
     let Some(first) = said.first() else { return Vec::new() };
     let text = first.text.as_str();
-    let host = text.split_once(":10250").and_then(|(before, _)| before.rsplit(['/', ' ']).next());
+    let host = host_on_port(text, KUBELET_PORT);
+    let host = host.as_deref();
     let node =
         cluster.nodes.values().find(|it| it.internal_ip.as_ref().map(|it| it.value.as_str()) == host || Some(it.id.name.as_str()) == host);
     let place = node.map(|it| it.id.name.as_str()).or(host).unwrap_or("NODE");
-    let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
-    let (why, fix) = if has(&["tls: internal error", "x509"]) {
+    let is_rejected =
+        matches!(first.class, MessageClass::Certificate | MessageClass::CertificateExpired | MessageClass::CertificateUnknown);
+    let (why, fix) = if is_rejected || states("kubelet-no-serving-certificate", text) {
         // Source: client-go `util/certificate`: a kubelet without a valid certificate requests one as soon as it starts.
         (
             phrase!(
@@ -39,7 +47,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 kubelet，它会重新申请证书。"
             ),
         )
-    } else if has(&["connection refused"]) {
+    } else if Failure::read(text) == Some(Failure::Refused) {
         (
             phrase!(
                 "The node answers, but nothing listens on port 10250: its kubelet is down or restarting.",

@@ -4,6 +4,7 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
+use crate::meanings::connection::Failure;
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -27,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let ready = |fact: &&LogFact| cluster.pods.get(&log_findings::log_object(cluster, fact)).and_then(Pod::is_ready) == Some(true);
     let facts: Vec<&LogFact> = log_findings::current_facts(cluster, "pod-api-unreachable").into_iter().filter(|it| !ready(it)).collect();
     let again = log_findings::line_count(&facts) > 1;
-    let rejected = !facts.is_empty() && facts.iter().all(|it| it.message.contains("no route to host"));
+    let rejected = !facts.is_empty() && facts.iter().all(|it| Failure::read(&it.message) == Some(Failure::NoRoute));
     log_findings::finding(
         cluster,
         &facts,

@@ -6,6 +6,8 @@ use crate::diagnose::queries::pod_reason;
 use crate::diagnose::render::title::with_reason;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
+use crate::meanings::eviction::{Pressure, pressures};
+use crate::meanings::stated::states;
 use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -47,12 +49,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// What ran short, for the end of the title.
 fn ran_short(message: &str) -> Option<Phrase> {
-    let low = |what: &str| message.contains(&["low on resource: ", what].concat()) || message.contains(&["condition: [", what].concat());
-    if low("memory") || low("MemoryPressure") {
+    if pressures(message).any(|it| it == Pressure::Memory) {
         Some(phrase!("the node ran short of memory", "节点内存不足"))
-    } else if low("ephemeral-storage") || low("nodefs") || low("imagefs") || low("DiskPressure") {
+    } else if pressures(message).any(|it| it == Pressure::Disk) {
         Some(phrase!("the node's disk was nearly full", "节点磁盘将满"))
-    } else if message.contains("ephemeral") || message.contains("emptyDir") {
+    } else if states("ephemeral-limit-exceeded", message) {
         Some(phrase!("it exceeded its disk limit", "它超出了磁盘用量上限"))
     } else {
         None
@@ -69,12 +70,7 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
         evidence = evidence.and(told.span, phrase!("the kubelet's message", "kubelet 报告的原因"));
     }
     let message = told.map(|it| it.value).unwrap_or_default();
-    // Source: kubernetes/kubernetes pkg/kubelet/eviction, helpers.go and eviction_manager.go.
-    let (why, fix) = if message.contains("exceeds the limit")
-        || message.contains("exceeds the total limit")
-        || message.contains("exceeded its local ephemeral storage limit")
-        || message.contains("exceeds the total")
-    {
+    let (why, fix) = if states("ephemeral-limit-exceeded", &message) || states("emptydir-limit-exceeded", &message) {
         (
             phrase!(
                 "It exceeded its disk limit: `{message}`. The kubelet evicts such a pod even if the node has space left.",
@@ -88,7 +84,7 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
                 制器的 Pod 不会被重建。"
             ),
         )
-    } else if message.contains("low on resource") || message.contains("had condition") {
+    } else if pressures(&message).next().is_some() {
         (
             phrase!(
                 "The node ran short: `{message}`. The kubelet evicts pods until it has enough again, first those that \

@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -15,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // An eviction that a PodDisruptionBudget refuses has the same code, which is normal in a drain.
-    let said = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !it.text.contains("disruption budget"));
+    let said = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !Said::BudgetForbidsEviction.is_in(&it.text));
     let facts = log_findings::current_facts(cluster, "priority-and-fairness-reject");
     let lines = log_findings::line_count(&facts);
     let evidence = match (said, facts.first()) {
