@@ -11,7 +11,7 @@ use porthole::diagnose::rules::RULES;
 use porthole::drill::Drill;
 use porthole::i18n::{Lang, Phrase};
 use porthole::link_codec::Payload;
-use porthole::meanings::catalogue::entries;
+use porthole::meanings::catalogue::{entries, entry};
 use porthole::parse::correction::Correction;
 use porthole::session::Session;
 use porthole::share::link::NAME;
@@ -160,7 +160,7 @@ fn every_rule_keeps_its_id() {
     let ids: BTreeSet<&str> = RULES.iter().map(|it| it.id).chain(entries().iter().map(|it| it.id)).collect();
     for file in kept("rules.txt") {
         let before = fs::read_to_string(&file).expect("ids");
-        let gone: Vec<&str> = before.lines().filter(|it| !ids.contains(it)).collect();
+        let gone: Vec<&str> = before.lines().filter(|it| !ids.contains(it) && entry(it).is_none()).collect();
         assert!(before.lines().count() > 100 && gone.is_empty(), "{}: nothing has these ids any more: {gone:?}", file.display());
     }
 }

@@ -1,6 +1,7 @@
 //! Explains kubectl, the API endpoint and what the text does not cover.
 
-use crate::diagnose::queries::{kubectl as run, pod_line, pods_of};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::{pod_line, pods_of};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::tell;
 use crate::i18n::Phrase;
@@ -32,8 +33,8 @@ pub fn kubectl(draft: &mut Draft<'_>) {
         ));
         draft.add_evidence(now.span, phrase!("the latest time in the text", "文本中最晚的时刻"));
     }
-    draft.suggest(run("kubectl version", phrase!("versions of client and server", "客户端与服务端版本")));
-    draft.suggest(run("kubectl cluster-info", phrase!("the address that it uses", "它使用的地址")));
+    draft.suggest(command!("kubectl version").step(phrase!("versions of client and server", "客户端与服务端版本")));
+    draft.suggest(command!("kubectl cluster-info").step(phrase!("the address that it uses", "它使用的地址")));
 }
 
 /// Why kubectl answers although an API server is down.
@@ -70,7 +71,7 @@ pub fn endpoint(draft: &mut Draft<'_>) {
             "The address is unknown: the text has no output of `kubectl cluster-info`.",
             "地址未知：文本中没有 `kubectl cluster-info` 的输出。"
         ));
-        return draft.suggest(run("kubectl cluster-info", phrase!("the address that kubectl uses", "kubectl 使用的地址")));
+        return draft.suggest(command!("kubectl cluster-info").step(phrase!("the address that kubectl uses", "kubectl 使用的地址")));
     };
     let endpoint = &first.value;
     draft.title(title, Phrase::untranslated(&endpoint.url));
@@ -86,14 +87,14 @@ pub fn endpoint(draft: &mut Draft<'_>) {
         draft.add_evidence(pod_line(pod), note);
     }
     draft.add_findings_of_rules(&ObjectRef::cluster(), "controlplane-lb");
-    draft.suggest(run(
-        "kubectl get --raw='/readyz?verbose'",
-        phrase!("is the API server behind it healthy?", "应答的 API 服务器是否健康？"),
-    ));
-    draft.suggest(run(
-        "kubectl get endpointslice kubernetes -n default",
-        phrase!("the API servers that are registered as available", "已登记为可用的 API 服务器"),
-    ));
+    draft.suggest(
+        command!("kubectl get --raw='/readyz?verbose'")
+            .step(phrase!("is the API server behind it healthy?", "应答的 API 服务器是否健康？")),
+    );
+    draft.suggest(
+        command!("kubectl get endpointslice kubernetes -n default")
+            .step(phrase!("the API servers that are registered as available", "已登记为可用的 API 服务器")),
+    );
 }
 
 fn what_it_is(draft: &mut Draft<'_>, cluster: &Cluster, endpoint: &Endpoint) {

@@ -1359,6 +1359,27 @@
   samples:
     - 'Failed to create pod sandbox: rpc error: code = Unavailable desc = error reading from server: EOF'
 
+- id: sandbox-disk-full
+  severity: critical
+  role: cause
+  speakers: any
+  patterns:
+    - 'Failed to create pod sandbox: … no space left on device'
+  en:
+    title: the node's disk is full, so no new pod starts there
+    why: Free inodes can run out as well.
+    fix: Free space on the node, beginning with unused images and large logs, or move pods elsewhere.
+  zh:
+    title: 节点磁盘已满，无法启动新的 Pod
+    why: 也可能是 inode 已用尽。
+    fix: 在节点上释放空间（先清理未使用的镜像和大日志），或把 Pod 移到其他节点。
+  next:
+    - node: df -h; df -i
+      en: which disk is full, by space or inodes
+      zh: 哪个磁盘的空间或 inode 已用尽
+  samples:
+    - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create containerd task: mkdir /run/containerd/io.containerd.runtime.v2.task/k8s.io/8d5e: no space left on device'
+
 - id: sandbox-no-resolv-conf
   severity: critical
   role: cause
@@ -1382,7 +1403,6 @@
     - 'Failed to create pod sandbox: open /run/systemd/resolve/resolv.conf: no such file or directory'
 
 - id: sandbox-refused
-  aliases: sandbox-disk-full
   severity: critical
   role: wrapper
   speakers: any
@@ -1403,7 +1423,6 @@
     - kubectl get pods -A -o wide
   samples:
     - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to setup network for sandbox "8d5e": plugin type="kindnet" failed (add): no route'
-    - 'Failed to create pod sandbox: rpc error: code = Unknown desc = failed to create containerd task: mkdir /run/containerd/io.containerd.runtime.v2.task/k8s.io/8d5e: no space left on device'
 
 - id: sandbox-netns-gone
   severity: warning
