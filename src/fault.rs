@@ -8,7 +8,7 @@ pub mod selection;
 mod start;
 mod way;
 
-use crate::diagnose::commands::complete;
+use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Finding, Severity, Step};
 use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::i18n::Phrase;
@@ -110,7 +110,7 @@ impl Item {
 
     /// A command that shows how it is.
     fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
-        complete(cluster, &mut step);
+        fit(cluster, &mut step);
         self.run.push(step);
         self
     }

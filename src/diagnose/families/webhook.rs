@@ -1,12 +1,13 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
+use crate::diagnose::command::command;
 use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::queries::kubectl;
 use crate::diagnose::replicas::{selects, shown_selector};
 use crate::diagnose::workload::workload_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
+use crate::meanings::webhook_call::FailedCall;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -78,17 +79,14 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: Map<&str, Failing<'_>> = Map::new();
     for (text, span) in said.chain(recent).chain(logs).chain(conditions) {
-        let Some((_, rest)) = text.split_once("ailed calling webhook") else { continue };
-        let rest = rest.trim_start_matches([' ', ',', ':']);
-        let ignored = rest.contains("failing open") || text.contains("failing open");
-        let mut quoted = rest.split(['"', '\\']).filter(|it| it.contains('.') && !it.contains([' ', '/']));
-        let Some(name) = quoted.next().or_else(|| rest.strip_prefix("failing open ")?.split(':').next()) else { continue };
+        let Some(call) = FailedCall::read(text) else { continue };
+        let FailedCall { webhook: name, is_ignored: ignored, error: rest } = call;
         if webhook_failure(rest) != Some(wanted) {
             continue;
         }
         let slot =
             res.slot(name, || Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
-        slot.service = slot.service.take().or_else(|| service(rest));
+        slot.service = slot.service.take().or_else(|| called_service(&call));
         slot.ignored &= ignored;
         if slot.spans.len() < MAX_LINES {
             slot.spans.push(span);
@@ -97,13 +95,9 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     res.into_values().collect()
 }
 
-/// `https://kyverno-svc.kyverno.svc:443/…` → the Service.
-fn service(error: &str) -> Option<ObjectRef> {
-    let (_, rest) = error.split_once("https://")?;
-    let host = rest.split([':', '/', '?']).next()?;
-    let mut parts = host.split('.');
-    let (name, namespace) = (parts.next()?, parts.next()?);
-    (parts.next() == Some("svc")).then(|| ObjectRef::namespaced(Kind::Service, namespace, name))
+/// The Service that a call went to.
+pub(crate) fn called_service(call: &FailedCall<'_>) -> Option<ObjectRef> {
+    call.service().map(|(namespace, name)| ObjectRef::namespaced(Kind::Service, namespace, name))
 }
 
 /// The configuration object with the webhook, if the text shows it.
@@ -134,15 +128,16 @@ pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase,
     let mut next = Vec::new();
     if let Some(service) = &it.service {
         let namespace = service.namespace.as_deref().unwrap_or_default();
-        next.push(kubectl(
-            format!("kubectl get pods,endpointslices -n {namespace} -o wide"),
-            phrase!("whether {service} has ready pods", "{service} 是否有就绪的 Pod", service = service.name),
-        ));
+        next.push(command!("kubectl get pods,endpointslices -n {namespace} -o wide", namespace).step(phrase!(
+            "whether {service} has ready pods",
+            "{service} 是否有就绪的 Pod",
+            service = service.name
+        )));
     }
-    next.push(kubectl(
-        "kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml",
-        phrase!("its rules, namespaceSelector, failurePolicy and timeout", "它的规则、namespaceSelector、failurePolicy 与超时"),
-    ));
+    next.push(
+        command!("kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml")
+            .step(phrase!("its rules, namespaceSelector, failurePolicy and timeout", "它的规则、namespaceSelector、failurePolicy 与超时")),
+    );
     let configuration = configuration(cluster, it.name).cloned();
     let subject = it.service.clone().or_else(|| configuration.clone()).unwrap_or_else(ObjectRef::cluster);
     Some(

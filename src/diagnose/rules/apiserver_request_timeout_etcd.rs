@@ -1,7 +1,9 @@
 //! etcd does not answer the API server in time.
 
 use crate::diagnose::families::log_findings;
+use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -18,7 +20,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "apiserver-request-timeout-etcd");
     // A full database has a rule of its own.
     let of_etcd =
-        |it: &&KubectlMessage| it.class == MessageClass::Etcd && !it.text.contains("space exceeded") && !it.text.contains("no space");
+        |it: &&KubectlMessage| it.class == MessageClass::Etcd && !has_signal(it, "etcd-nospace-alarm") && !Said::DiskFull.is_in(&it.text);
     let said = cluster.messages.iter().find(of_etcd);
     let evidence = match (said, facts.first()) {
         (Some(said), _) => Proof::new(said.span, phrase!("kubectl shows etcd's error", "kubectl 显示了 etcd 的错误")),
@@ -26,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         _ => return Vec::new(),
     };
     let evidence = facts.iter().fold(evidence, |proof, fact| proof.and(fact.last_span, log_findings::log_note(fact)));
-    let no_leader = said.is_some_and(|it| it.text.contains("no leader"));
+    let no_leader = said.is_some_and(|it| has_signal(it, "etcd-no-leader"));
     vec![
         Finding::with_severity(
             if said.is_some() { Severity::Critical } else { Severity::Warning },
@@ -54,14 +56,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Check etcd, not the API server: are all members alive, and how fast are their disks?",
             "应检查 etcd 而不是 API 服务器：成员是否都存活，磁盘有多快？"
         ))
-        .run(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("do the etcd checks pass?", "etcd 的检查是否通过？")))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -l component=etcd -o wide",
-            phrase!(
-                "the members and their nodes; if the API does not answer, `crictl ps -a --name etcd` on each",
-                "各成员及其节点；若 API 不应答，在每个节点执行 `crictl ps -a --name etcd`"
-            ),
-        ))
+        .run(command!("kubectl get --raw '/readyz?verbose'").step(phrase!("do the etcd checks pass?", "etcd 的检查是否通过？")))
+        .run(command!("kubectl get pods -n kube-system -l component=etcd -o wide").step(phrase!(
+            "the members and their nodes; if the API does not answer, `crictl ps -a --name etcd` on each",
+            "各成员及其节点；若 API 不应答，在每个节点执行 `crictl ps -a --name etcd`"
+        )))
         .proof(evidence),
     ]
 }

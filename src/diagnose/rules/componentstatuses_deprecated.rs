@@ -1,6 +1,7 @@
 //! `kubectl get cs` shows scheduler and controller manager as unhealthy although they run.
 
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::{Failure, host_on_port};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -14,7 +15,9 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers ask the
     // insecure ports 10251 and 10252, which `--port=0` (kubeadm) closes; newer ones ask 10259 and 10257, where a refusal means something.
-    let closed = |message: &str| message.contains("connection refused") && (message.contains(":10251/") || message.contains(":10252/"));
+    let closed = |message: &str| {
+        Failure::read(message) == Some(Failure::Refused) && [10251, 10252].into_iter().any(|port| host_on_port(message, port).is_some())
+    };
     // If one of the two answers there, those ports are in use and the other component is down.
     let answers = |name: &str| {
         let mut all = cluster.others.values().filter(|it| it.id.kind == Kind::ComponentStatus && it.id.name == name);
@@ -54,12 +57,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             10257，连接被拒绝与它们的状态无关。该命令自 1.19 起已弃用。",
         ))
         .fix(phrase!("Nothing to fix. Check the leases or the pods instead.", "无须修复。请改看 Lease 或 Pod。"))
-        .run(kubectl(
-            "kubectl get lease -n kube-system kube-scheduler kube-controller-manager \
-            -o custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime",
-            phrase!("both run if renewed a few seconds ago", "如果几秒前刚续租，说明两者在运行"),
-        ))
-        .run(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("the API server's own health checks", "API 服务器自身的健康检查")))
+        .run(
+            command!(
+                "kubectl get lease -n kube-system kube-scheduler kube-controller-manager \
+            -o custom-columns=NAME:.metadata.name,RENEWED:.spec.renewTime"
+            )
+            .step(phrase!("both run if renewed a few seconds ago", "如果几秒前刚续租，说明两者在运行")),
+        )
+        .run(
+            command!("kubectl get --raw '/readyz?verbose'").step(phrase!("the API server's own health checks", "API 服务器自身的健康检查")),
+        )
         .proof(evidence),
     ]
 }
@@ -77,10 +84,9 @@ fn half(subject: ObjectRef, down: &str, evidence: Proof) -> Finding {
             down = down,
         ))
         .fix(phrase!("Check whether it runs, and read its log.", "查看它是否在运行，并查看它的日志。"))
-        .run(on_node(
-            "control-plane",
-            format!("systemctl status {down} --no-pager || crictl ps -a --name {down}"),
-            phrase!("does it run there?", "它在那里运行吗？"),
-        ))
+        .run(
+            command!("systemctl status {down} --no-pager || crictl ps -a --name {down}", down)
+                .step_on("control-plane", phrase!("does it run there?", "它在那里运行吗？")),
+        )
         .proof(evidence)
 }

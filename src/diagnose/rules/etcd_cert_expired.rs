@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::stated::states;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -20,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-cert-expired");
     // A single rejected connection may be a client without a certificate, such as a metrics scraper. An expiry counts at once.
-    let expired = facts.iter().any(|it| it.message.contains("expired"));
+    let expired = facts.iter().any(|it| states("x509-expired", &it.message));
     let Some(first) = facts.first().filter(|_| expired || log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");
@@ -49,13 +50,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "在每个控制平面节点上执行 `kubeadm certs renew all`，再逐个节点重启静态 Pod。若证书没有过期，则核对签发\
                 者与 /etc/kubernetes/pki/etcd/ca.crt。",
             ))
-            .run(on_node(
-                node,
-                "for f in server peer healthcheck-client; do openssl x509 -noout -subject -issuer -enddate -in \
-                /etc/kubernetes/pki/etcd/$f.crt; done",
-                phrase!("the dates and issuers, on each member", "各成员证书的日期与签发者"),
-            ))
-            .run(kubectl("kubectl get pods -n kube-system -l component=etcd -o wide", phrase!("which members are ready", "哪些成员就绪"))),
+            .run(
+                command!(
+                    "for f in server peer healthcheck-client; do openssl x509 -noout -subject -issuer -enddate -in \
+                /etc/kubernetes/pki/etcd/$f.crt; done"
+                )
+                .step_on(node, phrase!("the dates and issuers, on each member", "各成员证书的日期与签发者")),
+            )
+            .run(
+                command!("kubectl get pods -n kube-system -l component=etcd -o wide")
+                    .step(phrase!("which members are ready", "哪些成员就绪")),
+            ),
     )
 }
 

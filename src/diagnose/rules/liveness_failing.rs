@@ -6,6 +6,8 @@ use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, jo
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, any_status, groups_by};
+use crate::meanings::container_start::{Setback, setback};
+use crate::meanings::probe::{Answer, Probe, answer};
 use crate::model::event::Event;
 use crate::model::pod::Container;
 
@@ -34,12 +36,14 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     let failure = failed_probe(pod, "Liveness").or_else(|| failed_probe(pod, "Startup"))?;
     // Without that event: a program that often answers with an error status is killed, it does not exit by itself.
     let by_itself = |it: &Container| it.exit_code.as_ref().is_some_and(|code| !matches!(code.value, 137 | 143));
-    let answers = failure.message.contains("statuscode: ") && !pod.containers.iter().any(by_itself);
+    let answers = matches!(answer(&failure.message), Some(Answer::Status(_))) && !pod.containers.iter().any(by_itself);
     let often = answers && failure.count.is_some_and(|it| it >= THRESHOLD);
-    let newest_of =
-        |reason: &str, word: &str| newest_event(pod.events.iter().filter(|it| it.reason == reason && it.message.contains(word)));
-    let many = || Some(failure).filter(|it| it.count.is_some_and(|it| it >= MANY_CHECKS) && it.message.starts_with("Liveness"));
-    let kill = newest_of("Killing", "probe").or_else(|| newest_of("BackOff", "restarting").filter(|_| often)).or_else(many)?;
+    let is_kill = |it: &&Event| it.reason == "Killing" && Probe::that_killed(&it.message).is_some();
+    let is_back_off = |it: &&Event| it.reason == "BackOff" && setback(&it.message) == Some(Setback::RestartBackOff);
+    let back_off = || newest_event(pod.events.iter().filter(is_back_off)).filter(|_| often);
+    let is_liveness = Probe::that_failed(&failure.message) == Some(Probe::Liveness);
+    let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|it| it >= MANY_CHECKS));
+    let kill = newest_event(pod.events.iter().filter(is_kill)).or_else(back_off).or_else(many)?;
     let old = kill.age_secs.is_some_and(|age| age > RECENT_SECS) || pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
@@ -61,7 +65,7 @@ fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
 
 fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
     let pod = group.first;
-    let (name, of) = (pod.id.name.as_str(), in_namespace(&pod.id));
+    let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
     let evidence = Proof::new(code.span, phrase!("stopped by a signal", "被信号终止"))
         .and(crate::diagnose::queries::pod_line(pod), phrase!("its restarts", "它的重启次数"))
@@ -85,10 +89,10 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
             "Find the failing check in the events. If the program is only slow, add a startup probe or raise the timeout.",
             "从事件中找出失败的检查。如果程序只是较慢，添加启动探针或调大超时。"
         ))
-        .run(kubectl(
-            format!("kubectl describe pod{of} {name}"),
-            phrase!("`Unhealthy` and `Killing` events", "`Unhealthy` 和 `Killing` 事件"),
-        ))
+        .run(
+            command!("kubectl describe pod{of} {name}", of, name)
+                .step(phrase!("`Unhealthy` and `Killing` events", "`Unhealthy` 和 `Killing` 事件")),
+        )
         .proof(evidence),
     )
 }
@@ -117,7 +121,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let name = pod.id.name.as_str();
     let (kill, failure) = killed(pod)?;
     let broken = group.pods().any(|pod| failing(pod) || pod.is_ready() == Some(false));
-    let of = in_namespace(&pod.id);
+    let of = namespace_flag(&pod.id);
     let startup = probe(pod) == "Startup";
     let budget = budget(pod, probe(pod));
     let said = explain_probe_answer(&failure.message);
@@ -166,8 +170,11 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                 "如果在启动阶段被终止，添加启动探针；如果在高负载时被终止，调大超时并找出阻塞原因。存活探针不应检查其他服务。"
             )
         })
-        .run(kubectl(format!("kubectl describe pod{of} {name}"), phrase!("probe, events, exit code", "探针、事件与退出码")))
-        .run(kubectl(format!("kubectl logs{of} {name} --previous --tail=50"), phrase!("its log before it was killed", "被终止之前的日志")))
+        .run(command!("kubectl describe pod{of} {name}", of, name).step(phrase!("probe, events, exit code", "探针、事件与退出码")))
+        .run(
+            command!("kubectl logs{of} {name} --previous --tail=50", of, name)
+                .step(phrase!("its log before it was killed", "被终止之前的日志")),
+        )
         .proof(evidence),
     )
 }

@@ -3,6 +3,7 @@
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -32,7 +33,7 @@ fn failed(event: &&Event) -> bool {
     let recent = event.age_secs.is_none_or(|it| it < 3600);
     matches!(event.reason.as_str(), "FreeDiskSpaceFailed" | "ImageGCFailed")
         && recent
-        && !event.message.contains("invalid capacity")
+        && !Said::KubeletStarting.is_in(&event.message)
         && event.object.as_ref().is_some_and(|it| it.kind == Kind::Node)
 }
 
@@ -56,12 +57,11 @@ fn finding(cluster: &Cluster, node: &ObjectRef) -> Option<Finding> {
             said = shorten_message(&event.message),
         ))
         .fix(phrase!("Find and remove what fills the disk, or enlarge it.", "找出并清理占用磁盘的内容，或扩大磁盘。"))
-        .run(on_node(
-            name,
-            "df -h; df -i; du -xsh /var/log /var/lib/containerd /var/lib/kubelet/pods 2>/dev/null",
-            phrase!("the largest users of the disk", "占用磁盘最多的内容"),
-        ))
-        .run(kubectl(format!("kubectl describe node {name}"), phrase!("does it have disk pressure by now?", "是否已出现磁盘压力？")))
+        .run(
+            command!("df -h; df -i; du -xsh /var/log /var/lib/containerd /var/lib/kubelet/pods 2>/dev/null")
+                .step_on(name, phrase!("the largest users of the disk", "占用磁盘最多的内容")),
+        )
+        .run(command!("kubectl describe node {name}", name).step(phrase!("does it have disk pressure by now?", "是否已出现磁盘压力？")))
         .proof(Proof::new(event.span, phrase!("the reason given by the kubelet", "kubelet 报告的原因"))),
     )
 }

@@ -4,6 +4,7 @@ use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::workload_of;
+use crate::meanings::connection::Failure;
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -27,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let ready = |fact: &&LogFact| cluster.pods.get(&log_findings::log_object(cluster, fact)).and_then(Pod::is_ready) == Some(true);
     let facts: Vec<&LogFact> = log_findings::current_facts(cluster, "pod-api-unreachable").into_iter().filter(|it| !ready(it)).collect();
     let again = log_findings::line_count(&facts) > 1;
-    let rejected = !facts.is_empty() && facts.iter().all(|it| it.message.contains("no route to host"));
+    let rejected = !facts.is_empty() && facts.iter().all(|it| Failure::read(&it.message) == Some(Failure::NoRoute));
     log_findings::finding(
         cluster,
         &facts,
@@ -59,14 +60,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             "Check kube-proxy and the network agent on the node of that pod, then the firewall between the nodes.",
             "检查该 Pod 所在节点的 kube-proxy 与网络代理，再检查节点之间的防火墙。"
         ))
-        .run(kubectl(
-            "kubectl get pods -n kube-system -o wide",
-            phrase!("do kube-proxy and the network agent run on that node?", "该节点上的 kube-proxy 与网络代理是否在运行？"),
-        ))
-        .run(kubectl(
-            "kubectl get endpoints -n default kubernetes",
-            phrase!("the address that the node must reach, with its port", "节点必须能够访问的地址与端口"),
-        )),
+        .run(
+            command!("kubectl get pods -n kube-system -o wide")
+                .step(phrase!("do kube-proxy and the network agent run on that node?", "该节点上的 kube-proxy 与网络代理是否在运行？")),
+        )
+        .run(
+            command!("kubectl get endpoints -n default kubernetes")
+                .step(phrase!("the address that the node must reach, with its port", "节点必须能够访问的地址与端口")),
+        ),
     )
 }
 

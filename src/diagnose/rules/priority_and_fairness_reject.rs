@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -15,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // An eviction that a PodDisruptionBudget refuses has the same code, which is normal in a drain.
-    let said = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !it.text.contains("disruption budget"));
+    let said = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !Said::BudgetForbidsEviction.is_in(&it.text));
     let facts = log_findings::current_facts(cluster, "priority-and-fairness-reject");
     let lines = log_findings::line_count(&facts);
     let evidence = match (said, facts.first()) {
@@ -38,10 +39,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 "找出请求最多的客户端并让它慢下来；之后才考虑提高上限。"
             ))
             // Source: kubernetes/apiserver pkg/util/flowcontrol/apf_controller_debug.go.
-            .run(kubectl(
-                "kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels",
-                phrase!("RejectedRequests: at which priority level", "RejectedRequests：哪个优先级在拒绝请求"),
-            ))
+            .run(
+                command!("kubectl get --raw /debug/api_priority_and_fairness/dump_priority_levels")
+                    .step(phrase!("RejectedRequests: at which priority level", "RejectedRequests：哪个优先级在拒绝请求")),
+            )
             .proof(evidence),
     ]
 }

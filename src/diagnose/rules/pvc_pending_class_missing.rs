@@ -2,6 +2,7 @@
 
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -16,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let class = storage_class(claim)?;
     let name = claim.id.name.as_str();
-    let said = pending_event(cluster, claim).filter(|it| it.message.contains("storageclass") && it.message.contains("not found"));
+    let said = pending_event(cluster, claim).filter(|it| Said::ClassMissing.is_in(&it.message));
     let proof = match said {
         Some(event) => Proof::new(event.span, phrase!("the class is not found", "找不到该存储类"))
             .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态")),
@@ -59,11 +60,11 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             "Create the class, or recreate the claim with an existing one: the class of a claim cannot be changed.",
             "创建该存储类，或用现有的存储类重建 PVC：PVC 的存储类不能修改。"
         ))
-        .run(kubectl("kubectl get storageclass", phrase!("the existing classes", "现有的存储类")))
-        .run(kubectl(
-            format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)),
-            phrase!("its class and its events", "它的存储类与事件"),
-        ))
+        .run(command!("kubectl get storageclass").step(phrase!("the existing classes", "现有的存储类")))
+        .run(
+            command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+                .step(phrase!("its class and its events", "它的存储类与事件")),
+        )
         .proof(proof),
     )
 }

@@ -2,6 +2,7 @@
 
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -16,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = crate::diagnose::storage::claim_name(claim);
     // Source: sig-storage-lib-external-provisioner controller/controller.go.
-    let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !it.message.contains("storageclass"))?;
+    let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !Said::ClassMissing.is_in(&it.message))?;
     Some(
         Finding::critical(phrase!("No volume could be created for PVC {name}", "无法为 PVC {name} 创建卷", name = name))
             .about(&claim.id)
@@ -28,14 +29,14 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
                 "Read the error in the event, then the log of the driver's controller.",
                 "先看事件中的错误，再看驱动控制器的日志。"
             ))
-            .run(kubectl(
-                format!("kubectl describe pvc{} {name}", in_namespace(&claim.id)),
-                phrase!("the driver's error in full", "驱动返回的完整错误"),
-            ))
-            .run(kubectl(
-                "kubectl get deploy,sts,ds -A",
-                phrase!("where the driver's controller runs, for its log", "驱动控制器在哪里，以便查看日志"),
-            ))
+            .run(
+                command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
+                    .step(phrase!("the driver's error in full", "驱动返回的完整错误")),
+            )
+            .run(
+                command!("kubectl get deploy,sts,ds -A")
+                    .step(phrase!("where the driver's controller runs, for its log", "驱动控制器在哪里，以便查看日志")),
+            )
             .proof(
                 Proof::new(event.span, phrase!("the provisioner's error", "制备器的错误"))
                     .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态")),

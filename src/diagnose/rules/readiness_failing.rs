@@ -6,6 +6,7 @@ use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by};
+use crate::meanings::probe::{Answer, answer};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -79,7 +80,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                 )
             },
         );
-        let why = if api_server && event.message.contains("statuscode: 500") {
+        let why = if api_server && answer(&event.message) == Some(Answer::Status(500)) {
             // Source: kubernetes/apiserver pkg/server/healthz/healthz.go.
             phrase!(
                 "It is ready now. But an API server answers `/readyz` with 500 only if one of its checks fails, usually \
@@ -93,15 +94,16 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
         (Severity::Info, title, why)
     };
     let next = if api_server {
-        vec![kubectl("kubectl get --raw '/readyz?verbose'", phrase!("which check fails, if it still does", "若仍在失败，是哪一项检查"))]
-    } else {
-        let of = in_namespace(&pod.id);
         vec![
-            kubectl(format!("kubectl describe pod{of} {name}"), phrase!("whether the event repeats", "该事件是否重复出现")),
-            kubectl(
-                format!("kubectl logs{of} {name} --tail=50"),
-                phrase!("what the program logs about the check", "程序日志中与检查有关的内容"),
-            ),
+            command!("kubectl get --raw '/readyz?verbose'")
+                .step(phrase!("which check fails, if it still does", "若仍在失败，是哪一项检查")),
+        ]
+    } else {
+        let of = namespace_flag(&pod.id);
+        vec![
+            command!("kubectl describe pod{of} {name}", of, name).step(phrase!("whether the event repeats", "该事件是否重复出现")),
+            command!("kubectl logs{of} {name} --tail=50", of, name)
+                .step(phrase!("what the program logs about the check", "程序日志中与检查有关的内容")),
         ]
     };
     let others = group.rest.iter().filter_map(|pod| failed_probe(pod, "Readiness"));
