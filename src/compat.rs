@@ -1,5 +1,6 @@
 //! Released items that the product no longer uses. Each is re-exported at its released path, and nothing else calls it.
 
+pub(crate) mod architecture;
 pub(crate) mod catalogue;
 pub(crate) mod commands;
 pub(crate) mod statements;

@@ -89,7 +89,7 @@ fn called(cluster: &Cluster) -> String {
 }
 
 fn namespaces(cluster: &Cluster) -> Vec<String> {
-    let all: std::collections::BTreeSet<&String> = cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
+    let all: std::collections::BTreeSet<&String> =
+        cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
     all.into_iter().cloned().collect()
 }
-

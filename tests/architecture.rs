@@ -22,7 +22,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("ingest", &["link_codec", "redact"]),
     // Released paths re-export what has moved to `compat`.
     ("meanings", &["compat"]),
-    ("compat", &["meanings", "model", "diagnose"]),
+    ("compat", &["meanings", "model", "diagnose", "report", "layout"]),
     ("parse", &["ingest", "meanings"]),
     ("model", &["parse", "redact", "meanings"]),
     ("diagnose", &["model", "meanings", "compat"]),
@@ -32,7 +32,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("lesson", &["model", "diagnose", "report", "explain", "whatif"]),
     ("whatif", &["model", "diagnose", "explain"]),
     ("report_summary", &["model", "diagnose", "report", "explain", "compare", "whatif"]),
-    ("layout", &["model", "diagnose", "report"]),
+    ("layout", &["model", "diagnose", "report", "compat"]),
     ("table", &["model", "diagnose", "report", "layout"]),
     ("share", &["link_codec", "parse", "model", "diagnose", "report", "explain", "lesson", "whatif", "layout", "compare", "redact"]),
     ("examples", &[]),

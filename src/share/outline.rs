@@ -18,8 +18,11 @@ pub struct Outline<'a> {
 impl<'a> Outline<'a> {
     /// The outline of a scene.
     pub fn new(scene: &'a Scene) -> Self {
-        let parts: Vec<Option<&Part>> =
-            scene.parts.iter().map(|it| Some(it).filter(|it| !matches!(it.shape, Shape::Meter { .. } | Shape::Tick | Shape::Label))).collect();
+        let parts: Vec<Option<&Part>> = scene
+            .parts
+            .iter()
+            .map(|it| Some(it).filter(|it| !matches!(it.shape, Shape::Meter { .. } | Shape::Tick | Shape::Label)))
+            .collect();
         let mut inside = vec![Vec::new(); parts.len()];
         for (at, part) in parts.iter().enumerate().filter_map(|(at, part)| Some((at, (*part)?))) {
             if let Some(children) = part.parent.and_then(|parent| inside.get_mut(parent)) {
@@ -50,7 +53,13 @@ impl<'a> Outline<'a> {
 
 /// The lines on a part, with the number of its squares.
 pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
-    let mut lines: Vec<String> = part.captions.iter().filter(|it| !matches!(it, Caption::Fold(_)) || part.shape != Shape::Chip).map(words).filter(|it| !it.is_empty()).collect();
+    let mut lines: Vec<String> = part
+        .captions
+        .iter()
+        .filter(|it| !matches!(it, Caption::Fold(_)) || part.shape != Shape::Chip)
+        .map(words)
+        .filter(|it| !it.is_empty())
+        .collect();
     if let Some(cells) = &part.cells {
         let broken = cells.of.iter().filter(|(_, health)| *health == Health::Broken).count();
         let said = phrase!("{all} in total, {broken} broken", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);

@@ -88,6 +88,7 @@ pub struct ViewProps {
 pub fn diagram(props: ViewProps) -> Html {
     let Size { w, h } = props.scene.size;
     // The architecture is drawn again for each room and incident, and keeps the keyboard's focus.
-    let key = if props.scene.is_fitted() { "fitted".to_owned() } else { format!("{}x{}-{}", tenths(w), tenths(h), props.scene.parts.len()) };
+    let key =
+        if props.scene.is_fitted() { "fitted".to_owned() } else { format!("{}x{}-{}", tenths(w), tenths(h), props.scene.parts.len()) };
     html! { <View {key} ..props /> }
 }

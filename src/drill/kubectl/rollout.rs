@@ -101,7 +101,7 @@ impl Kubectl {
         Some(answer)
     }
 
-    /// The ReplicaSets of a Deployment, which are named after it with a hash.
+    /// The `ReplicaSets` of a Deployment, which are named after it with a hash.
     fn replica_sets(&self, of: &Sighting, asked: Asked<'_>) -> Vec<&Sighting> {
         let mut sets = self.list(&Kind::ReplicaSet, asked).all;
         sets.retain(|set| set.name.rsplit_once('-').is_some_and(|(owner, _)| owner == of.name));

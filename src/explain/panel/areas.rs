@@ -1,6 +1,6 @@
 //! Explains the folded areas of the diagram by listing what is in them.
 
-use crate::diagnose::queries::kubectl;
+use crate::diagnose::command::command;
 use crate::diagnose::workload::workload_name;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
@@ -31,7 +31,9 @@ pub fn control_plane(draft: &mut Draft<'_>) {
     }
     draft.add_section(list(text!("Nodes", "节点"), cluster.nodes.values().filter(|it| it.is_control_plane()).map(node_link)));
     add_pods(draft, &pods);
-    draft.suggest(kubectl("kubectl get --raw '/readyz?verbose'", phrase!("the health checks of the API server", "API 服务器的健康检查")));
+    draft.suggest(
+        command!("kubectl get --raw '/readyz?verbose'").step(phrase!("the health checks of the API server", "API 服务器的健康检查")),
+    );
 }
 
 /// The add-ons that serve the whole cluster.
@@ -58,7 +60,7 @@ pub fn nodes(draft: &mut Draft<'_>) {
         draft.add_findings(&node.id);
     }
     draft.add_section(list(text!("Nodes", "节点"), nodes.into_iter().map(node_link)));
-    draft.suggest(kubectl("kubectl get nodes -o wide", phrase!("the state of every node", "每个节点的状态")));
+    draft.suggest(command!("kubectl get nodes -o wide").step(phrase!("the state of every node", "每个节点的状态")));
 }
 
 /// All namespaces, and the objects that name none.

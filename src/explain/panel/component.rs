@@ -53,7 +53,7 @@ fn generic(draft: &mut Draft<'_>, name: Phrase) {
         "这是通用示意图：文本没有显示你的集群，所以画的是一个典型集群。"
     ));
     draft.inspection().shows_start = true;
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 fn family(product: &str) -> Option<&'static str> {

@@ -9,7 +9,8 @@ use crate::layout::architecture::talks::set_edge_purposes;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{
-    GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row, strip_width, words,
+    GAP, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row, strip_width,
+    words,
 };
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;

@@ -10,8 +10,8 @@ use crate::layout::architecture::plan::Column;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{
-    GAP, HEADING, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row, squares,
-    strip_width, words,
+    GAP, HEADING, HIGH, LOW, NARROW, NODE_HEADING, PAD, band_of_chips, column_width, folded, grid, group, limited, merged, per_row,
+    squares, strip_width, words,
 };
 use crate::layout::diagram::fit::{Band, Wants};
 use crate::layout::diagram::focus::Focus;
@@ -75,7 +75,9 @@ impl<'a> OnNodes<'a> {
         if !is_member && !pods.is_empty() {
             column.node.captions.insert(column.node.captions.len().min(2), pods_ready(report, &pods));
         }
-        column.every_node.sort_by_key(|it| (!is_kubelet(it), focus.rank(it).unwrap_or(usize::MAX), Reverse(it.health.max(Health::Unknown))));
+        column
+            .every_node
+            .sort_by_key(|it| (!is_kubelet(it), focus.rank(it).unwrap_or(usize::MAX), Reverse(it.health.max(Health::Unknown))));
         let cards = column.control_plane.iter().map(|(_, card)| card).chain([&column.node]);
         let lit = column.every_node.iter().filter(|it| focus.request.parts.contains(&it.id));
         let rank = cards.chain(lit).filter_map(|it| focus.rank(it)).min();
@@ -150,7 +152,8 @@ impl Machines {
         let workers = names.iter().filter(|name| members.iter().all(|it| it.node != **name));
         let mut cards: Vec<(&String, Card)> = workers.map(|name| (name, heading(report, name))).collect();
         cards.sort_by(|a, b| compare_names(a.0, b.0));
-        let hosts: Vec<&str> = focus.objects.iter().filter_map(|id| Some(report.cluster.pods.get(id)?.node.as_ref()?.value.as_str())).collect();
+        let hosts: Vec<&str> =
+            focus.objects.iter().filter_map(|id| Some(report.cluster.pods.get(id)?.node.as_ref()?.value.as_str())).collect();
         let is_many = cards.len() > MAX_DETAILED / 2;
         cards.sort_by_cached_key(|(name, card)| {
             (focus.rank(card).unwrap_or(usize::MAX), Reverse(card.health.max(Health::Unknown)), is_many && !hosts.contains(&name.as_str()))
@@ -165,7 +168,12 @@ impl Machines {
         let forced = if focus.is_opened(&group("nodes", "+")) { panels.len() } else { 0 };
         let needed = panels.iter().filter_map(|it| it.rank).min().map(|rank| (1, rank));
         let cards = cards.into_iter().map(|(_, card)| card).collect();
-        Self { panels, cards, title: Card::new(group("nodes", ""), vec![words(name)]), wants: Wants { forced, needed, useful: most.min(1), most } }
+        Self {
+            panels,
+            cards,
+            title: Card::new(group("nodes", ""), vec![words(name)]),
+            wants: Wants { forced, needed, useful: most.min(1), most },
+        }
     }
 
     fn more(rest: &[Card]) -> Card {

@@ -82,9 +82,9 @@ impl Router {
 }
 
 /// A stretch of a line as a thin rectangle.
-fn stretch(a: Point, b: Point) -> Rect {
-    let (w, h) = ((a.x - b.x).abs(), (a.y - b.y).abs());
-    let (x, y) = (a.x.min(b.x), a.y.min(b.y));
+fn stretch(from: Point, to: Point) -> Rect {
+    let (w, h) = ((from.x - to.x).abs(), (from.y - to.y).abs());
+    let (x, y) = (from.x.min(to.x), from.y.min(to.y));
     if w < h { Rect { x: x - 0.5, y, w: 1.0, h } } else { Rect { x, y: y - 0.5, w, h: 1.0 } }
 }
 
@@ -186,7 +186,8 @@ impl Grid {
     fn shortest(&self, starts: impl Iterator<Item = usize>, goals: &[(usize, f32)]) -> Option<Vec<usize>> {
         // A state is a point and the direction in which it was reached. The bits of floats that are not negative sort as the floats do.
         let mut before: Vec<Option<usize>> = vec![None; 2 * self.factors.len()];
-        let mut open: BinaryHeap<Reverse<(u32, usize, usize)>> = starts.flat_map(|at| [2 * at, 2 * at + 1]).map(|it| Reverse((0, it, it))).collect();
+        let mut open: BinaryHeap<Reverse<(u32, usize, usize)>> =
+            starts.flat_map(|at| [2 * at, 2 * at + 1]).map(|it| Reverse((0, it, it))).collect();
         while let Some(Reverse((cost, state, previous))) = open.pop() {
             if before.get(state)?.is_some() {
                 continue;
@@ -198,7 +199,9 @@ impl Grid {
                 path.reverse();
                 return Some(path).filter(|it| it.len() > 1);
             }
-            for (next, direction, length) in self.steps(state / 2).filter(|(next, direction, _)| before.get(2 * next + direction) == Some(&None)) {
+            for (next, direction, length) in
+                self.steps(state / 2).filter(|(next, direction, _)| before.get(2 * next + direction) == Some(&None))
+            {
                 let bend = if direction == state % 2 { 0.0 } else { BEND };
                 let of_goal = goals.iter().find(|(goal, _)| *goal == next).map_or(0.0, |(_, cost)| *cost);
                 open.push(Reverse(((f32::from_bits(cost) + length + bend + of_goal).to_bits(), 2 * next + direction, state)));

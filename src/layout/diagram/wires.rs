@@ -71,7 +71,8 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
     for (at, edge) in scene.edges.iter().enumerate() {
         let Some(label) = &edge.label else { continue };
         let width = (caption_ems(label) * SMALL * HEAVY + 6.0).ceil();
-        let Some(rect) = places(&edge.points, width).find(|it| whole.contains(*it) && taken.iter().all(|other| !other.overlaps(*it))) else {
+        let Some(rect) = places(&edge.points, width).find(|it| whole.contains(*it) && taken.iter().all(|other| !other.overlaps(*it)))
+        else {
             continue;
         };
         taken.push(rect);

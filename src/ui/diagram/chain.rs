@@ -43,7 +43,17 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
         for object in &it.objects {
             // A part of its own, then the chip of its workload, then its square, then whatever lists it.
             let is_chip = it.shape == Shape::Chip && matches!(it.id, PartId::Pod(_) | PartId::Product(_));
-            offer(object, if it.is(object) { 0 } else if is_chip { 1 } else { 2 + it.objects.len() }, None);
+            offer(
+                object,
+                if it.is(object) {
+                    0
+                } else if is_chip {
+                    1
+                } else {
+                    2 + it.objects.len()
+                },
+                None,
+            );
         }
         for (cell, (object, _)) in it.cells.iter().flat_map(|it| &it.of).enumerate() {
             offer(object, 2, Some(cell));

@@ -19,7 +19,8 @@ const HIDDEN: &str = "is-hidden";
 pub fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
     let shown: Vec<(&Part, &'static str)> = scene.parts.iter().map(|it| (it, class_of(it))).filter(|(_, class)| *class != HIDDEN).collect();
     let draw = |(part, own): &(&Part, &'static str)| {
-        let class = classes!("dg-part", shape_class(part.shape), paint::health_class(part.health), paint::presence_class(part.presence), *own);
+        let class =
+            classes!("dg-part", shape_class(part.shape), paint::health_class(part.health), paint::presence_class(part.presence), *own);
         html! { <g {class}>if part.focusable { <title>{ label(scene, part, lang) }</title> }{ paint::content(scene, part, lang) }</g> }
     };
     let is_shown = |id: &PartId| shown.iter().any(|(it, _)| it.id == *id);

@@ -8,8 +8,9 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
 use crate::drill::sheet::Made;
-use crate::i18n::{Phrase, Text};
+use crate::i18n::{Lang, Phrase, Text};
 use crate::link_codec::wrapped::file_of_link;
+use crate::layout::scene::{Caption, Scene};
 use crate::redact::aliases::HideOptions;
 use crate::share::drawio::drawio;
 use crate::share::file_name::file_name;
@@ -188,7 +189,33 @@ async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String
     let picture = match format {
         Format::Mermaid => mermaid(&scene, &say, lang),
         Format::Drawio => drawio(&scene, &say, lang),
-        _ => svg(&scene, &if take == ExportTarget::Seen { seen() } else { String::new() }, &picture_style(), lang),
+        _ => {
+            let view = if take == ExportTarget::Seen { seen() } else { String::new() };
+            svg(&with_long_names_hidden(app, &scene).await?, &view, &picture_style(), lang)
+        }
     };
     Some(app.services.client.masks().apply(&picture).into_owned())
+}
+
+/// The painters shorten long names, and what is left of a name would not be recognised afterwards. So those are hidden first.
+async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
+    /// No chip is too narrow for a text this short.
+    const NEVER_CUT: usize = 8;
+    let (mut scene, client) = (scene.clone(), &app.services.client);
+    let captions = scene.parts.iter_mut().flat_map(|it| &mut it.captions);
+    let texts = captions.filter_map(|it| match it {
+        Caption::Name(text) | Caption::Verbatim(text) => Some(text),
+        Caption::Words(phrase) => Some(if app.lang() == Lang::En { &mut phrase.en } else { &mut phrase.zh }),
+        _ => None,
+    });
+    let texts: Vec<&mut String> = texts.filter(|it| it.len() > NEVER_CUT).collect();
+    let all = texts.iter().map(|it| it.replace('\n', " ")).collect::<Vec<_>>().join("\n");
+    let mut all = client.masks().apply(&all).into_owned();
+    if app.state.hide != HideOptions::default() {
+        all = client.disguise(&all, app.state.hide).await.ok()?;
+    }
+    for (text, hidden) in texts.into_iter().zip(all.split('\n')) {
+        hidden.clone_into(text);
+    }
+    Some(scene)
 }

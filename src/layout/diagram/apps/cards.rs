@@ -37,9 +37,11 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
     if let Some(title) = card.captions.first_mut() {
         *title = Caption::Name(draft.place.name.clone());
     }
-    if let (true, Some(it)) = (pods.is_empty(), draft.listed.and_then(|it| it.replicas()).filter(|_| !is_manifest(&report.cluster, &card))) {
-        card.health = ready_health(it.ready, it.wanted);
-        card.captions.insert(1, if it.wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(it.ready, it.wanted) });
+    if let (true, Some(it)) = (pods.is_empty(), draft.listed.and_then(|it| it.replicas()).filter(|_| !is_manifest(&report.cluster, &card)))
+    {
+        let [ready, wanted] = [it.ready, it.wanted].map(|count| u32::try_from(count).unwrap_or(u32::MAX));
+        card.health = ready_health(ready, wanted);
+        card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
     }
     match pods.as_slice() {
         [only] if only.is_well() == Some(true) && card.health == Health::Ok => {

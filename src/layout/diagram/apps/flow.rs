@@ -22,7 +22,8 @@ const CALLOUT_HEIGHT: f32 = 50.0;
 /// Draws a namespace in about `lines` lines, from `top` on. Returns the lower edge.
 pub(super) fn draw(canvas: &mut Canvas, namespace: &Namespace, lines: usize, top: f32, width: f32) -> f32 {
     let name = &namespace.name;
-    let title = if name.is_empty() { phrase!("Applications", "应用") } else { phrase!("Namespace {name}", "命名空间 {name}", name = name) };
+    let title =
+        if name.is_empty() { phrase!("Applications", "应用") } else { phrase!("Namespace {name}", "命名空间 {name}", name = name) };
     let remark = namespace.chip.captions.get(1).filter(|it| !matches!(it, Caption::Fold(_))).cloned();
     let card = Card::new(namespace.chip.id.clone(), std::iter::once(words(title)).chain(remark).collect());
     let band = canvas.add(None, Rect { x: 0.0, y: top, w: width, h: 0.0 }, Shape::Band, &card);
@@ -85,7 +86,9 @@ fn across(canvas: &mut Canvas, band: usize, namespace: &str, flows: &[&Row], are
         }
         if let Some(callout) = &row.callout {
             // Below the arrow that leaves the holder of the broken reference.
-            let holds = |lane: &usize| row.lanes.get(*lane).is_some_and(|cards| cards.iter().any(|it| it.objects.first() == callout.objects.first()));
+            let holds = |lane: &usize| {
+                row.lanes.get(*lane).is_some_and(|cards| cards.iter().any(|it| it.objects.first() == callout.objects.first()))
+            };
             let middle = x_of(lanes.iter().position(holds).unwrap_or(0)) + f32::midpoint(w, pitch);
             let text = callout.captions.chunks(2).map(|line| line.iter().map(caption_ems).sum::<f32>()).fold(0.0, f32::max);
             let w = (text * 13.5 + 70.0).max(280.0).min(area.w).floor();

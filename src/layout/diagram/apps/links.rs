@@ -119,11 +119,12 @@ fn both_ends(cluster: &Cluster, focus: &Focus<'_>, link: &Link) -> Option<[(Text
             }
             [(text!("Selector", "选择器"), asked.join(", ")), (text!("Labels", "标签"), found.join(", "))]
         }
-        State::Broken(Break::NearMiss(near)) => [(text!("Refers to", "引用的是"), link.wanted.name.clone()), (text!("Exists", "实际存在"), near.name.clone())],
-        State::Broken(Break::OtherNamespace(near)) => [
-            (text!("Looks in", "查找于"), link.wanted.namespace.clone()?),
-            (text!("Exists in", "实际位于"), near.namespace.clone()?),
-        ],
+        State::Broken(Break::NearMiss(near)) => {
+            [(text!("Refers to", "引用的是"), link.wanted.name.clone()), (text!("Exists", "实际存在"), near.name.clone())]
+        }
+        State::Broken(Break::OtherNamespace(near)) => {
+            [(text!("Looks in", "查找于"), link.wanted.namespace.clone()?), (text!("Exists in", "实际位于"), near.namespace.clone()?)]
+        }
         State::Broken(Break::NoPort) => {
             let ports = target()?.service_ports().into_iter().filter_map(|it| it.number.text()).collect();
             [(text!("Uses port", "使用端口"), port(link)?.to_owned()), (text!("Service has", "Service 端口"), listed(ports)?)]

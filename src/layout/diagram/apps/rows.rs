@@ -138,7 +138,8 @@ fn add_services<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>, drafts: &mut Draf
             let line = row.behind.as_ref().map_or(Health::Unknown, |it| it.2);
             // A table shows no selector. A workload of the same name is then the likely target, and the line is dotted.
             let is_namesake = |it: &Card| it.captions.first() == Some(&Caption::Name(id.name.clone()));
-            let namesake = || draft.rows.iter().take(MAX_ROWS).position(|it| it.lanes.iter().nth(WORKLOAD).is_some_and(|it| it.iter().any(is_namesake)));
+            let namesake =
+                || draft.rows.iter().take(MAX_ROWS).position(|it| it.lanes.get(WORKLOAD).is_some_and(|it| it.iter().any(is_namesake)));
             let known = draft.row_of_any(pods.iter().chain(selected));
             let at = known.or_else(|| namesake().filter(|_| pods.is_empty()));
             let is_own = id.name == "kubernetes" || pods.iter().any(|it| elsewhere.contains(it)) || name == "kube-system";
@@ -187,21 +188,24 @@ fn add_loose(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>, el
     let find = |drafts: &Drafts<'_>, id: &ObjectRef| drafts.iter().find_map(|(name, it)| Some((name.clone(), *it.row_of.get(id)?)));
     let is_component = |id: &ObjectRef| cluster.topology.control_plane.iter().any(|it| id.name.ends_with(&format!("-{}", it.node)));
     for id in &focus.objects {
-        let is_drawn = id.kind == Kind::Node || elsewhere.contains(id) || id.kind == Kind::Pod && (cluster.pods.contains_key(id) || is_component(id));
+        let is_drawn =
+            id.kind == Kind::Node || elsewhere.contains(id) || id.kind == Kind::Pod && (cluster.pods.contains_key(id) || is_component(id));
         if is_drawn || find(drafts, id).is_some() {
             continue;
         }
         let holders = cluster.graph.links().iter().filter(|it| ends(it).contains(&id));
         let link = holders.clone().next();
         let referenced = cluster.graph.links_from(id).iter().flat_map(ends);
-        let is_workload = matches!(id.kind, Kind::Pod | Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::Job);
+        let is_workload =
+            matches!(id.kind, Kind::Pod | Kind::Deployment | Kind::StatefulSet | Kind::DaemonSet | Kind::ReplicaSet | Kind::Job);
         let lane = match id.kind {
             _ if is_workload => WORKLOAD,
             Kind::Service => SERVICE,
             _ => NEEDS,
         };
         let mut related = holders.map(|it| &it.from).chain(referenced).chain(&focus.objects);
-        let near = related.find_map(|it| find(drafts, it)).filter(|(name, _)| lane == NEEDS && id.namespace.as_ref().is_none_or(|it| it == name));
+        let near =
+            related.find_map(|it| find(drafts, it)).filter(|(name, _)| lane == NEEDS && id.namespace.as_ref().is_none_or(|it| it == name));
         let card = link.and_then(|it| target(report, it)).filter(|it| it.objects.contains(id)).unwrap_or_else(|| object(report, id));
         let (name, row) = near.map_or_else(|| (name_of(id), None), |(name, row)| (name, Some(row)));
         drafts.entry(name).or_default().add(row, lane, card);
@@ -254,7 +258,7 @@ impl Namespace {
         let cluster = &report.cluster;
         drawn.extend(self.rows.iter().flat_map(Row::cards).map(|it| it.id.clone()));
         for row in self.rows.iter_mut().take(MAX_ROWS) {
-            let objects = row.lanes.iter().nth(WORKLOAD).into_iter().flatten().flat_map(|it| &it.objects).take(3);
+            let objects = row.lanes.get(WORKLOAD).into_iter().flatten().flat_map(|it| &it.objects).take(3);
             let spec = objects.into_iter().find_map(|id| cluster.graph.workload_of(cluster, id));
             let links = spec.map_or(&[][..], |it| cluster.graph.links_from(&it.id));
             let is_given = |id: &ObjectRef| ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str());

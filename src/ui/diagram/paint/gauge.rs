@@ -3,8 +3,8 @@
 use yew::{Html, html};
 
 use crate::i18n::Lang;
-use crate::layout::geometry::{Point, Rect};
 use crate::layout::diagram::chips::SMALL;
+use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{HEAVY, ems};
 use crate::layout::scene::{Health, Part, Scene};
 use crate::model::part::PartId;

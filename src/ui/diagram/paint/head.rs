@@ -7,8 +7,8 @@ use crate::layout::diagram::chips::SMALL;
 use crate::layout::measure::{DETAIL, wrap};
 use crate::layout::scene::{Caption, Drawn, Part};
 use crate::ui::diagram::captions::caption_text;
-use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::chip::{BOLD, fit, fit_name};
+use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{n, path, rect, text};
 
 /// Paints the terminal.
