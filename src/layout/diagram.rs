@@ -25,9 +25,10 @@ use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::Ranked;
-use crate::layout::scene::{Caption, Scene, Shape};
+use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
+use crate::model::spec::Form;
 use crate::report::Report;
 use crate::{phrase, wire};
 
@@ -103,7 +104,14 @@ impl Line {
 
     /// What was not pasted.
     fn note(report: &Report) -> Self {
-        Self(notes(report))
+        let cluster = &report.cluster;
+        let manifests = || {
+            let text = phrase!("Manifests show what is declared, not what runs.", "清单只显示声明的内容，不显示运行状态。");
+            Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::NotShown, vec![words(text)]) }
+        };
+        let specs = cluster.graph.specs();
+        let only_manifests = cluster.nodes.is_empty() && !specs.is_empty() && specs.iter().all(|it| it.form == Form::Manifest);
+        Self(if only_manifests && cluster.pods.values().all(|it| it.status.is_none()) { Some(manifests()) } else { notes(report) })
     }
 }
 

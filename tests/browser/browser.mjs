@@ -75,7 +75,7 @@ export async function watchedPage(t, { lang, colorScheme, viewport, javaScript =
     javaScriptEnabled: javaScript,
   });
   // Two test files run beside each other: on a busy machine everything takes twice as long.
-  context.setDefaultTimeout(60_000);
+  context.setDefaultTimeout(Number(process.env.BROWSER_TIMEOUT ?? 60_000));
   t.after(() => context.close());
   const requests = [];
   const problems = [];

@@ -69,8 +69,8 @@ impl AddOns {
         let touched = cards.iter().filter(|(rank, _)| rank.is_some()).count();
         let wants = Wants {
             forced: if focus.is_opened(&group("services", "+")) { cards.len() } else { 0 },
-            needed: cards.first().and_then(|(rank, _)| *rank).map(|rank| ((touched + 1).div_ceil(4).min(2), rank)),
-            useful: 0,
+            needed: cards.first().and_then(|(rank, _)| *rank).map(|rank| (usize::from(rank == 0 || touched > 3), rank)),
+            useful: usize::from(touched > 0),
             most,
         };
         Self { cards: cards.into_iter().map(|(_, card)| card).collect(), wants }

@@ -15,9 +15,7 @@ use crate::model::part::PartId;
 pub(crate) const LOW: f32 = 32.0;
 /// Height of a chip with two lines.
 pub(crate) const HIGH: f32 = 46.0;
-/// Font size of titles.
-pub(crate) const TITLE: f32 = 13.0;
-/// Font size of all other text.
+/// Font size of everything but titles.
 pub(crate) const SMALL: f32 = 12.0;
 pub(super) const GAP: f32 = 8.0;
 pub(super) const PAD: f32 = 10.0;
@@ -80,7 +78,7 @@ pub(super) fn folded<'a>(id: PartId, title: Phrase, cards: impl IntoIterator<Ite
     let faulty = cards.iter().filter(|it| it.health >= Health::Look).count();
     let mut card = merged(id, words(title), &cards);
     if faulty > 0 {
-        card.captions.push(words(crate::phrase!("{n} with faults", "{n} 个有故障", n = faulty)));
+        card.captions.push(words(crate::phrase!("{n} faulty", "{n} 个有故障", n = faulty)));
     }
     card.captions.push(Caption::Fold(true));
     card
@@ -121,6 +119,11 @@ pub(super) fn squares(canvas: &mut Canvas, part: usize, of: Vec<(ObjectRef, Heal
     bottom
 }
 
+/// The width of the chip for the folded workloads, at the right end of a namespace's heading.
+pub(super) fn more_width(band: f32) -> f32 {
+    if band < NARROW { 125.0 } else { 200.0 }
+}
+
 /// Where the heading of a band is. Lines go around it.
 pub(crate) fn heading_rect(band: &Part) -> Rect {
     let Rect { x, y, w, h } = band.rect;
@@ -131,6 +134,7 @@ pub(crate) fn heading_rect(band: &Part) -> Rect {
     if h <= LOW + 2.0 * GAP + 0.5 {
         return Rect { x: x + PAD, y: y + h / 2.0 - 9.0, w: HEADING_BESIDE - PAD - 4.0, h: 18.0 };
     }
+    let room = if matches!(&band.id, PartId::Group { by, .. } if by == "namespace") { more_width(w) + GAP } else { 0.0 };
     let text: f32 = band.captions.iter().map(|it| caption_ems(it) * SMALL * HEAVY + PAD).sum();
-    Rect { x: x + PAD, y: y + 5.0, w: text.min(w - 2.0 * PAD), h: 18.0 }
+    Rect { x: x + PAD, y: y + 5.0, w: text.min(w - 2.0 * PAD - room), h: 18.0 }
 }

@@ -13,7 +13,7 @@ const MAX_GAP: f32 = 26.0;
 /// A wider room gets larger text instead of longer chips.
 const COMFORTABLE_WIDTH: f32 = 1200.0;
 /// The narrowest layout that is enlarged to fill its room.
-const MIN_ENLARGED_WIDTH: f32 = 760.0;
+const MIN_ENLARGED_WIDTH: f32 = 860.0;
 const MAX_ZOOM: f32 = 1.3;
 
 /// A horizontal part of the diagram.

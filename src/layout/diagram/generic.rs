@@ -22,9 +22,9 @@ type Place = (Site, &'static str, Text, Text);
 
 const KUBECTL: Place = (Site::Kubectl, "", text!("kubectl", "kubectl"), text!("sends your commands", "发送你的命令"));
 const CONTROL_PLANE: &[Place] = &[
-    (Site::Scheduler, "kube-scheduler", text!("scheduler", "调度器"), text!("picks a node for each pod", "为 Pod 选择节点")),
+    (Site::Scheduler, "kube-scheduler", text!("scheduler", "调度器"), text!("assigns pods to nodes", "为 Pod 选择节点")),
     (Site::ApiServer, "kube-apiserver", text!("API server", "API server"), text!("handles every request", "处理所有请求")),
-    (Site::Etcd, "etcd", text!("etcd", "etcd"), text!("stores the cluster's state", "保存集群状态")),
+    (Site::Etcd, "etcd", text!("etcd", "etcd"), text!("stores all objects", "保存集群状态")),
     (Site::Controllers, "kube-controller-manager", text!("controllers", "控制器"), text!("reconcile objects", "调谐各类对象")),
 ];
 const NODE: &[Place] = &[
@@ -37,7 +37,7 @@ const APPLICATION: &[Place] = &[
     (Site::Entry, "ingress", text!("Ingress", "Ingress"), text!("lets requests in", "接入外部请求")),
     (Site::Service, "service", text!("Service", "Service"), text!("spreads connections", "分配连接")),
     (Site::Pod, "pod", text!("Pod", "Pod"), text!("runs your program", "运行你的程序")),
-    (Site::Config, "configmap", text!("ConfigMap, Secret", "ConfigMap、Secret"), text!("hold its settings", "保存其配置")),
+    (Site::Config, "configmap", text!("configuration", "配置"), text!("ConfigMap, Secret", "ConfigMap、Secret")),
 ];
 const SHARED: &[Place] = &[
     (Site::Dns, "coredns", text!("DNS", "DNS"), text!("resolves names", "解析域名")),
@@ -117,7 +117,7 @@ impl Band for Notice {
         } else {
             phrase!("the text does not show where this happens", "文本未显示此错误发生在哪里")
         };
-        let captions = vec![words(phrase!("Generic picture", "通用示意图")), words(detail)];
+        let captions = vec![words(phrase!("Generic picture:", "通用示意图：")), words(detail)];
         let card = Card { health: Health::Unknown, presence: Drawn::NotShown, ..Card::new(PartId::NotShown, captions) };
         let mut canvas = Canvas::default();
         canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: LOW - 4.0 }, Shape::Chip, &card);

@@ -6,7 +6,7 @@ use crate::kind::Kind;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
-use crate::layout::scene::{Health, Part, Scene};
+use crate::layout::scene::{Drawn, Health, Part, Scene};
 use crate::layout::site::{Site, Whereabouts};
 use crate::model::component::Role;
 use crate::model::part::PartId;
@@ -48,7 +48,9 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
     let effects = focus.incident.into_iter().flat_map(|it| &it.effects).take(focus.findings.len());
     let to_causes = effects.filter_map(|effect| {
         let part = |at: usize| part_of(scene, &report.diagnosis.findings.get(at)?.subject);
-        Some((part(effect.finding)?, part(effect.cause)?, None, words(effect.because.clone())))
+        // A node already has its pods as squares.
+        let cause = part(effect.cause).filter(|it| !matches!(it.id, PartId::Node(_)))?;
+        Some((part(effect.finding)?, cause, None, words(effect.because.clone())))
     });
     let is_inside_node = |part: &Part| part.parent.and_then(|at| scene.parts.get(at)).is_some_and(|it| matches!(it.id, PartId::Node(_)));
     let limit = wires.len() + MAX_LINES;
@@ -102,6 +104,6 @@ fn mark_cluster_finding(focus: &Focus<'_>, scene: &mut Scene) {
     if let Some(part) = scene.parts.iter_mut().find(|it| Some(&it.id) == id.as_ref()) {
         part.objects.push(root.subject.clone());
         part.health = part.health.max(health_of(root));
-        part.presence = part.presence.min(crate::layout::scene::Drawn::Inferred);
+        part.presence = part.presence.min(Drawn::Inferred);
     }
 }

@@ -120,12 +120,13 @@ impl Machine {
     pub fn draw_agents(&self, canvas: &mut Canvas, band: usize, area: Rect, rows: usize) -> f32 {
         let agents = &self.column.every_node;
         let has_fault = agents.iter().take(1).any(|it| it.health >= Health::Look);
-        let columns = per_row(area.w, if has_fault { 190.0 } else { 135.0 });
+        // The line from a failing kubelet leaves at its right end, so it has the row to itself.
+        let columns = if has_fault && rows == 1 { 1 } else { per_row(area.w, 135.0) };
         let more = |rest: &[Card]| {
             let id = PartId::Section { of: format!("{}+", self.column.name), section: Section::EveryNode };
             merged(id, words(phrase!("{n} more", "另有 {n} 个", n = rest.len())), &rest.iter().collect::<Vec<_>>())
         };
-        let (mut cards, more) = limited(agents, (columns * rows).max(2), more);
+        let (mut cards, more) = if columns * rows > 1 { limited(agents, columns * rows, more) } else { (agents.iter().take(1).collect(), None) };
         cards.extend(&more);
         grid(canvas, Some(band), &cards, Rect { h: if has_fault { HIGH } else { LOW }, ..area }, columns)
     }

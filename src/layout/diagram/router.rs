@@ -5,8 +5,8 @@ use std::collections::BinaryHeap;
 
 use crate::layout::geometry::{Point, Rect, Size};
 
-/// Lines run this far from a rectangle: in the middle of the narrowest gap, or of the gap between rows.
-const CLEARANCES: [f32; 2] = [4.0, 10.0];
+/// Lines run this far from a rectangle: in the middle of the narrowest gap, of the gap between rows, or beside its band.
+const CLEARANCES: [f32; 3] = [4.0, 10.0, 16.0];
 /// A line stays within this distance of the box around its ends, which keeps the grid small in a tall diagram.
 const REACH: f32 = 120.0;
 /// The cost of a bend, in pixels of length.
@@ -20,13 +20,21 @@ const CRAMPED: f32 = 150.0;
 pub(super) struct Router {
     obstacles: Vec<Rect>,
     size: Size,
-    /// The stretches of the lines so far.
+    /// The stretches of the lines so far, and the borders of areas.
     lines: Vec<Rect>,
 }
 
 impl Router {
     pub fn new(obstacles: Vec<Rect>, size: Size) -> Self {
         Self { obstacles, size, lines: Vec::new() }
+    }
+
+    /// Keeps lines from running along the border of an area. They may cross it.
+    pub fn avoid_border(&mut self, area: Rect) {
+        let (start, end) = (Point { x: area.x, y: area.y }, Point { x: area.right(), y: area.bottom() });
+        for corner in [Point { x: start.x, y: end.y }, Point { x: end.x, y: start.y }] {
+            self.lines.extend([stretch(start, corner), stretch(corner, end)]);
+        }
     }
 
     /// The corners of a line from the border of one rectangle to that of another; `None` if there is no way.
@@ -91,7 +99,9 @@ fn stretch(from: Point, to: Point) -> Rect {
 /// Where a line can meet a rectangle.
 fn ports(it: Rect) -> Vec<Point> {
     let across = [0.5, 0.3, 0.7].into_iter().flat_map(|share| [it.y, it.bottom()].map(|y| Point { x: (it.x + it.w * share).round(), y }));
-    across.chain([it.x, it.right()].map(|x| Point { x, y: it.center().y })).collect()
+    // The heading of a node leaves a way up at the right end of its chips.
+    let past_heading = Point { x: it.right() - 8.0, y: it.y };
+    across.chain([it.x, it.right()].map(|x| Point { x, y: it.center().y })).chain([past_heading]).collect()
 }
 
 fn axis(values: impl Iterator<Item = f32>, min: f32, max: f32) -> Vec<f32> {

@@ -57,6 +57,7 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
     let mut taken: Vec<Rect> = scene.parts.iter().map(obstacle).collect();
     taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band).filter_map(cells_rect));
     let mut router = Router::new(taken.clone(), scene.size);
+    scene.parts.iter().filter(|it| it.shape == Shape::Band).for_each(|it| router.avoid_border(it.rect));
     wires.sort_by_key(|it| it.health != Health::Broken);
     for wire in wires {
         let rect = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
@@ -91,9 +92,13 @@ fn cells_rect(part: &Part) -> Option<Rect> {
 /// Down from the endpoint, across above the nodes, and down past the right end of the node's heading.
 fn fan_out(endpoint: Rect, api_server: Rect) -> Vec<Point> {
     let x = api_server.right() - 8.0;
-    let exit = x.clamp(endpoint.x + 20.0, (endpoint.right() - 20.0).max(endpoint.x + 20.0));
-    let (top, bus) = (endpoint.bottom(), endpoint.bottom() + 11.0);
-    let corners = if (exit - x).abs() < 0.5 { vec![(x, top)] } else { vec![(exit, top), (exit, bus), (x, bus)] };
+    let (top, bus, exit) = (endpoint.bottom(), endpoint.bottom() + 11.0, endpoint.x + 24.0);
+    let corners = match x {
+        _ if x < endpoint.x + 8.0 => vec![(exit, top), (exit, bus), (x, bus)],
+        _ if x <= endpoint.right() - 8.0 => vec![(x, top)],
+        _ if x < endpoint.right() + 20.0 => vec![(endpoint.right() - 24.0, top), (endpoint.right() - 24.0, bus), (x, bus)],
+        _ => vec![(endpoint.right(), endpoint.center().y), (x, endpoint.center().y)],
+    };
     corners.into_iter().chain([(x, api_server.y)]).map(|(x, y)| Point { x, y }).collect()
 }
 

@@ -88,16 +88,23 @@ fn all_of(scene: &Scene, objects: &[ObjectRef]) -> Option<Located> {
 /// The middles of the numbers, in pixels: at the corner of their parts, and beside each other where they would meet.
 pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Vec<Point> {
     let mut taken: Vec<Point> = Vec::new();
-    for (_, located) in places {
+    let mut order: Vec<&(usize, Located)> = places.iter().collect();
+    if scene.is_fitted() {
+        order.reverse();
+    }
+    for (_, located) in order {
         let rect = located.rect(scene).unwrap_or_default();
-        // The left corner of a chip has its icon, and the title of its lane is above it.
-        let (x, y, step) = if scene.is_fitted() { (rect.right() - 8.0, rect.y - 1.0, -1.0) } else { (rect.x, rect.y, 1.0) };
+        // The left corner of a chip has its icon, and the title of its lane is above it. There, numbers are placed from the right.
+        let (x, y, step) = if scene.is_fitted() { (rect.right() - 30.0, rect.y - 1.0, -1.0) } else { (rect.x, rect.y, 1.0) };
         let mut at = Point { x: (x - camera.corner.x) * camera.scale + 2.0, y: (y - camera.corner.y) * camera.scale + 2.0 };
         let meets = |at: Point| taken.iter().any(|it| (it.x - at.x).abs() < 2.0 * RADIUS && (it.y - at.y).abs() < 2.0 * RADIUS);
         while meets(at) {
             at.x += step * (2.0 * RADIUS + 1.0);
         }
         taken.push(at);
+    }
+    if scene.is_fitted() {
+        taken.reverse();
     }
     taken
 }

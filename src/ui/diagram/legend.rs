@@ -23,8 +23,8 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if uses(Drawn::Absent) {
                 { entry(path("dg-legend-absent", "M3 3h18v14h-18z"), presence(Drawn::Absent).unwrap_or(health(Health::Broken)), lang) }
             }
-            if uses(Drawn::NotShown) {
-                { entry(icon::state(Health::Unknown, Drawn::NotShown, 12.0, 10.0), text!("not shown", "未展示"), lang) }
+            if uses(Drawn::NotShown) || scene.is_fitted() && uses_health(Health::Unknown) {
+                { entry(icon::state(Health::Unknown, Drawn::NotShown, 12.0, 10.0), text!("state not shown", "未展示状态"), lang) }
             }
             if uses(Drawn::Inferred) {
                 { entry(icon::inferred(12.0, 10.0), text!("inferred", "推断得出"), lang) }
@@ -35,7 +35,7 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if squares(Health::Unknown) {
                 { entry(path("dg-legend-hollow", "M8 6h8v8h-8z"), text!("its state is not known", "状态未知"), lang) }
             }
-            if scene.parts.iter().any(|it| it.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
+            if !scene.is_fitted() && scene.parts.iter().any(|it| it.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
                 { entry(icon::restarts(12.0, 10.0), text!("restarts", "重启次数"), lang) }
             }
         </ul>

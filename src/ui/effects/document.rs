@@ -12,6 +12,8 @@ use crate::ui::state::view::View;
 use crate::ui::strings::{headline, page};
 use crate::ui::theme::Theme;
 
+const DARK: &str = "(prefers-color-scheme: dark)";
+
 /// The element of that id.
 pub fn element(id: &str) -> Option<Element> {
     web_sys::window()?.document()?.get_element_by_id(id)

@@ -43,14 +43,21 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
         card.health = ready_health(ready, wanted);
         card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
     }
-    match pods.as_slice() {
-        [only] if only.is_well() == Some(true) && card.health == Health::Ok => {
-            card.captions.truncate(1);
-            card.captions.push(Readiness::of(report, pods.iter().copied()).caption());
+    let runs = |pod: &Pod| pod.status.as_ref().is_some_and(|it| it.value == "Running");
+    if let [only] = pods.as_slice()
+        && runs(only)
+    {
+        card.captions.truncate(if card.health == Health::Ok { 1 } else { 2 });
+        card.captions.insert(1, Readiness::of(report, pods.iter().copied()).caption());
+    }
+    for caption in &mut card.captions {
+        if let Caption::StatusRestarts(status, 0) = caption {
+            *caption = Caption::Verbatim(std::mem::take(status));
         }
-        // The reason matters more than the count, and a narrow chip shows only the first.
-        [_, _, ..] if card.captions.len() > 2 && card.health >= Health::Look => card.captions.swap(1, 2),
-        _ => {}
+    }
+    // A status other than Running matters more than the count, and a narrow chip shows only the first detail.
+    if matches!(card.captions.get(2), Some(Caption::StatusRestarts(it, _) | Caption::Verbatim(it)) if it != "Running") && pods.len() > 1 {
+        card.captions.swap(1, 2);
     }
     if pods.len() > MAX_PODS {
         pods.sort_by_cached_key(|it| Reverse(pod_health(report, it)));

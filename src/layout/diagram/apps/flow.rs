@@ -1,10 +1,10 @@
 //! Draws an open namespace: its flows in lanes, and below them the single workloads and the folded rest.
 
-use crate::i18n::{Phrase, Text};
+use crate::i18n::Text;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::rows::{Namespace, Row};
-use crate::layout::diagram::chips::{GAP, HEADING, HIGH, LOW, NARROW, PAD, column_width, folded, grid, group, per_row, words};
+use crate::layout::diagram::chips::{GAP, HEADING, HIGH, NARROW, PAD, SMALL, column_width, folded, grid, group, more_width, per_row, words};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::caption_ems;
 use crate::layout::scene::{Caption, Shape};
@@ -37,29 +37,25 @@ pub(super) fn draw(canvas: &mut Canvas, namespace: &Namespace, lines: usize, top
     };
     let (mut flows, singles): (Vec<&Row>, Vec<&Row>) = namespace.rows.iter().take_while(fits).partition(|it| it.is_flow());
     let rest = namespace.rows.get(flows.len() + singles.len()..).unwrap_or_default();
+    if !rest.is_empty() {
+        let more = folded(group("workloads", name), phrase!("{n} more", "另有 {n} 个", n = rest.len()), rest.iter().flat_map(Row::cards));
+        let w = more_width(width);
+        canvas.add(Some(band), Rect { x: width - PAD - w, y: top + 5.0, w, h: 26.0 }, Shape::Chip, &more);
+        // The titles of the lanes leave room for it.
+        area.y += if flows.is_empty() || width < NARROW { GAP + 2.0 } else { 0.0 };
+    }
     // Requests enter at the top.
     flows.sort_by_key(|it| it.lanes.first().is_none_or(Vec::is_empty));
     if !flows.is_empty() {
         area.y = GAP + if width < NARROW { downwards(canvas, band, &flows, area) } else { across(canvas, band, name, &flows, area) };
     }
-    let more = (!rest.is_empty()).then(|| folded(group("workloads", name), more_title(rest.len()), rest.iter().flat_map(Row::cards)));
-    let mut cards: Vec<&Card> = singles.iter().flat_map(|it| it.cards()).collect();
-    let has_free_cell = !cards.len().is_multiple_of(columns);
-    cards.extend(more.as_ref().filter(|_| has_free_cell));
+    let cards: Vec<&Card> = singles.iter().flat_map(|it| it.cards()).collect();
     if !cards.is_empty() {
         // Two or three workloads get wide chips, which show their whole state.
         area.y = grid(canvas, Some(band), &cards, area, columns.min(cards.len().max(2))) + GAP;
     }
-    if let Some(more) = more.filter(|_| !has_free_cell) {
-        canvas.add(Some(band), Rect { h: LOW, ..area }, Shape::Chip, &more);
-        area.y += LOW + GAP;
-    }
     canvas.stretch(band, area.y - GAP + PAD);
     area.y - GAP + PAD
-}
-
-fn more_title(count: usize) -> Phrase {
-    phrase!("{n} more", "另有 {n} 个", n = count)
 }
 
 /// Flows from left to right, in the lanes that any of them uses. Returns the lower edge.
@@ -71,10 +67,10 @@ fn across(canvas: &mut Canvas, band: usize, namespace: &str, flows: &[&Row], are
     let x_of = |place: usize| area.x + place as f32 * pitch;
     for (place, name) in lanes.iter().filter_map(|it| LANES.get(*it)).enumerate() {
         let title = words(name.phrase());
-        let rect = Rect { x: x_of(place), y: area.y - 2.0, w: (caption_ems(&title) * 17.0).min(w), h: 18.0 };
+        let rect = Rect { x: x_of(place), y: area.y + 3.0, w: (caption_ems(&title) * SMALL + 6.0).min(w), h: 16.0 };
         canvas.add(Some(band), rect, Shape::Section, &Card::new(group("lane", &format!("{namespace}/{place}")), vec![title]));
     }
-    let mut y = area.y + 20.0;
+    let mut y = area.y + 22.0;
     for row in flows {
         let mut bottom = y;
         for (place, cards) in lanes.iter().filter_map(|it| row.lanes.get(*it)).enumerate() {

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::addons::is_infrastructure;
@@ -129,8 +130,10 @@ pub(super) fn namespaces<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>) -> Vec<N
 
 fn add_services<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>, drafts: &mut Drafts<'a>, elsewhere: &BTreeSet<ObjectRef>) {
     let graph = &report.cluster.graph;
+    let of_add_ons: BTreeSet<&str> = elsewhere.iter().filter_map(|it| it.namespace.as_deref()).collect();
     for (name, paths) in traffic::gather::gather(report) {
         let draft = drafts.entry(name.to_owned()).or_default();
+        let is_of_add_ons = name == "kube-system" || draft.rows.is_empty() && of_add_ons.contains(name);
         for row in paths.rows.into_iter().filter(|it| it.service.presence == Drawn::Seen) {
             let Some(id) = row.service.objects.first().cloned() else { continue };
             let pods: Vec<ObjectRef> = row.pods.iter().map(|it| it.id.clone()).collect();
@@ -142,7 +145,7 @@ fn add_services<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>, drafts: &mut Draf
                 || draft.rows.iter().take(MAX_ROWS).position(|it| it.lanes.get(WORKLOAD).is_some_and(|it| it.iter().any(is_namesake)));
             let known = draft.row_of_any(pods.iter().chain(selected));
             let at = known.or_else(|| namesake().filter(|_| pods.is_empty()));
-            let is_own = id.name == "kubernetes" || pods.iter().any(|it| elsewhere.contains(it)) || name == "kube-system";
+            let is_own = id.name == "kubernetes" || pods.iter().any(|it| elsewhere.contains(it)) || is_of_add_ons;
             if at.is_none() && is_own && !focus.has(&id) && row.service.health < Health::Look {
                 continue;
             }
@@ -228,7 +231,7 @@ fn finish(report: &Ranked<'_>, focus: &Focus<'_>, name: String, draft: Draft<'_>
         let worst = row.cards().map(|it| it.health).max().unwrap_or_default().max(Health::Unknown);
         (row.rank.unwrap_or(usize::MAX), Reverse(worst), row.lanes.first().is_none_or(Vec::is_empty) || !row.is_flow(), !row.is_flow())
     });
-    let title = if name.is_empty() { phrase!("Applications", "应用") } else { crate::i18n::Phrase::untranslated(&name) };
+    let title = if name.is_empty() { phrase!("Applications", "应用") } else { Phrase::untranslated(&name) };
     let mut chip = folded(group("namespace", &name), title, rows.iter().flat_map(Row::cards));
     if pods.iter().any(|it| it.status.is_some()) {
         chip.captions.truncate(1);

@@ -3,7 +3,7 @@
 use yew::{Html, html};
 
 use crate::i18n::Lang;
-use crate::layout::diagram::chips::{HIGH, LOW, SMALL, TITLE};
+use crate::layout::diagram::chips::{HIGH, LOW, SMALL};
 use crate::layout::measure::{HEAVY, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Part};
 use crate::model::part::PartId;
@@ -12,8 +12,8 @@ use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::tile::cells;
 
-/// The width of a title's em.
-pub(super) const BOLD: f32 = TITLE * HEAVY;
+/// The width of a title's em, at a font size of 13.
+pub(super) const BOLD: f32 = 13.0 * HEAVY;
 /// Where the text begins, after the icon.
 const INDENT: f32 = 29.0;
 

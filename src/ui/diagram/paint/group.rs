@@ -101,7 +101,7 @@ fn titled(part: &Part, lang: Lang) -> Html {
 
 /// Paints the title of a row.
 pub fn section(part: &Part, lang: Lang) -> Html {
-    heading(part, part.rect.x, part.rect.y + 14.0, lang)
+    heading(part, part.rect.x, part.rect.y + 13.0, lang)
 }
 
 fn heading(part: &Part, x: f32, y: f32, lang: Lang) -> Html {
