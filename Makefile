@@ -13,7 +13,7 @@ HOST := --locked --workspace --no-default-features --features porthole/cli
 RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 
-.PHONY: help serve dev dist reproducible check test bench docs api-fields core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist reproducible check test bench screenshot docs api-fields core fmt lint browser build-tools lint-tools test-tools
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -53,6 +53,9 @@ browser: test-tools dist ## builds the page and runs the browser tests alone
 
 bench: test-tools dist ## measures the reader beside JSON.parse, layouts, and the frames of a large picture
 	@scripts/bench.sh
+
+screenshot: test-tools dist ## takes the picture in the README again
+	@node scripts/screenshot.mjs
 
 docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet --no-default-features --features cli -- rules --format markdown --lang en > target/rules.md

@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 use porthole::explain::panel::explain;
 use porthole::explain::reference::entry::entry;
 use porthole::i18n::{Lang, Phrase};
-use porthole::layout::layout;
-use porthole::layout::request::LayoutRequest;
+use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::lesson::{Question, Step, every_question, questions, steps};
 use porthole::model::part::PartId;
 use porthole::report::Report;
@@ -116,7 +115,6 @@ fn flannel_inside_k3s_has_not_failed() {
 #[test]
 fn what_a_step_lights_is_in_the_picture() {
     let report = report(&SEED);
-    let drawn: BTreeSet<_> = layout(&report, &LayoutRequest::default()).parts.into_iter().map(|it| it.id).collect();
     let steps = steps(&report);
     let ids: Vec<&str> = steps.iter().map(|it| it.id.as_str()).collect();
     let course = "two-halves node-roles node-status node-version pod-list kube-apiserver etcd kube-controller-manager kube-scheduler kubelet \
@@ -124,6 +122,8 @@ fn what_a_step_lights_is_in_the_picture() {
         quorum-spare incident failure overlooked homework";
     assert_eq!(ids.join(" "), course);
     for it in &steps {
+        let board = DiagramRequest { width: 612, height: 448, parts: it.lit.clone(), ..DiagramRequest::default() };
+        let drawn: BTreeSet<_> = draw(&report, &board).parts.into_iter().map(|it| it.id).collect();
         assert!(it.lit.is_empty() || it.lit.iter().any(|part| drawn.contains(part)), "{}: {:?}", it.id, it.lit);
     }
 }

@@ -37,6 +37,7 @@ mod compare;
 mod conversation;
 mod cuts;
 mod desk;
+mod diagram;
 mod diffs;
 mod drawings;
 mod drill;

@@ -1,19 +1,20 @@
-//! What every picture keeps, for clusters of any size; and one picture in full.
+//! The architecture without a limit on its height, for clusters of any size.
+
+use std::collections::BTreeSet;
 
 use crate::drawn::clusters;
-use crate::drawn::edges;
+use crate::drawn::holds::check_diagram;
 use crate::drawn::print;
 use crate::support::seed::{SEED, report};
 
 use clusters::{cluster, lesson};
-use edges::edges;
 use print::print;
 
+use porthole::kind::Kind;
 use porthole::layout::architecture::gather::PARTS_CAP;
 use porthole::layout::edge_purpose::EdgePurpose;
-use porthole::layout::geometry::Rect;
 use porthole::layout::request::LayoutRequest;
-use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene};
 use porthole::model::part::PartId;
 use porthole::model::scope::Scope;
 use porthole::model::topology::{EtcdLayout, Topology};
@@ -23,37 +24,9 @@ use porthole::report::Report;
 const SIZES: &[(usize, usize)] =
     &[(0, 1), (1, 0), (1, 1), (1, 2), (1, 3), (2, 0), (3, 0), (3, 3), (3, 9), (5, 2), (12, 0), (3, 47), (12, 38), (3, 48), (3, 497)];
 
-fn is_inside(scene: &Scene, inner: usize, outer: usize) -> bool {
-    let mut at = Some(inner);
-    while let Some(i) = at {
-        if i == outer {
-            return true;
-        }
-        at = scene.parts[i].parent;
-    }
-    false
-}
-
 fn check(scene: &Scene) {
     assert!(scene.parts.len() <= PARTS_CAP, "{} parts", scene.parts.len());
-    let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
-    for (i, part) in scene.parts.iter().enumerate() {
-        assert!(whole.contains(part.rect), "{:?} leaves the picture", part.id);
-        assert!(part.rect.w > 0.0 && part.rect.h > 0.0, "{:?} has no size", part.id);
-        if let Some(parent) = part.parent {
-            assert!(parent < i && scene.parts[parent].rect.contains(part.rect), "{:?} leaves {:?}", part.id, scene.parts[parent].id);
-        }
-        for (j, other) in scene.parts.iter().enumerate().skip(i + 1) {
-            assert_ne!(part.id, other.id, "an identity twice");
-            // The quorum spans the nodes; it may cover their areas but none of their cards.
-            let spans = [part, other].iter().any(|it| it.id == PartId::Quorum)
-                && [part, other].iter().any(|it| matches!(it.shape, Shape::Group | Shape::Section));
-            if !spans && !is_inside(scene, j, i) {
-                assert!(!part.rect.overlaps(other.rect), "{:?} {:?} overlaps {:?} {:?}", part.id, part.rect, other.id, other.rect);
-            }
-        }
-    }
-    edges(scene);
+    assert_eq!(check_diagram(scene), [""; 0]);
 }
 
 fn layout(report: &Report) -> Scene {
@@ -65,16 +38,6 @@ fn on_a_phone(report: &Report) -> Scene {
 }
 
 #[test]
-fn a_node_that_is_alone_uses_the_room_beside_it_but_not_on_a_phone() {
-    for (members, workers) in [(1, 0), (1, 1), (1, 2), (1, 3), (0, 1)] {
-        let report = cluster(members, workers);
-        let (wide, phone) = (layout(&report).size, on_a_phone(&report).size);
-        assert!(wide.h < phone.h && wide.w > phone.w, "{members}+{workers}: {wide:?}, on a phone {phone:?}");
-    }
-    assert_eq!(layout(&lesson()), on_a_phone(&lesson()), "a quorum is one line everywhere");
-}
-
-#[test]
 fn every_size_keeps_the_rules() {
     for (members, workers) in SIZES {
         let report = cluster(*members, *workers);
@@ -82,37 +45,27 @@ fn every_size_keeps_the_rules() {
         check(&scene);
         check(&on_a_phone(&report));
         assert_eq!(scene, layout(&report), "not deterministic");
-        let cards = scene.parts.iter().filter(|it| matches!(it.id, PartId::Node(_))).count();
-        let squares: usize = scene.parts.iter().filter_map(|it| it.cells.as_ref()).map(|it| it.of.len()).sum();
-        assert_eq!(cards + squares, members + workers, "{members}+{workers}: every node is drawn");
+        let of_squares = scene.parts.iter().filter_map(|it| it.cells.as_ref()).flat_map(|it| &it.of).map(|(id, _)| id);
+        let drawn: BTreeSet<_> =
+            scene.parts.iter().flat_map(|it| &it.objects).chain(of_squares).filter(|it| it.kind == Kind::Node).collect();
+        assert_eq!(drawn.len(), members + workers, "{members}+{workers}: every node is drawn");
     }
 }
 
 #[test]
-fn many_nodes_stand_by_pool_and_no_fault_is_hidden_among_them() {
+fn among_many_nodes_no_fault_is_hidden() {
     let mut report = cluster(3, 400);
     let ill = |i: usize| i % 40 == 7;
     for (i, node) in report.cluster.nodes.values_mut().enumerate() {
-        node.labels.insert("node-pool".to_owned(), ["general", "gpu", "batch"][i % 3].to_owned());
-        node.labels.insert("topology.kubernetes.io/zone".to_owned(), "eu-1".to_owned());
         if ill(i) {
             node.status.as_mut().unwrap().value = "NotReady".to_owned();
         }
     }
     let scene = layout(&report);
     check(&scene);
-    let pools = |it: &&Part| matches!(&it.id, PartId::Group { by, .. } if by == "pool");
-    assert_eq!(
-        scene.parts.iter().filter(pools).map(|it| it.id.clone()).collect::<Vec<_>>(),
-        ["batch", "general", "gpu"].map(|it| PartId::Group { by: "pool".to_owned(), name: it.to_owned() })
-    );
-    let squares: Vec<_> = scene.parts.iter().filter_map(|it| it.cells.as_ref()).flat_map(|it| &it.of).collect();
     for (i, name) in report.cluster.nodes.keys().enumerate().filter(|(i, _)| ill(*i)) {
-        assert!(squares.iter().any(|(of, health)| of.name == *name && *health == Health::Broken), "{i}: a square of its own form");
         assert_eq!(part(&scene, &PartId::Node(name.clone())).health, Health::Broken, "{i}: a card with its name");
     }
-    let meters = scene.parts.iter().filter(|it| matches!(it.shape, Shape::Meter { permille } if permille < 1000)).count();
-    assert_eq!(meters, 3, "a bar for each pool, none of them full");
     // What runs on nodes that are too small for it is told once for all.
     assert_eq!(part(&scene, &PartId::Product("calico-node".to_owned())).objects.len(), 400);
 }
@@ -174,8 +127,8 @@ fn pods_alone_and_cluster_info_alone() {
     info.cluster.scope = Scope::default();
     let scene = layout(&info);
     check(&scene);
-    assert_eq!(scene.parts.len(), 2);
-    assert_eq!(scene.edges.len(), 1);
+    let seen = scene.parts.iter().filter(|it| it.presence == Drawn::Seen && !matches!(it.id, PartId::Group { .. }));
+    assert_eq!(seen.map(|it| &it.id).collect::<Vec<_>>(), [&PartId::Kubectl, &PartId::Endpoint]);
 }
 
 fn part<'a>(scene: &'a Scene, id: &PartId) -> &'a Part {

@@ -16,6 +16,8 @@ mod machines;
 mod router;
 mod wires;
 
+use std::collections::BTreeSet;
+
 use crate::layout::architecture::gather::notes;
 use crate::layout::architecture::nodes::names;
 use crate::layout::canvas::Canvas;
@@ -85,12 +87,21 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
     };
     let (canvas, size) = Stack::new(&bands, room).draw();
     let mut scene = Scene { size, ..canvas.finish() };
+    make_ids_unique(&mut scene);
     let mut all = control.wires(&scene);
     all.extend(apps.wires(report, &focus, &scene));
     incident_lines::add(report, &focus, &mut scene, &mut all);
     wires::connect(&mut scene, all);
     control::set_purposes(report, &mut scene);
     scene
+}
+
+/// An object can belong in two bands, such as a pod that has the name of a missing component. The later part gives up its id.
+fn make_ids_unique(scene: &mut Scene) {
+    let mut seen = BTreeSet::new();
+    for (at, part) in scene.parts.iter_mut().enumerate().filter(|(_, it)| !seen.insert(it.id.clone())) {
+        part.id = group("copy", &at.to_string());
+    }
 }
 
 /// A band of at most one chip.

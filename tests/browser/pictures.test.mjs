@@ -22,21 +22,20 @@ const cluster = await corpus('04-node-notready');
 const shots = [
   { name: 'architecture', text: together, view: 'architecture' },
   { name: 'architecture-dark', text: together, view: 'architecture', colorScheme: 'dark' },
-  { name: 'architecture-chain', text: together, view: 'architecture', go: (page) => page.keyboard.press('n') },
+  { name: 'architecture-lost-node', text: cluster, view: 'architecture' },
   { name: 'nodes', text: cluster, view: 'nodes' },
   { name: 'traffic', text: cluster, view: 'traffic' },
   { name: 'workloads', text: cluster, view: 'workloads' },
   { name: 'timeline', text: cluster, view: 'timeline' },
 ];
 
-for (const { name, text, view, colorScheme, go } of shots) {
+for (const { name, text, view, colorScheme } of shots) {
   test(`the picture looks as recorded: ${name}`, async (t) => {
     const { page } = await openPage(t, { colorScheme, viewport: { width: 1440, height: 900 } });
     await paste(page, text);
     await page.locator(`#tab-${view}`).click();
     await page.locator(`#tab-${view}[aria-current=page]`).waitFor();
     await page.locator('.dg-canvas .dg-part').first().waitFor();
-    await go?.(page);
     await page.mouse.move(0, 0);
     // Nothing fades any more, and the camera rests.
     await page.waitForTimeout(500);

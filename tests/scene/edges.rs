@@ -6,21 +6,28 @@ use porthole::model::part::PartId;
 
 /// They begin and end on the borders of their parts, run upright or level, and cross no card of others.
 pub fn edges(scene: &Scene) {
+    assert_eq!(line_faults(scene), [""; 0]);
+}
+
+/// The lines that break one of these rules.
+pub fn line_faults(scene: &Scene) -> Vec<String> {
     let find = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).expect("an edge of a part");
+    let mut found = Vec::new();
     for edge in &scene.edges {
-        let (from, to) = (find(&edge.from), find(&edge.to));
-        let (first, last) = (edge.points[0], *edge.points.last().unwrap());
-        assert!(on_border(from.rect, first), "{:?} → {:?} starts at {first:?}, off {:?}", edge.from, edge.to, from.rect);
-        assert!(on_border(to.rect, last), "{:?} → {:?} ends at {last:?}, off {:?}", edge.from, edge.to, to.rect);
+        let name = format!("{:?} → {:?} by {:?}", edge.from, edge.to, edge.points);
+        if !on_border(find(&edge.from).rect, edge.points[0]) || !on_border(find(&edge.to).rect, *edge.points.last().unwrap()) {
+            found.push(format!("{name} is off a border"));
+        }
         for pair in edge.points.windows(2) {
-            assert!(pair[0].x == pair[1].x || pair[0].y == pair[1].y, "a slanted line");
-            let line = thin(pair[0], pair[1]);
-            let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Group | Shape::Section));
-            for card in cards.filter(|it| it.id != edge.from && it.id != edge.to) {
-                assert!(!card.rect.overlaps(line), "{:?} → {:?} crosses {:?}", edge.from, edge.to, card.id);
+            if pair[0].x != pair[1].x && pair[0].y != pair[1].y {
+                found.push(format!("{name} is slanted"));
             }
+            let cards = scene.parts.iter().filter(|it| !matches!(it.shape, Shape::Group | Shape::Section | Shape::Band | Shape::Label));
+            let crossed = cards.filter(|it| it.id != edge.from && it.id != edge.to && it.rect.overlaps(thin(pair[0], pair[1])));
+            found.extend(crossed.map(|it| format!("{name} crosses {:?}", it.id)));
         }
     }
+    found
 }
 
 fn thin(a: Point, b: Point) -> Rect {

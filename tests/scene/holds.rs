@@ -2,9 +2,9 @@
 
 use super::edges;
 
-use edges::edges;
+use edges::{edges, line_faults};
 use porthole::layout::geometry::Rect;
-use porthole::layout::scene::Scene;
+use porthole::layout::scene::{Scene, Shape};
 use porthole::model::part::PartId;
 
 /// Parts inside their parents, siblings apart, edges on borders, identities once.
@@ -32,4 +32,25 @@ pub fn check(scene: &Scene, most: usize) {
         }
     }
     edges(scene);
+}
+
+/// What is wrong with an architecture: parts outside their parents or on top of each other, and lines through parts.
+pub fn check_diagram(scene: &Scene) -> Vec<String> {
+    let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
+    let mut found = Vec::new();
+    for (at, part) in scene.parts.iter().enumerate() {
+        let around = part.parent.map_or(whole, |it| scene.parts[it].rect);
+        if !around.contains(part.rect) || part.rect.w <= 0.0 || part.rect.h <= 0.0 {
+            found.push(format!("{:?} at {:?} is not inside {around:?}", part.id, part.rect));
+        }
+        for other in &scene.parts[at + 1..] {
+            // Bands hold other parts, and the quorum and the labels of lines lie across them.
+            let is_covered = (part.shape == Shape::Band) == (other.shape == Shape::Band) && other.parent != Some(at);
+            if part.id == other.id || is_covered && part.rect.overlaps(other.rect) {
+                found.push(format!("{:?} overlaps {:?}", part.id, other.id));
+            }
+        }
+    }
+    found.extend(line_faults(scene));
+    found
 }

@@ -126,7 +126,8 @@ impl Machine {
             let id = PartId::Section { of: format!("{}+", self.column.name), section: Section::EveryNode };
             merged(id, words(phrase!("{n} more", "另有 {n} 个", n = rest.len())), &rest.iter().collect::<Vec<_>>())
         };
-        let (mut cards, more) = if columns * rows > 1 { limited(agents, columns * rows, more) } else { (agents.iter().take(1).collect(), None) };
+        let (mut cards, more) =
+            if columns * rows > 1 { limited(agents, columns * rows, more) } else { (agents.iter().take(1).collect(), None) };
         cards.extend(&more);
         grid(canvas, Some(band), &cards, Rect { h: if has_fault { HIGH } else { LOW }, ..area }, columns)
     }

@@ -312,7 +312,7 @@ pub fn View(props: &ViewProps) -> Html {
         let class = classes!("dg-canvas", "dg-words", far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
-            <svg key="shapes" ref={canvas} {class} viewBox={view_box} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
+            <svg key="shapes" ref={canvas} {class} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
                 {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick}>
                 { hatch() }
                 <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} line={hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None })}

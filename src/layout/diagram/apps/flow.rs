@@ -4,7 +4,9 @@ use crate::i18n::Text;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::rows::{Namespace, Row};
-use crate::layout::diagram::chips::{GAP, HEADING, HIGH, NARROW, PAD, SMALL, column_width, folded, grid, group, more_width, per_row, words};
+use crate::layout::diagram::chips::{
+    GAP, HEADING, HIGH, NARROW, PAD, SMALL, column_width, folded, grid, group, more_width, per_row, words,
+};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::caption_ems;
 use crate::layout::scene::{Caption, Shape};

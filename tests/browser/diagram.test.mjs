@@ -1,0 +1,100 @@
+// A paste opens on the diagram: whole, readable, and with the first incident in it.
+import assert from 'node:assert/strict';
+import { readdir, readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { address, openPage, paste } from './browser.mjs';
+import { corpus } from './corpus.mjs';
+import { details, language, part, parts, press, together } from './lesson.mjs';
+
+const windows = [
+  { width: 1366, height: 768 },
+  { width: 1920, height: 1080 },
+];
+const folder = new URL('../corpus/real/', import.meta.url);
+const errors = '25-client-errors';
+const clusters = (await readdir(folder)).filter((it) => it !== 'mangled' && it !== errors).sort();
+const refused = (await readdir(new URL(`${errors}/`, folder))).filter((it) => it.endsWith('__get_nodes'));
+const cases = [
+  ['the lesson', together],
+  ...(await Promise.all(clusters.map(async (it) => [it, await corpus(it)]))),
+  ...(await Promise.all(refused.map(async (it) => [it, await readFile(new URL(`${errors}/${it}/paste.txt`, folder), 'utf8')]))),
+];
+
+// Runs in the page: whether the diagram was laid out for the room that it has now.
+function isSettled() {
+  const canvas = /** @type {SVGSVGElement | null} */ (document.querySelector('.is-fitted .dg-canvas'));
+  const room = canvas?.getBoundingClientRect();
+  const [width, height] = (canvas?.dataset.size ?? '').split(' ').map(Number);
+  return canvas && room && Math.abs(canvas.viewBox.baseVal.width - width) < 1 && Math.abs(room.width / room.height - width / height) < 0.01;
+}
+
+// Runs in the page: what is wrong with the diagram.
+function faultsOfDiagram() {
+  const canvas = document.querySelector('.dg-canvas');
+  const room = canvas.getBoundingClientRect();
+  const faults = [];
+  if (room.width * room.height < 0.6 * innerWidth * innerHeight) faults.push(`only ${room.width}×${room.height}`);
+  const inside = (a, b) => a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
+  if (!inside(room, { left: 0, top: 0, right: innerWidth, bottom: innerHeight })) faults.push('outside the window');
+  const texts = [...canvas.querySelectorAll('text')].filter((it) => it.textContent.trim()).map((it) => ({ it, box: it.getBoundingClientRect() }));
+  for (const [at, { it, box }] of texts.entries()) {
+    const name = `"${it.textContent.trim()}"`;
+    const size = Number.parseFloat(getComputedStyle(it).fontSize) * it.getScreenCTM().a;
+    if (size < 11.95) faults.push(`${name} has ${size} px`);
+    const frame = it.parentElement.querySelector(':scope > rect:not(.dg-focus)');
+    if (!inside(box, frame?.getBoundingClientRect() ?? room)) faults.push(`${name} leaves its box`);
+    // The boxes of neighbouring lines include their leading, and may touch.
+    const meets = (other) => Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 3;
+    for (const other of texts.slice(at + 1)) if (meets(other.box)) faults.push(`${name} overlaps "${other.it.textContent.trim()}"`);
+  }
+  for (const it of canvas.querySelectorAll('.dg-part > rect:not(.dg-focus)')) if (!inside(it.getBoundingClientRect(), room)) faults.push('a part is cut off');
+  const cause = document.querySelector('.dg-step.is-cause');
+  if (document.querySelector('.verdict-next') && !(cause && inside(cause.getBoundingClientRect(), room))) faults.push('step 1 is not in it');
+  return faults;
+}
+
+test('every scenario opens on the whole diagram, with its first incident, in both languages', async (t) => {
+  const { page } = await openPage(t, { url: await address('http'), viewport: windows[0] });
+  const faults = [];
+  for (const [name, text] of cases) {
+    await paste(page, text);
+    await page.locator('#tab-architecture[aria-current=page]').waitFor();
+    for (const viewport of windows) {
+      await page.setViewportSize(viewport);
+      await page.waitForFunction(isSettled);
+      for (const lang of ['中文', 'English']) {
+        await language(page, lang).click();
+        await page.locator(`html[lang^=${lang === 'English' ? 'en' : 'zh'}]`).waitFor();
+        faults.push(...(await page.evaluate(faultsOfDiagram)).map((it) => `${name}, ${lang}, ${viewport.width}: ${it}`));
+      }
+    }
+    await press(page, 'Clear all');
+    await page.locator('.start').waitFor();
+  }
+  assert.deepEqual(faults, []);
+});
+
+test('the steps have the same numbers in the column and the drawing, and selecting a part moves nothing', async (t) => {
+  const { page } = await openPage(t, { url: await address('http'), viewport: windows[0] });
+  await paste(page, together);
+  await page.waitForFunction(isSettled);
+  const numbers = async (selector) => [...new Set(await page.locator(selector).allTextContents())].map((it) => it.trim()).sort();
+  assert.deepEqual(await numbers('.dg-step-number'), ['1', '2', '3', '4']);
+  assert.deepEqual(await numbers('.reason .chain-number'), ['1', '2', '3', '4']);
+
+  const ghost = part(page, parts.ghost.en);
+  const places = async () => [await page.locator('.dg-canvas').boundingBox(), await ghost.locator('.dg-box').boundingBox()];
+  const before = await places();
+  await ghost.click();
+  await details(page).getByRole('heading', { level: 2 }).first().waitFor();
+  assert.deepEqual(await places(), before);
+});
+
+test('a folded chip opens, and folds again', async (t) => {
+  const { page } = await openPage(t, { url: await address('http'), viewport: windows[0] });
+  await paste(page, await corpus('01-healthy-kubeadm-calico'));
+  await part(page, /^monitoring, .*folded/).click();
+  await part(page, /^Namespace monitoring/).waitFor();
+  await part(page, /^Show less/).click();
+  await part(page, /^monitoring, .*folded/).waitFor();
+});
