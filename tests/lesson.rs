@@ -122,7 +122,7 @@ fn what_a_step_lights_is_in_the_picture() {
         quorum-spare incident failure overlooked homework";
     assert_eq!(ids.join(" "), course);
     for it in &steps {
-        let board = DiagramRequest { width: 612, height: 448, parts: it.lit.clone(), ..DiagramRequest::default() };
+        let board = DiagramRequest { width: 612, height: 448, parts: it.lit.clone(), only_focus: true, ..DiagramRequest::default() };
         let drawn: BTreeSet<_> = draw(&report, &board).parts.into_iter().map(|it| it.id).collect();
         assert!(it.lit.is_empty() || it.lit.iter().any(|part| drawn.contains(part)), "{}: {:?}", it.id, it.lit);
     }

@@ -54,9 +54,11 @@ pub struct DiagramRequest {
     pub namespace: Option<String>,
     /// The folded chips that the user has opened. They can make the diagram taller than its room.
     pub opened: Vec<PartId>,
+    /// Whether to leave out the bands that have nothing to show in full, as on a projector.
+    pub only_focus: bool,
 }
 
-wire! { struct DiagramRequest { width, height, incident, objects, parts, namespace, opened } }
+wire! { struct DiagramRequest { width, height, incident, objects, parts, namespace, opened, only_focus } }
 
 /// The chip that folds everything that the user has opened.
 pub fn close_chip() -> PartId {
@@ -85,7 +87,8 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
     } else {
         [&close, &control, &addons, &apps, &machines, &note]
     };
-    let (canvas, size) = Stack::new(&bands, room).draw();
+    let touched: Vec<&dyn Band> = bands.into_iter().filter(|it| it.wants().needed.is_some()).collect();
+    let (canvas, size) = Stack::new(if request.only_focus && !touched.is_empty() { &touched } else { &bands }, room).draw();
     let mut scene = Scene { size, ..canvas.finish() };
     make_ids_unique(&mut scene);
     let mut all = control.wires(&scene);

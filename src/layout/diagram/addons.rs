@@ -85,7 +85,7 @@ impl Band for AddOns {
         }
         let (columns, h) = match level {
             _ if width < NARROW => (2, if level == 0 { LOW } else { HIGH }),
-            0 => (per_row(strip_width(width), 150.0), LOW),
+            0 => (per_row(strip_width(width), 190.0), LOW),
             _ => (per_row(width - 2.0 * PAD, 220.0), HIGH),
         };
         let more = |rest: &[Card]| folded(group("services", "+"), phrase!("{n} more", "另有 {n} 个", n = rest.len()), rest);

@@ -67,13 +67,17 @@ impl ControlPlane {
         let entry = entry(report, is_live);
         let quorum = topology.quorum.map(|it| (quorum(report), it));
         let strip = if entry.is_some() { strip(report, &members, quorum.as_ref()) } else { Vec::new() };
+        // A single member has no majority to show.
+        let quorum = quorum.filter(|(card, it)| it.members > 1 || focus.request.parts.contains(&card.id));
 
         let of_access = entry.iter().flat_map(|it| [&it.kubectl, &it.endpoint]).chain(quorum.iter().map(|it| &it.0));
         let components = members.iter().flat_map(|it| it.column.control_plane.iter().map(|(_, card)| card).chain([&it.column.node]));
         let is_here = |site| matches!(site, Site::Kubectl | Site::ApiServer | Site::Etcd);
         let by_site = focus.findings.iter().take(1).any(|(_, place)| place.is_some_and(|it| is_here(it.at))).then_some(0);
-        let core = components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).min();
-        let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count();
+        let core =
+            components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).chain(focus.lights(Section::ControlPlane)).min();
+        let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count()
+            + focus.lights(Section::EveryNode).into_iter().count();
         let needed = match (core, agents) {
             (Some(rank), 0) => Some((1, rank)),
             (Some(rank), _) => Some((2, rank)),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
 use crate::kind::Kind;
@@ -9,7 +10,7 @@ use crate::layout::card::Card;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::site::{Site, Whereabouts, whereabouts};
 use crate::model::object_ref::ObjectRef;
-use crate::model::part::PartId;
+use crate::model::part::{PartId, Section};
 use crate::report::Report;
 
 /// An incident can have thousands of findings and objects. The first ones stand for the rest.
@@ -32,6 +33,9 @@ impl<'a> Focus<'a> {
         let diagnosis = &report.diagnosis;
         let incident = request.incident.and_then(|at| diagnosis.incidents.get(at));
         let findings = incident.into_iter().flat_map(Incident::findings).take(MAX_FINDINGS).filter_map(|at| diagnosis.findings.get(at));
+        // Manifests can have a note as their verdict.
+        let is_verdict = request.incident.is_some() && incident.is_none() && diagnosis.limit == Some(Limit::OnlyManifests);
+        let findings = findings.chain(diagnosis.first_note().filter(|_| is_verdict));
         let findings: Vec<_> = findings.map(|it| (it, whereabouts(report, it))).collect();
         let subjects = findings.iter().map(|(it, _)| &it.subject);
         let of_root = findings.iter().take(1).flat_map(|(it, _)| it.objects().take(MAX_OBJECTS_PER_FINDING));
@@ -61,6 +65,15 @@ impl<'a> Focus<'a> {
     /// Whether nothing is in focus, as in a healthy cluster.
     pub fn is_empty(&self) -> bool {
         self.findings.is_empty() && self.objects.is_empty() && self.request.parts.is_empty()
+    }
+
+    /// A rank for a section of the nodes, if the request points at it.
+    pub fn lights(&self, wanted: Section) -> Option<usize> {
+        self.request
+            .parts
+            .iter()
+            .any(|it| matches!(it, PartId::Section { section, .. } if *section == wanted))
+            .then_some(self.objects.len())
     }
 
     pub fn is_about_node(&self) -> bool {

@@ -62,9 +62,9 @@ pub(super) fn applies(report: &Report) -> bool {
     cluster.nodes.is_empty()
         && cluster.endpoints.is_empty()
         && cluster.topology.control_plane.is_empty()
-        && cluster.graph.specs().is_empty()
+        && cluster.graph.specs().iter().all(|it| it.id.is_stand_in())
         && cluster.others.keys().all(|it| it.kind == Kind::Event)
-        && cluster.pods.values().all(|it| it.status.is_none() && it.ready.is_none())
+        && cluster.pods.values().all(|it| it.id.is_stand_in() || it.status.is_none() && it.ready.is_none())
 }
 
 pub(super) fn draw(report: &Report, focus: &Focus<'_>, room: Size) -> Scene {
@@ -135,12 +135,16 @@ impl Area<'_> {
     fn card(&self, (site, _, name, job): &Place) -> Card {
         let mut card = Card { health: Health::Unknown, ..Card::new(id_of(*site), vec![words(name.phrase()), words(job.phrase())]) };
         // The kubelet reports what is wrong with its node.
-        if let Some((finding, _)) = self.fault.filter(|(_, place)| place.at == *site || (place.at, *site) == (Site::Node, Site::Kubelet)) {
+        if let Some((finding, place)) =
+            self.fault.filter(|(_, place)| place.at == *site || (place.at, *site) == (Site::Node, Site::Kubelet))
+        {
             let subject = &finding.subject;
-            if subject.kind != Kind::Cluster && !subject.is_stand_in() {
-                card.captions = vec![words(name.phrase()), Caption::Name(subject.name.clone())];
-            }
-            card.health = health_of(finding);
+            let is_named = subject.kind != Kind::Cluster && !subject.is_stand_in();
+            let detail =
+                if is_named { Caption::Name(subject.name.clone()) } else { words(phrase!("reports the error", "报告此错误")) };
+            card.captions = vec![words(name.phrase()), detail];
+            // A part that cannot reach another is not known to be broken itself.
+            card.health = if place.target.is_some() { Health::Look } else { health_of(finding) };
             card.objects = vec![subject.clone()];
         }
         card

@@ -14,7 +14,7 @@ use crate::report::Report;
 use crate::text;
 
 /// More lines than these would hide the picture.
-const MAX_LINES: usize = 4;
+const MAX_LINES: usize = 3;
 
 /// What fails on the line from one part to another.
 pub(super) fn failure(place: Whereabouts) -> Text {
@@ -41,20 +41,29 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
         find(scene, &kubelet).filter(|_| finding.subject.kind == Kind::Node).or_else(|| part_of(scene, &finding.subject))
     };
     let to_sites = focus.findings.iter().filter_map(|(finding, place)| {
-        let place = (*place)?;
+        // An API server that refuses a request was reached, and a policy looks nothing up.
+        let place = place.filter(|it| it.target != Some(Site::ApiServer) || finding.subject.kind == Kind::Node)?;
+        let from = source(finding).filter(|_| finding.subject.kind != Kind::NetworkPolicy)?;
         let label = words(failure(place).phrase());
-        Some((source(finding)?, site_part(report, scene, place.target?)?, Some(label.clone()), label))
+        Some((from, site_part(report, scene, place.target?)?, Some(label.clone()), label))
     });
-    let effects = focus.incident.into_iter().flat_map(|it| &it.effects).take(focus.findings.len());
+    let effects =
+        focus.incident.into_iter().flat_map(|it| it.effects.iter().filter(|effect| effect.cause == it.root)).take(focus.findings.len());
     let to_causes = effects.filter_map(|effect| {
         let part = |at: usize| part_of(scene, &report.diagnosis.findings.get(at)?.subject);
         // A node already has its pods as squares.
         let cause = part(effect.cause).filter(|it| !matches!(it.id, PartId::Node(_)))?;
         Some((part(effect.finding)?, cause, None, words(effect.because.clone())))
     });
+    // The two ends of a fault that no reference joins, such as a route and the rule that lacks its subset.
+    let to_other_end = focus.findings.first().and_then(|(root, _)| {
+        let other = root.also.first().filter(|it| root.also.len() == 1 && !matches!(it.kind, Kind::Pod | Kind::Node))?;
+        let own = |id| part_of(scene, id).filter(|it| it.is(id));
+        Some((own(&root.subject)?, own(other)?, None, words(root.title.clone())))
+    });
     let is_inside_node = |part: &Part| part.parent.and_then(|at| scene.parts.get(at)).is_some_and(|it| matches!(it.id, PartId::Node(_)));
     let limit = wires.len() + MAX_LINES;
-    for (from, to, label, purpose) in to_sites.chain(to_causes) {
+    for (from, to, label, purpose) in to_sites.chain(to_other_end).chain(to_causes) {
         let is_joined = wires.iter().any(|it| it.joins(&from.id, &to.id));
         // The control plane has its own lines, and a folded chip stands for too much to be the end of one.
         let is_own = is_inside_node(from) && !matches!(&from.id, PartId::Component { product, .. } if product == "kubelet");

@@ -121,7 +121,7 @@ impl Machine {
         let agents = &self.column.every_node;
         let has_fault = agents.iter().take(1).any(|it| it.health >= Health::Look);
         // The line from a failing kubelet leaves at its right end, so it has the row to itself.
-        let columns = if has_fault && rows == 1 { 1 } else { per_row(area.w, 135.0) };
+        let columns = if has_fault && rows == 1 { 1 } else { per_row(area.w, 135.0).min(agents.len().max(2)) };
         let more = |rest: &[Card]| {
             let id = PartId::Section { of: format!("{}+", self.column.name), section: Section::EveryNode };
             merged(id, words(phrase!("{n} more", "另有 {n} 个", n = rest.len())), &rest.iter().collect::<Vec<_>>())
@@ -168,7 +168,12 @@ impl Machines {
             n => n.div_ceil(4).min(4),
         };
         let forced = if focus.is_opened(&group("nodes", "+")) { panels.len() } else { 0 };
-        let needed = panels.iter().filter_map(|it| it.rank).min().map(|rank| (1, rank));
+        let needed = panels
+            .iter()
+            .filter_map(|it| it.rank)
+            .chain(focus.lights(Section::ControlPlane).filter(|_| !panels.is_empty()))
+            .min()
+            .map(|rank| (1, rank));
         let cards = cards.into_iter().map(|(_, card)| card).collect();
         Self {
             panels,

@@ -6,15 +6,15 @@ use std::collections::BinaryHeap;
 use crate::layout::geometry::{Point, Rect, Size};
 
 /// Lines run this far from a rectangle: in the middle of the narrowest gap, of the gap between rows, or beside its band.
-const CLEARANCES: [f32; 3] = [4.0, 10.0, 16.0];
+const CLEARANCES: [f32; 3] = [4.0, 11.0, 16.0];
 /// A line stays within this distance of the box around its ends, which keeps the grid small in a tall diagram.
 const REACH: f32 = 120.0;
 /// The cost of a bend, in pixels of length.
 const BEND: f32 = 45.0;
 /// Cost factors for a stretch that runs close to a rectangle, and on top of an earlier line.
-const CLOSE: f32 = 1.6;
+const CLOSE: f32 = 2.5;
 const SHARED: f32 = 5.0;
-/// The cost of an end that is too short for an arrow.
+/// The cost of an end that is too short for an arrow, or at which another line ends.
 const CRAMPED: f32 = 150.0;
 
 pub(super) struct Router {
@@ -22,11 +22,13 @@ pub(super) struct Router {
     size: Size,
     /// The stretches of the lines so far, and the borders of areas.
     lines: Vec<Rect>,
+    /// Where the lines so far begin and end.
+    ends: Vec<Point>,
 }
 
 impl Router {
     pub fn new(obstacles: Vec<Rect>, size: Size) -> Self {
-        Self { obstacles, size, lines: Vec::new() }
+        Self { obstacles, size, lines: Vec::new(), ends: Vec::new() }
     }
 
     /// Keeps lines from running along the border of an area. They may cross it.
@@ -41,10 +43,12 @@ impl Router {
     pub fn route(&mut self, from: Rect, to: Rect) -> Option<Vec<Point>> {
         let points = self.straight(from, to).or_else(|| self.search(from, to))?;
         self.lines.extend(points.iter().zip(points.iter().skip(1)).map(|(a, b)| stretch(*a, *b)));
+        self.ends.extend(points.first().into_iter().chain(points.last()));
         Some(points)
     }
 
-    fn straight(&self, from: Rect, to: Rect) -> Option<Vec<Point>> {
+    /// The direct line between two rectangles, if nothing is in its way.
+    pub fn straight(&self, from: Rect, to: Rect) -> Option<Vec<Point>> {
         let (left, right) = (from.x.max(to.x), from.right().min(to.right()));
         let (top, bottom) = (from.y.max(to.y), from.bottom().min(to.bottom()));
         let (x, y) = (f32::midpoint(left, right), f32::midpoint(top, bottom));
@@ -79,12 +83,18 @@ impl Router {
         for it in &self.lines {
             grid.weigh_along(*it);
         }
-        let cramped = |port: &Point| {
-            let room = Rect { x: port.x - 9.0, y: port.y - 9.0, w: 18.0, h: 18.0 };
-            if near.iter().any(|it| *it != to && it.overlaps(room)) { CRAMPED } else { 0.0 }
+        let priced = |ports: &[Point], own: Rect| -> Vec<(usize, f32)> {
+            let cost = |port: Point| {
+                let room = Rect { x: port.x - 9.0, y: port.y - 9.0, w: 18.0, h: 18.0 };
+                let is_cramped = near.iter().any(|it| *it != own && it.overlaps(room));
+                let is_taken = self.ends.iter().any(|it| (it.x - port.x).abs() + (it.y - port.y).abs() < 9.0);
+                // Of equal ways, the one from the middle of a side looks best.
+                let off_centre = if (port.y - own.center().y).abs() < 0.5 { 0.0 } else { (port.x - own.center().x).abs() * 0.6 };
+                off_centre + CRAMPED * f32::from(u8::from(is_cramped) + 2 * u8::from(is_taken))
+            };
+            ports.iter().filter_map(|it| Some((grid.index(*it)?, cost(*it)))).collect()
         };
-        let goals: Vec<(usize, f32)> = goals.iter().filter_map(|it| Some((grid.index(*it)?, cramped(it)))).collect();
-        let path = grid.shortest(starts.iter().filter_map(|it| grid.index(*it)), &goals)?;
+        let path = grid.shortest(&priced(&starts, from), &priced(&goals, to))?;
         Some(corners(path.into_iter().filter_map(|it| grid.point(it))))
     }
 }
@@ -192,12 +202,12 @@ impl Grid {
         })
     }
 
-    /// The cheapest path from any start to any goal. Each goal has a cost of its own.
-    fn shortest(&self, starts: impl Iterator<Item = usize>, goals: &[(usize, f32)]) -> Option<Vec<usize>> {
+    /// The cheapest path from any start to any goal. Each of them has a cost of its own.
+    fn shortest(&self, starts: &[(usize, f32)], goals: &[(usize, f32)]) -> Option<Vec<usize>> {
         // A state is a point and the direction in which it was reached. The bits of floats that are not negative sort as the floats do.
         let mut before: Vec<Option<usize>> = vec![None; 2 * self.factors.len()];
         let mut open: BinaryHeap<Reverse<(u32, usize, usize)>> =
-            starts.flat_map(|at| [2 * at, 2 * at + 1]).map(|it| Reverse((0, it, it))).collect();
+            starts.iter().flat_map(|(at, cost)| [2 * at, 2 * at + 1].map(|it| Reverse((cost.to_bits(), it, it)))).collect();
         while let Some(Reverse((cost, state, previous))) = open.pop() {
             if before.get(state)?.is_some() {
                 continue;

@@ -9,7 +9,7 @@ use crate::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
-/// The most lines in one diagram. Broken ones come first.
+/// The most lines in one diagram.
 const MAX_WIRES: usize = 120;
 const LABEL_HEIGHT: f32 = 16.0;
 /// Room for the cross on a broken line.
@@ -58,7 +58,12 @@ pub(super) fn connect(scene: &mut Scene, mut wires: Vec<Wire>) {
     taken.extend(scene.parts.iter().filter(|it| it.shape == Shape::Band).filter_map(cells_rect));
     let mut router = Router::new(taken.clone(), scene.size);
     scene.parts.iter().filter(|it| it.shape == Shape::Band).for_each(|it| router.avoid_border(it.rect));
-    wires.sort_by_key(|it| it.health != Health::Broken);
+    let rect_of = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
+    // Straight lines come first, so that the others go around them.
+    wires.sort_by_cached_key(|it| {
+        let is_straight = rect_of(&it.from).zip(rect_of(&it.to)).is_some_and(|(from, to)| router.straight(from, to).is_some());
+        (!is_straight, it.health != Health::Broken)
+    });
     for wire in wires {
         let rect = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| it.rect);
         let is_new = scene.edges.iter().all(|it| it.from != wire.from || it.to != wire.to);
@@ -110,7 +115,8 @@ fn places(points: &[Point], w: f32) -> impl Iterator<Item = Rect> {
     let beside = move |(a, b): (Point, Point), share: f32| {
         let (x, y, h) = (a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share, LABEL_HEIGHT);
         if (a.x - b.x).abs() < 0.5 {
-            vec![Rect { x: x + CROSS, y: y - h / 2.0, w, h }, Rect { x: x - CROSS - w, y: y - h / 2.0, w, h }]
+            // The numbers of steps are at the right.
+            vec![Rect { x: x - CROSS - w, y: y - h / 2.0, w, h }, Rect { x: x + CROSS, y: y - h / 2.0, w, h }]
         } else {
             let on_line = Rect { x: x + CROSS, y: y - h / 2.0, w, h };
             let fits = on_line.right() < a.x.max(b.x) - CROSS;

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::i18n::{Lang, Text};
 use crate::kind::Kind;
-use crate::layout::scene::{Caption, Drawn, Health, Scene};
+use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::labels::{health, presence};
 use crate::ui::diagram::paint::icon;
@@ -14,7 +15,9 @@ use crate::ui::diagram::paint::svg::path;
 pub fn legend(scene: &Scene, lang: Lang) -> Html {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));
-    let uses_health = |it: Health| squares(it) || scene.parts.iter().any(|part| part.health == it && part.presence != Drawn::NotShown);
+    let has_icon = |part: &&Part| part.focusable && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_)));
+    let uses_health =
+        |it: Health| squares(it) || scene.parts.iter().filter(has_icon).any(|part| part.health == it && part.presence != Drawn::NotShown);
     let uses = |it: Drawn| scene.parts.iter().any(|part| part.presence == it);
     let ranks = [Health::Ok, Health::Look, Health::Broken].into_iter().filter(|it| uses_health(*it));
     html! {

@@ -8,6 +8,8 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, FocusOptions, HtmlCanvasElement, ResizeObserver};
 
 use crate::layout::geometry::{Point, Size};
+use crate::layout::scene::Shape;
+use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::{Camera, clamp};
@@ -52,6 +54,8 @@ pub fn View(props: &ViewProps) -> Html {
     let canvas = use_node_ref();
     let camera = use_state(|| None::<Camera>);
     let active = use_state(|| first_part(scene));
+    // The part on which Enter was pressed last. If that opens a chip, the focus follows it into the next scene.
+    let entered = use_mut_ref(|| None::<PartId>);
     let pointers = use_mut_ref(Pointers::default);
     // The camera as the latest event left it: several may come before the next drawing.
     let latest = use_mut_ref(|| None::<Camera>);
@@ -86,11 +90,14 @@ pub fn View(props: &ViewProps) -> Html {
     }
     {
         let (canvas, set, latest, active, look) = (canvas.clone(), set.clone(), latest.clone(), active.clone(), *look);
+        let entered = entered.clone();
         use_effect_with(scene.clone(), move |scene| {
             let scene = scene.clone();
             // Another scene begins at its own start.
             latest.take();
-            if scene.parts.get(*active).is_none_or(|it| !it.focusable) {
+            if let Some(id @ PartId::Group { .. }) = entered.take() {
+                focus(scene.parts.iter().position(|it| it.id == id).unwrap_or_else(|| first_part(&scene)));
+            } else if scene.parts.get(*active).is_none_or(|it| !it.focusable) {
                 active.set(first_part(&scene));
             }
             let element = canvas.cast::<Element>();
@@ -238,7 +245,9 @@ pub fn View(props: &ViewProps) -> Html {
             } else if let Some(which) = Move::of_key(&key) {
                 on_move.emit(which);
             } else if key == "Enter" || key == " " {
-                on_select.emit(scene.parts.get(*active).map(|it| it.id.clone()));
+                let part = scene.parts.get(*active);
+                entered.replace(part.filter(|it| it.shape == Shape::Chip).map(|it| it.id.clone()));
+                on_select.emit(part.map(|it| it.id.clone()));
             } else if key == "Escape" {
                 on_select.emit(None);
             } else {

@@ -20,14 +20,15 @@ impl AppState {
     pub fn diagram_request(&self) -> Option<DiagramRequest> {
         let (width, height) = self.room.filter(|_| self.class.is_some() || self.view.picture() == Some(Picture::Architecture))?;
         let request = DiagramRequest { width, height, ..DiagramRequest::default() };
-        if self.class.is_some() {
-            return Some(DiagramRequest { parts: self.lit_parts(), ..request });
+        if let Some(class) = &self.class {
+            return Some(DiagramRequest { parts: self.lit_parts(), only_focus: !class.whole, ..request });
         }
         let changes = self.analysis.iter().flat_map(|it| it.brief.compared.iter().take(1)).flat_map(|it| &it.differences);
         let changed = changes.flat_map(|it| it.objects.iter().take(3)).take(MAX_CHANGED).cloned();
         Some(DiagramRequest {
             incident: self.drawn_incident(),
             objects: if self.whatif.is_some() { self.failed_objects() } else { changed.collect() },
+            parts: self.choice_parts(),
             namespace: self.namespace().map(str::to_owned),
             opened: self.toggled.iter().filter(|it| !is_filter(it)).cloned().collect(),
             ..request
@@ -39,7 +40,7 @@ impl AppState {
     pub fn drawn_incident(&self) -> Option<usize> {
         let compares = self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|it| !it.differences.is_empty()));
         let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
-        self.shown_incident().map(|(at, _)| at).filter(|_| !is_hidden)
+        (!is_hidden).then(|| self.shown_incident().map_or(0, |(at, _)| at))
     }
 
     /// The incident that the selected part belongs to, the open one first.

@@ -43,12 +43,16 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
         card.health = ready_health(ready, wanted);
         card.captions.insert(1, if wanted == 0 { Caption::ScaledToZero } else { Caption::ReadyOf(ready, wanted) });
     }
+    let count = Readiness::of(report, pods.iter().copied());
+    if count.unreachable > 0 {
+        card.health = card.health.max(ready_health(count.ready, count.all));
+    }
     let runs = |pod: &Pod| pod.status.as_ref().is_some_and(|it| it.value == "Running");
     if let [only] = pods.as_slice()
         && runs(only)
     {
-        card.captions.truncate(if card.health == Health::Ok { 1 } else { 2 });
-        card.captions.insert(1, Readiness::of(report, pods.iter().copied()).caption());
+        card.captions.truncate(if card.health == Health::Ok || count.unreachable > 0 { 1 } else { 2 });
+        card.captions.insert(1, count.caption());
     }
     for caption in &mut card.captions {
         if let Caption::StatusRestarts(status, 0) = caption {
@@ -88,7 +92,12 @@ pub(super) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
         None if id.is_stand_in() => vec![Caption::Verbatim(kind.to_owned()), words(phrase!("name not shown", "未显示名称"))],
         None => vec![Caption::Name(id.name.clone()), Caption::Verbatim(kind.to_owned())],
     };
-    captions.extend(listed.and_then(|it| it.field(&["STATUS", "Status", "status.phase"])).map(|it| Caption::Verbatim(it.value.clone())));
+    captions.extend(
+        listed
+            .and_then(|it| it.field(&["STATUS", "Status", "status.phase"]))
+            .filter(|it| !it.value.is_empty())
+            .map(|it| Caption::Verbatim(it.value.clone())),
+    );
     let is_live = spec.map_or(listed.is_some(), |it| it.form != Form::Manifest);
     let health = object_health(report, id, if is_live { Health::Ok } else { Health::Unknown });
     let is_seen = listed.is_some() || spec.is_some() || health >= Health::Look;

@@ -17,8 +17,8 @@ const LANES: [Text; 4] = [text!("Entry", "入口"), text!("Service", "Service"),
 const LANE_GAP: f32 = 44.0;
 const ARROW: f32 = 22.0;
 /// Room for the calls that run between rows.
-const ROW_GAP: f32 = 20.0;
-const MAX_CARD: f32 = 330.0;
+const ROW_GAP: f32 = 22.0;
+const MAX_CARD: f32 = 420.0;
 const CALLOUT_HEIGHT: f32 = 50.0;
 
 /// Draws a namespace in about `lines` lines, from `top` on. Returns the lower edge.
@@ -37,7 +37,10 @@ pub(super) fn draw(canvas: &mut Canvas, namespace: &Namespace, lines: usize, top
         cells += if row.is_flow() { columns } else { 1 };
         cells <= lines * columns
     };
-    let (mut flows, singles): (Vec<&Row>, Vec<&Row>) = namespace.rows.iter().take_while(fits).partition(|it| it.is_flow());
+    let shown: Vec<&Row> = namespace.rows.iter().take_while(fits).collect();
+    // Beside flows, a few single workloads look best in the same lanes.
+    let is_aligned = shown.iter().any(|it| it.is_flow()) && shown.iter().filter(|it| !it.is_flow()).count() <= 2;
+    let (mut flows, singles): (Vec<&Row>, Vec<&Row>) = shown.into_iter().partition(|it| is_aligned || it.is_flow());
     let rest = namespace.rows.get(flows.len() + singles.len()..).unwrap_or_default();
     if !rest.is_empty() {
         let more = folded(group("workloads", name), phrase!("{n} more", "另有 {n} 个", n = rest.len()), rest.iter().flat_map(Row::cards));
@@ -47,17 +50,18 @@ pub(super) fn draw(canvas: &mut Canvas, namespace: &Namespace, lines: usize, top
         area.y += if flows.is_empty() || width < NARROW { GAP + 2.0 } else { 0.0 };
     }
     // Requests enter at the top.
-    flows.sort_by_key(|it| it.lanes.first().is_none_or(Vec::is_empty));
+    flows.sort_by_key(|it| (it.rank.is_none(), it.lanes.first().is_none_or(Vec::is_empty)));
     if !flows.is_empty() {
-        area.y = GAP + if width < NARROW { downwards(canvas, band, &flows, area) } else { across(canvas, band, name, &flows, area) };
+        area.y = ROW_GAP + if width < NARROW { downwards(canvas, band, &flows, area) } else { across(canvas, band, name, &flows, area) };
     }
     let cards: Vec<&Card> = singles.iter().flat_map(|it| it.cards()).collect();
     if !cards.is_empty() {
         // Two or three workloads get wide chips, which show their whole state.
         area.y = grid(canvas, Some(band), &cards, area, columns.min(cards.len().max(2))) + GAP;
     }
-    canvas.stretch(band, area.y - GAP + PAD);
-    area.y - GAP + PAD
+    let bottom = area.y - if cards.is_empty() { ROW_GAP } else { GAP } + PAD;
+    canvas.stretch(band, bottom);
+    bottom
 }
 
 /// Flows from left to right, in the lanes that any of them uses. Returns the lower edge.

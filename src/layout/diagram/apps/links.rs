@@ -10,6 +10,7 @@ use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::scene::{Caption, Health, Part, Scene, Shape};
+use crate::layout::site::Site;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
@@ -38,15 +39,12 @@ pub(super) fn wires(report: &Report, focus: &Focus<'_>, scene: &Scene, behind: &
     let mut wires = Vec::new();
     for from in scene.parts.iter().filter(is_in_namespace) {
         let served = behind.iter().find(|(service, ..)| from.objects.first() == Some(service));
-        for link in links_of(&report.cluster, &from.objects) {
+        let links = links_of(&report.cluster, &from.objects);
+        let suspect = suspect(focus, &from.objects, links);
+        for link in links {
             for to in ends(link).into_iter().take(MAX_ENDS).filter_map(own_part) {
-                let health = match &link.state {
-                    State::Broken(_) => Health::Broken,
-                    _ if focus.joins(&from.objects, &to.objects) && from.health.max(to.health) >= Health::Look => Health::Broken,
-                    State::Resolved if to.health == Health::Broken => Health::Broken,
-                    State::Resolved => Health::Ok,
-                    State::NotPasted | State::Undecided => Health::Unknown,
-                };
+                let health = line_health(focus, link, from, to, served.map(|(.., health)| *health));
+                let health = if suspect == Some(link) { Health::Broken } else { health };
                 // The members of a database call their own Service, and a StatefulSet names it.
                 let is_return = links_of(&report.cluster, &to.objects).iter().any(|back| {
                     back.relation == Relation::Selects && back.targets.iter().take(MAX_ENDS).any(|it| from.objects.contains(it))
@@ -63,6 +61,37 @@ pub(super) fn wires(report: &Report, focus: &Focus<'_>, scene: &Scene, behind: &
         }
     }
     wires
+}
+
+/// `served` is the health of a Service's line to its pods: it works while one of them is ready.
+fn line_health(focus: &Focus<'_>, link: &Link, from: &Part, to: &Part, served: Option<Health>) -> Health {
+    match &link.state {
+        State::Broken(_) => Health::Broken,
+        _ if focus.joins(&from.objects, &to.objects) && from.health.max(to.health) >= Health::Look => Health::Broken,
+        State::Resolved if link.from.kind == Kind::NetworkPolicy && from.health == Health::Broken => Health::Broken,
+        State::Resolved if link.relation == Relation::Selects => served.filter(|it| *it != Health::Unknown).unwrap_or(Health::Ok),
+        State::Resolved if to.health == Health::Broken && link.relation != Relation::Scales => Health::Broken,
+        State::Resolved => Health::Ok,
+        State::NotPasted | State::Undecided => Health::Unknown,
+    }
+}
+
+/// The reference that an incident about a workload's configuration or storage must mean, because the workload has no other of that sort.
+pub(super) fn suspect<'a>(focus: &Focus<'_>, holder: &[ObjectRef], links: &'a [Link]) -> Option<&'a Link> {
+    let (_, place) = focus.findings.first().filter(|(root, _)| holder.contains(&root.subject))?;
+    let kinds: &[Kind] = match (*place)?.target? {
+        Site::Config => &[Kind::ConfigMap, Kind::Secret],
+        Site::Storage => &[Kind::PersistentVolumeClaim],
+        _ => return None,
+    };
+    let mut all = links.iter().filter(|it| it.relation == Relation::Needs && kinds.contains(&it.wanted.kind) && !is_given(&it.wanted));
+    let first = all.next()?;
+    all.all(|it| it.wanted == first.wanted).then_some(first)
+}
+
+/// Whether every namespace gets this object by itself.
+pub(super) fn is_given(id: &ObjectRef) -> bool {
+    ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
 }
 
 fn port(link: &Link) -> Option<&str> {

@@ -8,7 +8,7 @@ use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::addons::is_infrastructure;
 use crate::layout::diagram::apps::cards::{ends, object, pods_of, target, workload};
-use crate::layout::diagram::apps::links::callout;
+use crate::layout::diagram::apps::links::{callout, is_given, suspect};
 use crate::layout::diagram::chips::{folded, group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::health::{Ranked, Readiness};
@@ -170,7 +170,12 @@ fn add_entries(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>) 
     // Webhooks and APIServices are no entries for users.
     for link in routes.filter(|it| it.from.namespace.is_some() || it.from.kind.namespaced() != Some(false) || focus.has(&it.from)) {
         let Some(card) = target(report, link) else { continue };
-        let draft = drafts.entry(card.objects.first().map(name_of).unwrap_or_default()).or_default();
+        let home = card.objects.first().map(name_of).unwrap_or_default();
+        let is_apart = card.presence == Drawn::Seen && !home.is_empty() && link.from.namespace.as_ref().is_some_and(|it| *it != home);
+        if is_apart && seen.insert(&link.from) {
+            drafts.entry(name_of(&link.from)).or_default().add(None, ENTRY, object(report, &link.from));
+        }
+        let draft = drafts.entry(home).or_default();
         let at = draft.row_of_any(&card.objects).unwrap_or(draft.rows.len());
         if at == draft.rows.len() {
             draft.add(None, SERVICE, card);
@@ -204,11 +209,13 @@ fn add_loose(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>, el
         let lane = match id.kind {
             _ if is_workload => WORKLOAD,
             Kind::Service => SERVICE,
+            _ if id.kind.name() == "Gateway" => ENTRY,
             _ => NEEDS,
         };
         let mut related = holders.map(|it| &it.from).chain(referenced).chain(&focus.objects);
-        let near =
-            related.find_map(|it| find(drafts, it)).filter(|(name, _)| lane == NEEDS && id.namespace.as_ref().is_none_or(|it| it == name));
+        let near = related
+            .find_map(|it| find(drafts, it))
+            .filter(|(name, _)| matches!(lane, ENTRY | NEEDS) && id.namespace.as_ref().is_none_or(|it| it == name));
         let card = link.and_then(|it| target(report, it)).filter(|it| it.objects.contains(id)).unwrap_or_else(|| object(report, id));
         let (name, row) = near.map_or_else(|| (name_of(id), None), |(name, row)| (name, Some(row)));
         drafts.entry(name).or_default().add(row, lane, card);
@@ -220,8 +227,10 @@ fn finish(report: &Ranked<'_>, focus: &Focus<'_>, name: String, draft: Draft<'_>
     for row in &mut rows {
         row.rank = row.cards().filter_map(|it| focus.rank(it)).min();
     }
-    // Callers of a Service in focus are part of the story.
-    let callers = report.cluster.graph.dependents(focus.objects.iter().filter(|it| it.kind == Kind::Service));
+    // Callers of a failing Service in focus are part of the story.
+    let touched = rows.iter().filter(|it| it.rank.is_some()).filter_map(|it| it.lanes.get(SERVICE)).flatten();
+    let services: Vec<ObjectRef> = touched.filter(|it| it.health >= Health::Look).flat_map(|it| it.objects.clone()).collect();
+    let callers = report.cluster.graph.dependents(&services);
     for it in callers {
         if let Some(row) = row_of.get(&it.link.from).and_then(|at| rows.get_mut(*at)) {
             row.rank = row.rank.or(Some(focus.objects.len() + it.distance));
@@ -264,11 +273,13 @@ impl Namespace {
             let objects = row.lanes.get(WORKLOAD).into_iter().flatten().flat_map(|it| &it.objects).take(3);
             let spec = objects.into_iter().find_map(|id| cluster.graph.workload_of(cluster, id));
             let links = spec.map_or(&[][..], |it| cluster.graph.links_from(&it.id));
-            let is_given = |id: &ObjectRef| ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str());
+            let holder = row.lanes.get(WORKLOAD).and_then(|it| it.first());
+            let suspect = holder.and_then(|it| suspect(focus, &it.objects, links));
             let mut needs: Vec<(bool, Card)> = Vec::new();
             for link in links.iter().filter(|it| it.relation != Relation::Selects && (it.broken().is_some() || !is_given(&it.wanted))) {
                 // A pasted Service has a row of its own.
                 let card = target(report, link).filter(|it| link.wanted.kind != Kind::Service || it.presence != Drawn::Seen);
+                let card = card.map(|it| if suspect == Some(link) { Card { health: it.health.max(Health::Look), ..it } } else { it });
                 needs.extend(card.map(|it| (link.broken().is_some() || it.health >= Health::Look, it)));
             }
             needs.sort_by_key(|(is_faulty, card)| (!is_faulty, card.objects.first().is_some_and(|it| it.kind == Kind::ServiceAccount)));

@@ -71,11 +71,14 @@ pub(super) fn fit(text: &str, room: f32, size: f32) -> String {
     if ems(text) * size <= room { text.to_owned() } else { truncate_to_width(text, room / size - 0.4) }
 }
 
-/// A name cut in its middle, because generated names differ at their ends.
+/// A name cut in its middle, because generated names differ at their ends. Host names and names of several words are cut at the end.
 pub(super) fn fit_name(name: &str, room: f32, size: f32) -> String {
     let fits = |it: &str| ems(it) * size <= room;
     if let Some(whole) = [Some(name), name.strip_prefix("kube-")].into_iter().flatten().find(|it| fits(it)) {
         return whole.to_owned();
+    }
+    if name.contains(['.', ' ']) && !name.contains('=') {
+        return fit(name, room, size);
     }
     // No chip has room for more characters than these.
     let (start, end): (Vec<char>, Vec<char>) = (name.chars().take(100).collect(), name.chars().rev().take(50).collect());
