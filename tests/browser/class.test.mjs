@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { together } from './lesson.mjs';
+import { part, together } from './lesson.mjs';
 
 // The lesson's cluster in the view of the lesson.
 async function lesson(t, options = {}) {
@@ -10,6 +10,29 @@ async function lesson(t, options = {}) {
   await paste(page, together);
   await page.locator('.question').first().waitFor();
   return page;
+}
+
+// Presses a key and waits until the class shows something else.
+async function advance(page, key) {
+  const before = await page.locator('.class-head, .class-side').allTextContents();
+  await page.keyboard.press(key);
+  await page.waitForFunction((was) => [...document.querySelectorAll('.class-head, .class-side')].map((it) => it.textContent).join() !== was, before.join());
+}
+
+const covered = async (page) => (await page.locator('.class-side > .is-primary').count()) > 0;
+
+async function uncover(page) {
+  while (await covered(page)) await advance(page, 'Space');
+}
+
+async function nextStep(page) {
+  const before = await page.locator('.class-place').textContent();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await page.waitForFunction((was) => document.querySelector('.class-place').textContent !== was, before);
+}
+
+async function goTo(page, title) {
+  while (!title.test(await page.locator('.class h2').textContent())) await nextStep(page);
 }
 
 for (const [lang, begin] of [
@@ -40,8 +63,7 @@ for (const [lang, begin] of [
         return found;
       });
       assert.deepEqual(small, [], shown);
-      await page.keyboard.press('PageDown');
-      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(true))));
+      await advance(page, 'PageDown');
       const now = await place();
       if (now !== shown) steps++;
       shown = now;
@@ -56,13 +78,13 @@ test('states stay covered until the class has answered', async (t) => {
   const page = await lesson(t, { viewport: { width: 1280, height: 720 } });
   await page.getByRole('button', { name: 'Teach with this cluster' }).click();
   await page.locator('.class h2').waitFor();
-  const title = page.locator('.class h2');
-  while ((await title.textContent()) !== 'etcd') await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await goTo(page, /^etcd$/);
   const board = page.locator('.class-board');
-  await board.locator('.is-lifted').first().waitFor();
-  assert.equal(await board.locator('.is-broken').count(), 0);
+  await board.locator('.is-lifted', { hasText: 'etcd quorum' }).waitFor();
+  // The API servers were uncovered in the step before.
+  assert.equal(await board.locator('.is-lifted:not(.is-unknown)').count(), 0);
   assert.doesNotMatch(await board.textContent(), /2 of 3/);
-  while ((await page.locator('.class-side > .is-primary').count()) > 0) await page.keyboard.press('Space');
+  await uncover(page);
   await board.locator('.is-lifted.is-broken').first().waitFor();
   assert.match(await board.textContent(), /2 of 3/);
 });
@@ -74,7 +96,7 @@ test('the board fills a small projector, and a node without power is switched of
   await board.locator('.is-lifted').first().waitFor();
   const { width, height } = await board.boundingBox();
   assert.ok(width >= 800 && height >= 590, `${width} × ${height}`);
-  while (!/loses power/.test(await page.locator('.class h2').textContent())) await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await goTo(page, /loses power/);
   await page.keyboard.press('Space');
   await board.getByText('no power').first().waitFor();
   assert.equal(await board.locator('.is-off.is-ok').count(), 0);
@@ -123,7 +145,7 @@ test('from every step, links lead to the reference and back to the same answers'
   const ways = [() => page.getByRole('button', { name: 'Back to the lesson' }).click(), () => page.keyboard.press('Escape'), () => page.goBack()];
   let links = 0;
   for (let last = false; !last; ) {
-    while ((await page.locator('.class-side > .is-primary').count()) > 0) await page.keyboard.press('Space');
+    await uncover(page);
     const [step, before, names] = [await title.textContent(), await side.textContent(), await page.locator('.class-links a').allTextContents()];
     assert.ok(names.length > 0, step);
     for (const at of names.keys()) {
@@ -135,7 +157,7 @@ test('from every step, links lead to the reference and back to the same answers'
       assert.equal(await side.textContent(), before, `${step}: ${names[at]}`);
     }
     last = await page.locator('.class-bar .is-primary').isDisabled();
-    if (!last) await page.getByRole('button', { name: 'Next', exact: true }).click();
+    if (!last) await nextStep(page);
   }
   assert.ok(links > 25, `${links} links`);
 });
@@ -154,10 +176,21 @@ test('a wrong answer has a second try, and only then the solution', async (t) =>
 
 test('the picture beside the questions does not answer them', async (t) => {
   const page = await lesson(t);
-  await page.locator('.diagram .dg-card').first().waitFor();
+  await page.locator('.diagram .dg-part').first().waitFor();
   assert.doesNotMatch(await page.locator('.diagram').textContent(), /CrashLoopBackOff|expected here/);
   await page.getByLabel('Show states in the picture').check();
   await page.getByText('expected here').first().waitFor({ state: 'attached' });
+});
+
+test('a question is answered by a click on the picture', async (t) => {
+  const page = await lesson(t);
+  const question = page.locator('.question', { hasText: 'kube-apiserver-xos-hnbk692u' }).filter({ has: page.locator('[aria-pressed]') });
+  const id = await question.first().locator('.question-ask').getAttribute('id');
+  await question.first().locator('[aria-pressed]').click();
+  await question.locator('[aria-pressed=true]').waitFor();
+  await part(page, /^kube-apiserver, .*on xos-hnbk692u/).click();
+  await page.locator(`.question:has([id="${id}"])`).getByText('Right.').waitFor();
+  assert.equal(await page.locator('.details.is-open').count(), 0, 'the click selects nothing');
 });
 
 test('a set has an address, which gives everybody the same questions', async (t) => {
@@ -165,7 +198,7 @@ test('a set has an address, which gives everybody the same questions', async (t)
   const asked = () => page.locator('.question-ask').allTextContents();
   const before = await asked();
   await page.getByRole('button', { name: 'Other questions' }).click();
-  await page.waitForFunction((was) => document.querySelector('.question-ask') && document.querySelector('.lesson').textContent !== was, before.join());
+  await page.waitForFunction((was) => ![was, ''].includes([...document.querySelectorAll('.question-ask')].map((it) => it.textContent).join()), before.join());
   await page.waitForFunction(() => location.hash.includes('set=1'));
   const other = await asked();
   assert.notDeepEqual(other, before);

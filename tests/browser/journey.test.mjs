@@ -47,10 +47,12 @@ for (const scheme of ['http', 'file']) {
       await page.locator('html[lang=zh-CN]').waitFor();
       // The inspector covers the verdict.
       assert.match(await page.locator('.verdict h3').textContent(), /xos-hnbk692u 上缺少 etcd/);
-      assert.equal(await part(page, parts.ghost.zh).getAttribute('aria-pressed'), 'true', 'the selection is kept');
-      assert.equal(await part(page, parts.quorum.zh).count(), 1);
       assert.match(await details(page).innerText(), /法定人数/);
       assert.equal(await page.locator('.text-row.is-marked').count(), 1, 'the text stays open');
+      // The control plane is folded while the text takes half of the stage.
+      await drawer(page).getByRole('button', { name: /^关闭/ }).click();
+      assert.equal(await part(page, parts.ghost.zh).getAttribute('aria-pressed'), 'true', 'the selection is kept');
+      assert.equal(await part(page, parts.quorum.zh).count(), 1);
 
       await page.goBack();
       await page.locator('.dg-part[aria-pressed=true]').waitFor({ state: 'detached' });
@@ -152,6 +154,7 @@ const focused = (page) => page.evaluate(() => document.activeElement.getAttribut
 
 test('with keys alone: to a part, its explanation, and back', async (t) => {
   const { page } = await openLesson(t);
+  await part(page, parts.ghost.en).waitFor();
   await tabToPicture(page);
   assert.match(await focused(page), parts.ghost.en, 'the keyboard enters at what is missing');
   await page.keyboard.press('ArrowUp');
@@ -170,19 +173,19 @@ test('with keys alone: to a part, its explanation, and back', async (t) => {
 test('n and p walk through the incidents', async (t) => {
   const { page } = await openLesson(t);
   const open = page.locator('.verdict h3');
-  /** @type {[string, RegExp, string | RegExp][]} */
+  await open.filter({ hasText: /etcd is missing/ }).waitFor();
+  /** @type {[string, RegExp][]} */
   const steps = [
-    ['n', /etcd is missing/, 'etcd on xos-hnbk692u'],
-    ['n', /Pods with leader election keep restarting/, /./],
-    ['p', /etcd is missing/, 'etcd on xos-hnbk692u'],
-    ['p', /Pods with leader election keep restarting/, /./],
-    ['n', /etcd is missing/, 'etcd on xos-hnbk692u'],
+    ['n', /Pods with leader election keep restarting/],
+    ['n', /etcd is missing/],
+    ['p', /Pods with leader election keep restarting/],
+    ['p', /etcd is missing/],
   ];
-  for (const [key, headline, heading] of steps) {
+  for (const [key, headline] of steps) {
     await page.keyboard.press(key);
-    await open.filter({ hasText: headline }).waitFor({ state: 'attached' });
+    await open.filter({ hasText: headline }).waitFor();
     assert.equal(await open.count(), 1, 'one incident is open');
-    await details(page).getByRole('heading', { level: 2, name: heading }).waitFor();
   }
-  assert.equal(await part(page, parts.ghost.en).getAttribute('aria-pressed'), 'true', 'its cause is selected');
+  await part(page, parts.ghost.en).waitFor();
+  assert.equal(await page.locator('.dg-part[aria-pressed=true]').count(), 0, 'no inspector covers the incident');
 });

@@ -1,7 +1,7 @@
 // What the printer gets: a hand-out, and nothing of the page around it.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openLesson, linesCome } from './lesson.mjs';
+import { linesCome, openLesson } from './lesson.mjs';
 
 for (const { lang, title, fix } of [
   { lang: 'en-US', title: 'Your cluster', fix: 'What to do' },

@@ -68,10 +68,12 @@ test('on a phone the clock stays in sight above the picture', async (t) => {
   const page = await open(t, { width: 390, height: 844 });
   await page.getByRole('button', { name: 'worker-1', exact: true }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
-  assert.match(await clock(page).innerText(), /^After 40 s/);
-  await part(page, /^worker-1/)
-    .first()
-    .scrollIntoViewIfNeeded();
+  await clock(page)
+    .getByText(/^After 40 s/)
+    .waitFor();
+  await page.locator('.dg-part.is-off').first().waitFor();
+  await page.locator('.dg-canvas').evaluate((it) => it.scrollIntoView({ block: 'end' }));
+  assert.ok((await page.evaluate(() => scrollY)) > 100, 'the page has moved');
   const [above, below] = await Promise.all([clock(page).boundingBox(), page.locator('.dg-canvas').boundingBox()]);
   assert.ok(above.y >= 0 && above.y < 200 && below.y < 700, `${JSON.stringify([above, below])}`);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'nothing is wider than the screen');
