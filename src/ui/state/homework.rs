@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::lesson::Question;
 use crate::model::part::PartId;
+use crate::phrase;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 
@@ -104,16 +105,44 @@ impl AppState {
     /// A click on the picture: it answers the question that waits for one, else it selects.
     pub(super) fn point_at(&mut self, part: Option<PartId>) {
         let Some(id) = self.homework.pointing.clone().filter(|_| self.view == View::Lesson) else { return self.select(part) };
-        let question = self.told.questions.iter().flat_map(|it| it.iter()).find(|it| it.id == id);
         // Whoever misses every choice tries again.
-        if let Some(choice) = part.and_then(|part| question?.choice_of(&part)) {
+        if let Some(choice) = part.and_then(|part| self.clicked_choice(&part)) {
             self.work(HomeworkMsg::Answer(id, choice));
         }
+    }
+
+    /// The question that the next click on the picture answers.
+    fn pointed_question(&self) -> Option<&Question> {
+        let id = self.homework.pointing.as_ref().filter(|_| self.view == View::Lesson)?;
+        self.told.questions.as_deref()?.iter().find(|it| it.id == *id)
+    }
+
+    /// The parts that can be clicked as an answer. The diagram unfolds them.
+    pub(super) fn choice_parts(&self) -> Vec<PartId> {
+        self.pointed_question().into_iter().flat_map(|it| &it.choices).flat_map(|it| &it.parts).cloned().collect()
+    }
+
+    fn clicked_choice(&self, id: &PartId) -> Option<usize> {
+        let question = self.pointed_question()?;
+        question.choice_of(id).or_else(|| {
+            let scene = self.scene()?;
+            choice_drawn_as(question, &scene, id)
+        })
     }
 
     /// Whether the picture beside the questions keeps their answers to itself. A class uncovers states step by step instead.
     pub fn hides_states(&self) -> bool {
         self.view == View::Lesson && !self.homework.states && self.class.is_none()
+    }
+}
+
+/// The choice that a chip stands for without having its id: the only one among the pods of a workload, or the node around the chip.
+fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<usize> {
+    let part = scene.parts.iter().find(|it| it.id == *id && it.shape == Shape::Chip)?;
+    let mut held = part.objects.iter().filter_map(|it| question.choice_of(&PartId::Pod(it.clone())));
+    match held.next() {
+        Some(first) => held.all(|it| it == first).then_some(first),
+        None => question.choice_of(&scene.parts.get(part.parent?)?.id),
     }
 }
 
@@ -129,7 +158,7 @@ pub fn without_states(scene: &Scene) -> Rc<Scene> {
         // A gauge is drawn from its numbers.
         if let Shape::Gauge { .. } = part.shape {
             part.shape = Shape::Card;
-            part.captions = vec![Caption::Product("etcd".to_owned())];
+            part.captions = vec![Caption::Words(phrase!("etcd quorum", "etcd 法定人数"))];
         }
         // The first caption is the name, but labels and callouts contain nothing except states.
         part.captions.truncate(usize::from(!matches!(part.shape, Shape::Label | Shape::Callout)));
