@@ -22,7 +22,9 @@ pub fn finding_note(app: &App, column: Column, index: usize) -> Html {
     let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();
     // Alone it is the answer.
     let alone = analysis.brief.diagnosis.findings.len() == 1 && analysis.brief.diagnosis.troubled;
-    let open = app.state.unfolded.contains(&(column, index)) != alone;
+    // A new result folds every note, but must not hide a reason that is being typed.
+    let has_form = column == Column::Findings && app.state.dismissing.as_ref().is_some_and(|(at, _)| *at == index);
+    let open = has_form || app.state.unfolded.contains(&(column, index)) != alone;
     let part = analysis.explainable_part(finding).filter(|(part, _)| Some(part) != app.state.selected.as_ref());
     html! {
         <div key={index} class={classes!("note", open.then_some("is-open"))}>
