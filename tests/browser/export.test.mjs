@@ -79,7 +79,7 @@ for (const scheme of ['http', 'file']) {
     assert.match(svg.name, /^porthole-.*architecture\.svg$/);
     const seen = await reopen(t, 'image/svg+xml', svg.body, outline);
     assert.deepEqual([seen.root, seen.errors, seen.handlers], ['svg', 0, []]);
-    assert.match(seen.text, /控制平面[\s\S]*本应在此，列表中没有/);
+    for (const words of ['etcd 法定人数', '本应在此，列表中没有']) assert.ok(seen.text.includes(words), words);
     assert.deepEqual(seen.elements, ['circle', 'defs', 'g', 'path', 'pattern', 'rect', 'style', 'svg', 'text', 'title']);
     assert.equal(seen.fill, 'rgb(21, 30, 48)', 'the colours are those of the page: dark');
     assert.ok(

@@ -52,17 +52,23 @@ for (const scheme of ['http', 'file']) {
     await tab.click(ghost);
     await tab.until(() => /xos-hnbk692u/.test(document.querySelector('.details')?.innerText));
     await tab.evaluate(() => document.querySelector('button[lang^=zh]').click());
-    await tab.until(() => /本应在此/.test(document.querySelector('.diagram').textContent));
+    await tab.until(() => /本应在此/.test(document.querySelector('.diagram')?.textContent));
 
     assert.deepEqual(tab.problems, []);
 
-    const outcome = await tab.evaluate(() =>
-      fetch('http://127.0.0.1:9/').then(
-        () => 'connected',
-        () => 'refused',
-      ),
+    // It would answer, so only the policy can make the request fail.
+    const other = await serve(0, (_, response) => response.writeHead(200, { 'access-control-allow-origin': '*' }).end());
+    t.after(other.close);
+    const outcome = await tab.evaluate(
+      (it) =>
+        fetch(it).then(
+          () => 'connected',
+          () => 'refused',
+        ),
+      other.url,
     );
     assert.equal(outcome, 'refused');
+    assert.deepEqual(other.hits, []);
     await tab.problem(/connect-src 'none'/);
     assert.deepEqual(others(tab.requests, url), [], 'the page asked for something besides itself');
   });

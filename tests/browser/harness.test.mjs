@@ -57,15 +57,21 @@ test('console errors and uncaught errors of page and worker are seen', async (t)
 });
 
 test('the policy refuses a connection, and the refusal is seen', async (t) => {
+  // It would answer, so only the policy can make the request fail.
+  const other = await serve(0, (_, response) => response.writeHead(200, { 'access-control-allow-origin': '*' }).end());
+  t.after(other.close);
   for (const scheme of ['http', 'file']) {
     const { page, problems, requests, url } = await openPage(t, { scheme });
-    const outcome = await page.evaluate(() =>
-      fetch('http://127.0.0.1:9/').then(
-        () => 'connected',
-        () => 'refused',
-      ),
+    const outcome = await page.evaluate(
+      (it) =>
+        fetch(it).then(
+          () => 'connected',
+          () => 'refused',
+        ),
+      other.url,
     );
     assert.equal(outcome, 'refused');
+    assert.deepEqual(other.hits, []);
     assert.ok(
       problems.some((it) => it.includes('Content Security Policy')),
       String(problems),

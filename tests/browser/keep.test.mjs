@@ -78,6 +78,14 @@ async function reload(page) {
 const titles = (page) => page.locator('.findings').locator('h2, h3, .note-heading').allTextContents();
 const dialog = (page) => page.getByRole('dialog');
 
+// Opens the form that sets a note aside.
+async function setNoteAside(page) {
+  const notes = findings(page).locator('.notes');
+  await notes.locator('> summary').click();
+  await notes.locator('> .note .note-heading').first().click();
+  await notes.getByRole('button', { name: 'Set aside' }).click();
+}
+
 for (const scheme of ['http', 'file']) {
   test(`a reload brings the session back as it was, from ${scheme}`, async (t) => {
     const { page } = await openLesson(t, { scheme });
@@ -86,8 +94,7 @@ for (const scheme of ['http', 'file']) {
       '$ kubectl get pods -n shop\nNAME    READY   STATUS             RESTARTS      AGE\ncart    0/1     CrashLoopBackOff   12 (3m ago)   40m\n',
     );
     await findings(page).getByText(/cart/).first().waitFor();
-    await findings(page).locator('.note-heading').first().click();
-    await findings(page).getByRole('button', { name: 'Set aside' }).first().click();
+    await setNoteAside(page);
     await page.getByLabel('Why may it be set aside?').fill('known, ticket 4711');
     await findings(page).locator('.dismiss button[type=submit]').click();
     await findings(page).getByText('known, ticket 4711').waitFor();
@@ -150,8 +157,7 @@ test('what the user said of a block outlives a reload, and what is being typed o
 
 test('the reason for setting something aside is not lost to a new result', async (t) => {
   const { page } = await openLesson(t);
-  await findings(page).locator('.note-heading').first().click();
-  await findings(page).getByRole('button', { name: 'Set aside' }).first().click();
+  await setNoteAside(page);
   const why = page.getByLabel('Why may it be set aside?');
   await why.fill('known since');
   await why.blur();

@@ -14,9 +14,13 @@ const layer = (page) => page.getByRole('dialog', { name: /^(Share|分享)$/ });
 
 // What the reader is told of the cluster, without the numbers of lines: a link leaves out lines that no one reads.
 const told = async (page) => {
+  await findings(page).waitFor();
   await linesCome(page);
   const told = await findings(page).innerText();
-  return told.replace(/^Someone shared this diagnosis.*$|^\d+$/gm, '').replace(/\n+/g, '\n');
+  return told
+    .replace(/^Someone shared this diagnosis.*$|^\d+$/gm, '')
+    .replace(/\n+/g, '\n')
+    .trim();
 };
 
 async function link(page) {
@@ -62,14 +66,13 @@ test('a link shows what its sender saw: picture, causes, selection, view and lan
 
 test('what was set aside goes along', async (t) => {
   const { page } = await openLesson(t);
-  const count = await findings(page).getByRole('button', { name: 'Set aside' }).count();
+  await findings(page).locator('.incident-more > summary').click();
   await findings(page).getByRole('button', { name: 'Set aside' }).first().click();
-  await page.getByLabel(/Why/).fill('known since May');
+  await page.getByLabel('Why may it be set aside?').fill('known since May');
   await page.keyboard.press('Enter');
   await findings(page).getByText('known since May').waitFor();
   const { page: there } = await openPage(t, { url: await link(page) });
   await findings(there).getByText('known since May').waitFor();
-  assert.ok(count > 0);
 });
 
 test('a link that was cut or altered says so and shows nothing', async (t) => {
@@ -98,6 +101,7 @@ test('a cluster too large for a link gets one with its incidents', async (t) => 
   assert.ok(address.length <= 8000, `${address.length} characters`);
   const { page: there } = await openPage(t, { url: address });
   await there.getByText(/This is an excerpt: [\d,]+ of 8,?001 lines/).waitFor();
+  await there.locator('.fault').waitFor();
   assert.equal(await there.title(), title);
   assert.deepEqual(await fault(there), await fault(page));
   await findings(there).getByText('CrashLoopBackOff').first().waitFor();

@@ -11,7 +11,9 @@ const notShown = '.diagram .is-not-shown > .dg-endpoint, .diagram .is-not-shown 
 
 // Whether dots can be seen along the upper edge of a shape, in a picture of the window.
 async function isDotted(png, selector) {
-  const { x, y, width } = document.querySelector(selector).getBoundingClientRect();
+  const shape = document.querySelector(selector);
+  if (!shape) return false;
+  const { x, y, width } = shape.getBoundingClientRect();
   const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (it) => it.charCodeAt(0))]));
   const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
   context.drawImage(image, 0, 0);
@@ -43,11 +45,6 @@ test('paste, headline, fault, picture and a shared link', async (t) => {
   await page.until(() => document.querySelector('.diagram [role=button]'));
 
   // What the text does not show has a dotted outline. From afar, dashes that are short but not of no length would vanish here.
-  await page.until(async (it) => {
-    // The picture is drawn anew once it has measured its room.
-    await new Promise((done) => setTimeout(done, 1000));
-    return document.querySelector(it)?.getBoundingClientRect().bottom < innerHeight;
-  }, notShown);
   await page.untilSeen(isDotted, notShown);
 
   await page.evaluate(() => [...document.querySelectorAll('button')].find((it) => it.textContent === 'Share a link').click());
