@@ -35,7 +35,7 @@ pub fn use_layer_focus(layer: Option<Overlay>) {
 pub fn use_inspector_focus(open: bool) {
     use_effect_with(open, |open| {
         let before = focused().filter(|it| *open && matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
-        let close = before.as_ref().and_then(|it| it.owner_document()?.query_selector(".details-close").ok()?);
+        let close = before.as_ref().and_then(|it| it.owner_document()?.query_selector(".details-back").ok()?);
         if let Some(close) = close.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
             let _ = close.focus();
         }
