@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
 import { corpus } from './corpus.mjs';
-import { details, drawer, findings, linesCome, openLesson, part, press, refusal } from './lesson.mjs';
+import { details, drawer, linesCome, openLesson, part, press, refusal, unfold } from './lesson.mjs';
 
 const axeSource = await readFile(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 
@@ -39,14 +39,15 @@ const screens = [
     async go(page) {
       // The inspector covers the findings.
       await page.keyboard.press('Escape');
-      await findings(page).locator('.note-heading').first().click();
-      await findings(page).locator('.gaps summary').first().click();
+      await (await unfold(page, '.notes')).locator('.note-heading:visible').first().click();
+      await unfold(page, '.findings-more');
+      await unfold(page, '.gaps');
     },
   },
   {
     name: 'the text',
     async go(page) {
-      await findings(page).locator('.evidence-line').first().click();
+      await (await unfold(page, '.incident-more')).locator('.evidence-line').first().click();
       await drawer(page).locator('.text-row.is-marked').waitFor();
     },
   },

@@ -76,6 +76,8 @@ export async function watchedPage(t, { lang, colorScheme, viewport, javaScript =
   });
   // Two test files run beside each other: on a busy machine everything takes twice as long.
   context.setDefaultTimeout(Number(process.env.BROWSER_TIMEOUT ?? 60_000));
+  // Loading takes longer than any action, so a short BROWSER_TIMEOUT does not apply to it.
+  context.setDefaultNavigationTimeout(60_000);
   t.after(() => context.close());
   const requests = [];
   const problems = [];
@@ -98,7 +100,7 @@ export function foreign(requests, url) {
 
 // Waits until the page has replaced its loading line, or shows a notice instead.
 export async function settled(page) {
-  await page.locator('#boot-notice:not([hidden]), body:not(:has(#boot-loading))').first().waitFor({ state: 'attached' });
+  await page.locator('#boot-notice:not([hidden]), body:not(:has(#boot-loading))').first().waitFor({ state: 'attached', timeout: 60_000 });
 }
 
 // Pastes a text as a user does: from the clipboard, with the keyboard, into whatever has the focus.

@@ -22,6 +22,15 @@ const smallest = (page) =>
     return sizes.sort((a, b) => a[0] - b[0])[0];
   });
 
+// Runs in the page: whether the picture, if there is one, has been drawn for its present room.
+function isFitted() {
+  const canvas = /** @type {SVGSVGElement} */ (document.querySelector('.stage svg.dg-canvas'));
+  if (!canvas) return true;
+  const [room, shown] = [canvas.getBoundingClientRect(), canvas.viewBox.baseVal];
+  const hasCamera = Math.abs(shown.width / shown.height - room.width / room.height) < 0.01;
+  return hasCamera && (!canvas.closest('.is-fitted') || Math.abs(canvas.getBBox().width - room.width) < 60);
+}
+
 test('a pod that cannot start shows how far it got, and what is missing', async (t) => {
   const { page } = await openPage(t, { view: 'fault' });
   await paste(page, await rule('config-error/fires-secret-absent'));
@@ -33,7 +42,7 @@ test('a pod that cannot start shows how far it got, and what is missing', async 
   await view(page).getByRole('button', { name: 'Volumes' }).click();
   await view(page).getByText('The kubelet mounts every volume').waitFor();
   await page.locator('.dg-canvas .dg-part').first().waitFor();
-  await view(page).getByRole('button', { name: 'smtp-login' }).click();
+  await view(page).getByRole('button', { name: 'smtp-login', exact: true }).click();
   await details(page).getByRole('heading', { level: 2, name: 'smtp-login' }).waitFor();
 });
 
@@ -57,6 +66,7 @@ test('an API server that does not answer is a broken link, and every other comes
 test('no letter of any view is smaller than 12 pixels at first, on a phone and on a laptop', async (t) => {
   const { page } = await openPage(t, { viewport: { width: 390, height: 844 } });
   await paste(page, await rule('pod-terminating-node-lost/fires-not-ready'));
+  await page.locator('.dg-canvas .dg-part').first().waitFor();
   for (const viewport of [
     { width: 390, height: 844 },
     { width: 1366, height: 768 },
@@ -67,8 +77,9 @@ test('no letter of any view is smaller than 12 pixels at first, on a phone and o
     assert.ok(names.includes('tab-architecture') && names.includes('tab-table'), `${names}`);
     for (const name of names) {
       await page.locator(`#${name}`).click();
-      await page.locator('.dg-canvas .dg-part, .no-picture, .table-view').first().waitFor();
-      await page.waitForTimeout(200);
+      await page.locator(`#${name}[aria-current]`).waitFor();
+      await page.locator('.dg-canvas .dg-part, div.no-picture, .table-view').first().waitFor();
+      await page.waitForFunction(isFitted);
       const [size, text] = await smallest(page);
       assert.ok(size >= 11.95, `${viewport.width}, ${name}: “${text}” has ${size} px`);
     }

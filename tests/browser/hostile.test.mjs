@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { details, findings, linesCome } from './lesson.mjs';
+import { details, findings, linesCome, unfold } from './lesson.mjs';
 
 const names = [
   '<img src=x onerror="portholePanic(1)">',
@@ -87,19 +87,23 @@ test('a hostile paste is text in every view and panel, and what it hides is seen
   }
   await page.locator('.table tbody tr', { hasText: 'gpj.exe' }).first().click();
   await details(page)
-    .getByRole('heading', { name: /abc‹U\+202E›gpj\.exe/ })
+    .getByRole('heading', { level: 2, name: /abc‹U\+202E›gpj\.exe/ })
     .waitFor();
   await linesCome(page);
   await check('the explanation of a row');
   // The inspector covers the findings.
   await page.keyboard.press('Escape');
 
-  for (const incident of await findings(page).locator('.incident-heading button[aria-expanded=false]').all()) {
-    await incident.click();
+  await unfold(page, '.incident-list details');
+  const rows = await findings(page).locator('.incident-row').all();
+  assert.ok(rows.length >= names.length, `${rows.length} incidents`);
+  for (const row of rows) {
+    await row.click();
+    await row.and(page.locator('[aria-current]')).waitFor();
     await linesCome(page);
     await check('an incident');
   }
-  await findings(page).locator('.evidence-line').first().click();
+  await (await unfold(page, '.incident-more')).locator('.evidence-line').first().click();
   await page.locator('.text-row').first().waitFor();
   await linesCome(page);
   await check('the text itself');

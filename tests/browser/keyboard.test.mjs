@@ -25,26 +25,35 @@ for (const name of ['04-node-notready', '06-coredns-loop', '09a-oomkilled']) {
     for (const fault of faults) {
       assert.ok(ways.has(fault), `arrow keys lead to ${await page.locator(`#${fault}`).getAttribute('aria-label')}`);
     }
-    // The way to the farthest, walked from the entry with nothing but keys; Enter explains it.
-    const farthest = faults.reduce((a, b) => (ways.get(b).length > ways.get(a).length ? b : a));
+    // The way to the farthest, walked from the entry with nothing but keys; Enter explains it. On a folded chip, Enter would unfold it.
+    const folded = await page.locator('.dg-part:has(.dg-fold)').evaluateAll((all) => all.map((it) => it.id));
+    const farthest = faults.filter((it) => !folded.includes(it)).reduce((a, b) => (ways.get(b).length > ways.get(a).length ? b : a));
     await page.locator(`#${entry}`).focus();
-    for (const key of ways.get(farthest)) await page.keyboard.press(key);
+    for (const key of ways.get(farthest)) {
+      await followsFocus(page);
+      await page.keyboard.press(key);
+    }
+    await followsFocus(page);
     assert.equal(await here(page), farthest);
     await page.keyboard.press('Enter');
     await details(page).locator('.explanation').waitFor();
     assert.equal(await page.locator(`#${farthest}`).getAttribute('aria-pressed'), 'true');
     await page.keyboard.press('Escape');
+    await details(page).waitFor({ state: 'hidden' });
 
     // `n` walks all incidents and shows each with its chain.
     const incidents = await page.locator('.findings .incident').count();
     const seen = new Set();
     for (let i = 0; i < incidents; i++) {
       await page.keyboard.press('n');
-      seen.add(await page.locator('.verdict h3').first().textContent());
+      seen.add(await page.locator(`.verdict h3#incident-${(i + 1) % incidents}`).textContent());
     }
     assert.equal(seen.size, incidents);
   });
 }
+
+// The page is drawn a moment after the focus has moved, and only then do keys start from the new part.
+const followsFocus = (page) => page.locator('.dg-part[tabindex="0"]:focus').waitFor();
 
 const here = (page) => page.evaluate(() => (document.activeElement?.matches('.dg-part') ? document.activeElement.id : null));
 
@@ -59,7 +68,7 @@ async function explore(page, entry) {
         const from = next.shift();
         for (const key of keys) {
           document.getElementById(from).focus({ preventScroll: true });
-          await drawn();
+          while (document.getElementById(from).tabIndex !== 0) await drawn();
           document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
           const to = document.activeElement.id;
           if (!ways.has(to)) {

@@ -33,14 +33,13 @@ export function part(page, name) {
   return page.locator('.diagram').getByRole('button', { name });
 }
 
-// Points at the first line of the picture until its tip is there; the window must be wide enough to show it. The picture moves once when the camera
-// has measured its window.
+// Points at the line that leaves kubectl to the right until its tip is there. The picture moves once when the camera has measured its window.
 export async function pointAtLine(page) {
-  const line = page.locator('.dg-edge-line').first();
+  const kubectl = page.locator('.dg-canvas .dg-is-client');
   const tip = page.locator('.dg-tip');
   for (let tries = 0; tries < 40 && !(await tip.isVisible()); tries += 1) {
-    const { x, y, width, height } = await line.boundingBox();
-    await page.mouse.move(x + width / 2, y + height / 2 + (tries % 2));
+    const { x, y, width, height } = await kubectl.boundingBox();
+    await page.mouse.move(x + width + 10, y + height / 2 + (tries % 2));
     await page.waitForTimeout(50);
   }
   await tip.waitFor();
@@ -66,6 +65,13 @@ export async function press(page, name) {
   await inSight.or(menu).first().waitFor();
   if ((await inSight.count()) === 0) await menu.first().locator('summary').click();
   await inSight.first().click();
+}
+
+// Opens a fold of the findings, such as '.incident-more', '.notes' or '.findings-more', unless it is open; resolves to it.
+export async function unfold(page, selector) {
+  const fold = findings(page).locator(selector).first();
+  if ((await fold.getAttribute('open')) === null) await fold.locator('> summary').click();
+  return fold;
 }
 
 // The list of what was pasted. It is in a menu: use it to count and to wait for `attached`, or open it with `openOutputs`.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste } from './browser.mjs';
-import { drawer, findings, linesCome, openLesson, part, press, refusal } from './lesson.mjs';
+import { drawer, linesCome, openLesson, part, press, refusal, unfold } from './lesson.mjs';
 
 const phone = { width: 390, height: 844 };
 
@@ -29,7 +29,7 @@ for (const lang of ['en-US', 'zh-CN']) {
     const lesson = (await openLesson(t, { lang, viewport: phone })).page;
     await linesCome(lesson);
     assert.deepEqual(await wide(lesson), [], 'result');
-    await findings(lesson).locator('.evidence-line').first().click();
+    await (await unfold(lesson, '.incident-more')).locator('.evidence-line').first().click();
     await drawer(lesson).locator('.text-row.is-marked').waitFor();
     assert.deepEqual(await wide(lesson), [], 'text');
     await lesson.keyboard.press('Escape');
@@ -50,13 +50,14 @@ for (const lang of ['en-US', 'zh-CN']) {
   });
 }
 
-// Runs in the page. The focus ring of a part stands 4 units outside of its rectangle.
+// Runs in the page. The focus ring of a part stands 4 units outside of its rectangle, that of a chip or a band 2.
 function measureCaptions() {
   const faults = [];
   let words = 0;
   for (const part of document.querySelectorAll('.dg-part:has(.dg-focus)')) {
     const ring = part.querySelector('.dg-focus').getBBox();
-    const box = { left: ring.x + 4, top: ring.y + 4, right: ring.x + ring.width - 4, bottom: ring.y + ring.height - 4 };
+    const gap = part.matches('.dg-chip, .dg-band') ? 2 : 4;
+    const box = { left: ring.x + gap, top: ring.y + gap, right: ring.x + ring.width - gap, bottom: ring.y + ring.height - gap };
     const captions = [...part.querySelectorAll('text')].map((it) => {
       const { x, y, width, height } = it.getBBox();
       return { text: it.textContent.trim(), left: x, right: x + width, top: y, bottom: y + height };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste, settled } from './browser.mjs';
 import { nodes, pod, pods } from './clusters.mjs';
-import { details, findings, openLesson, part, parts, pointAtLine } from './lesson.mjs';
+import { details, findings, openLesson, part, parts, pointAtLine, unfold } from './lesson.mjs';
 
 const small = nodes(3) + pods([pod(1, 3, true), pod(2, 3, false), pod(3, 3, false)]);
 
@@ -96,11 +96,11 @@ test('a finding is set aside with a reason, listed, and brought back', async (t)
   await paste(page, small);
   const heading = page.getByRole('heading', { name: /exits again and again/ });
   await heading.first().waitFor();
-  await page.getByRole('button', { name: 'Set aside' }).first().click();
+  await (await unfold(page, '.incident-more')).getByRole('button', { name: 'Set aside' }).click();
   await page.getByLabel('Why may it be set aside?').fill('known, ticket 7');
   await page.keyboard.press('Enter');
   await page.getByText('known, ticket 7').waitFor();
-  assert.equal(await page.locator('.incident').count(), 0);
+  await page.locator('.incident').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Bring back' }).click();
   await heading.first().waitFor();
 });
@@ -122,11 +122,15 @@ test('a folded group and the rows of the table stand in the address, and come ba
   const { page, url } = await openPage(t);
   await paste(page, small);
   await page.locator('#tab-nodes').click();
-  const group = page.locator('.dg-group[role=button]').first();
-  await group.focus();
+  await page.locator('.dg-tile').first().waitFor();
+  const unfolded = await page.locator('.dg-tile').count();
+  await page.locator('.dg-group[role=button]').first().focus();
+  await page.locator('.dg-group[tabindex="0"]:focus').waitFor();
   await page.keyboard.press('Enter');
+  await page.locator('.dg-group[aria-pressed=true]').waitFor();
   await page.keyboard.press('Enter');
   await page.waitForFunction(() => location.hash.includes('fold=group/role/control-plane'));
+  await page.waitForFunction((it) => document.querySelectorAll('.dg-tile').length < it, unfolded);
   const tiles = await page.locator('.dg-tile').count();
   await page.goto(`${url}${await page.evaluate(() => location.hash)}`);
   await page.reload();
