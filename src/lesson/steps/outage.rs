@@ -59,7 +59,8 @@ fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
     }
     if no_quorum || topology.control_plane.len() == 1 {
         lost.extend([PartId::Kubectl, PartId::Endpoint]);
-        lost.extend(parts(cluster, "kube-apiserver"));
+        // The scheduler and the controllers cannot renew their leases without the API.
+        lost.extend(["kube-apiserver", "kube-scheduler", "kube-controller-manager"].into_iter().flat_map(|it| parts(cluster, it)));
     }
     lost
 }

@@ -58,8 +58,8 @@ impl Board {
         let loses_member = lost.iter().any(|it| matches!(it, PartId::Component { product, .. } if product == "etcd"));
         let mut failed: Vec<PartId> = Vec::new();
         for (part, class) in self.scene.parts.iter_mut().zip(&mut self.classes) {
-            if matches!(part.shape, Shape::Callout) {
-                // A callout describes the cluster as it is, not the supposed failure.
+            if matches!(part.shape, Shape::Callout | Shape::Label) {
+                // A callout or label describes the cluster as it is, not the supposed failure.
                 *class = HIDDEN;
             } else if *class == OFF {
                 part.health = Health::Unknown;
@@ -120,6 +120,7 @@ fn css_class(part: &Part, class: &Class, steps: &[Step], step: &Step) -> &'stati
 /// Whether a part is the control plane, or the side that runs applications.
 fn is_half(id: &PartId) -> bool {
     match id {
+        PartId::Node(_) => true,
         PartId::Group { by, .. } => by == "control-plane" || by == "nodes",
         PartId::Section { section, .. } => *section != Section::ClusterServices,
         _ => false,
