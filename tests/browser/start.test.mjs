@@ -139,7 +139,7 @@ test('while the page starts, it says so', async (t) => {
 
 test('a damaged file is named as such', async (t) => {
   const html = await readFile(pageFile, 'utf8');
-  const body = html.replace(/(id="wasm">.{2000}).{40}/s, `$1${'A'.repeat(40)}`);
+  const body = html.replace(/(id="wasm"[^>]*>.{2000}).{40}/s, `$1${'A'.repeat(40)}`);
   assert.notEqual(body, html);
   const prepare = (context) => context.route('**/*', (route) => route.fulfill({ contentType: 'text/html; charset=utf-8', body }));
   const { page } = await openPage(t, { prepare });
