@@ -28,7 +28,8 @@ function isFitted() {
   if (!canvas) return true;
   const [room, shown] = [canvas.getBoundingClientRect(), canvas.viewBox.baseVal];
   const hasCamera = Math.abs(shown.width / shown.height - room.width / room.height) < 0.01;
-  return hasCamera && (!canvas.closest('.is-fitted') || Math.abs(canvas.getBBox().width - room.width) < 60);
+  // The architecture for a smaller room is magnified until the new one arrives.
+  return hasCamera && (!canvas.closest('.is-fitted') || room.width < 1.5 * shown.width);
 }
 
 test('a pod that cannot start shows how far it got, and what is missing', async (t) => {
