@@ -110,6 +110,7 @@ test('the search finds entries without a paste: by name, by sentence, with the k
 test('beside a diagnosis it covers the left column, shows what the cluster has of it, and Back returns to the part', async (t) => {
   const { page } = await openLesson(t, { viewport: { width: 1440, height: 900 } });
   await page.locator('#find').fill('etcd');
+  await page.locator('.find-entries a').first().waitFor();
   await page.keyboard.press('Enter');
   const column = page.getByRole('complementary', { name: 'Reference' });
   await column.getByRole('heading', { level: 1, name: 'etcd' }).waitFor();
