@@ -45,8 +45,13 @@ for (const scheme of ['http', 'file']) {
     await tab.until(() => !document.querySelector('#boot-loading'));
     assert.equal(await tab.evaluate(() => document.querySelector('#boot-notice').hidden), true);
 
-    await tab.evaluate((text) => navigator.clipboard.writeText(text), together);
-    await tab.press('\uE009', 'v'); // Control
+    // The clipboard is filled with keys: Firefox sometimes refuses a script's write for lack of user activation.
+    await tab.evaluate((text) => {
+      const area = document.querySelector('textarea');
+      area.value = text;
+      area.focus();
+    }, together);
+    for (const key of ['a', 'x', 'v']) await tab.press('\uE009', key); // Control
     await tab.until(() => document.querySelector('.diagram [role=button]'));
     const ghost = '.diagram [aria-label^="etcd, expected here, not in the list, on xos-hnbk692u"]';
     await tab.click(ghost);
