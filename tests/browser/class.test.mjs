@@ -98,12 +98,9 @@ test('the board fills a small projector, and a node without power is switched of
   assert.ok(width >= 800 && height >= 590, `${width} × ${height}`);
   await goTo(page, /loses power/);
   await page.keyboard.press('Space');
-  await board.getByText('no power').first().waitFor();
+  await board.locator('text', { hasText: 'no power' }).waitFor();
   assert.equal(await board.locator('.is-off.is-ok').count(), 0);
-  await board
-    .getByText(/1 of 3/)
-    .first()
-    .waitFor();
+  await board.locator('text', { hasText: '1 of 3' }).waitFor();
 });
 
 test('the link for the class shows neither the diagnosis nor the solutions', async (t) => {
