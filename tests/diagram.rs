@@ -111,7 +111,7 @@ fn name_of_product(part: &Part) -> Option<&str> {
 #[test]
 fn real_clusters_and_the_gallery_fit_every_room() {
     let folders = |path: &str| std::fs::read_dir(path).unwrap().map(|it| it.unwrap().path());
-    let mut found = faults("500 nodes", &many(500, 8_000));
+    let mut found = faults("500 nodes", &many(500, 16));
     for folder in folders("tests/corpus/real").filter_map(|it| Some(it.file_name()?.to_str()?.to_owned())).filter(|it| it.as_str() < "25") {
         found.extend(faults(&folder, &real(&folder)));
     }

@@ -148,7 +148,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
     }
     assert_eq!(chart.matches("subgraph ").count(), chart.matches("  end\n").count());
     let chinese = mermaid(&scene, &|it| caption_text(it, Lang::Zh), Lang::Zh);
-    assert!(chinese.contains("本应在此，列表中没有") && chinese.contains("控制平面"), "{chinese}");
+    assert!(chinese.contains("本应在此，列表中没有") && chinese.contains("集群服务"), "{chinese}");
 
     let elements = read(&drawio(&scene, &|it| caption_text(it, Lang::Zh), Lang::Zh)).expect("well-formed XML");
     let edges = elements.iter().filter(|it| it.attributes.iter().any(|(name, _)| name == "edge")).count();

@@ -124,7 +124,11 @@ fn what_a_step_lights_is_in_the_picture() {
     for it in &steps {
         let board = DiagramRequest { width: 612, height: 448, parts: it.lit.clone(), only_focus: true, ..DiagramRequest::default() };
         let drawn: BTreeSet<_> = draw(&report, &board).parts.into_iter().map(|it| it.id).collect();
-        assert!(it.lit.is_empty() || it.lit.iter().any(|part| drawn.contains(part)), "{}: {:?}", it.id, it.lit);
+        let is_drawn = |part: &PartId| match part {
+            PartId::Section { of, .. } if !of.is_empty() => drawn.contains(&PartId::Node(of.clone())),
+            _ => drawn.contains(part),
+        };
+        assert!(it.lit.is_empty() || it.lit.iter().any(is_drawn), "{}: {:?}", it.id, it.lit);
     }
 }
 

@@ -67,7 +67,7 @@ fn among_many_nodes_no_fault_is_hidden() {
         assert_eq!(part(&scene, &PartId::Node(name.clone())).health, Health::Broken, "{i}: a card with its name");
     }
     // What runs on nodes that are too small for it is told once for all.
-    assert_eq!(part(&scene, &PartId::Product("calico-node".to_owned())).objects.len(), 400);
+    assert_eq!(part(&scene, &PartId::Product("calico-node".to_owned())).objects.len(), 403);
 }
 
 #[test]

@@ -18,11 +18,12 @@ pub struct Outline<'a> {
 impl<'a> Outline<'a> {
     /// The outline of a scene.
     pub fn new(scene: &'a Scene) -> Self {
-        let parts: Vec<Option<&Part>> = scene
-            .parts
-            .iter()
-            .map(|it| Some(it).filter(|it| !matches!(it.shape, Shape::Meter { .. } | Shape::Tick | Shape::Label)))
-            .collect();
+        // In the architecture, a section is only a title above a lane.
+        let has_titles = scene.is_fitted();
+        let is_kept = |it: &&Part| {
+            !matches!(it.shape, Shape::Meter { .. } | Shape::Tick | Shape::Label) && (it.shape != Shape::Section || !has_titles)
+        };
+        let parts: Vec<Option<&Part>> = scene.parts.iter().map(|it| Some(it).filter(is_kept)).collect();
         let mut inside = vec![Vec::new(); parts.len()];
         for (at, part) in parts.iter().enumerate().filter_map(|(at, part)| Some((at, (*part)?))) {
             if let Some(children) = part.parent.and_then(|parent| inside.get_mut(parent)) {

@@ -44,7 +44,8 @@ function faultsOfDiagram() {
     const frame = it.parentElement.querySelector(':scope > rect:not(.dg-focus)');
     if (!inside(box, frame?.getBoundingClientRect() ?? room)) faults.push(`${name} leaves its box`);
     // The boxes of neighbouring lines include their leading, and may touch.
-    const meets = (other) => Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 3;
+    const meets = (other) =>
+      Math.min(box.right, other.right) - Math.max(box.left, other.left) > 1 && Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 3;
     for (const other of texts.slice(at + 1)) if (meets(other.box)) faults.push(`${name} overlaps "${other.it.textContent.trim()}"`);
   }
   for (const it of canvas.querySelectorAll('.dg-part > rect:not(.dg-focus)')) if (!inside(it.getBoundingClientRect(), room)) faults.push('a part is cut off');
@@ -95,7 +96,9 @@ test('a folded chip opens, and folds again', async (t) => {
   await paste(page, await corpus('01-healthy-kubeadm-calico'));
   await part(page, /^monitoring, .*folded/).focus();
   await page.keyboard.press('Enter');
-  await part(page, /^Namespace monitoring/).and(page.locator(':focus')).waitFor();
+  await part(page, /^Namespace monitoring/)
+    .and(page.locator(':focus'))
+    .waitFor();
   await part(page, /^Show less/).click();
   await part(page, /^monitoring, .*folded/).waitFor();
 });

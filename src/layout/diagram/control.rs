@@ -37,7 +37,7 @@ const BUS: f32 = 22.0;
 /// Room for the line from an API server to its etcd.
 const STORE_LINE: f32 = 26.0;
 const CORE: [(Role, &str, Text); 4] = [
-    (Role::ApiServer, "kube-apiserver", text!("API server", "API server")),
+    (Role::ApiServer, "kube-apiserver", text!("API server", "API 服务器")),
     (Role::Etcd, "etcd", text!("etcd", "etcd")),
     (Role::Scheduler, "kube-scheduler", text!("scheduler", "调度器")),
     (Role::ControllerManager, "kube-controller-manager", text!("controllers", "控制器")),
@@ -74,11 +74,12 @@ impl ControlPlane {
         let components = members.iter().flat_map(|it| it.column.control_plane.iter().map(|(_, card)| card).chain([&it.column.node]));
         let is_here = |site| matches!(site, Site::Kubectl | Site::ApiServer | Site::Etcd);
         let by_site = focus.findings.iter().take(1).any(|(_, place)| place.is_some_and(|it| is_here(it.at))).then_some(0);
-        let core =
-            components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).chain(focus.lights(Section::ControlPlane)).min();
+        let core = components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).min();
         let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count()
-            + focus.lights(Section::EveryNode).into_iter().count();
-        let needed = match (core, agents) {
+            + [Section::ControlPlane, Section::EveryNode].into_iter().filter_map(|it| focus.lights(it)).count();
+        // Both halves of a cluster fit only with the components folded.
+        let is_overview = focus.lights(Section::ControlPlane).is_some();
+        let needed = match (core.filter(|_| !is_overview), agents) {
             (Some(rank), 0) => Some((1, rank)),
             (Some(rank), _) => Some((2, rank)),
             (None, 0) => None,
@@ -91,7 +92,7 @@ impl ControlPlane {
             useful: if needed.is_some() { most.min(2) } else { 0 },
             most,
         };
-        let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, core.is_none() && agents > 0);
+        let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, (core.is_none() || is_overview) && agents > 0);
         Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }
     }
 
@@ -216,7 +217,9 @@ impl Band for ControlPlane {
         if level == 0 {
             self.draw_strip(&mut canvas, 0.0, width);
         } else if level == 1 && self.agents_first {
-            self.draw_columns(&mut canvas, level, 0.0, width);
+            self.draw_strip(&mut canvas, 0.0, width);
+            let top = canvas.bottom() + GAP;
+            self.draw_columns(&mut canvas, level, top, width);
         } else {
             draw_access(&mut canvas, entry, width);
             if self.members.is_empty() {

@@ -6,7 +6,7 @@ use crate::kind::Kind;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{HEADING, HIGH, LOW, NARROW, PAD, column_width, group, words};
-use crate::layout::diagram::fit::{Band, Stack};
+use crate::layout::diagram::fit::{Band, Stack, Wants};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::incident_lines::{failure, health_of};
 use crate::layout::diagram::wires::{Wire, connect};
@@ -23,7 +23,7 @@ type Place = (Site, &'static str, Text, Text);
 const KUBECTL: Place = (Site::Kubectl, "", text!("kubectl", "kubectl"), text!("sends your commands", "发送你的命令"));
 const CONTROL_PLANE: &[Place] = &[
     (Site::Scheduler, "kube-scheduler", text!("scheduler", "调度器"), text!("assigns pods to nodes", "为 Pod 选择节点")),
-    (Site::ApiServer, "kube-apiserver", text!("API server", "API server"), text!("handles every request", "处理所有请求")),
+    (Site::ApiServer, "kube-apiserver", text!("API server", "API 服务器"), text!("handles every request", "处理所有请求")),
     (Site::Etcd, "etcd", text!("etcd", "etcd"), text!("stores all objects", "保存集群状态")),
     (Site::Controllers, "kube-controller-manager", text!("controllers", "控制器"), text!("reconcile objects", "调谐各类对象")),
 ];
@@ -152,10 +152,14 @@ impl Area<'_> {
 }
 
 impl Band for Area<'_> {
-    fn draw(&self, _: usize, width: f32) -> Canvas {
+    fn wants(&self) -> Wants {
+        Wants { most: 1, ..Wants::default() }
+    }
+
+    fn draw(&self, level: usize, width: f32) -> Canvas {
         let mut canvas = Canvas::default();
         let band = self.title.as_ref().map(|it| canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, it));
-        let (columns, gap, h) = if width < NARROW { (2, 20.0, LOW) } else { (4, 36.0, HIGH) };
+        let (columns, gap, h) = if width < NARROW { (2, 20.0, LOW) } else { (4, 36.0, if level == 0 { LOW } else { HIGH }) };
         let w = column_width(width - 2.0 * PAD, columns, gap);
         // kubectl stands above the API server.
         let (first, top) = if band.is_some() { (0, HEADING) } else { (1, 0.0) };

@@ -189,7 +189,11 @@ pub fn quorum(caption: &Caption) -> (Phrase, Phrase) {
             alive = alive,
             members = members
         ),
-        phrase!("{needed} needed, {spare} more may fail", "需要 {needed} 个，还能再失去 {spare} 个", needed = needed, spare = spare),
+        if alive < needed {
+            phrase!("{needed} needed: quorum lost", "需要 {needed} 个：已失去法定人数", needed = needed)
+        } else {
+            phrase!("{needed} needed, {spare} more may fail", "需要 {needed} 个，还能再失去 {spare} 个", needed = needed, spare = spare)
+        },
     )
 }
 

@@ -1,6 +1,7 @@
 //! The drawn scene. Knows nothing of the camera, so that moving it draws nothing anew.
 
 use yew::prelude::*;
+use yew::virtual_dom::VNode;
 
 use crate::i18n::Lang;
 use crate::layout::geometry::Rect;
@@ -80,10 +81,13 @@ pub fn Picture(props: &PictureProps) -> Html {
         if let Some(mark) = props.emphasis.marks.mark_of(part) {
             words = format!("{words}, {}", mark.words.get(props.lang));
         }
+        // Who controls the page by voice says what is written, so a name begins with that even if it was cut.
+        let written = written(&inner);
+        let name = if scene.is_fitted() && written.contains('…') { format!("{}, {words}", written.trim()) } else { words.clone() };
         let (on_pick, on_focus) = (props.on_pick.clone(), props.on_focus.clone());
         let (enter, leave) = (hovered.clone(), hovered.clone());
         html! {
-            <g {key} {class} id={element_id(i)} role="button" aria-label={words.clone()} aria-pressed={if selected { "true" } else { "false" }}
+            <g {key} {class} id={element_id(i)} role="button" aria-label={name} aria-pressed={if selected { "true" } else { "false" }}
                 tabindex={if props.active == i { "0" } else { "-1" }}
                 onclick={Callback::from(move |event: MouseEvent| { event.stop_propagation(); on_pick.emit((i, event)); })}
                 onfocus={Callback::from(move |_: FocusEvent| on_focus.emit(i))}
@@ -107,6 +111,16 @@ pub fn Picture(props: &PictureProps) -> Html {
                 { for scene.parts.iter().filter_map(|part| Some(paint::change::mark(part, &props.emphasis.marks.mark_of(part)?, props.lang))) }
             </g>
         </>
+    }
+}
+
+/// The text in painted elements.
+fn written(node: &VNode) -> String {
+    match node {
+        VNode::VTag(tag) => tag.children().map(written).unwrap_or_default(),
+        VNode::VText(text) => text.text.to_string(),
+        VNode::VList(list) => list.iter().map(written).collect(),
+        _ => String::new(),
     }
 }
 

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use crate::drill::sheet::Made;
 use crate::i18n::{Lang, Phrase, Text};
-use crate::link_codec::wrapped::file_of_link;
 use crate::layout::scene::{Caption, Scene};
+use crate::link_codec::wrapped::file_of_link;
 use crate::redact::aliases::HideOptions;
 use crate::share::drawio::drawio;
 use crate::share::file_name::file_name;
@@ -184,7 +184,10 @@ async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String
     if matches!(format, Format::Markdown | Format::Json) {
         return app.services.client.report(format == Format::Json, lang).await.ok();
     }
-    let scene = app.state.scene()?;
+    // The architecture in the page is folded to fit. A file has room for all of it.
+    let is_folded = take != ExportTarget::Seen && app.state.layout_request().is_none() && !app.state.hides_states();
+    let whole = app.state.analysis.as_ref().filter(|_| is_folded && app.state.namespace().is_none()).map(|it| it.scene.clone());
+    let scene = whole.or_else(|| app.state.scene().map(|it| it.0))?;
     let say = |caption: &_| caption_text(caption, lang);
     let picture = match format {
         Format::Mermaid => mermaid(&scene, &say, lang),

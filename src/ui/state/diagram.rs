@@ -11,8 +11,13 @@ use crate::ui::state::view::View;
 /// A comparison unfolds this many of the objects that changed.
 const MAX_CHANGED: usize = 24;
 
-fn is_filter(part: &PartId) -> bool {
-    matches!(part, PartId::Group { by, .. } if by == ONLY)
+/// Marks the chips of the architecture among the toggled groups. Other pictures have groups with the same ids.
+const OPENED: &str = "open-";
+
+/// The chip of the architecture that a toggled group stands for.
+fn opened_chip(toggled: &PartId) -> Option<PartId> {
+    let PartId::Group { by, name } = toggled else { return None };
+    Some(PartId::Group { by: by.strip_prefix(OPENED)?.to_owned(), name: name.clone() })
 }
 
 impl AppState {
@@ -30,7 +35,7 @@ impl AppState {
             objects: if self.whatif.is_some() { self.failed_objects() } else { changed.collect() },
             parts: self.choice_parts(),
             namespace: self.namespace().map(str::to_owned),
-            opened: self.toggled.iter().filter(|it| !is_filter(it)).cloned().collect(),
+            opened: self.toggled.iter().filter_map(opened_chip).collect(),
             ..request
         })
     }
@@ -77,11 +82,18 @@ impl AppState {
     }
 
     pub(super) fn toggle(&mut self, group: PartId) {
-        if self.layout_request().is_none() {
-            self.look = None;
-        }
+        let group = match group {
+            _ if group == close_chip() => {
+                self.look = None;
+                return self.toggled.retain(|it| opened_chip(it).is_none());
+            }
+            PartId::Group { by, name } if self.view.picture() == Some(Picture::Architecture) => {
+                self.look = None;
+                PartId::Group { by: [OPENED, &by].concat(), name }
+            }
+            other => other,
+        };
         match self.toggled.iter().position(|it| *it == group) {
-            _ if group == close_chip() => self.toggled.retain(is_filter),
             Some(at) => drop(self.toggled.remove(at)),
             None => self.toggled.push(group),
         }

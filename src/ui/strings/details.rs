@@ -54,7 +54,7 @@ pub const SHOW_MORE: Text = text!("Show more", "显示更多");
 /// Label of the field for a connection's target.
 pub const REACH: Text = text!("Can it reach …?", "它能访问……吗？");
 /// Placeholder of that field.
-pub const REACH_EXAMPLE: Text = text!("Service, host:port or URL", "Service、主机:端口或 URL");
+pub const REACH_EXAMPLE: Text = text!("Service, host:port or URL", "Service、host:port 或 URL");
 /// The button beside that field.
 pub const REACH_CHECK: Text = text!("Check", "检查");
 /// Heading of the assumptions of the answer.

@@ -20,6 +20,7 @@ use crate::model::graph::Relation;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
+use crate::model::topology::Presence;
 use crate::phrase;
 
 pub(super) const ENTRY: usize = 0;
@@ -194,7 +195,9 @@ fn add_entries(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>) 
 fn add_loose(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>, elsewhere: &BTreeSet<ObjectRef>) {
     let cluster = &report.cluster;
     let find = |drafts: &Drafts<'_>, id: &ObjectRef| drafts.iter().find_map(|(name, it)| Some((name.clone(), *it.row_of.get(id)?)));
-    let is_component = |id: &ObjectRef| cluster.topology.control_plane.iter().any(|it| id.name.ends_with(&format!("-{}", it.node)));
+    let members = cluster.topology.control_plane.iter();
+    let components = members.flat_map(|it| [&it.api_server, &it.etcd, &it.scheduler, &it.controller_manager]);
+    let is_component = |id: &ObjectRef| components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id));
     for id in &focus.objects {
         let is_drawn =
             id.kind == Kind::Node || elsewhere.contains(id) || id.kind == Kind::Pod && (cluster.pods.contains_key(id) || is_component(id));

@@ -77,8 +77,8 @@ pub(super) fn fit_name(name: &str, room: f32, size: f32) -> String {
     if let Some(whole) = [Some(name), name.strip_prefix("kube-")].into_iter().flatten().find(|it| fits(it)) {
         return whole.to_owned();
     }
-    if name.contains(['.', ' ']) && !name.contains('=') {
-        return fit(name, room, size);
+    if name.starts_with("kube-") || name.contains(['.', ' ']) && !name.contains('=') {
+        return fit(name.trim_start_matches("kube-"), room, size);
     }
     // No chip has room for more characters than these.
     let (start, end): (Vec<char>, Vec<char>) = (name.chars().take(100).collect(), name.chars().rev().take(50).collect());
