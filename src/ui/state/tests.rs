@@ -246,11 +246,11 @@ fn lines_of_another_run_are_dropped() {
 
 #[test]
 fn walking_points_an_incident_out_until_the_reader_turns_away() {
-    let state = state_after(&with_incidents(), [Msg::View(View::Architecture)]);
+    let state = state_after(&with_incidents(), [Msg::View(View::Nodes)]);
     assert_eq!((state.incident, state.highlighted()), (Some(0), Vec::new()));
     let state = state_after(&state, [Msg::Walk(Turn::Next)]);
     assert_eq!((state.incident, state.highlighted()), (Some(0), vec![PartId::Node("a".to_owned())]));
-    assert_eq!(state.selected, Some(PartId::Node("a".to_owned())));
+    assert_eq!(state.selected, None, "the inspector would cover the incident");
     assert_eq!(state_after(&state, [Msg::Walk(Turn::Next)]).incident, Some(1));
     assert_eq!(state_after(&state, [Msg::Walk(Turn::Previous)]).incident, Some(1));
     assert_eq!(state_after(&state, [Msg::Select(Some(PartId::Quorum))]).highlighted(), Vec::new());
@@ -258,14 +258,15 @@ fn walking_points_an_incident_out_until_the_reader_turns_away() {
 }
 
 #[test]
-fn the_fault_opens_where_there_is_one_and_stays_while_one_walks() {
-    assert_eq!(analysed().view, View::Architecture);
-    let state = with_incidents();
-    assert_eq!((state.view, state.fault_wanted()), (View::Fault, Some(0)));
-    let next = state_after(&state, [Msg::Walk(Turn::Next)]);
-    assert_eq!((next.view, next.fault_wanted(), next.selected), (View::Fault, Some(1), None));
-    let steps = state_after(&state, [Msg::Incident(Some(0))]);
-    assert_eq!((steps.view, steps.highlighted()), (View::Architecture, vec![PartId::Node("a".to_owned())]));
+fn the_architecture_opens_for_its_room_and_the_open_incident() {
+    let state = state_after(&with_incidents(), [Msg::Room(1000, 650)]);
+    let drawn = |state: &AppState| state.diagram_request().map(|it| (it.width, it.incident));
+    assert_eq!((state.view, state.fault_wanted(), drawn(&state)), (View::Architecture, None, Some((1000, Some(0)))));
+    assert_eq!(drawn(&state_after(&state, [Msg::Walk(Turn::Next)])), Some((1000, Some(1))));
+    assert_eq!(drawn(&state_after(&state, [Msg::View(View::Lesson)])), Some((1000, None)), "a lesson does not give it away");
+    let selected = state_after(&state, [Msg::Select(Some(PartId::Node("a".to_owned())))]);
+    assert_eq!((selected.diagram_request(), selected.fault_wanted()), (state.diagram_request(), Some(0)));
+    assert_eq!(state_after(&state, [Msg::View(View::Fault)]).fault_wanted(), Some(0), "as an old address asks");
 }
 
 /// A result with two incidents about the same node.
