@@ -352,6 +352,8 @@
     - 'cannot find cgroup mount destination'
     - 'mountpoint for cgroup not found'
     - 'mountpoint for devices not found'
+  # containerd's shim logs this and starts the container all the same.
+  unless: 'loading cgroup for'
   en:
     title: the container runtime does not find the control groups (cgroups) that it needs
     why: Mostly the node boots with cgroup v2, and the runtime is so old that it knows only v1 (Docker before 20.10, containerd before 1.4).
