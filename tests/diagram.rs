@@ -96,7 +96,7 @@ fn faults(name: &str, report: &Report) -> Vec<String> {
         let shows =
             |it: &Part| !matches!(it.id, PartId::Group { .. }) && root.is_some_and(|root| root.objects().any(|id| it.objects.contains(id)));
         let has_object = root.is_some_and(|it| it.subject != porthole::model::object_ref::ObjectRef::cluster());
-        if room == ROOMS[0] && has_object && !is_generic && !scene.parts.iter().any(shows) {
+        if room.1 > 600 && has_object && !is_generic && !scene.parts.iter().any(shows) {
             here.push("the first incident's object is folded or missing".to_owned());
         }
         found.extend(here.into_iter().map(|it| format!("{name} at {room:?}: {it}")));

@@ -157,7 +157,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
     let of = |id: &str| elements.iter().position(|it| it.attributes.contains(&("id".to_owned(), id.to_owned())));
     let get =
         |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map(|(_, it)| it.clone()).unwrap_or_default();
-    for (i, part) in scene.parts.iter().enumerate() {
+    for (i, part) in scene.parts.iter().enumerate().filter(|(_, it)| !matches!(it.shape, Shape::Section | Shape::Label)) {
         let (mut x, mut y) = (0, 0);
         let mut at = of(&format!("p{i}"));
         while let Some(cell) = at.filter(|it| get(*it, "parent") != "0") {

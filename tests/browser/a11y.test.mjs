@@ -28,9 +28,10 @@ const screens = [
   {
     name: 'the described API server with its flags',
     async go(page) {
-      // On a phone the inspector lies over the picture.
-      await page.keyboard.press('Escape');
-      await part(page, /^kube-apiserver, 31 /).click();
+      // On a phone the healthy nodes are folded, so the address selects it.
+      await page.evaluate(() => {
+        location.hash = location.hash.replace(/&s=[^&]*|$/, '&s=pod/kube-system/kube-apiserver-xos-00002-294e');
+      });
       await details(page).locator('.flags details summary').first().click();
     },
   },

@@ -63,6 +63,7 @@ test('every scenario opens on the whole diagram, with its first incident, in bot
     for (const viewport of windows) {
       await page.setViewportSize(viewport);
       await page.waitForFunction(isSettled);
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
       for (const lang of ['中文', 'English']) {
         await language(page, lang).click();
         await page.locator(`html[lang^=${lang === 'English' ? 'en' : 'zh'}]`).waitFor();
@@ -79,6 +80,7 @@ test('the steps have the same numbers in the column and the drawing, and selecti
   const { page } = await openPage(t, { url: await address('http'), viewport: windows[0] });
   await paste(page, together);
   await page.waitForFunction(isSettled);
+  await page.locator('.dg-step.is-cause').waitFor();
   const numbers = async (selector) => [...new Set(await page.locator(selector).allTextContents())].map((it) => it.trim()).sort();
   assert.deepEqual(await numbers('.dg-step-number'), ['1', '2', '3', '4']);
   assert.deepEqual(await numbers('.reason .chain-number'), ['1', '2', '3', '4']);

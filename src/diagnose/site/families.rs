@@ -15,7 +15,7 @@ pub(super) const FAMILIES: &[(Site, Option<Site>, &str)] = &[
         Some(Site::ApiServer),
         "apiserver-down kube-server kube-x509 kube-unauthorized kube-anonymous kube-forbidden-user kube-rejected-login \
          kube-proxy-forbids kube-client kubectl-unauthorized kubectl-version-skew kubectl-openapi skew-kubectl rbac-command-denied \
-         scope-forbidden named-api-silent named-forbidden",
+         scope-forbidden named-api-silent named-forbidden unknown-authority",
     ),
     (
         Site::ApiServer,

@@ -121,7 +121,8 @@ impl ControlPlane {
 
     fn draw_strip(&self, canvas: &mut Canvas, y: f32, width: f32) {
         let title = Card::new(group("control-plane", ""), vec![Caption::Section(Section::ControlPlane)]);
-        let columns = per_row(strip_width(width), 150.0).min(self.strip.len());
+        let is_one_row = per_row(strip_width(width), 150.0) >= self.strip.len();
+        let columns = if is_one_row { self.strip.len() } else { per_row(width - 2.0 * PAD, 150.0).min(self.strip.len() - 1) };
         let cards: Vec<&Card> = self.strip.iter().collect();
         // On a phone the chips are low to save height. Elsewhere, one that has a fault says what it is.
         let h = if width >= NARROW && cards.iter().any(|it| it.health >= Health::Look) { HIGH } else { LOW };
@@ -149,7 +150,11 @@ impl ControlPlane {
             y = self.draw_components(canvas, &columns, y, width) + GAP;
         }
         if level > 1 || self.agents_first {
-            let rows = if level == 2 { 2 } else { 4 };
+            let rows = match level {
+                1 => 3,
+                2 => 2,
+                _ => 4,
+            };
             let mut draw = |(band, member, inner): &(usize, &Machine, Rect)| {
                 let of = member.column.name.clone();
                 let title = Rect { y: y - 2.0, w: inner.w.min(140.0), h: 18.0, ..*inner };

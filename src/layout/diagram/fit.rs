@@ -45,6 +45,8 @@ pub(super) struct Stack<'a> {
     bands: &'a [&'a dyn Band],
     room: Size,
     levels: Vec<usize>,
+    /// The bands that had to make way for the cause.
+    left_out: Vec<usize>,
     /// By band and level.
     heights: BTreeMap<(usize, usize), f32>,
 }
@@ -60,9 +62,21 @@ impl<'a> Stack<'a> {
 
     fn fitted(bands: &'a [&'a dyn Band], room: Size) -> Self {
         let wants: Vec<Wants> = bands.iter().map(|it| it.wants()).collect();
-        let mut stack = Self { bands, room, levels: wants.iter().map(|it| it.forced).collect(), heights: BTreeMap::new() };
+        let mut stack =
+            Self { bands, room, levels: wants.iter().map(|it| it.forced).collect(), left_out: Vec::new(), heights: BTreeMap::new() };
         let mut needed: Vec<_> = wants.iter().enumerate().filter_map(|(at, it)| it.needed.map(|(level, rank)| (rank, at, level))).collect();
         needed.sort_unstable();
+        // In a small room, even the folded bands can leave no space for the cause. Then the lowest of the untouched ones go.
+        if let Some((_, first, level)) = needed.first().filter(|_| wants.iter().all(|it| it.forced == 0)) {
+            let mut untouched = wants.iter().enumerate().rev().filter(|(_, it)| it.needed.is_none()).map(|(at, _)| at);
+            while *level > 0 && !stack.raise_once(*first, 1) {
+                let Some(at) = untouched.next() else {
+                    stack.left_out.clear();
+                    break;
+                };
+                stack.left_out.push(at);
+            }
+        }
         // Every band that the focus touches shows something before any of them shows all.
         for (_, at, level) in &needed {
             stack.raise(*at, (*level).min(1));
@@ -76,7 +90,7 @@ impl<'a> Stack<'a> {
     }
 
     fn is_complete(&self) -> bool {
-        self.bands.iter().zip(&self.levels).all(|(band, level)| *level >= band.wants().most)
+        self.left_out.is_empty() && self.bands.iter().zip(&self.levels).all(|(band, level)| *level >= band.wants().most)
     }
 
     fn raise(&mut self, band: usize, limit: usize) {
@@ -104,7 +118,7 @@ impl<'a> Stack<'a> {
     fn height(&mut self, levels: &[usize]) -> f32 {
         let width = self.room.w - 2.0 * MARGIN;
         let mut total = 2.0 * MARGIN - GAP;
-        for (at, (band, level)) in self.bands.iter().zip(levels).enumerate() {
+        for (at, (band, level)) in self.bands.iter().zip(levels).enumerate().filter(|(at, _)| !self.left_out.contains(at)) {
             let height = *self.heights.entry((at, *level)).or_insert_with(|| band.draw(*level, width).bottom());
             total += if height > 0.0 { height + GAP } else { 0.0 };
         }
@@ -115,7 +129,8 @@ impl<'a> Stack<'a> {
     pub fn draw(mut self) -> (Canvas, Size) {
         let used = self.height(&self.levels.clone());
         let height = if self.room.h.is_finite() { self.room.h.max(used) } else { used };
-        let drawn = self.bands.iter().zip(&self.levels).map(|(band, level)| band.draw(*level, self.room.w - 2.0 * MARGIN));
+        let kept = self.bands.iter().zip(&self.levels).enumerate().filter(|(at, _)| !self.left_out.contains(at));
+        let drawn = kept.map(|(_, (band, level))| band.draw(*level, self.room.w - 2.0 * MARGIN));
         let drawn: Vec<Canvas> = drawn.filter(|it| it.bottom() > 0.0).collect();
         let gaps = drawn.len().saturating_sub(1).max(1) as f32;
         let extra = ((height - used) / gaps).min(MAX_GAP - GAP).floor();

@@ -113,11 +113,11 @@ struct Notice {
 impl Band for Notice {
     fn draw(&self, _: usize, width: f32) -> Canvas {
         let detail = if self.is_located {
-            phrase!("where this error happens in any cluster", "此错误在集群中发生的位置")
+            phrase!("(where this error happens in any cluster)", "（此错误在集群中发生的位置）")
         } else {
-            phrase!("the text does not show where this happens", "文本未显示此错误发生在哪里")
+            phrase!("(the text does not show where this happens)", "（文本未显示此错误发生在哪里）")
         };
-        let captions = vec![words(phrase!("Generic picture:", "通用示意图：")), words(detail)];
+        let captions = vec![words(phrase!("Generic picture", "通用示意图")), words(detail)];
         let card = Card { health: Health::Unknown, presence: Drawn::NotShown, ..Card::new(PartId::NotShown, captions) };
         let mut canvas = Canvas::default();
         canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: LOW - 4.0 }, Shape::Chip, &card);

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use crate::i18n::thousands;
 use crate::kind::Kind;
 use crate::layout::architecture::nodes::{column, heading};
 use crate::layout::architecture::placement::{Placed, node_of, place};
@@ -184,7 +185,11 @@ impl Machines {
     }
 
     fn more(rest: &[Card]) -> Card {
-        folded(group("nodes", "+"), phrase!("{n} more nodes", "另有 {n} 个节点", n = crate::i18n::thousands(rest.len() as u64)), rest)
+        let title = match rest.len() {
+            1 => phrase!("1 more node", "另有 1 个节点"),
+            n => phrase!("{n} more nodes", "另有 {n} 个节点", n = thousands(n as u64)),
+        };
+        folded(group("nodes", "+"), title, rest)
     }
 
     /// Draws one row of panels. Returns the lower edge.

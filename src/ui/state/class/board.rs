@@ -165,7 +165,7 @@ mod tests {
         let steps = steps(&report);
         let at = steps.iter().position(|it| it.id == id).expect("a step");
         let class = Class { at, uncovered: if answered { steps[at].covered.len() } else { 0 }, ..Class::default() };
-        Board::new(&draw(&report, &DiagramRequest::default()), &class, &steps)
+        Board::new(&draw(&report, &DiagramRequest { width: 1200, ..DiagramRequest::default() }), &class, &steps)
     }
 
     fn part<'a>(board: &'a Board, id: &PartId) -> &'a Part {
