@@ -12,8 +12,7 @@ const browser = await chromium.launch({
 });
 try {
   const page = await browser.newPage({ viewport: { width: 1920, height: 1080 } });
-  // Without a view in the address, a cluster with a fault opens on "The fault", which has no canvas.
-  await page.goto(`${pathToFileURL('dist/porthole.html').href}#v=architecture`);
+  await page.goto(pathToFileURL('dist/porthole.html').href);
   const start = performance.now();
   await page.locator('input[type=file]').setInputFiles(FILE);
   await page.locator('.dg-canvas').waitFor({ timeout: 300_000 });
