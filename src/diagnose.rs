@@ -24,10 +24,12 @@ pub(crate) mod candidate;
 pub mod catalogue_findings;
 pub(crate) mod chain_steps;
 mod collect;
+pub(crate) mod command;
 pub mod commands;
 pub mod diagnosis;
 pub mod dismissal;
 pub mod edit;
+#[doc(hidden)]
 pub mod effect;
 pub mod facts;
 mod families;
@@ -54,12 +56,15 @@ pub mod replicas;
 pub mod rule;
 pub mod rules;
 pub mod services;
+pub(crate) mod site;
 pub mod storage;
 mod trace;
 pub(crate) mod typed_command;
 pub mod unexplained;
 pub mod verdict;
 pub mod workload;
+
+pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
 
 // The stages see the list of rules, never a single rule.
 use self::rules::{DEPTHS, RULES};

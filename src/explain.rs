@@ -2,10 +2,12 @@
 
 pub mod article;
 pub mod articles;
+pub mod connection;
 pub mod explanation;
 pub mod find;
 pub mod flags;
 pub mod glossary;
+pub mod inspection;
 pub mod overview;
 pub mod panel;
 pub mod reference;

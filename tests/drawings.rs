@@ -148,7 +148,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
     }
     assert_eq!(chart.matches("subgraph ").count(), chart.matches("  end\n").count());
     let chinese = mermaid(&scene, &|it| caption_text(it, Lang::Zh), Lang::Zh);
-    assert!(chinese.contains("本应在此，列表中没有") && chinese.contains("控制平面"), "{chinese}");
+    assert!(chinese.contains("本应在此，列表中没有") && chinese.contains("集群服务"), "{chinese}");
 
     let elements = read(&drawio(&scene, &|it| caption_text(it, Lang::Zh), Lang::Zh)).expect("well-formed XML");
     let edges = elements.iter().filter(|it| it.attributes.iter().any(|(name, _)| name == "edge")).count();
@@ -157,7 +157,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
     let of = |id: &str| elements.iter().position(|it| it.attributes.contains(&("id".to_owned(), id.to_owned())));
     let get =
         |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map(|(_, it)| it.clone()).unwrap_or_default();
-    for (i, part) in scene.parts.iter().enumerate() {
+    for (i, part) in scene.parts.iter().enumerate().filter(|(_, it)| !matches!(it.shape, Shape::Section | Shape::Label)) {
         let (mut x, mut y) = (0, 0);
         let mut at = of(&format!("p{i}"));
         while let Some(cell) = at.filter(|it| get(*it, "parent") != "0") {

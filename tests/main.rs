@@ -27,6 +27,7 @@ mod advice;
 mod answers;
 mod architecture;
 mod bad_input;
+mod bundles;
 mod catalogue;
 #[cfg(feature = "cli")]
 mod cli;
@@ -36,6 +37,7 @@ mod compare;
 mod conversation;
 mod cuts;
 mod desk;
+mod diagram;
 mod diffs;
 mod drawings;
 mod drill;

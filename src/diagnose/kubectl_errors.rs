@@ -1,13 +1,24 @@
 //! Errors of kubectl about the connection to the API server.
 
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released paths")]
+pub use crate::compat::commands::{host_and_port, on_control_plane};
+use crate::diagnose::command::{Command, command};
 use crate::diagnose::finding::{Confidence, Draft, Finding, Place, Proof, Severity, Step};
 use crate::i18n::Phrase;
+use crate::meanings::server_answer::is_answer;
+use crate::meanings::{Circumstances, look_up};
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::phrase;
 
 /// The messages that `wanted` selects.
 pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) -> Vec<&KubectlMessage> {
     cluster.messages.iter().filter(|it| wanted(it)).collect()
+}
+
+/// Whether the message matches an entry of the catalogue with this signal.
+pub(crate) fn has_signal(said: &KubectlMessage, signal: &str) -> bool {
+    look_up(&said.text, Circumstances::default()).sign == signal
 }
 
 /// Whether the message is about the connection to the API server itself. `Error from server` is an answer of that server, about a kubelet
@@ -18,7 +29,7 @@ pub fn is_connection_error(said: &KubectlMessage) -> bool {
     let asked = text.contains("Get \"https://") && (text.contains("/api") || text.contains(":6443"));
     // `kubectl apply -f https://…` prints the same about the server with the file.
     let manifest = ["github", "185.199.1", "unable to read URL"].iter().any(|it| text.contains(it));
-    !manifest && !text.starts_with("Error from server") && (asked || to_server.iter().any(|it| text.contains(it)))
+    !manifest && !is_answer(text) && (asked || to_server.iter().any(|it| text.contains(it)))
 }
 
 /// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself does, or it could not say so.
@@ -61,25 +72,23 @@ pub fn control_plane(cluster: &Cluster, address: Option<&str>) -> Place {
     Place::Node(known.or(address.map(host_of)).unwrap_or("control-plane").to_owned())
 }
 
-/// A command there that only reads.
-pub fn on_control_plane(cluster: &Cluster, address: Option<&str>, command: &str, purpose: Phrase) -> Step {
-    Step { command: command.to_owned(), place: control_plane(cluster, address), purpose, safe: true }
+/// The address with its port, for a command line; if unknown, a command that looks it up.
+pub(crate) fn server_argument(address: Option<&str>) -> Command {
+    match address {
+        Some(address) => command!("{address}", address = with_port(address)),
+        None => command!("$(kubectl config view --minify -o jsonpath='{{.clusters[0].cluster.server}}' | cut -d/ -f3)"),
+    }
 }
 
-/// The address with its port, for a command line; if unknown, a command that looks it up.
-pub fn host_and_port(address: Option<&str>) -> String {
-    let look_up = "$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}' | cut -d/ -f3)";
-    // An https address without a port means 443; openssl would take 4433.
-    let port = address.filter(|it| !it.rsplit(']').next().unwrap_or_default().contains(':')).map_or("", |_| ":443");
-    [address.unwrap_or(look_up), port].concat()
+/// An https address without a port means 443; openssl would take 4433.
+pub(crate) fn with_port(address: &str) -> String {
+    let has_port = address.rsplit(']').next().unwrap_or_default().contains(':');
+    [address, if has_port { "" } else { ":443" }].concat()
 }
 
 /// The address and certificates that kubectl uses.
 pub fn view_kubeconfig() -> Step {
-    crate::diagnose::queries::kubectl(
-        "kubectl config view --minify",
-        phrase!("the address and user that kubectl uses", "kubectl 使用的地址和用户"),
-    )
+    command!("kubectl config view --minify").step(phrase!("the address and user that kubectl uses", "kubectl 使用的地址和用户"))
 }
 
 /// Whether a later command in the same text got an answer.

@@ -11,6 +11,7 @@ pub mod fetch_details;
 pub mod fetch_lines;
 pub mod focus;
 pub mod fragment;
+pub mod full_screen;
 pub mod input_store;
 pub mod keep;
 pub mod keys;

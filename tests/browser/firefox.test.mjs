@@ -45,27 +45,35 @@ for (const scheme of ['http', 'file']) {
     await tab.until(() => !document.querySelector('#boot-loading'));
     assert.equal(await tab.evaluate(() => document.querySelector('#boot-notice').hidden), true);
 
-    await tab.evaluate((text) => navigator.clipboard.writeText(text), together);
-    await tab.press('\uE009', 'v'); // Control
-    await tab.until(() => document.querySelector('.fault'));
-    await tab.click('#tab-architecture');
+    // The clipboard is filled with keys: Firefox sometimes refuses a script's write for lack of user activation.
+    await tab.evaluate((text) => {
+      const area = document.querySelector('textarea');
+      area.value = text;
+      area.focus();
+    }, together);
+    for (const key of ['a', 'x', 'v']) await tab.press('\uE009', key); // Control
     await tab.until(() => document.querySelector('.diagram [role=button]'));
-    await tab.click('.dg-tool:last-child');
     const ghost = '.diagram [aria-label^="etcd, expected here, not in the list, on xos-hnbk692u"]';
     await tab.click(ghost);
     await tab.until(() => /xos-hnbk692u/.test(document.querySelector('.details')?.innerText));
     await tab.evaluate(() => document.querySelector('button[lang^=zh]').click());
-    await tab.until(() => /本应在此/.test(document.querySelector('.diagram').textContent));
+    await tab.until(() => /本应在此/.test(document.querySelector('.diagram')?.textContent));
 
     assert.deepEqual(tab.problems, []);
 
-    const outcome = await tab.evaluate(() =>
-      fetch('http://127.0.0.1:9/').then(
-        () => 'connected',
-        () => 'refused',
-      ),
+    // It would answer, so only the policy can make the request fail.
+    const other = await serve(0, (_, response) => response.writeHead(200, { 'access-control-allow-origin': '*' }).end());
+    t.after(other.close);
+    const outcome = await tab.evaluate(
+      (it) =>
+        fetch(it).then(
+          () => 'connected',
+          () => 'refused',
+        ),
+      other.url,
     );
     assert.equal(outcome, 'refused');
+    assert.deepEqual(other.hits, []);
     await tab.problem(/connect-src 'none'/);
     assert.deepEqual(others(tab.requests, url), [], 'the page asked for something besides itself');
   });

@@ -1,8 +1,8 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
 use crate::diagnose::kubectl_errors;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::connection::Failure;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::State;
@@ -31,21 +31,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let (title, why, fix) = words(first, at, host);
     let mut next = Vec::new();
     // A name that this machine cannot resolve says nothing about the cluster.
-    let asked = !["no such host", "server misbehaving"].iter().any(|words| first.text.contains(words));
+    let asked = !Failure::read(&first.text).is_some_and(Failure::is_of_name);
     if let Some(address) = address.as_deref().filter(|_| asked) {
-        next.push(kubectl(
-            format!("curl -k --max-time 5 {}", quote_word(&format!("https://{address}/livez"))),
-            phrase!(
-                "no answer: no API server runs there; \"ok\" or JSON: it runs after all",
-                "没有响应说明那里没有 API 服务器在运行；返回 \"ok\" 或 JSON 则说明它在运行"
-            ),
-        ));
+        next.push(command!("curl -k --max-time 5 {url}", url = format!("https://{address}/livez")).step(phrase!(
+            "no answer: no API server runs there; \"ok\" or JSON: it runs after all",
+            "没有响应说明那里没有 API 服务器在运行；返回 \"ok\" 或 JSON 则说明它在运行"
+        )));
     }
     if asked {
-        next.push(kubectl_errors::on_control_plane(
-            cluster,
-            address.as_deref(),
-            "crictl ps -a --name 'kube-apiserver|etcd'",
+        next.push(command!("crictl ps -a --name 'kube-apiserver|etcd'").step_at(
+            kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!(
                 "on each control-plane node: do both run? Read the log of one that exited with `crictl logs ID`",
                 "在每个控制平面节点上执行：两者是否在运行？用 `crictl logs ID` 查看已退出容器的日志"
@@ -61,7 +56,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 const SAME: Because = |_, _, _| Some(phrase!("the same server at another moment", "同一台服务器，只是时刻不同"));
 
 fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase) {
-    let text = said.text.as_str();
+    let failure = Failure::read(&said.text);
     let title = phrase!("kubectl cannot reach the API server at {at}", "kubectl 连不上 API 服务器 {at}", at = at);
     if said.class == MessageClass::Refused {
         return (
@@ -84,7 +79,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("no such host") || text.contains("server misbehaving") {
+    if failure.is_some_and(Failure::is_of_name) {
         return (
             phrase!("The API server's name {host} cannot be resolved", "无法解析 API 服务器的域名 {host}", host = host),
             phrase!(
@@ -99,7 +94,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("TLS handshake timeout") {
+    if failure == Some(Failure::HandshakeTimeout) {
         return (
             title,
             phrase!(
@@ -114,7 +109,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("EOF") || text.contains("connection reset") {
+    if matches!(failure, Some(Failure::Closed | Failure::Reset)) {
         return (
             title,
             phrase!(
@@ -129,7 +124,7 @@ fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase
             ),
         );
     }
-    if text.contains("no route to host") || text.contains("network is unreachable") {
+    if matches!(failure, Some(Failure::NoRoute | Failure::NetworkUnreachable)) {
         return (
             title,
             phrase!(

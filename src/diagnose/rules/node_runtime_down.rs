@@ -2,6 +2,7 @@
 
 use crate::diagnose::families::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
 use crate::diagnose::rule::prelude::*;
+use crate::meanings::said::Said;
 use crate::model::node::Node;
 use crate::span::Span;
 
@@ -39,7 +40,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Finding {
     for fact in kubelet_facts(cluster, node, "node-runtime-down") {
         evidence = evidence.and(fact.last_span, phrase!("its log says the same", "其日志中也有同样的记录"));
     }
-    let slow = message.contains("PLEG") && !message.contains("runtime is down");
+    let slow = Said::SlowRuntime.is_in(message);
     let unit = match node.runtime.as_ref().and_then(|it| it.value.split_once("://")).map(|it| it.0) {
         Some("docker") => "docker",
         Some("cri-o") => "crio",
@@ -85,12 +86,11 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Finding {
             unit = unit
         )
     })
-    .run(on_node(
-        name,
-        format!("systemctl status {unit} --no-pager; journalctl -u {unit} -n 50 --no-pager"),
-        phrase!("is it running, and what does its log say?", "它在运行吗？日志说了什么？"),
-    ))
-    .run(on_node(name, "df -h; cat /proc/pressure/io", phrase!("is the disk full or busy?", "磁盘是否已满或繁忙？")))
-    .run(kubectl(format!("kubectl describe node {name}"), phrase!("the message of the Ready condition", "Ready 状况中的消息")))
+    .run(
+        command!("systemctl status {unit} --no-pager; journalctl -u {unit} -n 50 --no-pager", unit)
+            .step_on(name, phrase!("is it running, and what does its log say?", "它在运行吗？日志说了什么？")),
+    )
+    .run(command!("df -h; cat /proc/pressure/io").step_on(name, phrase!("is the disk full or busy?", "磁盘是否已满或繁忙？")))
+    .run(command!("kubectl describe node {name}", name).step(phrase!("the message of the Ready condition", "Ready 状况中的消息")))
     .proof(evidence)
 }

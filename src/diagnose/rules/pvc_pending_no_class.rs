@@ -3,6 +3,7 @@
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::meanings::said::Said;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -18,7 +19,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = claim.id.name.as_str();
     let said = pending_event(cluster, claim);
     let proof = match said {
-        Some(event) if event.message.contains("no storage class is set") => {
+        Some(event) if Said::NoClass.is_in(&event.message) => {
             Proof::new(event.span, phrase!("no volume for it, and no class to create one", "没有可用的卷，也没有能创建卷的存储类"))
                 .and(state_line(claim), phrase!("the claim waits", "PVC 处于等待状态"))
         }
@@ -71,14 +72,14 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             "Recreate the claim with an existing class, or create a PersistentVolume that fits it.",
             "用现有的存储类重建该 PVC，或创建一个符合要求的 PersistentVolume。"
         ))
-        .run(kubectl(
-            "kubectl get pv,storageclass",
-            phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认"),
-        ))
-        .run(kubectl(
-            format!("kubectl get pvc{} {name} -o yaml", in_namespace(&claim.id)),
-            phrase!("its size, access modes and `storageClassName`", "它的大小、访问模式与 `storageClassName`"),
-        ))
+        .run(
+            command!("kubectl get pv,storageclass")
+                .step(phrase!("free volumes, and which class is the default", "空闲的卷，以及哪个存储类是默认")),
+        )
+        .run(
+            command!("kubectl get pvc{of} {name} -o yaml", of = namespace_flag(&claim.id), name)
+                .step(phrase!("its size, access modes and `storageClassName`", "它的大小、访问模式与 `storageClassName`")),
+        )
         .proof(proof),
     )
 }

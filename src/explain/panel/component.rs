@@ -1,9 +1,11 @@
 //! Explains a component that belongs on a node but has no pod there in the text: the kubelet, a missing one, or one that was not listed.
 
-use crate::diagnose::queries::{kubectl, on_node, pod_line, pod_status};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::{pod_line, pod_status};
+use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{pod, quorum, tell, unknown};
+use crate::explain::panel::{facts, pod, quorum, tell, unknown};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Inference};
@@ -18,6 +20,10 @@ use crate::span::Span;
 /// Explains a component, by product id, on a node.
 pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     draft.article_of_product(product);
+    let is_only_article = products::product(product).is_none() && product != "kubelet";
+    if let Some(article) = article_for(product).filter(|_| node.is_empty() && (is_only_article || !draft.cluster().shows_state())) {
+        return generic(draft, if is_only_article { article.name.phrase() } else { Phrase::untranslated(products::name(product)) });
+    }
     if product == "kubelet" {
         return kubelet(draft, node);
     }
@@ -39,6 +45,17 @@ pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     }
 }
 
+/// Explains a component of the generic picture, which stands in for a cluster that the text does not show.
+fn generic(draft: &mut Draft<'_>, name: Phrase) {
+    draft.title(name, phrase!("generic picture", "通用示意图"));
+    draft.add_sentence(phrase!(
+        "This picture is generic: it shows a typical cluster, because the text does not show yours.",
+        "这是通用示意图：文本没有显示你的集群，所以画的是一个典型集群。"
+    ));
+    draft.inspection().shows_start = true;
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+}
+
 fn family(product: &str) -> Option<&'static str> {
     products::product(product)?.cni
 }
@@ -53,6 +70,7 @@ fn kubelet(draft: &mut Draft<'_>, node: &str) {
     draft.add_sentence(phrase!("It is a system service, so no Pod list shows it.", "它是节点上的系统服务，不会出现在任何 Pod 列表中。"));
     let cluster = draft.cluster();
     if let Some(known) = cluster.nodes.get(node) {
+        facts::node::add_records(draft, known);
         if let Some(status) = &known.status {
             draft.add_sentence(if known.is_ready() == Some(true) {
                 phrase!(
@@ -78,9 +96,11 @@ fn kubelet(draft: &mut Draft<'_>, node: &str) {
     }
     draft.add_sentence_if(heartbeat_elsewhere(cluster, node));
     draft.flags(explain_config("kubelet", cluster));
-    draft.suggest(on_node(node, "systemctl status kubelet", phrase!("is it running?", "它在运行吗？")));
-    draft.suggest(on_node(node, "journalctl -u kubelet --since '10 min ago' --no-pager | tail -50", phrase!("its log", "它的日志")));
-    draft.suggest(kubectl(format!("kubectl describe node {node}"), phrase!("conditions and the last heartbeat", "节点状况与最近心跳")));
+    draft.suggest(command!("systemctl status kubelet").step_on(node, phrase!("is it running?", "它在运行吗？")));
+    draft.suggest(
+        command!("journalctl -u kubelet --since '10 min ago' --no-pager | tail -50").step_on(node, phrase!("its log", "它的日志")),
+    );
+    draft.suggest(command!("kubectl describe node {node}", node).step(phrase!("conditions and the last heartbeat", "节点状况与最近心跳")));
 }
 
 /// Why a node is ready although the API server on it is not.
@@ -111,6 +131,7 @@ fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef,
     let layout = if product == "etcd" { tell::etcd_layout(cluster.topology.etcd) } else { Phrase::default() };
     draft.title(on(name, node), tell::join_with_dots([phrase!("expected, absent", "缺失（本应存在）"), layout]));
     draft.add_findings(expected);
+    draft.inspection().is_down = true;
     let role = products::product(product).map(|it| it.role);
     let seen: Vec<&ControlPlaneNode> = cluster
         .topology
@@ -144,17 +165,14 @@ fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef,
         return;
     }
     let manifests = if tell::is_rke2(cluster) { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
-    draft.suggest(on_node(node, format!("ls -l {manifests}"), phrase!("does its manifest exist?", "它的清单文件还在吗？")));
-    draft.suggest(on_node(
-        node,
-        format!("crictl ps -a --name {product}"),
-        phrase!("was its container ever started?", "启动过它的容器吗？"),
-    ));
-    draft.suggest(on_node(
-        node,
-        "journalctl -u kubelet --since '1 hour ago' --no-pager | tail -50",
-        phrase!("the kubelet's log", "kubelet 的日志"),
-    ));
+    draft.suggest(command!("ls -l {manifests}", manifests).step_on(node, phrase!("does its manifest exist?", "它的清单文件还在吗？")));
+    draft.suggest(
+        command!("crictl ps -a --name {product}", product).step_on(node, phrase!("was its container ever started?", "启动过它的容器吗？")),
+    );
+    draft.suggest(
+        command!("journalctl -u kubelet --since '1 hour ago' --no-pager | tail -50")
+            .step_on(node, phrase!("the kubelet's log", "kubelet 的日志")),
+    );
 }
 
 /// What a missing etcd member means for the API server on its node.
@@ -195,7 +213,7 @@ fn by_counting(draft: &mut Draft<'_>, product: &str, node: &str, pods: &[&Pod]) 
         draft.add_findings(&pod.id);
         draft.add_evidence(pod_line(pod), phrase!("a Pod of {name}", "{name} 的一个 Pod", name = name));
     }
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 /// Explains the agent of a pod network that was inferred from something else.
@@ -233,12 +251,12 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
         draft.add_evidence(*span, phrase!("the sign", "依据"));
     }
     if product == "calico" && cluster.pods.values().any(|it| it.component.as_ref().is_some_and(|it| it.product == "tigera-operator")) {
-        draft.suggest(kubectl(
-            "kubectl get pods -n calico-system -o wide",
-            phrase!("the Calico Pods that the operator installs", "由 operator 安装的 Calico Pod"),
-        ));
+        draft.suggest(
+            command!("kubectl get pods -n calico-system -o wide")
+                .step(phrase!("the Calico Pods that the operator installs", "由 operator 安装的 Calico Pod")),
+        );
     }
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }
 
 fn not_shown(draft: &mut Draft<'_>, product: &str, node: &str) {
@@ -251,5 +269,5 @@ fn not_shown(draft: &mut Draft<'_>, product: &str, node: &str) {
         "None of the pasted lists covers it, so its state is unknown.",
         "已粘贴的列表都不包含它，因此无法判断它的状态。"
     ));
-    draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+    draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
 }

@@ -1,9 +1,11 @@
 //! Explains a group of objects: a namespace, the nodes of a zone.
 
+use crate::diagnose::command::command;
 use crate::diagnose::pod_placement::place_pods;
-use crate::diagnose::queries::{kubectl, list_names};
+use crate::diagnose::queries::{list_names, on_lost_node};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::unknown;
+use crate::explain::panel::facts::{list, node_link, pod_list};
+use crate::explain::panel::{areas, unknown};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::node::Node;
@@ -15,7 +17,11 @@ use crate::{phrase, text};
 /// Explains the group of objects that share the value `name` of the property `by`.
 pub fn group(draft: &mut Draft<'_>, by: &str, name: &str) {
     match by {
-        "namespace" => namespace(draft, name),
+        "namespace" | "workloads" if has_namespace(draft, name) => namespace(draft, name),
+        "namespace" | "workloads" => areas::namespaces(draft),
+        "control-plane" => areas::control_plane(draft),
+        "services" => areas::services(draft),
+        "nodes" => areas::nodes(draft),
         "pods" => apart(draft, name == "waiting"),
         _ => nodes(draft, by, name),
     }
@@ -26,6 +32,8 @@ fn apart(draft: &mut Draft<'_>, waiting: bool) {
     let placing = place_pods(draft.cluster());
     let pods = if waiting { placing.waiting } else { placing.unplaced };
     draft.article("pod");
+    let section = pod_list(draft.cluster(), text!("Pods", "Pod"), pods.iter().copied());
+    draft.add_section(section);
     if waiting {
         draft.title(text!("Pods that wait for a node", "等待分配节点的 Pod"), pods_of(pods.len()));
         draft.add_sentence(text!(
@@ -36,11 +44,11 @@ fn apart(draft: &mut Draft<'_>, waiting: bool) {
             draft.add_findings(&pod.id);
         }
         let why = phrase!("the reason for each Pod", "每个 Pod 的原因");
-        draft.suggest(kubectl("kubectl get events -A --field-selector reason=FailedScheduling", why));
+        draft.suggest(command!("kubectl get events -A --field-selector reason=FailedScheduling").step(why));
     } else {
         draft.title(text!("Pods on unknown nodes", "所在节点未知的 Pod"), pods_of(pods.len()));
         draft.add_sentence(text!("A Pod list shows the nodes only with `-o wide`.", "Pod 列表只有加上 `-o wide` 才会显示所在节点。"));
-        draft.suggest(kubectl("kubectl get pods -A -o wide", phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
+        draft.suggest(command!("kubectl get pods -A -o wide").step(phrase!("every Pod with its node", "所有 Pod 及其所在节点")));
     }
 }
 
@@ -48,29 +56,33 @@ fn pods_of(n: usize) -> Phrase {
     if n == 1 { text!("1 pod", "1 个 Pod").phrase() } else { phrase!("{n} pods", "{n} 个 Pod", n = n) }
 }
 
+fn has_namespace(draft: &Draft<'_>, name: &str) -> bool {
+    let cluster = draft.cluster();
+    cluster.pods_in(Some(name)).next().is_some() || cluster.others.keys().any(|it| it.namespace.as_deref() == Some(name))
+}
+
 fn namespace(draft: &mut Draft<'_>, name: &str) {
     let cluster = draft.cluster();
     let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.id.namespace.as_deref() == Some(name)).collect();
-    let others = cluster.others.values().filter(|it| it.id.namespace.as_deref() == Some(name)).count();
-    if pods.is_empty() && others == 0 {
-        return unknown(draft, name);
-    }
-    let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
-    draft.title(
-        phrase!("Namespace {name}", "命名空间 {name}", name = name),
-        phrase!("{ready} of {n} pods ready", "{n} 个 Pod 中就绪 {ready} 个", ready = ready, n = pods.len()),
-    );
+    let ready = pods.iter().filter(|it| it.is_ready() == Some(true) && !on_lost_node(cluster, it)).count();
+    let subtitle = if pods.is_empty() {
+        phrase!("no pods in this text", "文本中没有 Pod")
+    } else {
+        phrase!("{ready} of {n} pods ready", "{n} 个 Pod 中就绪 {ready} 个", ready = ready, n = pods.len())
+    };
+    draft.title(phrase!("Namespace {name}", "命名空间 {name}", name = name), subtitle);
+    areas::add_contents(draft, Some(name));
     draft.article("namespace-scope");
     for pod in pods.iter().filter(|it| it.is_ready() == Some(false)) {
         draft.add_findings(&pod.id);
     }
     draft.add_findings(&ObjectRef::cluster_scoped(Kind::Namespace, name));
-    draft.suggest(kubectl(format!("kubectl get all -n {name}"), phrase!("its workloads and Services", "其中的工作负载和 Service")));
-    draft.suggest(kubectl(
+    draft.suggest(command!("kubectl get all -n {name}", name).step(phrase!("its workloads and Services", "其中的工作负载和 Service")));
+    draft.suggest(
         // Events of the scheduler have no lastTimestamp. Source: kubernetes/client-go tools/events/event_recorder.go.
-        format!("kubectl get events -n {name} --sort-by=.metadata.creationTimestamp"),
-        phrase!("its events, newest last", "其中的事件，最新的在最后"),
-    ));
+        command!("kubectl get events -n {name} --sort-by=.metadata.creationTimestamp", name)
+            .step(phrase!("its events, newest last", "其中的事件，最新的在最后")),
+    );
 }
 
 fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
@@ -86,6 +98,7 @@ fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
     };
     draft.title(heading, phrase!("{ready} of {n} nodes ready", "{n} 个节点中就绪 {ready} 个", ready = ready, n = nodes.len()));
     draft.article("node");
+    draft.add_section(list(text!("Nodes", "节点"), nodes.iter().copied().map(node_link)));
     if nodes.is_empty() {
         return draft.add_sentence(text!(
             "These nodes are known only from their Pods; no list or description of them was pasted.",
@@ -101,5 +114,5 @@ fn nodes(draft: &mut Draft<'_>, by: &str, name: &str) {
     for node in nodes.iter().filter(|it| it.is_ready() != Some(true)) {
         draft.add_findings(&node.id);
     }
-    draft.suggest(kubectl("kubectl get nodes -o wide --show-labels", phrase!("every node with its labels", "所有节点及其标签")));
+    draft.suggest(command!("kubectl get nodes -o wide --show-labels").step(phrase!("every node with its labels", "所有节点及其标签")));
 }

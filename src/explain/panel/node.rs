@@ -1,10 +1,11 @@
 //! Explains a node.
 
-use crate::diagnose::queries::{kubectl, pod_status};
+use crate::diagnose::command::command;
+use crate::diagnose::queries::pod_status;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{tell, unknown};
+use crate::explain::panel::{facts, tell, unknown};
 use crate::explain::words::span_of;
 use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
@@ -36,7 +37,8 @@ pub fn node(draft: &mut Draft<'_>, name: &str) {
     if let Some(known) = known {
         status_of(draft, known);
         conditions(draft, known);
-        facts(draft, known);
+        role_and_settings(draft, known);
+        facts::node::add(draft, known);
     } else {
         draft.add_sentence(phrase!(
             "No node list was pasted; its name comes from its static Pods.",
@@ -48,14 +50,14 @@ pub fn node(draft: &mut Draft<'_>, name: &str) {
     }
     draft.add_sentence_if(heartbeat_elsewhere(cluster, name));
     pods(draft, name);
-    draft.suggest(kubectl(
-        format!("kubectl describe node {name}"),
-        phrase!("its conditions, taints, capacity and Pods", "节点状况、污点、容量与 Pod"),
-    ));
-    draft.suggest(kubectl(
-        format!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}"),
-        phrase!("every Pod on this node", "该节点上的所有 Pod"),
-    ));
+    draft.suggest(
+        command!("kubectl describe node {name}", name)
+            .step(phrase!("its conditions, taints, capacity and Pods", "节点状况、污点、容量与 Pod")),
+    );
+    draft.suggest(
+        command!("kubectl get pods -A -o wide --field-selector spec.nodeName={name}", name)
+            .step(phrase!("every Pod on this node", "该节点上的所有 Pod")),
+    );
 }
 
 fn subtitle(node: Option<&Node>) -> Phrase {
@@ -109,7 +111,7 @@ fn status_of(draft: &mut Draft<'_>, node: &Node) {
     }
 }
 
-fn facts(draft: &mut Draft<'_>, node: &Node) {
+fn role_and_settings(draft: &mut Draft<'_>, node: &Node) {
     if node.is_control_plane() {
         if draft.cluster().topology.converged == Some(true) {
             draft.add_sentence(phrase!(

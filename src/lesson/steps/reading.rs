@@ -1,7 +1,8 @@
 //! The way to the API server, its flags, and what all outputs tell together.
 
+use crate::diagnose::command::command;
 use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::queries::{describe, kubectl, pods_of};
+use crate::diagnose::queries::{describe, pods_of};
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;
@@ -73,7 +74,7 @@ fn way(report: &Report) -> Option<Step> {
     for it in &mut way.covered {
         it.evidence.truncate(2);
     }
-    let command = || kubectl("kubectl cluster-info", phrase!("the address that kubectl uses", "kubectl 使用的地址"));
+    let command = || command!("kubectl cluster-info").step(phrase!("the address that kubectl uses", "kubectl 使用的地址"));
     Some(if report.cluster.endpoints.is_empty() { needs(way, command()) } else { way })
 }
 
@@ -90,6 +91,9 @@ fn flags(report: &Report) -> Option<Step> {
     let good = |it: &&FlagNote| it.verdict != Verdict::Plain;
     let plain = notes.iter().filter(|it| !good(it));
     step.covered = notes.iter().filter(good).chain(plain).take(MOST).map(flag).collect();
+    // The class needs to see the settings before it can judge them.
+    let settings: Vec<&str> = step.covered.iter().map(|it| it.brief.en.as_str()).collect();
+    step.screen.push(Phrase::untranslated(settings.join(" ")));
     let known = notes.iter().filter(|it| !look_up(&it.flag).is_empty());
     step.read_on.extend(known.take(2).map(|it| format!("kube-apiserver --{}", it.flag)));
     Some(step)

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::i18n::{Lang, Text};
 use crate::kind::Kind;
-use crate::layout::scene::{Caption, Drawn, Health, Scene};
+use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::labels::{health, presence};
 use crate::ui::diagram::paint::icon;
@@ -14,7 +15,9 @@ use crate::ui::diagram::paint::svg::path;
 pub fn legend(scene: &Scene, lang: Lang) -> Html {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));
-    let uses_health = |it: Health| squares(it) || scene.parts.iter().any(|part| part.health == it && part.presence != Drawn::NotShown);
+    let has_icon = |part: &&Part| part.focusable && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_)));
+    let uses_health =
+        |it: Health| squares(it) || scene.parts.iter().filter(has_icon).any(|part| part.health == it && part.presence != Drawn::NotShown);
     let uses = |it: Drawn| scene.parts.iter().any(|part| part.presence == it);
     let ranks = [Health::Ok, Health::Look, Health::Broken].into_iter().filter(|it| uses_health(*it));
     html! {
@@ -23,8 +26,8 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if uses(Drawn::Absent) {
                 { entry(path("dg-legend-absent", "M3 3h18v14h-18z"), presence(Drawn::Absent).unwrap_or(health(Health::Broken)), lang) }
             }
-            if uses(Drawn::NotShown) {
-                { entry(icon::state(Health::Unknown, Drawn::NotShown, 12.0, 10.0), text!("not shown", "未展示"), lang) }
+            if uses(Drawn::NotShown) || scene.is_fitted() && uses_health(Health::Unknown) {
+                { entry(icon::state(Health::Unknown, Drawn::NotShown, 12.0, 10.0), text!("state not shown", "未展示状态"), lang) }
             }
             if uses(Drawn::Inferred) {
                 { entry(icon::inferred(12.0, 10.0), text!("inferred", "推断得出"), lang) }
@@ -35,7 +38,7 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if squares(Health::Unknown) {
                 { entry(path("dg-legend-hollow", "M8 6h8v8h-8z"), text!("its state is not known", "状态未知"), lang) }
             }
-            if scene.parts.iter().any(|it| it.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
+            if !scene.is_fitted() && scene.parts.iter().any(|it| it.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
                 { entry(icon::restarts(12.0, 10.0), text!("restarts", "重启次数"), lang) }
             }
         </ul>

@@ -1,6 +1,7 @@
 //! The drawn scene. Knows nothing of the camera, so that moving it draws nothing anew.
 
 use yew::prelude::*;
+use yew::virtual_dom::VNode;
 
 use crate::i18n::Lang;
 use crate::layout::geometry::Rect;
@@ -80,10 +81,13 @@ pub fn Picture(props: &PictureProps) -> Html {
         if let Some(mark) = props.emphasis.marks.mark_of(part) {
             words = format!("{words}, {}", mark.words.get(props.lang));
         }
+        // Who controls the page by voice says what is written, so a name begins with that even if it was cut.
+        let written = written(&inner);
+        let name = if scene.is_fitted() && written.contains('…') { format!("{}, {words}", written.trim()) } else { words.clone() };
         let (on_pick, on_focus) = (props.on_pick.clone(), props.on_focus.clone());
         let (enter, leave) = (hovered.clone(), hovered.clone());
         html! {
-            <g {key} {class} id={element_id(i)} role="button" aria-label={words.clone()} aria-pressed={if selected { "true" } else { "false" }}
+            <g {key} {class} id={element_id(i)} role="button" aria-label={name} aria-pressed={if selected { "true" } else { "false" }}
                 tabindex={if props.active == i { "0" } else { "-1" }}
                 onclick={Callback::from(move |event: MouseEvent| { event.stop_propagation(); on_pick.emit((i, event)); })}
                 onfocus={Callback::from(move |_: FocusEvent| on_focus.emit(i))}
@@ -100,7 +104,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     html! {
         <>
             { for groups.map(|(i, part)| draw(i, part)) }
-            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge(it, edge_class(i, it), props.lang)) }</g>
+            <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge(scene, it, edge_class(i, it), props.lang)) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
             // On top of everything; those who hear the page have them in the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
@@ -110,12 +114,23 @@ pub fn Picture(props: &PictureProps) -> Html {
     }
 }
 
+/// The text in painted elements.
+fn written(node: &VNode) -> String {
+    match node {
+        VNode::VTag(tag) => tag.children().map(written).unwrap_or_default(),
+        VNode::VText(text) => text.text.to_string(),
+        VNode::VList(list) => list.iter().map(written).collect(),
+        _ => String::new(),
+    }
+}
+
 /// Selected: a ring that stays; focus: one that the style sheet shows.
 fn ring(part: &Part, selected: Option<Located>) -> Html {
     // Small tiles stand close to each other.
     let (radius, by) = match part.shape {
         Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
         Shape::Tile if part.rect.w < 115.0 => (3.0, 1.5),
+        Shape::Chip | Shape::Band => (10.0, 2.0),
         _ => (13.0, 4.0),
     };
     let at: Rect = grown(part.rect, by);
@@ -132,7 +147,7 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
 
 /// Areas lie below the edges, everything else above.
 pub fn is_ground(shape: Shape) -> bool {
-    matches!(shape, Shape::Group | Shape::Section | Shape::Lane | Shape::Tick)
+    matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
 }
 
 /// The class of a form.
@@ -150,5 +165,9 @@ pub fn shape_class(shape: Shape) -> &'static str {
         Shape::Lane => "dg-lane",
         Shape::Mark => "dg-mark",
         Shape::Tick => "dg-tick",
+        Shape::Band => "dg-group dg-band",
+        Shape::Chip => "dg-card dg-chip",
+        Shape::Callout => "dg-callout",
+        Shape::Label => "dg-label",
     }
 }

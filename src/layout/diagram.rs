@@ -1,0 +1,141 @@
+//! The architecture diagram, laid out for the room that it has. What the open incident touches is drawn in full, and the rest folds into
+//! chips that still show their health.
+//!
+//! The diagram is a stack of bands. Each band can be drawn at several levels of detail, and `fit` chooses the levels. Lines are routed last,
+//! between whatever parts were drawn.
+
+mod addons;
+mod apps;
+pub(crate) mod chips;
+mod control;
+mod fit;
+mod focus;
+mod generic;
+mod incident_lines;
+mod machines;
+mod router;
+mod wires;
+
+use std::collections::BTreeSet;
+
+use crate::layout::architecture::gather::notes;
+use crate::layout::architecture::nodes::names;
+use crate::layout::canvas::Canvas;
+use crate::layout::card::Card;
+use crate::layout::diagram::chips::{LOW, group, words};
+use crate::layout::diagram::fit::{Band, Stack};
+use crate::layout::diagram::focus::Focus;
+use crate::layout::geometry::{Rect, Size};
+use crate::layout::health::Ranked;
+use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::spec::Form;
+use crate::report::Report;
+use crate::{phrase, wire};
+
+/// The narrowest room that is laid out, in CSS pixels.
+const MIN_WIDTH: u32 = 300;
+
+/// The room for a diagram, and what it must show in full.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DiagramRequest {
+    /// The width of the room, in CSS pixels.
+    pub width: u32,
+    /// Its height; 0 for no limit.
+    pub height: u32,
+    /// The index of the open incident.
+    pub incident: Option<usize>,
+    /// Further objects to draw in full.
+    pub objects: Vec<ObjectRef>,
+    /// Further parts to draw in full.
+    pub parts: Vec<PartId>,
+    /// The only namespace whose applications are drawn.
+    pub namespace: Option<String>,
+    /// The folded chips that the user has opened. They can make the diagram taller than its room.
+    pub opened: Vec<PartId>,
+    /// Whether to leave out the bands that have nothing to show in full, as on a projector.
+    pub only_focus: bool,
+}
+
+wire! { struct DiagramRequest { width, height, incident, objects, parts, namespace, opened, only_focus } }
+
+/// The chip that folds everything that the user has opened.
+pub fn close_chip() -> PartId {
+    group("close", "")
+}
+
+/// Draws the cluster for a room. Text is 12 pixels high when the scene's width is scaled to the room's, or larger if there is room to spare.
+pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
+    let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
+    let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
+    let report = &Ranked::new(report);
+    let focus = Focus::new(report, request);
+    if generic::applies(report) {
+        return generic::draw(report, &focus, room);
+    }
+    let node_names = names(report);
+    let mut on_nodes = machines::OnNodes::new(report, &node_names, &focus);
+    let control = control::ControlPlane::new(report, &focus, &mut on_nodes);
+    let machines = machines::Machines::new(report, &focus, &node_names, &mut on_nodes);
+    let addons = addons::AddOns::new(report, &focus);
+    let apps = apps::Apps::new(report, &focus);
+    let (close, note) = (Line::close(request), Line::note(report));
+    // The lines of a node's incident stay short if the nodes are between the control plane and their pods.
+    let bands: [&dyn Band; 6] = if focus.is_about_node() {
+        [&close, &control, &machines, &apps, &addons, &note]
+    } else {
+        [&close, &control, &addons, &apps, &machines, &note]
+    };
+    let touched: Vec<&dyn Band> = bands.into_iter().filter(|it| it.wants().needed.is_some()).collect();
+    let (canvas, size) = Stack::new(if request.only_focus && !touched.is_empty() { &touched } else { &bands }, room).draw();
+    let mut scene = Scene { size, ..canvas.finish() };
+    make_ids_unique(&mut scene);
+    let mut all = control.wires(&scene);
+    all.extend(apps.wires(report, &focus, &scene));
+    incident_lines::add(report, &focus, &mut scene, &mut all);
+    wires::connect(&mut scene, all);
+    control::set_purposes(report, &mut scene);
+    scene
+}
+
+/// An object can belong in two bands, such as a pod that has the name of a missing component. The later part gives up its id.
+fn make_ids_unique(scene: &mut Scene) {
+    let mut seen = BTreeSet::new();
+    for (at, part) in scene.parts.iter_mut().enumerate().filter(|(_, it)| !seen.insert(it.id.clone())) {
+        part.id = group("copy", &at.to_string());
+    }
+}
+
+/// A band of at most one chip.
+struct Line(Option<Card>);
+
+impl Line {
+    fn close(request: &DiagramRequest) -> Self {
+        let captions = vec![words(phrase!("Show less", "收起")), Caption::Fold(false)];
+        Self((!request.opened.is_empty()).then(|| Card::new(close_chip(), captions)))
+    }
+
+    /// What was not pasted.
+    fn note(report: &Report) -> Self {
+        let cluster = &report.cluster;
+        let manifests = || {
+            let text = phrase!("Manifests show what is declared, not what runs.", "清单只显示声明的内容，不显示运行状态。");
+            Card { presence: Drawn::NotShown, health: Health::Unknown, ..Card::new(PartId::NotShown, vec![words(text)]) }
+        };
+        let specs = cluster.graph.specs();
+        let only_manifests = cluster.nodes.is_empty() && !specs.is_empty() && specs.iter().all(|it| it.form == Form::Manifest);
+        Self(if only_manifests && cluster.pods.values().all(|it| it.status.is_none()) { Some(manifests()) } else { notes(report) })
+    }
+}
+
+impl Band for Line {
+    fn draw(&self, _: usize, width: f32) -> Canvas {
+        let mut canvas = Canvas::default();
+        if let Some(card) = &self.0 {
+            let w = if card.id == PartId::NotShown { width } else { 150.0 };
+            canvas.add(None, Rect { x: 0.0, y: 0.0, w, h: LOW - 4.0 }, Shape::Chip, card);
+        }
+        canvas
+    }
+}
