@@ -48,7 +48,11 @@ for (const [lang, begin] of [
     let steps = 1;
     let shown = first;
     for (let key = 0; key < 150 && !(await page.locator('.class-bar .is-primary').isDisabled()); key++) {
-      await page.locator('.class-board svg, .class-rows').first().waitFor();
+      // Until the worker has drawn for the board, it shows the wider drawing of the stage.
+      await page.waitForFunction(() => {
+        const svg = /** @type {SVGSVGElement | null} */ (document.querySelector('.class-board svg'));
+        return svg ? svg.viewBox.baseVal.width * 1.3 <= svg.parentElement.clientWidth : document.querySelector('.class-rows');
+      });
       const small = await page.evaluate(() => {
         const letters = document.createTreeWalker(document.querySelector('.class'), NodeFilter.SHOW_TEXT);
         const found = [];
