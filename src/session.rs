@@ -1,6 +1,7 @@
 //! One sitting: inputs come and go, and every analysis looks at all of them.
 
 mod masked;
+mod progress;
 mod walk;
 
 use std::borrow::Cow;
@@ -26,6 +27,7 @@ use crate::redact::hit::{Found, Tally, tally};
 use crate::redact::scan::Scan;
 use crate::redact::{self, masked};
 use crate::report::{BlockReport, IssueReport, Report, SourceReport};
+use crate::session::progress::{Callback, Progress};
 use crate::span::{SourceId, Span};
 
 /// So many bytes of text are kept for quoting; what lies beyond is read again when a line of it is wanted.
@@ -46,6 +48,7 @@ pub struct Session {
     sources: Vec<Source>,
     /// The number of the first source.
     first: u32,
+    on_progress: Option<Callback>,
 }
 
 /// A file or a paste.
@@ -73,6 +76,12 @@ impl Session {
     /// Has its sources numbered from there on, so that a place in them is none in those of another session.
     pub fn number_from(&mut self, first: u32) {
         self.first = first;
+    }
+
+    /// Sets a callback that receives the bytes read and the bytes in total, on the calling thread, about every megabyte of every later
+    /// analysis. If it breaks, that analysis keeps what was read and reports that reading was cancelled.
+    pub fn on_progress(&mut self, report: Box<dyn FnMut(u64, u64) -> ControlFlow<()>>) {
+        self.on_progress = Some(report);
     }
 
     /// Adds one input: a file's name and bytes, in any encoding, or an archive.
@@ -148,9 +157,10 @@ impl Session {
         let mut reports: Vec<SourceReport> = Vec::new();
         self.sources.clear();
         let mut left = KEPT;
+        let progress = Progress::new(self.on_progress.as_mut(), self.inputs.iter().map(|it| it.origin.size()).sum());
         for (at, input) in self.inputs.iter().enumerate() {
             let (sources, corrections, gb18030, first) = (&mut self.sources, &self.corrections, self.gb18030, self.first);
-            let refused = unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
+            let refused = unpack(&input.name, &progress.watch(input.origin.as_ref()), Limits::default(), &mut |packed| {
                 let id = SourceId(first.saturating_add(u32::try_from(sources.len()).unwrap_or(u32::MAX)));
                 let mut source = Source { name: packed.path, input: at, ..Source::default() };
                 let mut read_blocks = Vec::new();
@@ -166,6 +176,9 @@ impl Session {
                 sources.push(source);
                 ControlFlow::Continue(())
             });
+            if progress.cancelled().is_some() {
+                break;
+            }
             for refused in refused {
                 let problem = refused.why.phrase();
                 // What could not be unpacked says more than what its bytes looked like.
