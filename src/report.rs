@@ -13,6 +13,8 @@ use crate::wire;
 
 /// The format of what the user answered in a word; its one row is a yes.
 pub const ANSWER: &str = "answer";
+/// The name of a source that represents what was not read. Its problem says why reading stopped.
+pub(crate) const UNREAD_REST: &str = "…";
 
 /// The result of one analysis.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -47,6 +49,18 @@ pub struct SourceReport {
 }
 
 wire! { struct SourceReport { input, name, bytes, lines, blocks, problem } }
+
+impl SourceReport {
+    /// Why reading stopped, if this is such a notice and not a file.
+    pub(crate) fn stop_notice(&self) -> Option<&Phrase> {
+        self.problem.as_ref().filter(|_| self.name == UNREAD_REST)
+    }
+}
+
+/// Why reading was cancelled or which limits it reached, each with what to do. A report shows these before anything else.
+pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
+    sources.iter().filter_map(SourceReport::stop_notice)
+}
 
 /// What one block was taken for.
 #[derive(Clone, Debug, PartialEq, Eq)]

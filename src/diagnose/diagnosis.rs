@@ -66,9 +66,11 @@ pub enum Limit {
     PartlyRead,
     /// It has manifests, which were checked, and no live state.
     OnlyManifests,
+    /// Reading was cancelled or reached a limit.
+    Stopped,
 }
 
-wire! { enum Limit { NoState, PartlyRead, OnlyManifests } }
+wire! { enum Limit { NoState, PartlyRead, OnlyManifests, Stopped } }
 
 wire! {
     struct Diagnosis {

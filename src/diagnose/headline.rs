@@ -47,6 +47,8 @@ const PARTLY_READ_WHY: Text = text!(
             truncated.",
     "故障可能就在未能读取的行中。请把输出保存为文件后再打开，避免折行或截断。"
 );
+const STOPPED: Text = text!("Reading stopped early; the part that was read shows no fault", "读取提前停止；已读取的部分没有显示故障");
+const STOPPED_WHY: Text = text!("The unread part may contain a fault.", "故障可能就在未读取的部分中。");
 
 /// The answer in one line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -76,6 +78,7 @@ impl Diagnosis {
         }
         match (verdict, self.first_note(), self.limit) {
             (Verdict::Healthy, ..) => state(if self.dismissed.is_empty() { NO_FAULT } else { NO_OTHER_FAULT }, NO_FAULT_WHY),
+            (_, _, Some(Limit::Stopped)) => state(STOPPED, STOPPED_WHY),
             (_, _, Some(Limit::PartlyRead)) => state(PARTLY_READ, PARTLY_READ_WHY),
             (_, Some(note), _) => quote(note.severity, note.title.clone(), None),
             _ if self.looked_at == Phrase::default() => state(NOTHING_JUDGED, NOTHING_JUDGED_WHY),

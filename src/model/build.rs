@@ -5,9 +5,13 @@
 //! once.
 
 mod absorb;
+mod append;
+pub(crate) mod budget;
 mod by_events;
 mod by_path;
 mod custom;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod detached;
 mod distribution;
 mod endpoint;
 mod events;
@@ -37,8 +41,11 @@ mod scope;
 mod specs;
 mod topology;
 
+use std::rc::Rc;
+
 use crate::i18n::Phrase;
 use crate::kind::{Kind, is_foreign};
+use crate::model::build::budget::{Budget, Resource};
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Part;
@@ -67,8 +74,11 @@ pub struct Builder {
     units: Vec<(u32, UnitReport)>,
     /// The program of the last command.
     program: String,
+    /// The position in `seen` of the program of the first command.
+    first_program: Option<usize>,
     /// Whether the texts tell of one moment after the other.
     successive: bool,
+    budget: Rc<Budget>,
 }
 
 impl Builder {
@@ -77,19 +87,32 @@ impl Builder {
         Self { successive, ..Self::default() }
     }
 
+    /// An empty one that ignores everything once the budget is closed.
+    pub(crate) fn with_budget(budget: Rc<Budget>) -> Self {
+        Self { budget, ..Self::default() }
+    }
+
     /// The clusters in the texts, the one with most objects first. `digests` are the hashes of the sources.
     pub fn clusters(self, digests: &[u64]) -> Vec<Cluster> {
         finish::finish(self, digests)
     }
 
     fn see(&mut self, mut what: Observation) {
+        let is_kept = match &what {
+            Observation::Event(_) => self.budget.take(Resource::Events, 1),
+            Observation::Other(it) => self.budget.take(Resource::Objects, 1) && self.budget.take(Resource::Fields, it.fields.len()),
+            _ => self.budget.take(Resource::Objects, 1),
+        };
+        if !is_kept {
+            return;
+        }
         hide::hide(&mut what);
         let at = u32::try_from(self.seen.len()).unwrap_or(u32::MAX);
         self.seen.push(Observed { part: u32::try_from(self.parts.len().saturating_sub(1)).unwrap_or(u32::MAX), at, what });
     }
 
     fn ignored(&self) -> bool {
-        self.parts.last().is_none_or(|part| part.context.told.as_ref().is_some_and(|told| told.ignored))
+        self.budget.is_closed() || self.parts.last().is_none_or(|part| part.context.told.as_ref().is_some_and(|told| told.ignored))
     }
 
     fn row(&mut self, row: Row<'_>) {
@@ -240,12 +263,21 @@ fn id(resource: &str, namespace: Option<&str>, name: &str) -> ObjectRef {
 
 impl Sink for Builder {
     fn begin(&mut self, at: Span, context: &Context) {
+        if !self.budget.take(Resource::Parts, 1) {
+            return;
+        }
         self.parts.push(Part::new(at, context));
         let program = &context.asked.program;
         if !program.is_empty() && self.program != *program {
             self.program.clone_from(program);
+            self.first_program.get_or_insert(self.seen.len());
             self.see(Observation::Program(Box::new(Seen::new(program.clone(), at))));
         }
+    }
+
+    fn end(&mut self, issues: usize) {
+        self.budget.take(Resource::Blocks, 1);
+        self.budget.take(Resource::Issues, issues);
     }
 
     fn log_time(&mut self, clock: Option<Clock>, from_journal: bool) {
@@ -253,13 +285,13 @@ impl Sink for Builder {
     }
 
     fn unit(&mut self, report: UnitReport) {
-        if !self.ignored() {
+        if !self.ignored() && self.budget.take(Resource::Objects, 1) {
             self.units.push((u32::try_from(self.parts.len() - 1).unwrap_or(u32::MAX), report));
         }
     }
 
     fn yaml_error(&mut self, line: Span, reason: Phrase) {
-        if !self.ignored() {
+        if !self.ignored() && self.budget.take(Resource::Issues, 1) {
             self.specs.notes.syntax_errors.push(SyntaxError { span: line, reason });
         }
     }

@@ -5,6 +5,7 @@ use std::cell::OnceCell;
 use std::fmt;
 use std::ops::Deref;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use memchr::{memchr, memmem};
 
@@ -28,7 +29,7 @@ pub struct Fields {
 /// What the fields will be extracted from.
 #[derive(Clone)]
 struct Unread {
-    kept: Rc<Kept>,
+    kept: Arc<KeptText>,
     /// Offset and line of the value in the kept text.
     from: usize,
     line: usize,
@@ -36,7 +37,10 @@ struct Unread {
 }
 
 /// The text of a part of an object.
-pub struct Kept {
+pub struct Kept(Arc<KeptText>);
+
+/// It is shared by `Arc`, so that a pod can be read on another thread.
+struct KeptText {
     text: Box<str>,
     begin: Span,
     /// Its original position.
@@ -48,7 +52,7 @@ impl Kept {
     pub fn new(value: Value<'_>, places: &dyn Places) -> Option<Rc<Self>> {
         places.begin()?;
         let (text, place) = value.as_map_text()?;
-        Some(Rc::new(Self { text: text.into(), begin: places.span(place), place }))
+        Some(Rc::new(Self(Arc::new(KeptText { text: text.into(), begin: places.span(place), place }))))
     }
 }
 
@@ -56,9 +60,9 @@ impl Fields {
     /// The fields of a value: extracted later if its text is kept, else now.
     pub fn read_or_defer(value: Value<'_>, places: &dyn Places, kept: Option<&Rc<Kept>>, make: Make) -> Self {
         let unread = kept.zip(value.as_map_text()).map(|(kept, (_, place))| Unread {
-            kept: Rc::clone(kept),
-            from: place.start.saturating_sub(kept.place.start),
-            line: place.line.saturating_sub(kept.place.line),
+            kept: Arc::clone(&kept.0),
+            from: place.start.saturating_sub(kept.0.place.start),
+            line: place.line.saturating_sub(kept.0.place.line),
             make,
         });
         if unread.is_some() { Self { unread, ..Self::default() } } else { make(value, places).into() }

@@ -68,6 +68,9 @@ pub trait Sink {
     /// Something was read.
     fn record(&mut self, record: Record<'_>);
 
+    /// A block has ended, recognised or not, with this many issues.
+    fn end(&mut self, _issues: usize) {}
+
     /// The time of the log line in the next record, or of the last line of a log that ends, and whether the line names a host.
     fn log_time(&mut self, _clock: Option<Clock>, _from_journal: bool) {}
 

@@ -136,6 +136,19 @@ impl Logs {
         }
     }
 
+    /// Adds the facts of a later text, whose parts are numbered from `first_part` on.
+    pub fn append(&mut self, next: Self, first_part: u32) {
+        let facts = next.facts.into_iter().take(MOST.saturating_sub(self.facts.len()));
+        self.facts.extend(facts.map(|group| Group { part: group.part.saturating_add(first_part), ..group }));
+        let texts = next.texts.into_iter().take(MOST.saturating_sub(self.texts.len()));
+        self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
+    }
+
+    /// The maximum number of facts, if it is reached.
+    pub fn reached_limit(&self) -> Option<usize> {
+        (self.facts.len() >= MOST).then_some(MOST)
+    }
+
     /// The previous line was repeated that many times.
     pub fn repeat_last(&mut self, times: u64) {
         if let Some(Group { fact, series, .. }) = self.facts.get_mut(self.last) {

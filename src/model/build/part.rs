@@ -13,11 +13,11 @@ use crate::tree::Value;
 
 /// A part.
 #[derive(Clone, Debug)]
-pub(super) struct Part {
+pub(super) struct Part<C = Context> {
     /// Its first line.
     pub first: Span,
     /// The command and the user's corrections.
-    pub context: Context,
+    pub context: C,
     /// The latest time mentioned in it.
     pub newest: Option<Seen<Stamp>>,
     /// Nodes that it lists, or on which its pods run; enough of them to identify the cluster.
@@ -34,6 +34,15 @@ pub(super) struct Part {
 
 /// How many node names are enough to identify a cluster.
 const NAMES: usize = 5_000;
+
+#[cfg(not(target_arch = "wasm32"))]
+impl<C> Part<C> {
+    /// The same part with its context in another form.
+    pub fn map_context<D>(self, convert: impl FnOnce(C) -> D) -> Part<D> {
+        let Self { first, context, newest, nodes, lists_nodes, has_labelled_log, cluster, about } = self;
+        Part { first, context: convert(context), newest, nodes, lists_nodes, has_labelled_log, cluster, about }
+    }
+}
 
 impl Part {
     /// A new part.

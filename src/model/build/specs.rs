@@ -39,6 +39,24 @@ impl Specs {
         true
     }
 
+    /// Adds the specs of a later text, which shows these pods. Keeps those that [`Self::wants`] would have kept.
+    pub(super) fn append<'a>(&mut self, mut next: Self, pods: impl Iterator<Item = &'a Pod>) {
+        let is_sibling = |pod: &&Pod| pod.owner.as_ref().and_then(|it| self.first_pods.get(&it.value)).is_some_and(|it| *it < pod.id.name);
+        for sighting in pods.filter(is_sibling).flat_map(|pod| &pod.sightings) {
+            next.by_sighting.remove(sighting);
+        }
+        self.by_sighting.extend(next.by_sighting);
+        for (owner, name) in next.first_pods {
+            if self.first_pods.get(&owner).is_none_or(|first| name < *first) {
+                self.first_pods.insert(owner, name);
+            }
+        }
+        let ManifestNotes { syntax_errors, kustomization, template } = next.notes;
+        self.notes.syntax_errors.extend(syntax_errors);
+        self.notes.kustomization = self.notes.kustomization.or(kustomization);
+        self.notes.template = self.notes.template.or(template);
+    }
+
     pub(super) fn add_object(&mut self, id: &ObjectRef, object: Object<'_>) {
         let mut spec = object::spec(id, object);
         spec.is_partial |= self.incomplete.is_some_and(|it| it.source == spec.span.source && (it.start..it.end).contains(&spec.span.start));

@@ -1,0 +1,110 @@
+//! Limits for what is kept in memory while texts are read. `docs/limits.md` states them.
+
+use std::cell::Cell;
+
+/// What is counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Resource {
+    /// Rows, descriptions, objects and messages. An object that appears in two outputs counts twice.
+    Objects,
+    /// Fields of objects other than pods and nodes.
+    Fields,
+    Events,
+    /// Outputs, and runs of lines that were not recognised.
+    Blocks,
+    /// Outputs, and single lines that report an error outside a log.
+    Parts,
+    /// Notices about lines.
+    Issues,
+    /// Lines in stretches of text whose lines are far shorter than those of any kubectl output.
+    ShortLines,
+}
+
+impl Resource {
+    const ALL: [Self; 7] = [Self::Objects, Self::Fields, Self::Events, Self::Blocks, Self::Parts, Self::Issues, Self::ShortLines];
+
+    /// The limit for all inputs together. The largest cluster that Kubernetes supports has 5,000 nodes and 150,000 pods.
+    pub(crate) const fn limit(self) -> usize {
+        match self {
+            Self::Objects => 400_000,
+            Self::Fields => 4_000_000,
+            Self::Events | Self::Blocks | Self::Parts => 250_000,
+            Self::Issues => 500_000,
+            Self::ShortLines => 1_000_000,
+        }
+    }
+}
+
+/// An amount of each resource.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Amounts([usize; Resource::ALL.len()]);
+
+impl Default for Amounts {
+    /// The limits.
+    fn default() -> Self {
+        Self(Resource::ALL.map(Resource::limit))
+    }
+}
+
+impl Amounts {
+    /// What is left after `used`; `None` if that is more than there is.
+    pub(crate) fn minus(mut self, used: Self) -> Option<Self> {
+        for (left, used) in self.0.iter_mut().zip(used.0) {
+            *left = left.checked_sub(used)?;
+        }
+        Some(self)
+    }
+
+    /// A fraction of each amount.
+    #[cfg(any(test, not(target_arch = "wasm32")))]
+    pub(crate) fn divided_by(self, divisor: usize) -> Self {
+        Self(self.0.map(|amount| amount / divisor))
+    }
+}
+
+/// What one text may still add. Once it is closed, the rest of the text is ignored.
+#[derive(Default)]
+pub(crate) struct Budget {
+    left: Cell<Amounts>,
+    exceeded: Cell<Option<Resource>>,
+    is_closed: Cell<bool>,
+}
+
+impl Budget {
+    pub(crate) fn new(left: Amounts) -> Self {
+        Self { left: Cell::new(left), ..Self::default() }
+    }
+
+    /// Takes an amount and returns whether it was available. If it was not, the budget is closed.
+    pub(crate) fn take(&self, resource: Resource, amount: usize) -> bool {
+        if self.is_closed() {
+            return false;
+        }
+        let mut all = self.left.get();
+        let Some(left) = all.0.get_mut(resource as usize).filter(|left| **left >= amount) else {
+            self.exceeded.set(Some(resource));
+            self.close();
+            return false;
+        };
+        *left -= amount;
+        self.left.set(all);
+        true
+    }
+
+    pub(crate) fn close(&self) {
+        self.is_closed.set(true);
+    }
+
+    pub(crate) fn is_closed(&self) -> bool {
+        self.is_closed.get()
+    }
+
+    pub(crate) fn left(&self) -> Amounts {
+        self.left.get()
+    }
+
+    /// The resource that ran out.
+    pub(crate) fn exceeded(&self) -> Option<Resource> {
+        self.exceeded.get()
+    }
+}

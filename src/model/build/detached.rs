@@ -1,0 +1,72 @@
+//! A builder in a form that can be sent to another thread. The context of a part cannot, because it holds `Rc`.
+
+use std::rc::Rc;
+
+use crate::model::build::Builder;
+use crate::model::build::logs::Logs;
+use crate::model::build::observed::Observed;
+use crate::model::build::part::Part;
+use crate::model::build::specs::Specs;
+use crate::parse::correction::CorrectedFields;
+use crate::parse::format::{Context, Typed};
+use crate::parse::kubectl_command::KubectlCommand;
+use crate::parse::unit::UnitReport;
+
+/// What a builder has read.
+pub(crate) struct Detached {
+    parts: Vec<Part<ContextChange>>,
+    seen: Vec<Observed>,
+    logs: Logs,
+    specs: Specs,
+    units: Vec<(u32, UnitReport)>,
+    program: String,
+    first_program: Option<usize>,
+}
+
+/// The context of a part. Values that it shares with the previous part are left out, and are shared again afterwards.
+struct ContextChange {
+    asked: Option<Box<KubectlCommand>>,
+    path: Option<String>,
+    typed: Option<Typed>,
+    told: Option<Box<CorrectedFields>>,
+    command_seen: bool,
+}
+
+impl Builder {
+    pub(crate) fn detach(self) -> Detached {
+        let Self { parts, seen, logs, specs, units, program, first_program, successive: _, budget: _ } = self;
+        let mut previous = Context::default();
+        let mut change = |context: Context| {
+            let change = ContextChange {
+                asked: (!Rc::ptr_eq(&context.asked, &previous.asked)).then(|| Box::new((*context.asked).clone())),
+                path: (!Rc::ptr_eq(&context.path, &previous.path)).then(|| context.path.to_string()),
+                typed: (!Rc::ptr_eq(&context.typed, &previous.typed)).then(|| (*context.typed).clone()),
+                told: context.told.as_deref().cloned().map(Box::new),
+                command_seen: context.command_seen,
+            };
+            previous = context;
+            change
+        };
+        let parts = parts.into_iter().map(|part| part.map_context(&mut change)).collect();
+        Detached { parts, seen, logs, specs, units, program, first_program }
+    }
+}
+
+impl Detached {
+    pub(crate) fn attach(self) -> Builder {
+        let Self { parts, seen, logs, specs, units, program, first_program } = self;
+        let mut current = Context::default();
+        let mut context = |change: ContextChange| {
+            current = Context {
+                asked: change.asked.map_or_else(|| Rc::clone(&current.asked), Rc::from),
+                path: change.path.map_or_else(|| Rc::clone(&current.path), Rc::from),
+                typed: change.typed.map_or_else(|| Rc::clone(&current.typed), Rc::new),
+                told: change.told.map(Rc::from),
+                command_seen: change.command_seen,
+            };
+            current.clone()
+        };
+        let parts = parts.into_iter().map(|part| part.map_context(&mut context)).collect();
+        Builder { parts, seen, logs, specs, units, program, first_program, ..Builder::default() }
+    }
+}
