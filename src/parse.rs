@@ -22,6 +22,7 @@ pub mod objects;
 pub mod outline;
 pub mod reader;
 pub mod record;
+pub(crate) mod skim;
 pub mod table;
 pub(crate) mod unit;
 pub mod unrecognised;

@@ -255,3 +255,22 @@ fn prompts_tell_clusters_and_namespaces() {
         read(format!("(⎈|prod:shop) ~ $ kubectl get pods\n{}(⎈|staging:web) ~ $ kubectl get pods\n{}", table("1/1"), table("0/1")));
     assert_eq!((pods(&report), report.others.len()), (vec!["shop/web-1 Running".to_owned()], 1));
 }
+
+#[test]
+fn output_and_errors_are_found_after_any_amount_of_other_text() {
+    let other: String = (0..2_000).map(|n| format!("{n},item {n},blue,{}\n", n * 7)).collect();
+    for (part, expected) in [
+        ("NAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   9          2h\n", "table"),
+        ("$ kubectl get ns -o name\nnamespace/shop\n", "names"),
+        ("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n", "objects"),
+        ("{\n  \"apiVersion\": \"v1\",\n  \"kind\": \"ConfigMap\",\n  \"metadata\": {\"name\": \"web\"}\n}\n", "objects"),
+        ("dial tcp: lookup db.shop on 10.96.0.10:53: no such host\n", "log"),
+        ("LedgerError: block 7 is sealed\n", "log"),
+    ] {
+        let formats = |text: String| -> Vec<String> {
+            let report = session(&[("a.txt".to_owned(), text.into_bytes())]).analyze();
+            report.sources[0].blocks.iter().map(|it| it.format.clone()).collect()
+        };
+        assert_eq!(formats(format!("{other}\n{part}\n{other}")), ["unknown", expected, "unknown"], "{part}");
+    }
+}

@@ -17,6 +17,7 @@ use crate::parse::kube_context::{KubeContext, command_of_k9s_screen};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::begin::{is_log_preamble, is_prose};
 use crate::parse::objects::yaml_comments::count_filler;
+use crate::parse::skim::Skim;
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::identify;
 use crate::parse::unrecognised::Unrecognised;
@@ -57,6 +58,7 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
         boundaries: Boundaries::default(),
         open: None,
         left_over: None,
+        skim: Skim::default(),
         read: Vec::new(),
         sink,
     };
@@ -79,6 +81,7 @@ struct Reader<'a> {
     boundaries: Boundaries,
     open: Option<OpenPart>,
     left_over: Option<Unrecognised>,
+    skim: Skim,
     read: Vec<Read>,
     sink: &'a mut dyn Sink,
 }
@@ -126,6 +129,10 @@ impl Reader<'_> {
             return Step::Lines(taken);
         }
         self.close();
+        if !look.text(0).trim().is_empty() && self.skim.skips(self.boundaries.limit(look, |_| false)) {
+            self.unrecognised(look).note_skimmed();
+            return Step::Lines(1);
+        }
         if let Some(taken) = self.yaml_comments(look) {
             return Step::Lines(taken);
         }
@@ -174,6 +181,7 @@ impl Reader<'_> {
         let text = look.text(0);
         self.end_left_over();
         if let Some(prompt) = prompted(text) {
+            self.skim = Skim::default();
             self.home.read_prompt(text);
             self.host = host_of_prompt(text, prompt.typed).map(str::to_owned);
             return self.prompt(prompt.typed, look);
@@ -288,8 +296,11 @@ impl Reader<'_> {
     }
 
     /// Reports the first line ahead as not recognised.
-    fn unrecognised(&mut self, look: Lookahead<'_>) {
-        self.left_over.get_or_insert_with(|| Unrecognised::new(&self.context)).line(look);
+    fn unrecognised(&mut self, look: Lookahead<'_>) -> &mut Unrecognised {
+        self.skim.count_unrecognised(1);
+        let left_over = self.left_over.get_or_insert_with(|| Unrecognised::new(&self.context));
+        left_over.line(look);
+        left_over
     }
 
     fn close(&mut self) {
@@ -302,11 +313,22 @@ impl Reader<'_> {
     fn end_left_over(&mut self) {
         if let Some(left_over) = self.left_over.take() {
             let (lines, part) = left_over.close(self.command.as_deref());
-            self.done(lines, part);
+            self.push(lines, part);
         }
     }
 
+    /// Records a part that a format has read.
     fn done(&mut self, lines: (u32, u32), part: Part) {
+        let count = lines.1.saturating_sub(lines.0) + 1;
+        if part.format == "unknown" {
+            self.skim.count_unrecognised(count);
+        } else {
+            self.skim.count_recognised(count);
+        }
+        self.push(lines, part);
+    }
+
+    fn push(&mut self, lines: (u32, u32), part: Part) {
         self.read.push(Read {
             lines,
             command: self.command.as_deref().map(str::to_owned),

@@ -20,12 +20,13 @@ pub struct Unrecognised {
     first: Vec<Span>,
     foreign: Option<String>,
     only_comments: bool,
+    skimmed: bool,
 }
 
 impl Unrecognised {
     /// None yet.
     pub fn new(context: &Context) -> Self {
-        Self { lines: (0, 0), count: 0, first: Vec::new(), foreign: context.asked.foreign.clone(), only_comments: true }
+        Self { lines: (0, 0), count: 0, first: Vec::new(), foreign: context.asked.foreign.clone(), only_comments: true, skimmed: false }
     }
 
     /// One more line: the first in sight.
@@ -40,6 +41,11 @@ impl Unrecognised {
         if self.first.len() < MOST_ISSUES {
             self.first.push(span);
         }
+    }
+
+    /// Notes that some of its lines were only skimmed.
+    pub(crate) fn note_skimmed(&mut self) {
+        self.skimmed = true;
     }
 
     /// Whether all its lines could be comments above a YAML object.
@@ -63,6 +69,11 @@ impl Unrecognised {
         let issues = self.first.iter().map(|span| Issue { span: *span, message: message.clone() }).collect();
         let taken_for = match &self.foreign {
             Some(tool) => phrase!("output from {tool}, not kubectl", "{tool} 的输出，不是 kubectl 的输出", tool = tool),
+            None if self.skimmed => phrase!(
+                "{n} ‹line|lines› not recognised, searched only for kubectl output and errors",
+                "{n} 行未能识别，只在其中查找了 kubectl 输出和错误",
+                n = self.count
+            ),
             None => phrase!("{n} ‹line|lines› not recognised", "{n} 行未能识别", n = self.count),
         };
         (self.lines, empty_part(taken_for, issues))
