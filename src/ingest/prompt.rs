@@ -57,6 +57,11 @@ const VERBS: &[&str] = &[
 /// Characters that end a prompt or stand alone before a command.
 const SIGNS: [&str; 13] = ["$ ", "$: ", "PS> ", "# ", "% ", "❯ ", "➜ ", "+ ", "> ", "» ", "λ ", "✗ ", "▶ "];
 
+/// A prompt ends within this many bytes. Looking no further keeps long log lines cheap.
+const MAX_PROMPT_LEN: usize = 160;
+/// Longer lines are not split into several commands.
+const MAX_COMMAND_LEN: usize = 1_000;
+
 /// Finds a prompt at the start of a line, or a command of a known tool without a prompt.
 pub fn prompted(line: &str) -> Option<Prompted<'_>> {
     let typed = prompt(line)?.typed;
@@ -80,7 +85,7 @@ fn is_clock(word: &str) -> bool {
 /// Whether the line has columns before any character that could end a prompt. True for nearly every line of output.
 fn is_row(line: &str) -> bool {
     let mut blank = false;
-    for byte in line.bytes() {
+    for byte in line.bytes().take(MAX_PROMPT_LEN) {
         match byte {
             b' ' if blank => {
                 return line.starts_with(|c: char| c.is_ascii_alphanumeric()) && !line.starts_with("Every ") && !is_tool_command(line);
@@ -92,7 +97,24 @@ fn is_row(line: &str) -> bool {
     false
 }
 
+/// Whether a line begins like a JSON record, a klog line or an indented field. Most lines of a dump do.
+fn is_data(line: &str) -> bool {
+    match line.as_bytes() {
+        [b'{', b'"', ..] | [b'I' | b'W' | b'E', b'0'..=b'9', _, _, _, b' ', ..] => true,
+        [b' ', b' ', rest @ ..] => {
+            let text = rest.trim_ascii_start();
+            let field = text.strip_prefix(b"- ").unwrap_or(text);
+            let key = field.iter().take_while(|byte| byte.is_ascii_alphanumeric() || b"./_-\"".contains(byte)).count();
+            matches!(field.get(key..), Some([b':'] | [b':', b' ', ..]))
+        }
+        _ => false,
+    }
+}
+
 fn prompt(line: &str) -> Option<Prompted<'_>> {
+    if is_data(line) {
+        return None;
+    }
     let line = line.trim();
     if is_row(line) {
         return None;
@@ -120,8 +142,8 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
         return Some(Prompted { typed });
     }
     // `kubectl port-forward 时报错：…` is a sentence about a command. A comment after a command may be in any language.
-    let sentence = line.split(" #").next().unwrap_or_default().contains(|c: char| ('\u{3000}'..='\u{9fff}').contains(&c));
-    if is_tool_command(line) && !sentence {
+    let is_sentence = || line.split(" #").next().unwrap_or_default().contains(|c: char| ('\u{3000}'..='\u{9fff}').contains(&c));
+    if is_tool_command(line) && !is_sentence() {
         return Some(Prompted { typed: line });
     }
     find_bare_command(line).map(|typed| Prompted { typed })
@@ -129,8 +151,9 @@ fn prompt(line: &str) -> Option<Prompted<'_>> {
 
 /// `[7:00:45] me:~ $ kubectl …`: any other prompt before a known command.
 fn after_host(line: &str) -> Option<&str> {
-    let (host, typed) = line.split_once(['$', '#'])?;
-    let known = host.split_whitespace().count() < 5 && host.len() < 60 && host.contains([']', '~', '@']);
+    let sign = memchr::memchr2(b'$', b'#', line.as_bytes()).filter(|at| *at < 60)?;
+    let (host, typed) = (line.get(..sign)?, line.get(sign + 1..)?);
+    let known = host.split_whitespace().count() < 5 && host.contains([']', '~', '@']);
     Some(typed.trim()).filter(|typed| known && typed.len() < line.len() && is_tool_command(typed))
 }
 
@@ -174,8 +197,8 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
         return Some(typed).filter(|_| known && head.split_whitespace().count() <= 6);
     }
     // Rules out nearly every line of output.
-    let end = memchr::memchr3(b'$', b'#', b'%', line.as_bytes());
-    if end.is_none() && !line.contains('>') {
+    let start = line.as_bytes().get(..MAX_PROMPT_LEN).unwrap_or(line.as_bytes());
+    if memchr::memchr3(b'$', b'#', b'%', start).is_none() && memchr::memchr(b'>', start).is_none() {
         return None;
     }
     let mut line = line;
@@ -221,7 +244,8 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
 /// Whether the line, or a command on it, starts with a tool and one of its verbs.
 pub fn is_tool_command(typed: &str) -> bool {
     // Rules out nearly every line of output.
-    is_tool_and_verb(typed) || memchr::memchr2(b';', b'&', typed.as_bytes()).is_some() && simple(typed).into_iter().any(is_tool_and_verb)
+    let is_compound = || typed.len() <= MAX_COMMAND_LEN && memchr::memchr2(b';', b'&', typed.as_bytes()).is_some();
+    is_tool_and_verb(typed) || is_compound() && simple(typed).into_iter().any(is_tool_and_verb)
 }
 
 fn is_tool_and_verb(typed: &str) -> bool {

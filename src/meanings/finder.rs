@@ -1,11 +1,13 @@
 //! Looks for every wording of the catalogue in one pass over a text.
 
-use std::borrow::Cow;
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use aho_corasick::Input;
 use aho_corasick::automaton::{Automaton, OverlappingState};
+use aho_corasick::dfa::DFA;
 use aho_corasick::nfa::contiguous::NFA;
+use memchr::memmem;
 
 use crate::meanings::entry::Entry;
 use crate::meanings::level::Level;
@@ -26,32 +28,35 @@ pub struct Finder {
     automaton: Option<NFA>,
     /// By pattern of the automaton.
     wordings: Vec<(&'static Entry, Wording)>,
+    /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, whose patterns are the
+    /// wordings with these indexes.
+    for_info: OnceLock<(Option<DFA>, Vec<usize>)>,
 }
 
 impl Finder {
     /// Builds the automaton.
     pub fn new(entries: &'static [Entry]) -> Self {
         let wordings: Vec<_> = entries.iter().flat_map(|entry| entry.says.iter().map(move |says| (entry, Wording::new(says)))).collect();
-        let anchors = wordings.iter().map(|(_, wording)| {
-            let anchor = wording.anchor();
-            anchor.get(..anchor.floor_char_boundary(ANCHOR)).unwrap_or(anchor)
-        });
-        let automaton = NFA::builder().ascii_case_insensitive(true).build(anchors);
-        Self { automaton: automaton.ok(), wordings }
+        let automaton = NFA::builder().ascii_case_insensitive(true).dense_depth(4).build(wordings.iter().map(|(_, it)| anchor(it)));
+        Self { automaton: automaton.ok(), wordings, for_info: OnceLock::new() }
     }
 
     /// What a text means: of several entries the one that fixes most of its words.
     pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
         let mut known = KnownSentence::default();
-        let Some(search) = self.search(text) else { return known };
+        let wordings = self.candidates(text, circumstances.level);
+        if !wordings.iter().any(|(entry, _)| fits(entry, circumstances)) {
+            return known;
+        }
+        let search = Search::new(text, wordings);
         let (mut most, mut most_of_sign) = (0, 0);
         for (entry, wording) in &search.wordings {
             let weight = weight_in(entry, wording, circumstances);
             let means = !entry.id.is_empty() && weight > most;
             let signs = !entry.sign.is_empty() && weight > most_of_sign;
             if (means || signs)
-                && !search.excludes(entry)
                 && let Some(found) = search.matches(entry, wording, circumstances)
+                && !found.is_excluded
             {
                 if signs {
                     (most_of_sign, known.sign) = (weight, entry.sign);
@@ -90,34 +95,49 @@ impl Finder {
         found
     }
 
-    /// The wordings whose anchor is in a text; `None` if there are none.
+    /// A text with the wordings whose anchor is in it; `None` if there are none.
     fn search(&self, text: &str) -> Option<Search<'_>> {
-        let automaton = self.automaton.as_ref()?;
-        let (input, mut state) = (Input::new(text), OverlappingState::start());
-        let mut places: Vec<usize> = Vec::new();
-        while automaton.try_find_overlapping(&input, &mut state).is_ok()
-            && let Some(hit) = state.get_match()
-        {
-            places.push(hit.pattern().as_usize());
-        }
-        if places.is_empty() {
-            return None;
-        }
-        places.sort_unstable();
-        places.dedup();
-        let wordings: Vec<_> = places.iter().filter_map(|at| self.wordings.get(*at)).collect();
-        let mut text = plain(text).into_owned();
-        // A pager cuts a line at the edge of the terminal and marks it with `>`.
-        if let Some(kept) = text.strip_suffix(['>', '…']) {
-            let small = folded(kept);
-            if let Some(rest) = wordings.iter().filter_map(|(_, wording)| wording.completion(&small)).min_by_key(|rest| rest.len()) {
-                text = [kept, rest].concat();
-            }
-        }
-        // Where a post cuts off the reason, it cuts off the colon before it as well.
-        let text = with_quoted_urls(text + ": ");
-        Some(Search { small: folded(&text), text, wordings })
+        let wordings = self.candidates(text, Level::Unknown);
+        (!wordings.is_empty()).then(|| Search::new(text, wordings))
     }
+
+    /// The wordings that can apply at a level and whose anchor is in a text.
+    fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Wording)> {
+        match level {
+            Level::Debug => Vec::new(),
+            Level::Info => {
+                let (automaton, indexes) = self.for_info.get_or_init(|| self.build_for_info());
+                patterns_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(*indexes.get(at)?)).collect()
+            }
+            _ => patterns_in(text, self.automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(at)).collect(),
+        }
+    }
+
+    fn build_for_info(&self) -> (Option<DFA>, Vec<usize>) {
+        let for_info = self.wordings.iter().enumerate().filter(|(_, (entry, _))| entry.info);
+        let (indexes, anchors): (Vec<usize>, Vec<&str>) = for_info.map(|(at, (_, wording))| (at, anchor(wording))).unzip();
+        (DFA::builder().ascii_case_insensitive(true).build(anchors).ok(), indexes)
+    }
+}
+
+fn anchor(wording: &Wording) -> &str {
+    let anchor = wording.anchor();
+    anchor.get(..anchor.floor_char_boundary(ANCHOR)).unwrap_or(anchor)
+}
+
+/// The indexes of the patterns that occur in a text, in order.
+fn patterns_in(text: &str, automaton: Option<&impl Automaton>) -> Vec<usize> {
+    let Some(automaton) = automaton else { return Vec::new() };
+    let (input, mut state) = (Input::new(text), OverlappingState::start());
+    let mut found: Vec<usize> = Vec::new();
+    while automaton.try_find_overlapping(&input, &mut state).is_ok()
+        && let Some(hit) = state.get_match()
+    {
+        found.push(hit.pattern().as_usize());
+    }
+    found.sort_unstable();
+    found.dedup();
+    found
 }
 
 /// An entry that a text matches.
@@ -140,7 +160,21 @@ struct Search<'a> {
     wordings: Vec<&'a (&'static Entry, Wording)>,
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    fn new(text: &str, wordings: Vec<&'a (&'static Entry, Wording)>) -> Self {
+        let mut text = plain(text);
+        // A pager cuts a line at the edge of the terminal and marks it with `>`.
+        if let Some(kept) = text.strip_suffix(['>', '…']) {
+            let small = folded(kept);
+            if let Some(rest) = wordings.iter().filter_map(|(_, wording)| wording.completion(&small)).min_by_key(|rest| rest.len()) {
+                text = [kept, rest].concat();
+            }
+        }
+        // Where a post cuts off the reason, it cuts off the colon before it as well.
+        let text = with_quoted_urls(text + ": ");
+        Self { small: folded(&text), text, wordings }
+    }
+
     fn excludes(&self, entry: &Entry) -> bool {
         entry.not.iter().any(|word| self.small.contains(&folded(word)))
     }
@@ -186,16 +220,20 @@ fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
 }
 
 /// A text as its program meant it: without the quoting of its carrier, with single blanks between its words.
-fn plain(text: &str) -> Cow<'_, str> {
-    let even = |c: char| !matches!(c, '\\' | '“' | '”' | '‘' | '’' | '\t' | '\n' | '\r' | '\u{a0}');
-    if !text.contains("  ") && text.chars().all(even) {
-        return Cow::Borrowed(text);
-    }
-    let mut out = String::with_capacity(text.len());
-    let mut chars = text.chars().peekable();
-    while let Some(c) = chars.next() {
+fn plain(text: &str) -> String {
+    let mut out = String::with_capacity(text.len() + 2);
+    let mut chars = text.chars();
+    loop {
+        // Runs of ordinary characters are copied whole.
+        let rest = chars.as_str();
+        let is_special = |pair: &[u8]| matches!(pair, [b'\\' | ..b' ' | 0x7f.., _] | [b' ', b' ']);
+        let length = rest.as_bytes().windows(2).position(is_special).unwrap_or(rest.len().saturating_sub(1));
+        let (run, rest) = rest.split_at_checked(length).unwrap_or(("", rest));
+        out.push_str(if out.ends_with(' ') { run.trim_start_matches(' ') } else { run });
+        chars = rest.chars();
+        let Some(c) = chars.next() else { return out };
         let c = match c {
-            '\\' => match chars.peek() {
+            '\\' => match chars.clone().next() {
                 Some('"' | '\'' | '\\' | '/') => continue,
                 Some('n' | 't') => {
                     chars.next();
@@ -212,13 +250,12 @@ fn plain(text: &str) -> Cow<'_, str> {
             out.push(c);
         }
     }
-    Cow::Owned(out)
 }
 
 /// Programs built with Go before 1.14 write the address of a request that failed without quotes: `Get https://a: EOF`. As the others do.
 fn with_quoted_urls(mut text: String) -> String {
     let mut from = 0;
-    while let Some(at) = text.get(from..).and_then(|rest| rest.find(" http")).map(|at| from + at + 1) {
+    while let Some(at) = text.as_bytes().get(from..).and_then(|rest| memmem::find(rest, b" http")).map(|at| from + at + 1) {
         from = at;
         let asks =
             ["Get ", "Post ", "Put ", "Patch ", "Delete ", "Head "].iter().any(|verb| text.get(..at).is_some_and(|it| it.ends_with(verb)));

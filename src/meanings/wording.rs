@@ -2,6 +2,8 @@
 //!
 //! `Failed to pull image "{image}": … not found`: `{image}` is one word, `{reason...}` any words, `…` any words that are not kept.
 
+use memchr::memmem;
+
 /// What may stand between two pieces of fixed words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Gap {
@@ -110,7 +112,7 @@ impl Wording {
         if self.alone {
             return is_alone(small, first).then(|| Matched { slots: Vec::new(), literals: vec![(0, small.len())] });
         }
-        for (at, _) in small.match_indices(first.as_str()) {
+        for at in memmem::find_iter(small.as_bytes(), first) {
             let mut places = vec![(at, at + first.len())];
             if self.rest(small, 1, &mut places) {
                 return Some(Matched { slots: self.slots(text, &places)?, literals: places });
@@ -133,7 +135,7 @@ impl Wording {
     fn rest(&self, small: &str, next: usize, places: &mut Vec<(usize, usize)>) -> bool {
         let (Some(literal), Some((_, from))) = (self.literals.get(next), places.last().copied()) else { return true };
         let Some(behind) = small.get(from..) else { return false };
-        for (at, _) in behind.match_indices(literal.as_str()) {
+        for at in memmem::find_iter(behind.as_bytes(), literal) {
             if let Some(Some(Gap::Word(_))) = self.gaps.get(next) {
                 let word = behind.get(..at).unwrap_or_default();
                 if word.contains(char::is_whitespace) {
@@ -196,7 +198,8 @@ impl Wording {
 
 /// A text in which capital letters and the kind of quotes make no difference, of the same length.
 pub fn folded(text: &str) -> String {
-    text.to_ascii_lowercase().replace(['\'', '`'], "\"")
+    let fold = |byte: u8| if matches!(byte, b'\'' | b'`') { b'"' } else { byte.to_ascii_lowercase() };
+    String::from_utf8(text.bytes().map(fold).collect()).unwrap_or_default()
 }
 
 /// Whether a text has only these words, at most behind a time or a colon: `bash: Killed`.

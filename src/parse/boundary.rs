@@ -26,7 +26,8 @@ impl Boundaries {
         let new = (0..look.len()).rfind(|at| look.span(*at).start < self.checked).map_or(0, |at| at + 1);
         for at in new..look.len() {
             let (text, start) = (look.text(at), look.span(at).start);
-            if prompted(text).is_some() || is_fence(text) || command_of_k9s_screen(text).is_some() {
+            let may_be_mark = !text.as_bytes().trim_ascii_start().first().is_some_and(u8::is_ascii_alphanumeric);
+            if prompted(text).is_some() || may_be_mark && (is_fence(text) || command_of_k9s_screen(text).is_some()) {
                 self.starts.push_back(start);
             }
             self.checked = start.saturating_add(1);
