@@ -1,5 +1,7 @@
 //! Argo CD syncs the same commit again and again: something else changes the objects back.
 
+use std::collections::BTreeMap;
+
 use crate::diagnose::rule::prelude::*;
 use crate::meanings::argo::{SyncEvent, sync_event};
 use crate::model::event::Event;
@@ -14,23 +16,25 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut found: Vec<Finding> = Vec::new();
+    let mut by_object: BTreeMap<Option<&ObjectRef>, Vec<(&Event, SyncEvent<'_>)>> = BTreeMap::new();
     for event in &cluster.events {
-        let subject = event.object.clone().unwrap_or_else(ObjectRef::cluster);
-        if found.iter().any(|it| it.subject == subject) {
-            continue;
+        if let Some(sync) = sync_event(&event.message) {
+            by_object.entry(event.object.as_ref()).or_default().push((event, sync));
         }
-        let same: Vec<&Event> = cluster.events.iter().filter(|it| it.object == event.object).collect();
-        let Some(SyncEvent::Synced(revision)) = sync_event(&event.message) else { continue };
-        let Some(again) = same.iter().find(|it| it.span != event.span && sync_event(&it.message) == Some(SyncEvent::Synced(revision)))
-        else {
-            continue;
-        };
-        // Two syncs by hand leave it in sync.
-        let Some(undone) = same.iter().find(|it| sync_event(&it.message) == Some(SyncEvent::Drifted)) else { continue };
-        found.push(finding(&subject, revision, [event, again, undone]));
     }
-    found
+    by_object.into_iter().filter_map(|(object, events)| repeated_sync(object, &events)).collect()
+}
+
+fn repeated_sync(object: Option<&ObjectRef>, events: &[(&Event, SyncEvent<'_>)]) -> Option<Finding> {
+    // Two syncs by hand leave it in sync.
+    let (undone, _) = events.iter().find(|(_, sync)| *sync == SyncEvent::Drifted)?;
+    let mut first_syncs: BTreeMap<&str, &Event> = BTreeMap::new();
+    events.iter().find_map(|(event, sync)| {
+        let SyncEvent::Synced(revision) = sync else { return None };
+        let first = *first_syncs.entry(revision).or_insert(event);
+        let subject = object.cloned().unwrap_or_else(ObjectRef::cluster);
+        (first.span != event.span).then(|| finding(&subject, revision, [first, event, undone]))
+    })
 }
 
 fn finding(subject: &ObjectRef, revision: &str, [first, again, undone]: [&Event; 3]) -> Finding {
