@@ -33,9 +33,16 @@ pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
 
 /// How a text begins, as a number of the same order: tells most texts apart without a look at them, which lie far apart in memory.
 pub fn beginning(text: &str) -> u128 {
-    let mut bytes = [0; 16];
-    bytes.iter_mut().zip(text.bytes()).for_each(|(to, byte)| *to = byte);
-    u128::from_be_bytes(bytes)
+    beginning_of_bytes(text.as_bytes())
+}
+
+/// The first 16 bytes as a number that sorts as they do.
+pub(crate) fn beginning_of_bytes(text: &[u8]) -> u128 {
+    u128::from_be_bytes(text.first_chunk().copied().unwrap_or_else(|| {
+        let mut bytes = [0; 16];
+        bytes.iter_mut().zip(text).for_each(|(to, byte)| *to = *byte);
+        bytes
+    }))
 }
 
 /// Sorts stably by a key.

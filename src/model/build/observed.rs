@@ -118,12 +118,15 @@ impl Observation {
 }
 
 /// A sort key that distinguishes most objects: kind, namespace and the beginning of the name. 0 if it is not an object.
-type Near = (usize, u128);
+type Near = (usize, u128, u128);
 
 fn near(seen: &[Observed]) -> Vec<Near> {
     let spaces = order::set(seen.iter().filter_map(|it| it.what.id()).map(|id| (&id.kind, id.namespace.as_deref())));
     let place = |id: &ObjectRef| spaces.place(&(&id.kind, id.namespace.as_deref())).map_or(0, |at| at + 1);
-    seen.iter().map(|it| it.what.id().map_or((0, 0), |id| (place(id), order::beginning(&id.name)))).collect()
+    let key = |id: &ObjectRef| {
+        (place(id), order::beginning(&id.name), order::beginning_of_bytes(id.name.as_bytes().get(16..).unwrap_or_default()))
+    };
+    seen.iter().map(|it| it.what.id().map(key).unwrap_or_default()).collect()
 }
 
 fn name(it: &Observed) -> Option<&str> {
