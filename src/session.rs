@@ -2,13 +2,19 @@
 
 mod masked;
 mod progress;
+mod reading;
+mod stop;
+mod text;
 mod walk;
+#[cfg(not(target_arch = "wasm32"))]
+mod workers;
 
 use std::borrow::Cow;
 use std::io::Read;
 use std::ops::ControlFlow;
 
 use crate::diagnose;
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::i18n::Phrase;
@@ -18,20 +24,22 @@ use crate::ingest::sources::{STEP, Source, lines_of};
 use crate::ingest::unpack::{Limits, unpack};
 use crate::ingest::window::Window;
 use crate::model::build::Builder;
+use crate::model::build::budget::Amounts;
+use crate::model::cluster::Cluster;
 use crate::parse::correction::Correction;
 use crate::parse::outline::of_mount;
-use crate::parse::reader::{Read as Block, read};
+use crate::parse::reader::Read as Block;
 use crate::parse::unrecognised::not_recognised;
 use crate::phrase;
 use crate::redact::hit::{Found, Tally, tally};
 use crate::redact::scan::Scan;
 use crate::redact::{self, masked};
-use crate::report::{BlockReport, IssueReport, Report, SourceReport};
+use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices};
 use crate::session::progress::{Callback, Progress};
+use crate::session::reading::{Reading, Scheduler, Sequential};
+use crate::session::text::Settings;
 use crate::span::{SourceId, Span};
 
-/// So many bytes of text are kept for quoting; what lies beyond is read again when a line of it is wanted.
-const KEPT: usize = 64 * 1024 * 1024;
 /// A line longer than this is shown around the place that matters: a whole JSON file can be one line.
 const LONG_LINE: usize = 400;
 /// Most lines of a message, such as an event with the output of `mount`.
@@ -49,6 +57,10 @@ pub struct Session {
     /// The number of the first source.
     first: u32,
     on_progress: Option<Callback>,
+    /// The input at which the last read was cancelled or exhausted its budget.
+    stopped_at: Option<usize>,
+    /// Why reading stopped in the session that this one is a copy of.
+    inherited_notices: Vec<Phrase>,
 }
 
 /// A file or a paste.
@@ -106,9 +118,9 @@ impl Session {
 
     /// Judges anew what was read, after something was dismissed or taken back.
     pub fn judge(&self, report: &mut Report) {
-        report.diagnosis = diagnose::diagnose(&report.cluster, &self.dismissals);
+        report.diagnosis = self.diagnose(&report.cluster, &report.sources);
         for (cluster, diagnosis) in &mut report.others {
-            *diagnosis = diagnose::diagnose(cluster, &self.dismissals);
+            *diagnosis = self.diagnose(cluster, &report.sources);
         }
     }
 
@@ -118,9 +130,9 @@ impl Session {
     }
 
     /// The texts that an input gave, every secret masked, each with its path in the archive that it is, if it is one; `None` where one
-    /// was too large to be held. What was no text is left out.
+    /// was too large to be held or was not read. What was no text is left out.
     pub fn held(&self, input: usize) -> Option<Vec<(Option<&str>, Cow<'_, str>)>> {
-        let archive = &self.inputs.get(input)?.name;
+        let archive = &self.inputs.get(input).filter(|_| self.stopped_at.is_none_or(|at| input < at))?.name;
         let texts = self.sources.iter().filter(|it| it.input == input && it.problem.is_none());
         let held = texts.map(|it| {
             let path = it.name.strip_prefix(archive).and_then(|path| path.strip_prefix('/'));
@@ -133,6 +145,7 @@ impl Session {
     pub fn clear(&mut self) {
         self.inputs.clear();
         self.corrections.clear();
+        self.inherited_notices.clear();
         self.sources.clear();
     }
 
@@ -144,54 +157,48 @@ impl Session {
         let unread_lines = unread_lines(&sources);
         let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
             cluster.provenance.unread_lines = unread_lines;
-            let diagnosis = diagnose::diagnose(&cluster, &self.dismissals);
+            let diagnosis = self.diagnose(&cluster, &sources);
             (cluster, diagnosis)
         });
         let (cluster, diagnosis) = clusters.next().unwrap_or_default();
-        Report { sources, cluster, diagnosis, others: clusters.collect(), shown: 0 }
+        let others = clusters.collect();
+        Report { sources, cluster, diagnosis, others, shown: 0 }
     }
 
     /// Reads all inputs: what they say, and what each block was taken for.
     pub fn read(&mut self) -> (Builder, Vec<SourceReport>) {
-        let mut builder = Builder::new(self.successive);
-        let mut reports: Vec<SourceReport> = Vec::new();
+        #[cfg(not(target_arch = "wasm32"))]
+        let threads = workers::available();
+        #[cfg(target_arch = "wasm32")]
+        let threads = 1;
+        self.read_with(threads, Amounts::default())
+    }
+
+    fn read_with(&mut self, threads: usize, limits: Amounts) -> (Builder, Vec<SourceReport>) {
         self.sources.clear();
-        let mut left = KEPT;
+        let settings = Settings { corrections: &self.corrections, gb18030: self.gb18030 };
         let progress = Progress::new(self.on_progress.as_mut(), self.inputs.iter().map(|it| it.origin.size()).sum());
-        for (at, input) in self.inputs.iter().enumerate() {
-            let (sources, corrections, gb18030, first) = (&mut self.sources, &self.corrections, self.gb18030, self.first);
-            let refused = unpack(&input.name, &progress.watch(input.origin.as_ref()), Limits::default(), &mut |packed| {
-                let id = SourceId(first.saturating_add(u32::try_from(sources.len()).unwrap_or(u32::MAX)));
-                let mut source = Source { name: packed.path, input: at, ..Source::default() };
-                let mut read_blocks = Vec::new();
-                match Window::new(id, packed.content, gb18030, left) {
-                    Ok(mut window) => {
-                        read_blocks = read(&mut window, &source.name, corrections, &mut builder);
-                        window.finish(&mut source);
-                    }
-                    Err(problem) => source.problem = Some(problem),
-                }
-                left -= source.text.as_ref().map_or(0, String::len).min(left);
-                reports.push(source_report(&source, read_blocks));
-                sources.push(source);
-                ControlFlow::Continue(())
-            });
-            if progress.cancelled().is_some() {
-                break;
-            }
-            for refused in refused {
-                let problem = refused.why.phrase();
-                // What could not be unpacked says more than what its bytes looked like.
-                if let Some(known) = reports.iter_mut().find(|it| it.name == refused.path && it.blocks.is_empty()) {
-                    known.problem = Some(problem);
-                    continue;
-                }
-                let source = Source { name: refused.path, input: at, problem: Some(problem), ..Source::default() };
-                reports.push(source_report(&source, Vec::new()));
-                self.sources.push(source);
-            }
+        let mut reading = Reading::new(settings, Builder::new(self.successive), self.first, limits);
+        let mut run = |scheduler: &mut dyn Scheduler| reading.run(&self.inputs, &progress, scheduler);
+        match threads {
+            #[cfg(not(target_arch = "wasm32"))]
+            2.. => workers::with_workers(threads, settings, limits, run),
+            _ => run(&mut Sequential),
         }
-        (builder, reports)
+        let last = self.inputs.len().saturating_sub(1);
+        reading.notices.extend(self.inherited_notices.iter().map(|notice| (last, notice.clone())));
+        reading.add_notices();
+        (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);
+        (reading.builder, reading.reports)
+    }
+
+    /// A cluster that was read only in part is never called healthy.
+    fn diagnose(&self, cluster: &Cluster, sources: &[SourceReport]) -> Diagnosis {
+        let mut diagnosis = diagnose::diagnose(cluster, &self.dismissals);
+        if stop_notices(sources).next().is_some() {
+            diagnosis.limit = Some(Limit::Stopped);
+        }
+        diagnosis
     }
 
     /// The lines `from..to` (1-based) of a text, with every secret masked.
@@ -253,7 +260,8 @@ impl Session {
             if packed.path != source.name {
                 return ControlFlow::Continue(());
             }
-            read(packed.content);
+            // Reading may have stopped before the end.
+            read(&mut packed.content.take(source.bytes));
             ControlFlow::Break(())
         });
     }
@@ -371,3 +379,6 @@ fn nothing_known(blocks: &[BlockReport], lines: u32) -> Option<Phrase> {
         Phrase { en: format!("{} {}", saw.en, run.en), zh: format!("{}{}", saw.zh, run.zh) }
     }))
 }
+
+#[cfg(test)]
+mod tests;

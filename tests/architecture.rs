@@ -250,7 +250,8 @@ fn only_the_terminal_program_touches_the_machine() {
     let machine = ["std::fs", "std::env", "std::net", "std::process", "std::thread", "SystemTime", "Instant", "std::io::stdin"];
     let mut breaches = Vec::new();
     for source in sources("src").iter().filter(|it| !it.path.starts_with("src/bin/porthole")) {
-        for name in machine {
+        // The files of a bundle are read on several threads; the report does not depend on their number.
+        for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "src/session/workers.rs")) {
             for (at, _) in source.code.match_indices(name) {
                 breaches.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
             }

@@ -10,6 +10,11 @@ pub trait Origin {
 
     /// Fills `into` with the bytes from `at` on; returns how many were written, 0 only at the end.
     fn read_at(&self, at: u64, into: &mut [u8]) -> io::Result<usize>;
+
+    /// Whether these are only the first bytes of a stream that was too long to be stored.
+    fn is_truncated(&self) -> bool {
+        false
+    }
 }
 
 impl Origin for Vec<u8> {

@@ -180,7 +180,9 @@ impl Walk<'_> {
     }
 
     fn refuse(&mut self, path: String, why: Refusal) {
-        if self.refused.len() < self.meter.limits.listed as usize {
+        // The reason why reading stopped is listed even if the list is full.
+        let is_limit = matches!(why, Refusal::Bomb(_) | Refusal::TooLarge(_) | Refusal::TooManyEntries(_));
+        if self.refused.len() < self.meter.limits.listed as usize || is_limit && self.refused.iter().all(|it| it.why != why) {
             self.refused.push(Refused { path, why });
         } else {
             self.unlisted += 1;

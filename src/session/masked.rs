@@ -3,8 +3,10 @@
 //! The masks are applied to the input and not to the finished output, which wraps, shortens and escapes the text that it quotes.
 
 use crate::diagnose::dismissal::Dismissal;
+use crate::i18n::Phrase;
 use crate::parse::correction::Correction;
 use crate::redact::masks::Masks;
+use crate::report::UNREAD_REST;
 use crate::session::Session;
 
 impl Session {
@@ -29,6 +31,9 @@ impl Session {
             }
             copy.add(&masks.apply(&source.name), masks.apply(&text).into_owned().into_bytes());
         }
+        let notices = self.sources.iter().filter(|it| it.name == UNREAD_REST).filter_map(|it| it.problem.as_ref());
+        let masked = |it: &Phrase| Phrase { en: masks.apply(&it.en).into_owned(), zh: masks.apply(&it.zh).into_owned() };
+        copy.inherited_notices = notices.map(masked).collect();
         let mask = |text: &mut String| *text = masks.apply(text).into_owned();
         copy.corrections = self.corrections.clone();
         for it in &mut copy.corrections {

@@ -1,7 +1,7 @@
 //! Counts the bytes that were read from the inputs, and reports them to a callback that can cancel reading.
 
 use std::cell::{Cell, RefCell};
-use std::io;
+use std::io::{self, Read};
 use std::ops::ControlFlow;
 
 use crate::ingest::origin::Origin;
@@ -9,8 +9,10 @@ use crate::ingest::origin::Origin;
 /// Receives the bytes read and the bytes in total.
 pub(super) type Callback = Box<dyn FnMut(u64, u64) -> ControlFlow<()>>;
 
-/// Bytes of work between two calls of the callback.
+/// Bytes between two calls of the callback.
 const INTERVAL: u64 = 1 << 20;
+/// The most bytes of text that are read at a time.
+const STEP: usize = 256 << 10;
 
 /// The progress of one read of all inputs.
 pub(super) struct Progress<'a> {
@@ -19,15 +21,17 @@ pub(super) struct Progress<'a> {
     read: Cell<u64>,
     /// Where the current input ends. Parts of a zip are read twice, and must not count beyond it.
     end: Cell<u64>,
-    /// Bytes of work since the last call.
-    unreported: Cell<u64>,
+    /// Bytes of input and bytes of unpacked text since the last call. A small archive can hold a long text.
+    new_input: Cell<u64>,
+    new_text: Cell<u64>,
     cancelled: Cell<bool>,
 }
 
 impl<'a> Progress<'a> {
     pub fn new(callback: Option<&'a mut Callback>, total: u64) -> Self {
         let zero = || Cell::new(0);
-        Self { callback: RefCell::new(callback), total, read: zero(), end: zero(), unreported: zero(), cancelled: Cell::new(false) }
+        let (callback, cancelled) = (RefCell::new(callback), Cell::new(false));
+        Self { callback, total, read: zero(), end: zero(), new_input: zero(), new_text: zero(), cancelled }
     }
 
     /// Begins the next input. What was skipped of the previous one counts as read.
@@ -37,13 +41,19 @@ impl<'a> Progress<'a> {
         Watched { origin, progress: self }
     }
 
-    /// Counts bytes of work, and calls the callback when it is due.
-    pub fn work(&self, bytes: u64) {
-        self.unreported.set(self.unreported.get().saturating_add(bytes));
-        if self.unreported.get() < INTERVAL || self.cancelled.get() {
+    /// Counts the bytes of a text as they are read.
+    pub fn count<'b>(&'b self, text: &'b mut dyn Read) -> Counted<'b, 'a> {
+        Counted { text, progress: self }
+    }
+
+    /// Adds bytes to one of the counters, and calls the callback when it is due.
+    fn add(&self, counter: &Cell<u64>, bytes: usize) {
+        counter.set(counter.get().saturating_add(bytes as u64));
+        if counter.get() < INTERVAL || self.cancelled.get() {
             return;
         }
-        self.unreported.set(0);
+        self.new_input.set(0);
+        self.new_text.set(0);
         if let Some(callback) = self.callback.borrow_mut().as_mut() {
             self.cancelled.set(callback(self.read.get(), self.total).is_break());
         }
@@ -73,7 +83,26 @@ impl Origin for Watched<'_, '_> {
         }
         let count = self.origin.read_at(at, into)?;
         progress.read.set(progress.read.get().saturating_add(count as u64).min(progress.end.get()));
-        progress.work(count as u64);
+        progress.add(&progress.new_input, count);
+        Ok(count)
+    }
+}
+
+/// A text whose bytes are counted. It cannot be read once reading is cancelled.
+pub(super) struct Counted<'b, 'a> {
+    text: &'b mut dyn Read,
+    progress: &'b Progress<'a>,
+}
+
+impl Read for Counted<'_, '_> {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        if self.progress.cancelled.get() {
+            return Err(io::ErrorKind::Other.into());
+        }
+        // A long request is answered in steps, so that the callback is called in between.
+        let step = into.len().min(STEP);
+        let count = self.text.read(into.get_mut(..step).unwrap_or_default())?;
+        self.progress.add(&self.progress.new_text, count);
         Ok(count)
     }
 }

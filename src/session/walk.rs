@@ -1,7 +1,9 @@
 //! A second look at every line, without keeping the texts.
 
+use std::io::Read;
 use std::ops::ControlFlow;
 
+use crate::ingest::sources::offset;
 use crate::ingest::unpack::{Limits, unpack};
 use crate::ingest::window::Window;
 use crate::session::Session;
@@ -12,13 +14,15 @@ impl Session {
     /// masked.
     pub fn walk(&self, visit: &mut dyn FnMut(u32, u32, &str)) {
         for (at, input) in self.inputs.iter().enumerate() {
+            // The files of an input come in the order of its sources. Files after the last source were not read.
+            let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at));
             unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
-                let source = self.sources.iter().position(|it| it.input == at && it.name == packed.path);
-                let Some((source, of)) = source.and_then(|at| Some((u32::try_from(at).ok()?, self.sources.get(at)?))) else {
-                    return ControlFlow::Continue(());
+                let Some((source, of)) = sources.next().filter(|(_, it)| it.input == at && it.name == packed.path) else {
+                    return ControlFlow::Break(());
                 };
-                let secrets = self.secrets(of);
-                let Ok(mut window) = Window::new(SourceId(source), packed.content, self.gb18030, 0) else {
+                let (source, secrets) = (offset(source), self.secrets(of));
+                let mut content = packed.content.take(of.bytes);
+                let Ok(mut window) = Window::new(SourceId(source), &mut content, self.gb18030, 0) else {
                     return ControlFlow::Continue(());
                 };
                 loop {

@@ -19,6 +19,7 @@ use crate::model::products;
 use crate::phrase;
 use crate::report::{BlockReport, Report, SourceReport, has_output_of};
 use crate::share::clean::printable;
+use crate::share::compose::background::files;
 use crate::share::composer::{Composer, QUOTED_CHARS, SPOKEN_CHARS};
 use crate::share::counts::{NodeCounts, pods_by_status};
 use crate::share::document::{Block, Command};
@@ -39,6 +40,7 @@ const MOST_LISTED: usize = 20;
 /// The whole report.
 pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
+    composer.stop_notices();
     if report.understood() {
         composer.clusters(report, |page, cluster, diagnosis| {
             page.diagnosis(diagnosis);
@@ -315,6 +317,7 @@ impl Composer<'_> {
 
     fn sources(&mut self, sources: &[SourceReport]) {
         self.heading(words::READ);
+        let sources = files(sources);
         for source in sources.iter().take(MOST_LISTED) {
             match (&source.problem, source.blocks.as_slice()) {
                 (Some(problem), _) => self.pair(0, &source.name, problem.get(self.lang)),

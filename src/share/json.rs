@@ -10,7 +10,7 @@ use crate::i18n::Lang;
 use crate::model::change::Change;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::object_ref::ObjectRef;
-use crate::report::{BlockReport, Report, SourceReport};
+use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 use crate::share::counts::{NodeCounts, objects_by_kind, pods_by_status};
 use crate::share::diff::hunks;
 pub use crate::share::json::schema::Document;
@@ -31,7 +31,8 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
     let several = all.len() > 1;
     let mut document = Document {
         schema: 1,
-        sources: report.sources.iter().map(|it| source(it, lang)).collect(),
+        stopped: stop_notices(&report.sources).map(|it| it.get(lang)).collect(),
+        sources: report.sources.iter().filter(|it| it.stop_notice().is_none()).map(|it| source(it, lang)).collect(),
         cluster: cluster(all.first().map_or(&report.cluster, |(first, _)| first), lang, several),
         clusters: all.iter().filter(|_| several).map(|(it, _)| cluster(it, lang, several)).collect(),
         findings: Vec::new(),

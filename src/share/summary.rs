@@ -6,7 +6,7 @@ use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::i18n::{Lang, Phrase, Text};
-use crate::report::{Report, answered};
+use crate::report::{Report, answered, stop_notices};
 use crate::share::clean::printable;
 use crate::share::words;
 use crate::{phrase, text};
@@ -34,7 +34,8 @@ pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
             vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))]
         }
     };
-    lines.join("\n")
+    let stop = stop_notices(&report.sources).next().map(|it| plain(it.get(lang)));
+    stop.into_iter().chain(lines).collect::<Vec<_>>().join("\n")
 }
 
 fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> Vec<String> {

@@ -17,7 +17,10 @@ use porthole::share::text::text;
 use porthole::span::Span;
 
 use crate::options::{Diagnose, Format};
-use crate::{FOUND, NOT_KUBECTL, WIDTH, apply_masks, fail, gb18030, inputs, paint, print, unknown_rule, warn_of_unused_masks};
+use crate::{
+    FOUND, NOT_KUBECTL, WIDTH, analyze_with_progress, apply_masks, fail, gb18030, inputs, paint, print, unknown_rule, warn_of_stops,
+    warn_of_unused_masks,
+};
 
 /// Compares the two paths.
 pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
@@ -34,6 +37,8 @@ pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
         Err(problem) => return fail(&problem, lang),
     };
     warn_of_unused_masks(&masked_in_first.iter().zip(masked_in_second).map(|(a, b)| a + b).collect::<Vec<_>>(), lang);
+    warn_of_stops(&first, lang);
+    warn_of_stops(&second, lang);
     let comparison = compare(&first, &second, false);
     let quote = |span: Span| {
         let of = if (span.source.0 as usize) < first.sources.len() { &one } else { &other };
@@ -66,7 +71,7 @@ fn read(path: &Path, from: u32, options: &Diagnose) -> Result<(Session, Report, 
         session.add_origin(&input.name, input.origin);
     }
     let counts = apply_masks(&mut session, &options.masks);
-    let report = session.analyze();
+    let report = analyze_with_progress(&mut session);
     Ok((session, report, counts))
 }
 

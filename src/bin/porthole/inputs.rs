@@ -1,14 +1,15 @@
 //! Paths → named inputs, read from disk as needed. Knows files and folders, not their content.
 
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use porthole::i18n::Phrase;
 use porthole::ingest::origin::Origin;
 use porthole::phrase;
+
+use crate::origins::{Files, stdin};
 
 /// One input.
 pub struct Input {
@@ -18,49 +19,19 @@ pub struct Input {
     pub origin: Box<dyn Origin>,
 }
 
-/// A file on disk.
-struct OnDisk {
-    file: RefCell<fs::File>,
-    size: u64,
-}
-
-impl Origin for OnDisk {
-    fn size(&self) -> u64 {
-        self.size
-    }
-
-    fn read_at(&self, at: u64, into: &mut [u8]) -> io::Result<usize> {
-        let mut file = self.file.borrow_mut();
-        file.seek(SeekFrom::Start(at))?;
-        file.read(into)
-    }
-}
-
-/// Opens a file. What has no known size, such as a pipe or `<(kubectl …)`, is read into memory.
-fn open(path: &Path) -> io::Result<Box<dyn Origin>> {
-    let mut file = fs::File::open(path)?;
-    let metadata = file.metadata()?;
-    if metadata.is_file() && metadata.len() > 0 {
-        return Ok(Box::new(OnDisk { file: RefCell::new(file), size: metadata.len() }));
-    }
-    let mut bytes = Vec::new();
-    file.read_to_end(&mut bytes)?;
-    Ok(Box::new(bytes))
-}
-
 /// Reads files, folders with everything below them, and standard input (`-`), in the given order.
 pub fn read(paths: &[PathBuf]) -> Result<Vec<Input>, Phrase> {
     let mut names = BTreeSet::new();
     let mut inputs = Vec::new();
+    let on_disk = Files::default();
     for path in paths {
         if path.as_os_str() == "-" {
-            let mut bytes = Vec::new();
-            io::stdin().lock().read_to_end(&mut bytes).map_err(|error| unreadable(path, &error))?;
-            inputs.push(Input { name: unique(&mut names, "stdin", path), origin: Box::new(bytes) });
+            let origin = stdin().map_err(|error| unreadable(path, &error))?;
+            inputs.push(Input { name: unique(&mut names, "stdin", path), origin });
             continue;
         }
         for (name, file) in files(path).map_err(|error| unreadable(path, &error))? {
-            let origin = open(&file).map_err(|error| unreadable(&file, &error))?;
+            let origin = on_disk.open(&file).map_err(|error| unreadable(&file, &error))?;
             inputs.push(Input { name: unique(&mut names, &name, &file), origin });
         }
     }

@@ -9,7 +9,9 @@ mod inputs;
 mod lesson;
 mod link;
 mod options;
+mod origins;
 mod paint;
+mod progress;
 mod reach;
 mod whatif;
 
@@ -28,8 +30,9 @@ use porthole::link_codec::Payload;
 use porthole::meanings::catalogue::entry;
 use porthole::phrase;
 use porthole::redact::masks::Masks;
-use porthole::report::Report;
+use porthole::report::{Report, stop_notices};
 use porthole::session::Session;
+use porthole::share::clean::printable;
 use porthole::share::compose::compose;
 use porthole::share::compose::summary::summary;
 use porthole::share::document::Block;
@@ -62,6 +65,7 @@ const FOUND: u8 = 3;
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args_os().skip(1).collect();
     let (lang, request) = options::read(&arguments, preferred_lang());
+    progress::start(lang);
     let code = match request {
         Ok(Request::Help) => print(help::HELP.get(lang), ColorChoice::Never, 0),
         Ok(Request::HelpDiagnose) => print(help::DIAGNOSE.get(lang), ColorChoice::Never, 0),
@@ -97,6 +101,7 @@ fn main() -> ExitCode {
         },
         Err(problem) => fail(&problem, lang),
     };
+    progress::erase();
     ExitCode::from(code)
 }
 
@@ -109,10 +114,30 @@ fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
     Ok(session)
 }
 
-/// Analyses a session, with the text of `--mask` masked in its inputs. Warns of each mask that matches nothing.
+/// Analyses a session for a command whose output has no place to say that reading stopped.
 fn analyze(session: &mut Session, masks: &Masks, lang: Lang) -> Report {
+    let report = analyze_masked(session, masks, lang);
+    warn_of_stops(&report, lang);
+    report
+}
+
+/// Analyses a session, with the text of `--mask` masked in its inputs. Warns of each mask that matches nothing.
+fn analyze_masked(session: &mut Session, masks: &Masks, lang: Lang) -> Report {
     warn_of_unused_masks(&apply_masks(session, masks), lang);
-    session.analyze()
+    analyze_with_progress(session)
+}
+
+fn analyze_with_progress(session: &mut Session) -> Report {
+    progress::watch(session);
+    let report = session.analyze();
+    progress::erase();
+    report
+}
+
+fn warn_of_stops(report: &Report, lang: Lang) {
+    for stop in stop_notices(&report.sources) {
+        notice(&Phrase::untranslated(printable(stop.get(lang), usize::MAX)), lang);
+    }
 }
 
 /// Replaces a session by its masked copy and returns the number of occurrences of each mask.
@@ -120,6 +145,7 @@ fn apply_masks(session: &mut Session, masks: &Masks) -> Vec<usize> {
     if masks.is_empty() {
         return Vec::new();
     }
+    progress::watch(session);
     session.read();
     let (copy, counts) = session.masked_copy(masks);
     *session = copy;
@@ -177,7 +203,7 @@ fn say(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
         return fail(&what, lang);
     }
     session.dismiss(options.dismissals.clone());
-    let report = analyze(&mut session, &options.masks, lang);
+    let report = analyze_masked(&mut session, &options.masks, lang);
     let quote = |span: Span| {
         let (source, number, text) = session.line_text(span);
         Line { source, number, text }
@@ -264,6 +290,7 @@ fn print(page: &str, color: ColorChoice, code: u8) -> u8 {
 
 /// Writes one line to standard error.
 fn notice(message: &Phrase, lang: Lang) {
+    progress::erase();
     // If standard error is closed, there is nowhere left to report to.
     let _ = writeln!(io::stderr(), "porthole: {}", message.get(lang));
 }

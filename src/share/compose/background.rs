@@ -3,7 +3,7 @@
 use crate::diagnose::diagnosis::Resolved;
 use crate::i18n::{Phrase, Text};
 use crate::parse::unrecognised::not_recognised;
-use crate::report::SourceReport;
+use crate::report::{SourceReport, stop_notices};
 use crate::share::compose::MOST_LISTED;
 use crate::share::composer::Composer;
 use crate::share::document::Block;
@@ -15,6 +15,7 @@ const MAX_NAMED_FILES: usize = 3;
 /// Up to this many notices about lines are listed.
 const MAX_NAMED_ISSUES: usize = 2;
 
+const INCOMPLETE: Text = text!("Reading stopped early", "读取提前停止");
 const INPUT: Text = text!("About the input", "关于输入内容");
 const PARTLY_USED: Text = text!("this part was skipped or is incomplete", "这部分已跳过或不完整");
 const UNUSED: Text = text!("skipped: empty or not kubectl output", "已跳过：内容为空，或不是 kubectl 的输出");
@@ -28,6 +29,16 @@ pub(super) enum Answer {
 }
 
 impl Composer<'_> {
+    /// Why reading stopped, under a heading. Everything that follows is about a part of the input only.
+    pub(super) fn stop_notices(&mut self) {
+        for (at, notice) in stop_notices(self.inputs).take(MOST_LISTED).enumerate() {
+            if at == 0 {
+                self.heading(INCOMPLETE);
+            }
+            self.paragraph(notice);
+        }
+    }
+
     pub(super) fn history(&mut self, history: &[Resolved]) {
         if history.is_empty() {
             return;
@@ -67,9 +78,9 @@ impl Composer<'_> {
         if is_few { 0 } else { issues.len() }
     }
 
-    /// The files that gave nothing: each with its reason if they are few, else one line for all. A limit that stopped reading is always named.
+    /// The files that gave nothing: each with its reason if they are few, else one line for all.
     fn unread_files(&mut self, answer: Answer) {
-        let sources = self.inputs;
+        let sources = files(self.inputs);
         let unread = || sources.iter().filter_map(|source| Some((source, source.problem.as_ref()?)));
         let is_empty_or_foreign =
             |source: &SourceReport| source.lines > 0 || source.bytes == 0 && source.blocks.is_empty() && !is_archive(source);
@@ -90,6 +101,12 @@ impl Composer<'_> {
             ));
         }
     }
+}
+
+/// The sources without the notices at their end.
+pub(super) fn files(sources: &[SourceReport]) -> &[SourceReport] {
+    let notices = sources.iter().rev().take_while(|it| it.stop_notice().is_some()).count();
+    sources.get(..sources.len() - notices).unwrap_or(sources)
 }
 
 fn is_archive(source: &SourceReport) -> bool {

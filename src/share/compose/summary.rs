@@ -36,6 +36,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     }
     let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
     let mut left = Left::default();
+    page.stop_notices();
     page.clusters(report, |page, cluster, diagnosis| {
         page.short(cluster, diagnosis, &mut left);
         page.few_changes(&cluster.changes, &mut left);
@@ -64,6 +65,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
 /// How much the short report leaves out.
 #[derive(Default)]
 struct Left {
+    incidents: usize,
     causes: usize,
     notes: usize,
     errors: usize,
@@ -75,6 +77,7 @@ struct Left {
 impl Left {
     fn phrase(&self) -> Phrase {
         let all = [
+            (self.incidents, phrase!("more incidents", "更多故障")),
             (self.causes, phrase!("other possible causes", "其他可能的原因")),
             (self.errors, phrase!("unexplained errors", "原因未知的问题")),
             (self.notes, phrase!("notes", "其他发现")),
@@ -125,6 +128,7 @@ impl Composer<'_> {
         }
         if incidents.len() > MAX_LISTED_INCIDENTS {
             self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = incidents.len() - MAX_LISTED_INCIDENTS));
+            left.incidents += incidents.len() - MAX_LISTED_INCIDENTS;
         }
         if named && !notes.is_empty() {
             self.heading(words::NOTES);

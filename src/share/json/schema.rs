@@ -10,6 +10,9 @@ use crate::share::counts::NodeCounts;
 #[derive(Debug, Serialize)]
 pub struct Document<'a> {
     pub(super) schema: u32,
+    /// Why reading stopped before the end of the input, if it did.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) stopped: Vec<&'a str>,
     pub(super) sources: Vec<SourceJson<'a>>,
     /// The one with the most objects.
     pub(super) cluster: ClusterJson<'a>,

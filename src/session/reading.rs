@@ -1,0 +1,175 @@
+//! Unpacks the inputs and collects their texts in order, until they end, the user cancels or a limit is reached.
+
+use std::mem::discriminant;
+use std::ops::ControlFlow;
+
+use crate::i18n::Phrase;
+use crate::ingest::sources::{Source, offset};
+use crate::ingest::unpack::{Limits, Refused, unpack};
+use crate::model::build::Builder;
+use crate::model::build::budget::Amounts;
+use crate::report::{SourceReport, UNREAD_REST};
+use crate::session::progress::Progress;
+use crate::session::stop::{Stop, cancelled};
+use crate::session::text::{Content, File, Outcome, Settings, read_text};
+use crate::session::{Input, source_report};
+use crate::span::SourceId;
+
+/// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
+pub(super) const KEPT: usize = 64 * 1024 * 1024;
+
+/// Decides when and on which thread texts are read. They must reach the [`Reading`] in the order in which they were submitted.
+pub(super) trait Scheduler {
+    /// Takes a file; `size` is its size, if known.
+    fn submit(&mut self, reading: &mut Reading<'_>, file: File, content: Content<'_>, size: Option<u64>);
+
+    /// The number of files that were submitted but have not reached the reading yet.
+    fn pending(&self) -> usize {
+        0
+    }
+
+    /// Waits until no file is pending.
+    fn drain(&mut self, _reading: &mut Reading<'_>) {}
+}
+
+/// Reads each text at once, on the calling thread.
+pub(super) struct Sequential;
+
+impl Scheduler for Sequential {
+    fn submit(&mut self, reading: &mut Reading<'_>, file: File, content: Content<'_>, _: Option<u64>) {
+        reading.read(file, content);
+    }
+}
+
+/// What has been read so far.
+pub(super) struct Reading<'a> {
+    pub settings: Settings<'a>,
+    pub builder: Builder,
+    pub sources: Vec<Source>,
+    pub reports: Vec<SourceReport>,
+    /// Why reading stopped, each with its input.
+    pub notices: Vec<(usize, Phrase)>,
+    /// The input from which on nothing more is read.
+    pub stopped_at: Option<usize>,
+    /// What further texts may add.
+    pub left: Amounts,
+    may_keep: usize,
+    /// The number of the first source.
+    first: u32,
+}
+
+impl<'a> Reading<'a> {
+    pub fn new(settings: Settings<'a>, builder: Builder, first: u32, left: Amounts) -> Self {
+        let (sources, reports, notices) = (Vec::new(), Vec::new(), Vec::new());
+        Self { settings, builder, sources, reports, notices, stopped_at: None, left, may_keep: KEPT, first }
+    }
+
+    /// Reads all inputs.
+    pub fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
+        for (at, input) in inputs.iter().enumerate() {
+            let origin = progress.watch(input.origin.as_ref());
+            let refused = unpack(&input.name, &origin, Limits::default(), &mut |packed| {
+                let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
+                let is_whole_input = packed.path.len() <= input.name.len();
+                let is_cut = || progress.cancelled().is_some() || is_whole_input && input.origin.is_truncated();
+                let content = Content { bytes: &mut progress.count(packed.content), is_cut: &is_cut };
+                let file = File { id, input: at, name: packed.path };
+                // A single text gains nothing from another thread.
+                if is_whole_input && inputs.len() == 1 {
+                    self.read(file, content);
+                } else {
+                    scheduler.submit(self, file, content, packed.size);
+                }
+                if self.stopped_at.is_some() || progress.cancelled().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+            });
+            if !refused.is_empty() || progress.cancelled().is_some() || input.origin.is_truncated() {
+                scheduler.drain(self);
+            }
+            // Unpacking may have run ahead of the text that exhausted the budget, and a cancelled input looks damaged. In both cases
+            // the refusals mean nothing.
+            if self.stopped_at.is_some() {
+                break;
+            }
+            if let Some((read, total)) = progress.cancelled() {
+                self.notices.insert(0, (at, cancelled(read, total)));
+                self.stopped_at = Some(at);
+                break;
+            }
+            if input.origin.is_truncated() {
+                self.note(at, &input.name, Stop::StreamSize(input.origin.size()));
+            }
+            self.refuse(at, refused);
+        }
+        scheduler.drain(self);
+    }
+
+    /// Reads the next text on this thread.
+    pub fn read(&mut self, file: File, content: Content<'_>) {
+        if self.stopped_at.is_none() {
+            let (builder, outcome) = read_text(self.settings, file, content, self.left, self.may_keep);
+            self.append(builder, outcome);
+        }
+    }
+
+    /// Adds the next text, which must fit into what is left of the budget.
+    pub fn append(&mut self, builder: Builder, outcome: Outcome) {
+        let Outcome { mut source, report, used, stop, is_partial } = outcome;
+        self.left = self.left.minus(used).unwrap_or(self.left);
+        let had_room = self.builder.reached_log_limit().is_none();
+        self.builder.append(builder);
+        if let Some(limit) = self.builder.reached_log_limit().filter(|_| had_room) {
+            self.note(source.input, &source.name, Stop::LogMessages(limit));
+        }
+        if let Some(stop) = stop {
+            self.note(source.input, &source.name, stop);
+        }
+        if matches!(stop, Some(Stop::Budget(_))) {
+            self.stopped_at = Some(source.input);
+            // The reason that ended all reading comes first.
+            self.notices.rotate_right(1);
+        }
+        // A file that was not begun is not empty.
+        if is_partial && source.bytes == 0 {
+            return;
+        }
+        source.text.take_if(|text| text.len() > self.may_keep);
+        self.may_keep -= source.text.as_ref().map_or(0, String::len);
+        self.sources.push(source);
+        self.reports.push(report);
+    }
+
+    /// Adds the notices as sources, after all texts, so that they do not change the numbers of those.
+    pub fn add_notices(&mut self) {
+        for (input, notice) in std::mem::take(&mut self.notices) {
+            self.add_problem(input, UNREAD_REST.to_owned(), notice);
+        }
+    }
+
+    /// Notes a limit; returns whether it is one.
+    fn note(&mut self, input: usize, name: &str, stop: Stop) -> bool {
+        stop.notice(name).map(|notice| self.notices.push((input, notice))).is_some()
+    }
+
+    /// Reports what was not unpacked. The first refusal for each limit is a notice about the whole report.
+    fn refuse(&mut self, input: usize, refused: Vec<Refused>) {
+        let mut noted = Vec::new();
+        for Refused { path, why } in refused {
+            if !noted.contains(&discriminant(&why)) && self.note(input, &path, Stop::Archive(why)) {
+                noted.push(discriminant(&why));
+                continue;
+            }
+            // What could not be unpacked says more than what its bytes looked like.
+            let mut own = self.reports.iter_mut().rev().take_while(|it| it.input == input);
+            match own.find(|it| it.name == path && it.blocks.is_empty()) {
+                Some(known) => known.problem = Some(why.phrase()),
+                None => self.add_problem(input, path, why.phrase()),
+            }
+        }
+    }
+
+    fn add_problem(&mut self, input: usize, name: String, problem: Phrase) {
+        let source = Source { name, input, problem: Some(problem), ..Source::default() };
+        self.reports.push(source_report(&source, Vec::new()));
+        self.sources.push(source);
+    }
+}

@@ -1,0 +1,161 @@
+//! The report depends neither on the number of threads nor on the pieces in which bytes arrive, and says when reading stopped.
+
+use std::cell::RefCell;
+use std::io;
+use std::rc::Rc;
+
+use super::*;
+use crate::ingest::bundle::bundle;
+use crate::model::build::budget::Resource;
+
+const HEADER: &str = "NAME   READY   STATUS    RESTARTS   AGE\n";
+
+/// Returns at most a few bytes at a time.
+struct Trickle(Vec<u8>, usize);
+
+impl Origin for Trickle {
+    fn size(&self) -> u64 {
+        self.0.size()
+    }
+
+    fn read_at(&self, at: u64, into: &mut [u8]) -> io::Result<usize> {
+        let count = into.len().min(self.1);
+        self.0.read_at(at, &mut into[..count])
+    }
+}
+
+fn table(prefix: &str, rows: usize) -> String {
+    let rows: Vec<String> = (0..rows).map(|at| format!("{prefix}-{at}   1/1     Running   0          5d\n")).collect();
+    ["$ kubectl get pods -n shop\n", HEADER, &rows.concat()].concat()
+}
+
+fn pod(name: &str) -> String {
+    let owner = r#""ownerReferences": [{"kind": "ReplicaSet", "name": "cart-5d9", "controller": true}]"#;
+    let spec = r#""spec": {"nodeName": "n1", "containers": [{"name": "app", "image": "cart:1"}]}"#;
+    let metadata = format!(r#""metadata": {{"name": "{name}", "namespace": "shop", {owner}, "uid": "{}"}}"#, "0".repeat(600));
+    format!("{{\n\"apiVersion\": \"v1\",\n\"kind\": \"Pod\",\n{metadata},\n{spec},\n\"status\": {{\"phase\": \"Pending\"}}\n}}\n")
+}
+
+/// Files of every sort: tables, siblings in several files, logs, an empty one, and text that is not recognised.
+fn files() -> Vec<(String, String)> {
+    let log = "2026-03-01T10:00:00Z ERROR dial tcp 10.0.0.7:5432: connect: connection refused\n".repeat(30);
+    let texts = (0..12).flat_map(|at| {
+        let log = format!("$ kubectl logs -n shop web{at}-0\n{log}");
+        [
+            table(&format!("web{at}"), 40),
+            pod(&format!("cart-5d9-{}", at * 5 % 12)),
+            log,
+            String::new(),
+            "lorem ipsum dolor\n".repeat(at * 9),
+        ]
+    });
+    texts.enumerate().map(|(at, text)| (format!("dump/{at}.txt"), text)).collect()
+}
+
+fn tar() -> Vec<u8> {
+    bundle(files().iter().map(|(name, text)| (name.as_str(), text.as_str())))
+}
+
+/// A folder, an archive, and an archive that is cut off.
+fn mixed(chunk: usize) -> Session {
+    let mut session = Session::default();
+    let archives = [("whole.tar".to_owned(), tar()), ("cut.tar".to_owned(), tar()[..9_000].to_vec())];
+    for (name, bytes) in archives.into_iter().chain(files().into_iter().map(|(name, text)| (name, text.into_bytes()))) {
+        session.add_origin(&name, Box::new(Trickle(bytes, chunk)));
+    }
+    session
+}
+
+fn result(mut session: Session, threads: usize, limits: Amounts) -> (Vec<Cluster>, Vec<SourceReport>, Vec<Source>) {
+    let (builder, reports) = session.read_with(threads, limits);
+    let digests: Vec<u64> = session.sources.iter().map(|it| it.digest).collect();
+    (builder.clusters(&digests), reports, session.sources)
+}
+
+fn first_notice(sources: &[SourceReport]) -> &str {
+    stop_notices(sources).next().map_or("", |it| &it.en)
+}
+
+#[test]
+fn parallel_equals_sequential_also_at_a_limit() {
+    for (divisor, stops) in [(1, false), (250, false), (1_000, true), (20_000, true)] {
+        let limits = Amounts::default().divided_by(divisor);
+        let sequential = result(mixed(usize::MAX), 1, limits);
+        assert_eq!(first_notice(&sequential.1).starts_with("Reading stopped at "), stops, "1/{divisor} of the limits");
+        for threads in [2, 4] {
+            assert!(result(mixed(usize::MAX), threads, limits) == sequential, "{threads} threads, 1/{divisor} of the limits");
+        }
+    }
+}
+
+#[test]
+fn chunked_equals_whole() {
+    let whole = mixed(usize::MAX).analyze();
+    for chunk in [1, 7, 4_097] {
+        assert!(mixed(chunk).analyze() == whole, "{chunk} bytes at a time");
+    }
+}
+
+#[test]
+fn appended_builders_equal_one_builder() {
+    let (mut one, mut session) = (Builder::default(), Session::default());
+    for ((name, text), id) in files().into_iter().zip(0..) {
+        crate::parse::reader::read(&mut Window::new(SourceId(id), &mut text.as_bytes(), None, 0).unwrap(), &name, &[], &mut one);
+        session.add(&name, text.into_bytes());
+    }
+    let (appended, _, sources) = result(session, 2, Amounts::default());
+    assert!(appended == one.clusters(&sources.iter().map(|it| it.digest).collect::<Vec<_>>()));
+}
+
+#[test]
+fn a_cancelled_read_keeps_what_was_read_and_is_not_healthy() {
+    let rows = 60_000;
+    let text = table("web", rows);
+    for bytes in [bundle([("pods.txt", text.as_str())]), text.clone().into_bytes()] {
+        let (mut session, calls, total) = (Session::default(), Rc::new(RefCell::new(Vec::new())), bytes.size());
+        session.add("input", bytes);
+        let seen = Rc::clone(&calls);
+        session.on_progress(Box::new(move |read, total| {
+            seen.borrow_mut().push((read, total));
+            ControlFlow::Break(())
+        }));
+        let mut report = session.analyze();
+        assert!(matches!(calls.borrow()[..], [(read, of)] if of == total && (1 << 20..total).contains(&read)), "{calls:?}");
+        assert!((1..rows).contains(&report.cluster.pods.len()));
+        assert!(first_notice(&report.sources).starts_with("Reading was cancelled"));
+        session.judge(&mut report);
+        assert!(report.diagnosis.headline().title.en.starts_with("Reading stopped early"));
+    }
+}
+
+#[test]
+fn short_lines_stop_reading() {
+    let mut session = Session::default();
+    session.add("pods.txt", table("web", 3).into_bytes());
+    session.add("junk.txt", "x\n".repeat(100_000).into_bytes());
+    let (clusters, sources, _) = result(session, 1, Amounts::default().divided_by(100));
+    assert!(first_notice(&sources).starts_with("Reading stopped at junk.txt"), "{sources:?}");
+    assert_eq!(clusters[0].pods.len(), 3);
+}
+
+#[test]
+fn the_documented_limits_are_the_real_ones() {
+    let limits = Limits::default();
+    let count = |resource: Resource| crate::i18n::thousands(resource.limit() as u64);
+    for expected in [
+        format!("| {} objects", count(Resource::Objects)),
+        format!("| {} fields", count(Resource::Fields)),
+        format!("| {} events", count(Resource::Events)),
+        format!("| {} separate outputs", count(Resource::Blocks)),
+        format!("| {} notices", count(Resource::Issues)),
+        format!("| {} very short lines (under {} bytes", count(Resource::ShortLines), text::SHORT_LINE),
+        format!("| {} entries", crate::i18n::thousands(u64::from(limits.entries))),
+        format!("| {} GiB extracted", limits.total >> 30),
+        format!("| {} times", limits.ratio),
+        format!("| {} levels", limits.depth),
+        format!("| {} MiB for a zip", limits.held >> 20),
+        format!("| {} MiB of text", reading::KEPT >> 20),
+    ] {
+        assert!(include_str!("../../docs/limits.md").contains(&expected), "docs/limits.md lacks `{expected}`");
+    }
+}

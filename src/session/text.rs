@@ -1,0 +1,104 @@
+//! Reads one text into a builder of its own, within a budget. It does not depend on other texts, so any thread can do it.
+
+use std::io::{self, Read};
+use std::rc::Rc;
+
+use crate::ingest::decode::MakeGb18030;
+use crate::ingest::sources::Source;
+use crate::ingest::window::Window;
+use crate::model::build::Builder;
+use crate::model::build::budget::{Amounts, Budget, Resource};
+use crate::parse::correction::Correction;
+use crate::parse::reader::read;
+use crate::report::SourceReport;
+use crate::session::source_report;
+use crate::session::stop::Stop;
+use crate::span::SourceId;
+
+/// Lines count as short where their average length in bytes is below this. YAML, the narrowest output of kubectl, has about 30.
+pub(super) const SHORT_LINE: usize = 12;
+
+/// How all texts of a session are read.
+#[derive(Clone, Copy)]
+pub(super) struct Settings<'a> {
+    pub corrections: &'a [Correction],
+    pub gb18030: Option<MakeGb18030>,
+}
+
+/// A file or a paste that is to be read.
+#[derive(Clone)]
+pub(super) struct File {
+    pub id: SourceId,
+    pub input: usize,
+    pub name: String,
+}
+
+/// The result of reading one text, apart from its builder.
+pub(super) struct Outcome {
+    pub source: Source,
+    pub report: SourceReport,
+    pub used: Amounts,
+    pub stop: Option<Stop>,
+    /// Whether its end was ignored, because the budget ran out or the bytes were cut off on purpose.
+    pub is_partial: bool,
+}
+
+/// The bytes of a text, and what may be kept of them.
+pub(super) struct Content<'a> {
+    pub bytes: &'a mut dyn Read,
+    /// Says at the end of the bytes whether they were cut off on purpose. The last lines are then ignored, so that half a row is not
+    /// misread and a list is not taken for complete.
+    pub is_cut: &'a dyn Fn() -> bool,
+}
+
+/// Reads a text. `may_keep` is how many bytes of it may be kept for quoting.
+pub(super) fn read_text(settings: Settings<'_>, file: File, content: Content<'_>, allowed: Amounts, may_keep: usize) -> (Builder, Outcome) {
+    let budget = Rc::new(Budget::new(allowed));
+    let mut builder = Builder::with_budget(Rc::clone(&budget));
+    let mut source = Source { name: file.name, input: file.input, ..Source::default() };
+    let mut metered = Metered { content, budget: &budget, has_ended: false };
+    let mut blocks = Vec::new();
+    match Window::new(file.id, &mut metered, settings.gb18030, may_keep) {
+        Ok(mut window) => {
+            blocks = read(&mut window, &source.name, settings.corrections, &mut builder);
+            window.finish(&mut source);
+        }
+        Err(problem) => source.problem = Some(problem),
+    }
+    // The window reads every text to its end, unless the offsets would overflow.
+    let is_too_long = !metered.has_ended && source.bytes > 1 << 30;
+    let stop = budget.exceeded().map(Stop::Budget).or(is_too_long.then_some(Stop::TextSize));
+    let used = allowed.minus(budget.left()).unwrap_or(allowed);
+    let report = source_report(&source, blocks);
+    (builder, Outcome { source, report, used, stop, is_partial: budget.is_closed() })
+}
+
+/// Bytes that end as soon as the budget is closed.
+struct Metered<'a, 'b> {
+    content: Content<'a>,
+    budget: &'b Budget,
+    has_ended: bool,
+}
+
+impl Read for Metered<'_, '_> {
+    /// Fills all of `into`, so that the place where reading stops does not depend on the pieces in which the bytes arrive.
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        self.has_ended |= self.budget.is_closed();
+        let mut filled = 0;
+        while let Some(rest) = into.get_mut(filled..).filter(|rest| !rest.is_empty() && !self.has_ended) {
+            match self.content.bytes.read(rest) {
+                Ok(count) if count > 0 => filled += count,
+                _ => self.has_ended = true,
+            }
+        }
+        if self.has_ended && (self.content.is_cut)() {
+            self.budget.close();
+        }
+        let bytes = into.get(..filled).unwrap_or_default();
+        let lines = bytecount::count(bytes, b'\n').max(bytecount::count(bytes, b'\r'));
+        if lines > filled / SHORT_LINE {
+            self.budget.take(Resource::ShortLines, lines);
+        }
+        Ok(if self.budget.is_closed() { 0 } else { filled })
+    }
+}
