@@ -329,6 +329,7 @@ impl Reader<'_> {
     }
 
     fn push(&mut self, lines: (u32, u32), part: Part) {
+        self.sink.end(part.issues.len());
         self.read.push(Read {
             lines,
             command: self.command.as_deref().map(str::to_owned),
