@@ -54,8 +54,9 @@ core: ## the fast inner loop: tests of the core alone
 browser: test-tools dist ## builds the page and runs the browser tests alone
 	@$(MAKE) --no-print-directory browser-only
 
-bench: test-tools dist ## measures the reader beside JSON.parse, layouts, and the frames of a large picture
-	@scripts/bench.sh
+bench: dist ## prints the table of docs/performance.md (OPTIONS="--only bundle" for one row, OPTIONS=--help for more)
+	@scripts/tools.sh bench
+	@scripts/bench.sh $(OPTIONS)
 
 screenshot: test-tools dist ## takes the picture in the README again
 	@node scripts/screenshot.mjs

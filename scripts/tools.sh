@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the missing tools and says why each is needed. Trunk and wasm-bindgen go to the user's cache and are linked into .tools/.
-# usage: scripts/tools.sh build|lint|test|drains
+# usage: scripts/tools.sh build|lint|test|bench|drains
 set -euo pipefail
 cd "$(dirname "$0")/.."
 PATH=$PWD/.tools:$PATH
@@ -100,10 +100,16 @@ test_tools() {
   debian "Chinese text in the browser tests and screenshots" fonts-noto-cjk
 }
 
+bench_tools() {
+  debian "the benchmarks time the page in a real browser" chromium
+  need rg || debian "its search is the limit for the speed of reading logs" ripgrep
+}
+
 case ${1:-} in
   build) rust_target; install_trunk; install_wasm_bindgen ;;
   lint) rust_target; npm_packages ;;
   test) npm_packages; test_tools ;;
+  bench) npm_packages; bench_tools ;;
   drains) install_kubernetes ;;
-  *) echo "usage: scripts/tools.sh build|lint|test|drains" >&2; exit 2 ;;
+  *) echo "usage: scripts/tools.sh build|lint|test|bench|drains" >&2; exit 2 ;;
 esac

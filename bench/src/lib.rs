@@ -1,6 +1,4 @@
-//! The reader alone, for measuring: `make bench` runs it natively, and in a browser beside `JSON.parse`.
-
-pub mod cluster;
+//! The reader without the page: `bench/reader.mjs` times it in a browser beside `JSON.parse`.
 
 use std::cell::RefCell;
 use std::io::Read;
@@ -13,11 +11,6 @@ use porthole::parse::reader::read;
 use porthole::parse::record::Record;
 use porthole::span::{SourceId, Span};
 use wasm_bindgen::prelude::wasm_bindgen;
-
-/// `full` under `cargo bench`. `smoke` under `cargo test`, which only checks that a benchmark works.
-pub fn full_or_smoke<T>(full: T, smoke: T) -> T {
-    if std::env::args().any(|it| it == "--bench") { full } else { smoke }
-}
 
 /// Counts what it is given.
 #[derive(Default)]

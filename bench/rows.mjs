@@ -1,0 +1,101 @@
+// The rows of the table: what each measures, its goal, and how its figures are written.
+import { MAX_EXPONENT, measureGrowth } from './growth.mjs';
+import { measureBundle, measureForeign, measureRipgrep, storeBundle } from './native.mjs';
+import { measurePage } from './page.mjs';
+import { measureReader } from './reader.mjs';
+import { median, percentile, seconds } from './samples.mjs';
+
+/**
+ * @typedef {object} Row
+ * @property {string} name the name for `--only`
+ * @property {string} label
+ * @property {string} goal
+ * @property {() => Promise<string[]>} measure returns a cell for each program, page or reader
+ * @property {boolean} [skipInSmoke] whether it needs a build or a tool that `make test` does not provide
+ */
+
+/** For work that several rows share. @template T @param {() => T} make */
+function once(make) {
+  /** @type {T | undefined} */
+  let result;
+  return () => (result ??= make());
+}
+
+/** @param {import('./native.mjs').Time} time */
+const withProcessorTime = ({ elapsed, processor }) => `${seconds(elapsed)} (${seconds(processor)} of processor time)`;
+
+/** @param {number[]} frames */
+const frameTimes = (frames) => `${median(frames).toFixed(0)} and ${percentile(frames, 0.95).toFixed(0)} ms`;
+
+/** @param {number[]} exponents */
+function growthCell(exponents) {
+  const above = exponents.filter((it) => it > MAX_EXPONENT).length;
+  return `${above} of ${exponents.length} cases above ${MAX_EXPONENT}, worst ${Math.max(...exponents).toFixed(2)}`;
+}
+
+/** @param {import('./options.mjs').Options} options @returns {Row[]} */
+export function rows(options) {
+  const page = once(() => measurePage(options));
+  const bundle = once(() => storeBundle(options));
+  return [
+    {
+      name: 'growth',
+      label: 'growth from the usual size to ten times that, as an exponent (1 is linear)',
+      goal: `none above ${MAX_EXPONENT}`,
+      measure: async () => (await measureGrowth(options)).map(growthCell),
+    },
+    {
+      name: 'json',
+      label: '`get pods -A -o json`, 123 MB: time to a cluster in Chromium ÷ time of `JSON.parse`',
+      goal: '0.5',
+      measure: async () => (await measureReader(options)).map((it) => `${it.cluster.toFixed(2)} (reading alone ${it.read.toFixed(2)})`),
+      skipInSmoke: true,
+    },
+    {
+      name: 'diagram',
+      label: '5,000 nodes and 150,000 pods, from file to diagram in the page',
+      goal: '1.6 s',
+      measure: async () => (await page()).map((it) => seconds(it.diagram / 1_000)),
+    },
+    {
+      name: 'view',
+      label: 'changing the view at that size, slowest view',
+      goal: '0.2 s',
+      measure: async () => (await page()).map((it) => seconds(it.view / 1_000)),
+    },
+    {
+      name: 'frames',
+      label: 'frames while panning the architecture, median and 95th percentile',
+      goal: '17 and 33 ms',
+      measure: async () => (await page()).map((it) => `${frameTimes(it.frames)} (Nodes view: ${frameTimes(it.nodeFrames)})`),
+    },
+    {
+      name: 'task',
+      label: 'longest task on the main thread during the three rows above',
+      goal: '200 ms',
+      measure: async () => (await page()).map((it) => (it.longestTask ? `${it.longestTask.toFixed(0)} ms` : 'under 50 ms')),
+    },
+    {
+      name: 'bundle',
+      label: 'a must-gather of 147 MB in 5,000 files, natively',
+      goal: '2.2 s',
+      measure: async () => (await measureBundle(options, bundle())).map(withProcessorTime),
+    },
+    {
+      name: 'ripgrep',
+      label: "ripgrep on the same files with the catalogue's fixed strings",
+      goal: 'the limit for logs',
+      measure: async () => {
+        const { catalogue, errorWords } = await measureRipgrep(options, bundle());
+        return [`${withProcessorTime(catalogue)}; ${seconds(errorWords.elapsed)} with only five words`];
+      },
+      skipInSmoke: true,
+    },
+    {
+      name: 'foreign',
+      label: '10 MB that are not kubectl output, the slower of CSV and prose with code',
+      goal: 'under 1 s',
+      measure: async () => (await measureForeign(options)).map(seconds),
+    },
+  ];
+}
