@@ -14,6 +14,7 @@ pub mod line_prefix;
 pub mod magic;
 pub mod origin;
 pub mod prompt;
+pub(crate) mod repair;
 pub mod sources;
 pub mod unpack;
 pub mod viewer_prefix;

@@ -2,6 +2,7 @@
 //! Every input is tried; a seeded generator chooses the variation for each.
 
 use porthole::diagnose::diagnosis::Diagnosis;
+use porthole::diagnose::verdict::Verdict;
 use porthole::kind::Kind;
 use porthole::session::Session;
 use proptest::prelude::*;
@@ -9,6 +10,7 @@ use proptest::sample::select;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
+use crate::mangled::wrapped;
 use crate::support::catalogue::{Definition, Role, Severity, definitions};
 use crate::support::fixture::fixture;
 
@@ -211,5 +213,15 @@ fn form_an_object_gives_the_same_incidents_in_yaml_and_in_json_of_any_layout() {
         let spread = if as_yaml { serde_yaml_ng::to_string(&object).unwrap() } else { serde_json::to_string_pretty(&object).unwrap() };
         let (expected, found) = (incidents(&diagnose(&[&spread])), incidents(&diagnose(&[&object.to_string()])));
         (found != expected).then(|| format!("{expected:?} became {found:?} on one line"))
+    });
+}
+
+#[test]
+fn form_a_copy_that_a_terminal_wrapped_never_turns_a_fault_into_no_fault_found() {
+    check(&faults(), (80..=160_usize, any::<bool>()), |text, (width, trims)| {
+        let copy = wrapped(text, width, |piece| if trims { piece.trim_end().to_owned() } else { piece.to_owned() });
+        let verdict = |text: &str| Verdict::from_diagnosis(&diagnose(&[text]));
+        let is_hidden = copy != text && verdict(&copy) == Verdict::Healthy && verdict(text) == Verdict::Fault;
+        is_hidden.then(|| format!("at {width} columns, line ends trimmed: {trims}"))
     });
 }

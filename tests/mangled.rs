@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use porthole::diagnose::verdict::Verdict;
 use porthole::session::Session;
 
 /// Objects by resource, as the blocks count them.
@@ -75,5 +76,103 @@ fn cells_survive() {
         "noprompt_pods04.txt",
     ] {
         assert_eq!(pods(&format!("mangled/{name}")), source, "{name}");
+    }
+}
+
+/// A text as a terminal of this width shows it. `copied` is what the copy makes of each row of the screen.
+pub fn wrapped(text: &str, width: usize, copied: impl Fn(&str) -> String) -> String {
+    each_line(text, |_, line| {
+        let characters: Vec<char> = line.chars().collect();
+        characters.chunks(width).map(|piece| copied(&String::from_iter(piece))).collect::<Vec<_>>().join("\n")
+    })
+}
+
+fn each_line(text: &str, change: impl Fn(usize, &str) -> String) -> String {
+    text.lines().enumerate().map(|(at, line)| change(at, line) + "\n").collect()
+}
+
+/// A text as a mail program wraps it: at spaces.
+fn mailed(text: &str, width: usize) -> String {
+    each_line(text, |_, line| {
+        let mut rows = vec![String::new()];
+        for word in line.split_inclusive(' ') {
+            if !word.trim().is_empty() && rows.last().unwrap().len() + word.trim_end().len() > width {
+                rows.push(String::new());
+            }
+            rows.last_mut().unwrap().push_str(word);
+        }
+        rows.iter().map(|row| row.trim_end()).collect::<Vec<_>>().join("\n")
+    })
+}
+
+/// One pod that was killed for lack of memory, in the form that the file name says.
+fn crashing_pod(file: &str) -> String {
+    std::fs::read_to_string(format!("tests/copies/{file}")).unwrap()
+}
+
+fn analyzed(text: &str) -> (Session, porthole::report::Report) {
+    let mut session = Session::default();
+    session.add("paste", text.as_bytes().to_vec());
+    let report = session.analyze();
+    (session, report)
+}
+
+fn findings(text: &str) -> Vec<String> {
+    analyzed(text).1.diagnosis.findings.iter().map(|it| format!("{} {}", it.rule, it.subject)).collect()
+}
+
+#[test]
+fn damaged_copies_give_the_findings_of_the_intact_text() {
+    for file in ["pod.txt", "pod.yaml", "pod.json"] {
+        let text = crashing_pod(file);
+        let indented_with =
+            |step: &str| each_line(&text, |_, line| step.repeat((line.len() - line.trim_start().len()) / 2) + line.trim_start());
+        let mut copies = vec![
+            mailed(&text, 76),
+            indented_with(""),
+            indented_with("\t"),
+            indented_with("\u{3000}"),
+            text.replace('\n', "\n\n"),
+            each_line(&text, |at, line| format!("2026-05-14T09:21:33.{at:07}Z {line}")),
+            each_line(&text, |_, line| format!("checks-1  | {line}")),
+            each_line(&text, |at, line| format!("{:<30}│{line}", if at == 0 { "$ uptime" } else { "" })),
+            each_line(&text, |at, line| format!("{line:<220}|{}", if at == 0 { "$ uptime" } else { "" })) + "[0] 0:bash*\n",
+        ];
+        for width in [80, 93, 100, 120] {
+            copies.push(wrapped(&text, width, str::to_owned));
+            copies.push(wrapped(&text, width, |piece| piece.trim_end().to_owned()));
+            copies.push(wrapped(&text, width, |piece| format!("{piece:width$}")));
+        }
+        if file != "pod.txt" {
+            copies.push(text.split_whitespace().collect::<Vec<_>>().join(" "));
+        }
+        let expected = findings(&text);
+        assert!(!expected.is_empty(), "{file}");
+        for copy in copies {
+            assert_eq!(findings(&copy), expected, "{copy}");
+        }
+    }
+}
+
+#[test]
+fn a_wrapped_copy_keeps_its_line_numbers_and_hides_its_secrets() {
+    for file in ["pod.txt", "pod.yaml", "pod.json"] {
+        let copy = wrapped(&crashing_pod(file), 80, str::to_owned);
+        let (session, _) = analyzed(&copy);
+        let shown = session.lines(0, 1, u32::MAX);
+        let is_killed = |line: &str| line.contains("OOMKilled");
+        assert_eq!(shown.iter().position(|line| is_killed(line)), copy.lines().position(is_killed), "{file}");
+        assert!(!shown.concat().contains("Zq7"), "{file}");
+    }
+}
+
+#[test]
+fn damage_that_cannot_be_repaired_is_never_called_healthy() {
+    for file in ["pod.txt", "pod.yaml"] {
+        let text = crashing_pod(file);
+        for broken in 1..text.lines().count() {
+            let copy = each_line(&text, |at, line| if at == broken { format!("Sent from my phone\n{line}") } else { line.to_owned() });
+            assert_ne!(Verdict::from_diagnosis(&analyzed(&copy).1.diagnosis), Verdict::Healthy, "{copy}");
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! One line as a terminal would show it: without escape codes, unusual spaces, quote marks, frames and other programs' changes.
 
+use memchr::{memchr_iter, memchr3_iter};
+
 use crate::ingest::viewer_prefix::{ViewerPrefix, expanded};
 use crate::ingest::white_space::is_unicode_space;
 
@@ -21,14 +23,7 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     {
         return Some(entities(row));
     }
-    // One pass over all bytes without an early exit is fastest, because nearly every line is plain.
-    let odd = inner.bytes().fold(0, |odd, byte| odd | u8::from(!(0x20..0x7F).contains(&byte) || matches!(byte, b'&' | b'`' | b'*')));
-    let plain = inner.len() == line.len() && odd == 0;
-    let escaped =
-        || memchr::memchr(b'\\', inner.as_bytes()).is_some_and(|at| inner.get(at + 1..).is_some_and(|next| next.starts_with('<')));
-    // Rows of wide tables end in `<none>`, which looks like HTML.
-    let marked = || line.trim_start().starts_with(['>', '<']) || line.ends_with('>') && !line.ends_with("<none>");
-    if plain && !marked() && !line.contains('[') && !escaped() {
+    if inner.len() == line.len() && is_plain(line, frame) {
         return None;
     }
     let mut shown = unbold(entities(broken_escapes(shown(inner))));
@@ -44,6 +39,33 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     let lost =
         if indent(text) >= frame.indent + CODE_INDENT && !unboxed.is_empty() { indent(text).saturating_sub(indent(unboxed)) } else { 0 };
     (unboxed != line).then(|| " ".repeat(lost) + unboxed)
+}
+
+/// Whether no step of cleaning would change a line. It allocates nothing, because every line of a large log passes here.
+fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
+    const UNPRINTABLE: u8 = 1;
+    const BRACKET: u8 = 2;
+    const MARKUP: u8 = 4;
+    let bytes = line.as_bytes();
+    let allowed = if frame.stops { b' ' } else { b'\t' };
+    // One pass over all bytes without an early exit is fastest, because the compiler vectorises it.
+    let found = bytes.iter().fold(0, |found, &byte| {
+        let unprintable = u8::from(byte.wrapping_sub(0x20) >= 0x5F) & u8::from(byte != allowed);
+        let markup = u8::from(byte == b'&') | u8::from(byte == b'*') | u8::from(byte == b'\\');
+        found | (unprintable * UNPRINTABLE) | (u8::from(byte == b'[') * BRACKET) | (markup * MARKUP)
+    });
+    let after = |at: usize| line.get(at + 1..).unwrap_or_default();
+    let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
+    let has_markup = || {
+        memchr3_iter(b'&', b'*', b'\\', bytes).any(|at| match bytes.get(at..).unwrap_or_default() {
+            [b'*', b'*', ..] | [b'\\', b'<' | b'>', ..] => true,
+            rest @ [b'&', ..] => ENTITIES.iter().any(|(name, _)| rest.starts_with(name.as_bytes())),
+            _ => false,
+        })
+    };
+    // Rows of wide tables end in `<none>`, which looks like HTML.
+    let is_marked = matches!(bytes.trim_ascii(), [b'>' | b'<' | b'`', ..] | [.., b'`']) || line.ends_with('>') && !line.ends_with("<none>");
+    !(found & UNPRINTABLE != 0 || is_marked || found & BRACKET != 0 && has_code() || found & MARKUP != 0 && has_markup())
 }
 
 /// Removes escape sequences, control characters and zero-width characters.
@@ -112,39 +134,41 @@ fn broken_escapes(line: String) -> String {
     let mut rest = line.as_str();
     while let Some((before, after)) = rest.split_once('[') {
         out.push_str(before);
-        let code = after.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';');
-        let digits = after.len() - code.len();
-        match code.strip_prefix('m').or_else(|| code.strip_prefix('K')) {
-            // `[m` and `[1m` are codes; `[must-have-owner]` and `[10.0.0.1]` are not.
-            Some(end) if digits <= 11 && !end.starts_with(']') && (digits > 0 || !end.starts_with(|c: char| c.is_ascii_lowercase())) => {
-                rest = end;
-            }
-            _ => {
-                out.push('[');
-                rest = after;
-            }
-        }
+        rest = after_broken_escape(after).unwrap_or_else(|| {
+            out.push('[');
+            after
+        });
     }
     out.push_str(rest);
     out
 }
 
+/// The text after a colour code, given the text after its bracket.
+fn after_broken_escape(after: &str) -> Option<&str> {
+    let digits = after.bytes().take_while(|it| it.is_ascii_digit() || *it == b';').count();
+    let end = after.get(digits..)?.strip_prefix(['m', 'K'])?;
+    // `[m` and `[1m` are codes; `[must-have-owner]` and `[10.0.0.1]` are not.
+    (digits <= 11 && !end.starts_with(']') && (digits > 0 || !end.starts_with(|c: char| c.is_ascii_lowercase()))).then_some(end)
+}
+
+/// Escaped characters with what they stand for.
+const ENTITIES: [(&str, &str); 12] = [
+    ("&lt;", "<"),
+    ("&gt;", ">"),
+    ("&#60;", "<"),
+    ("&#62;", ">"),
+    ("&quot;", "\""),
+    ("&#34;", "\""),
+    ("&#39;", "'"),
+    ("&#x27;", "'"),
+    ("&nbsp;", " "),
+    ("&amp;", "&"),
+    ("\\<", "<"),
+    ("\\>", ">"),
+];
+
 /// Resolves HTML entities and Markdown's backslashes: `&lt;none&gt;`, `\<none\>`.
 fn entities(line: String) -> String {
-    const ENTITIES: [(&str, &str); 12] = [
-        ("&lt;", "<"),
-        ("&gt;", ">"),
-        ("&#60;", "<"),
-        ("&#62;", ">"),
-        ("&quot;", "\""),
-        ("&#34;", "\""),
-        ("&#39;", "'"),
-        ("&#x27;", "'"),
-        ("&nbsp;", " "),
-        ("&amp;", "&"),
-        ("\\<", "<"),
-        ("\\>", ">"),
-    ];
     if !line.contains(['&', '\\']) {
         return line;
     }

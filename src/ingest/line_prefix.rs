@@ -48,7 +48,7 @@ impl LinePrefix {
         // No text has many of them, and each is sought on every line.
         let beginnings: Vec<&str> = BEGINNINGS.into_iter().filter(|it| memmem::find(text.as_bytes(), it.as_bytes()).is_some()).collect();
         lines.iter().enumerate().find_map(|(at, line)| {
-            let margin = Self::before_output(line, &beginnings)?;
+            let margin = Self::before_output(line, &beginnings).or_else(|| Self::before_json(line, lines.get(at + 1)?))?;
             let next = lines.get(at + 1).is_some_and(|next| margin.strip(next).is_some());
             let all = || share(lines, |line| margin.strip(line).is_some()) > 66;
             (next && (margin.0.len() >= TELLING || all())).then_some(margin)
@@ -65,6 +65,15 @@ impl LinePrefix {
         // Keys of managedFields: `f:apiVersion: {}`.
         let key = margin.trim_start() == "f:";
         (apart && !boxed && !key).then(|| Self(pattern(margin)))
+    }
+
+    /// The text before the opening brace of an object in JSON, whose first field is on the next line.
+    fn before_json(line: &str, next: &str) -> Option<Self> {
+        let margin = line.trim_ascii_end().strip_suffix('{')?;
+        let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= LONGEST;
+        let prefix = apart.then(|| Self(pattern(margin)))?;
+        let field = prefix.strip(next)?.trim_start();
+        ["\"apiVersion\": ", "\"kind\": "].iter().any(|it| field.starts_with(it)).then_some(prefix)
     }
 
     /// The line without the prefix; `None` if it does not have it.

@@ -1,5 +1,7 @@
 //! The part of a text that is in memory: the next lines, cleaned. Lines that were read are dropped.
 
+mod lookahead;
+
 use std::borrow::Cow;
 use std::io::Read;
 
@@ -8,9 +10,12 @@ use memchr::memchr;
 use crate::i18n::Phrase;
 use crate::ingest::clean::clean;
 use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
+use crate::ingest::repair::{FILLER, repair};
 use crate::ingest::sources::{LineIndex, Source, offset};
 use crate::ingest::viewer_prefix::ViewerPrefix;
 use crate::ingest::white_space::WhiteSpace;
+pub use crate::ingest::window::lookahead::Lookahead;
+use crate::ingest::window::lookahead::Queued;
 use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
@@ -22,8 +27,8 @@ pub(crate) const AHEAD: usize = 32;
 const CHUNK: usize = 256 * 1024;
 /// Longer lines are shown in pieces, because they are data.
 const LONGEST: usize = 64 * 1024;
-/// Longer lines are data, not part of a text that continues below.
-const DATA: usize = 8 * 1024;
+/// A damaged copy is repaired in one piece, up to this size.
+const MAX_REPAIRED: usize = 16 * 1024 * 1024;
 /// Texts are read up to this size, because offsets have 32 bits.
 const MOST: usize = u32::MAX as usize - 2 * CHUNK;
 
@@ -53,80 +58,6 @@ pub struct Window<'a> {
     white_space: WhiteSpace,
 }
 
-#[derive(Debug)]
-struct Queued {
-    /// Offsets in the whole text, without the line end.
-    start: usize,
-    end: usize,
-    number: u32,
-    /// The number of its last line: a row of an HTML table may span several.
-    last: u32,
-    clean: Option<String>,
-}
-
-/// The lines ahead.
-#[derive(Clone, Copy)]
-pub struct Lookahead<'a> {
-    source: SourceId,
-    raw: &'a str,
-    base: usize,
-    lines: &'a [Queued],
-}
-
-impl<'a> Lookahead<'a> {
-    /// How many there are.
-    pub fn len(self) -> usize {
-        self.lines.len()
-    }
-
-    /// Whether the text has ended.
-    pub fn is_empty(self) -> bool {
-        self.lines.is_empty()
-    }
-
-    /// A line as a terminal would show it; empty past the end.
-    pub fn text(self, at: usize) -> &'a str {
-        let Some(line) = self.lines.get(at) else { return "" };
-        line.clean.as_deref().or_else(|| self.raw.get(line.start - self.base..line.end - self.base)).unwrap_or_default()
-    }
-
-    /// Whether a line is too long to be anything but data. Formats that look ahead skip it, because reading it takes long.
-    pub fn is_data(self, at: usize) -> bool {
-        self.text(at).len() > DATA
-    }
-
-    /// A line as it is in the text.
-    pub fn as_it_stands(self, at: usize) -> &'a str {
-        self.lines.get(at).and_then(|line| self.raw.get(line.start - self.base..line.end - self.base)).unwrap_or_default()
-    }
-
-    /// The span of a whole line; past the end, that of the last line.
-    pub fn span(self, at: usize) -> Span {
-        let Some(line) = self.lines.get(at).or_else(|| self.lines.last()) else { return Span::default() };
-        Span { source: self.source, line: line.number, last: line.last, start: offset(line.start), end: offset(line.end) }
-    }
-
-    /// The lines from `at` on.
-    pub fn from(self, at: usize) -> Self {
-        Self { lines: self.lines.get(at..).unwrap_or_default(), ..self }
-    }
-
-    /// The lines before `at`.
-    pub(crate) fn until(self, at: usize) -> Self {
-        Self { lines: self.lines.get(..at).unwrap_or(self.lines), ..self }
-    }
-
-    /// The index of the line that begins at an offset.
-    pub(crate) fn line_at(self, start: u32) -> Option<usize> {
-        self.lines.binary_search_by_key(&(start as usize), |line| line.start).ok()
-    }
-
-    /// Whether cleaning changed any of the first lines.
-    pub fn cleaned(self, lines: usize) -> bool {
-        self.lines.iter().take(lines).any(|line| line.clean.is_some())
-    }
-}
-
 impl<'a> Window<'a> {
     /// Starts reading; `may_keep` is how many bytes of text may be kept. An error says why this is not text.
     pub fn new(source: SourceId, from: &'a mut dyn Read, gb18030: Option<MakeGb18030>, may_keep: usize) -> Result<Self, Phrase> {
@@ -147,9 +78,8 @@ impl<'a> Window<'a> {
         may_keep: usize,
         secrets: Option<Scan>,
     ) -> Result<Self, Phrase> {
-        let mut head = vec![0; HEAD];
-        let filled = fill(from, &mut head);
-        head.truncate(filled);
+        let head = read_up_to(from, HEAD);
+        let filled = head.len();
         let (encoding, mark) = sniff(&head, gb18030.is_some())?;
         let mut window = Self {
             source,
@@ -172,9 +102,26 @@ impl<'a> Window<'a> {
             white_space: WhiteSpace::default(),
         };
         window.bytes = filled as u64;
-        window.take(head.get(mark..).unwrap_or_default());
-        window.frame = ViewerPrefix::detect(&window.raw);
+        window.decode(head.get(mark..).unwrap_or_default());
+        window.repair();
+        window.record(0);
         Ok(window)
+    }
+
+    /// Repairs the text if its beginning shows damage.
+    fn repair(&mut self) {
+        let (frame, mut repaired) = repair(&self.raw);
+        self.frame = frame;
+        if repaired.is_some() && !self.ended {
+            let rest = read_up_to(self.from, MAX_REPAIRED);
+            self.ended = rest.len() < MAX_REPAIRED;
+            self.bytes += rest.len() as u64;
+            self.decode(&rest);
+            (self.frame, repaired) = repair(&self.raw);
+        }
+        if let Some(repaired) = repaired {
+            self.raw = repaired;
+        }
     }
 
     /// The lines ahead; empty only at the end of the text.
@@ -311,8 +258,18 @@ impl<'a> Window<'a> {
 
     fn take(&mut self, bytes: &[u8]) {
         let from = self.raw.len();
+        self.decode(bytes);
+        self.record(from);
+    }
+
+    fn decode(&mut self, bytes: &[u8]) {
+        let from = self.raw.len();
         self.decoder.push(bytes, self.ended, &mut self.raw);
         self.white_space.normalise(&mut self.raw, from);
+    }
+
+    /// Indexes, searches and keeps the text from this offset on.
+    fn record(&mut self, from: usize) {
         let fresh = self.raw.get(from..).unwrap_or_default();
         self.index.push(fresh);
         if let Some(secrets) = &mut self.secrets {
@@ -349,9 +306,12 @@ impl<'a> Window<'a> {
         let bare = line.strip_suffix('\r').unwrap_or(line);
         let start = self.base + self.split;
         let after = (end + usize::from(complete)).min(self.raw.len());
-        let clean = clean(bare, &self.frame);
         let last = self.next_line + if self.frame.rows { offset(bytecount::count(bare.as_bytes(), b'\n')) } else { 0 };
-        self.lines.push(Queued { start, end: start + bare.len(), number: self.next_line, last, clean });
+        if bare != FILLER {
+            self.lines.push(Queued { start, end: start + bare.len(), number: self.next_line, last, clean: clean(bare, &self.frame) });
+        } else if let Some(joined) = self.lines.last_mut() {
+            joined.last = last;
+        }
         self.split = after;
         self.next_line = last + u32::from(complete);
         true
@@ -368,6 +328,22 @@ fn row_end(text: &str) -> Option<usize> {
         }
         at => Some(at),
     }
+}
+
+/// Reads at most `limit` bytes into a buffer that grows with them, because most files are far smaller.
+fn read_up_to(from: &mut dyn Read, limit: usize) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    while bytes.len() < limit {
+        let start = bytes.len();
+        let end = (start * 4).max(4096).min(limit);
+        bytes.resize(end, 0);
+        let filled = start + fill(from, bytes.get_mut(start..).unwrap_or_default());
+        if filled < end {
+            bytes.truncate(filled);
+            break;
+        }
+    }
+    bytes
 }
 
 /// Reads until `into` is full or the input ends. An input that fails is treated as cut off.

@@ -1,5 +1,7 @@
 //! A line that was not recognised.
 
+pub(crate) mod damage;
+
 use crate::i18n::Phrase;
 use crate::span::Span;
 

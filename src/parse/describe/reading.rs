@@ -5,6 +5,7 @@ use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::common::Common;
+use crate::parse::describe::damage::{misplaced_failure, remove_stray_lines};
 use crate::parse::describe::keys::{CONTAINER, SECOND, TOP, is_heartbeats, resource_from_fields, split_key};
 use crate::parse::describe::unflatten::{is_flat, unflatten};
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
@@ -41,6 +42,8 @@ pub struct DescribeReading {
     span: Span,
     /// Whether the values of a ConfigMap or Secret go on.
     data: Option<Data>,
+    /// The first sign of a damaged copy.
+    damage: Option<Issue>,
 }
 
 /// Of a ConfigMap, whose values are printed, or of a Secret, which only shows sizes.
@@ -96,6 +99,7 @@ impl DescribeReading {
             namespaces: Common::Nothing,
             span: look.span(0),
             data: None,
+            damage: None,
         }
     }
 
@@ -138,11 +142,14 @@ impl DescribeReading {
         }
         let lines = std::mem::take(&mut self.lines);
         let spans = std::mem::take(&mut self.spans);
-        let lines = if is_flat(&lines, self.base) { unflatten(&lines) } else { lines };
+        let mut lines = if is_flat(&lines, self.base) { unflatten(&lines) } else { lines };
+        let stray = remove_stray_lines(&mut lines, &spans, self.base);
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
         let told = self.context.told.as_ref().and_then(|told| told.resource.clone());
         let resource = told.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
+        let misplaced = || if resource == "pods" && !fragment { misplaced_failure(&fields) } else { None };
+        self.damage = self.damage.take().or(stray).or_else(misplaced);
         let value = |key: &str| find(&fields, key).and_then(Field::known).map(str::to_owned);
         // A node's lease is held in its name.
         let holder = || find(&fields, "Lease").and_then(|lease| lease.child("HolderIdentity")).and_then(Field::known).map(str::to_owned);
@@ -225,7 +232,7 @@ impl Reading for DescribeReading {
             (1, name) => description_of(name),
             (n, _) => phrase!("describe output for {n} ‹object|objects›", "{n} 个对象的详细信息", n = n),
         };
-        let issues = if self.fragments > 0 {
+        let mut issues = if self.fragments > 0 {
             let message = if self.names.one().is_some_and(|name| !name.is_empty()) {
                 phrase!(
                     "The start of this describe output is missing; the object was identified from the command above.",
@@ -241,6 +248,7 @@ impl Reading for DescribeReading {
         } else {
             Vec::new()
         };
+        issues.extend(self.damage.take());
         let sure = if self.fragments > 0 || resource.is_none() { MatchCertainty::Likely } else { MatchCertainty::Certain };
         Part { sure, resource, namespace, issues, ..Part::new("describe", self.count, taken_for) }
     }

@@ -1,10 +1,12 @@
 //! YAML line by line: documents, and of a list each item by itself.
 
 use crate::ingest::clean::indent;
+use crate::ingest::repair::GUESSED;
 use crate::ingest::window::Lookahead;
 use crate::parse::fence::is_fence;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::issue::Issue;
+use crate::parse::issue::damage::{lost_indentation, stray_line};
 use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
@@ -85,6 +87,23 @@ impl YamlLines {
         let is_field = |(key, _): (&str, &str)| key.starts_with(char::is_lowercase) && !matches!(key, "apiVersion" | "kind");
         let goes_on = indent(next) > self.base && split_yaml_key(next.trim_start().trim_start_matches("- ")).is_some_and(is_field);
         self.is_interrupted = goes_on || is_omission(text);
+        let is_live = || ["status:\n", " resourceVersion: "].iter().any(|it| self.lines.text.contains(it));
+        if indent(next) > self.base + 1 && !is_omission(text) && !is_fence(text) && is_live() {
+            self.objects.issues.push(Issue { span: look.span(0), message: stray_line() });
+        }
+    }
+
+    /// Notes a line whose indentation was guessed, or a field of a status at the left edge.
+    fn check_indentation(&mut self, look: Lookahead<'_>) {
+        let text = look.text(0);
+        let is_misplaced = !self.fragment && matches!(text.get(self.base..), Some("containerStatuses:" | "lastState:" | "waiting:"));
+        if is_misplaced || text.ends_with(GUESSED) {
+            self.is_interrupted = true;
+            let message = lost_indentation();
+            if self.objects.issues.last().is_none_or(|issue| issue.message != message) {
+                self.objects.issues.push(Issue { span: look.span(0), message });
+            }
+        }
     }
 
     /// Whether a line is part of the open block scalar.
@@ -218,6 +237,7 @@ impl Reading for YamlLines {
                 self.block = Some(indent(text));
             }
         }
+        self.check_indentation(look);
         if self.objects.list && self.items.is_none() {
             // Keys of the list behind its items.
             return 1;

@@ -1,0 +1,52 @@
+//! Signs that a damaged copy hides a fault from the readers, and the messages that name the damage.
+
+use crate::i18n::Phrase;
+use crate::phrase;
+
+/// States of a container that mean a failure.
+const FAILURES: [&str; 8] = [
+    "CrashLoopBackOff",
+    "OOMKilled",
+    "ImagePullBackOff",
+    "ErrImagePull",
+    "InvalidImageName",
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "RunContainerError",
+];
+
+/// Whether a line has a failure as the value of a field or as a cell of a table. A sentence that mentions one does not count.
+pub(crate) fn shows_failure(line: &str) -> bool {
+    if memchr::memchr3(b'O', b'E', b'N', line.as_bytes()).is_none() {
+        return false;
+    }
+    FAILURES.iter().filter(|state| line.contains(**state)).filter_map(|state| line.split_once(state)).any(|(before, after)| {
+        let is_value = before.trim_end_matches([' ', '\t', '"', ':']).ends_with("eason") && before.contains(':');
+        is_value || before.ends_with("  ") && !before.trim().is_empty() && (after.is_empty() || after.starts_with("  "))
+    })
+}
+
+/// The message for a failure that belongs to no object.
+pub(crate) fn unused_failure() -> Phrase {
+    phrase!(
+        "This line shows a failure but could not be matched to a container. The copy may be wrapped or may have lost its indentation. \
+            Save the output to a file and open that file.",
+        "这一行显示了故障状态，但无法对应到任何容器。复制的内容可能被折行或丢失了缩进。请把输出保存为文件后再打开。",
+    )
+}
+
+/// The message for a line that interrupts an object.
+pub(crate) fn stray_line() -> Phrase {
+    phrase!(
+        "This line interrupts the object; it may be the rest of a wrapped line. Save the output to a file and open that file.",
+        "这一行打断了对象的内容，可能是上一行折行后的剩余部分。请把输出保存为文件后再打开。",
+    )
+}
+
+/// The message for YAML whose nesting is not certain.
+pub(crate) fn lost_indentation() -> Phrase {
+    phrase!(
+        "This YAML lost its indentation, so some fields may have been misread. Save the output to a file and open that file.",
+        "这段 YAML 丢失了缩进，部分字段可能读取有误。请把输出保存为文件后再打开。",
+    )
+}
