@@ -24,6 +24,11 @@ const PHONE_WIDTH: u32 = 390;
 
 /// Draws the architecture as tall as it gets, with the first incident on top in each band.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
+    draw(report, &diagram_request(request))
+}
+
+/// What [`layout`] draws.
+pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
     let (width, namespace) = (if request.narrow { PHONE_WIDTH } else { WIDTH }, request.namespace().map(str::to_owned));
-    draw(report, &DiagramRequest { width, incident: Some(0), namespace, ..DiagramRequest::default() })
+    DiagramRequest { width, incident: Some(0), namespace, ..DiagramRequest::default() }
 }

@@ -71,6 +71,35 @@ pub fn close_chip() -> PartId {
 
 /// Draws the cluster for a room. Text is 12 pixels high when the scene's width is scaled to the room's, or larger if there is room to spare.
 pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
+    draw_cached(report, request, &mut DiagramCache::default())
+}
+
+/// The bands of the last diagram. They do not depend on the room, so another room only fits them again. Valid for one report.
+#[derive(Default)]
+pub(crate) struct DiagramCache(Option<Bands>);
+
+/// The bands whose content takes a pass over the cluster.
+struct Bands {
+    /// What they were gathered for, without the room.
+    request: DiagramRequest,
+    control: control::ControlPlane,
+    machines: machines::Machines,
+    addons: addons::AddOns,
+    apps: apps::Apps,
+}
+
+impl Bands {
+    fn gather(report: &Ranked<'_>, focus: &Focus<'_>, request: DiagramRequest) -> Self {
+        let node_names = names(report);
+        let mut on_nodes = machines::OnNodes::new(report, &node_names, focus);
+        let control = control::ControlPlane::new(report, focus, &mut on_nodes);
+        let machines = machines::Machines::new(report, focus, &node_names, &mut on_nodes);
+        Self { request, control, machines, addons: addons::AddOns::new(report, focus), apps: apps::Apps::new(report, focus) }
+    }
+}
+
+/// The same as [`draw`], reusing the bands of the last call if only the room differs.
+pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut DiagramCache) -> Scene {
     let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
     let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
     let report = &Ranked::new(report);
@@ -82,18 +111,15 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
     if generic::applies(report) {
         return generic::draw(report, &focus, room);
     }
-    let node_names = names(report);
-    let mut on_nodes = machines::OnNodes::new(report, &node_names, &focus);
-    let control = control::ControlPlane::new(report, &focus, &mut on_nodes);
-    let machines = machines::Machines::new(report, &focus, &node_names, &mut on_nodes);
-    let addons = addons::AddOns::new(report, &focus);
-    let apps = apps::Apps::new(report, &focus);
+    let content = DiagramRequest { width: 0, height: 0, ..request.clone() };
+    cache.0.take_if(|it| it.request != content);
+    let Bands { control, machines, addons, apps, .. } = &*cache.0.get_or_insert_with(|| Bands::gather(report, &focus, content));
     let (close, note) = (Line::close(request), Line::note(report));
     // The lines of a node's incident stay short if the nodes are between the control plane and their pods.
     let bands: [&dyn Band; 6] = if focus.is_about_node() {
-        [&close, &control, &machines, &apps, &addons, &note]
+        [&close, control, machines, apps, addons, &note]
     } else {
-        [&close, &control, &addons, &apps, &machines, &note]
+        [&close, control, addons, apps, machines, &note]
     };
     let touched: Vec<&dyn Band> = bands.into_iter().filter(|it| it.wants().needed.is_some()).collect();
     let (canvas, size) = Stack::new(if request.only_focus && !touched.is_empty() { &touched } else { &bands }, room).draw();

@@ -1,14 +1,20 @@
 //! The health of objects, from findings and from their own state. Knows no rule by name.
 
+mod states;
+
+use std::sync::OnceLock;
+
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::{Trouble, node_trouble};
+use crate::layout::health::states::{PodState, PodStates};
 use crate::layout::scene::{Caption, Health};
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::Presence;
+use crate::order::Set;
 use crate::phrase;
 use crate::report::Report;
 
@@ -17,22 +23,56 @@ use crate::report::Report;
 pub struct Ranked<'a> {
     report: &'a Report,
     findings: ByObject<'a>,
+    /// Filled on first use; `None` if only a few pods are looked up.
+    states: Option<OnceLock<PodStates>>,
 }
 
 impl<'a> Ranked<'a> {
     /// Indexes the findings.
     pub fn new(report: &'a Report) -> Self {
-        Self { report, findings: report.diagnosis.by_object() }
+        Self { report, findings: report.diagnosis.by_object(), states: Some(OnceLock::new()) }
     }
 
     /// Indexes only findings about `wanted` objects. The others then have none.
     pub fn among(report: &'a Report, wanted: &dyn Fn(&ObjectRef) -> bool) -> Self {
-        Self { report, findings: report.diagnosis.by_object_of(wanted) }
+        Self { report, findings: report.diagnosis.by_object_of(wanted), states: None }
     }
 
     /// The findings about an object.
     pub fn findings_about(&self, object: &ObjectRef) -> impl Iterator<Item = &'a Finding> {
         self.findings.findings_about(object)
+    }
+
+    /// The same as [`Pod::has_finished`], without reading the pod.
+    pub(crate) fn has_finished(&self, pod: &Pod) -> bool {
+        self.state(pod).finished
+    }
+
+    fn state(&self, pod: &Pod) -> PodState {
+        let known = self.states.as_ref().and_then(|it| it.get_or_init(|| self.all_states()).get(pod));
+        known.unwrap_or_else(|| self.look_up_state(pod))
+    }
+
+    fn look_up_state(&self, pod: &Pod) -> PodState {
+        // A critical finding about another object may mention a healthy pod, which does not make the pod unhealthy.
+        let counts = |it: &&Finding| pod.is_well() != Some(true) || it.severity < Severity::Critical || it.subject == pod.id;
+        let found = self.findings_about(&pod.id).filter(counts).map(|it| it.severity).max();
+        state_of(pod, found, is_cut_off(self, pod))
+    }
+
+    /// Few pods have findings, so all get their state without any, and those few are corrected afterwards.
+    fn all_states(&self) -> PodStates {
+        let cluster = &self.cluster;
+        let lost: Set<&str> = cluster.nodes.iter().filter(|(_, node)| is_lost(self, node)).map(|(name, _)| name.as_str()).collect();
+        let mut states = PodStates::with_capacity(cluster.pods.len());
+        for pod in cluster.pods.values() {
+            let is_on_lost_node = || pod.node.as_ref().map_or_else(|| is_cut_off(self, pod), |it| lost.contains(it.value.as_str()));
+            states.set(pod, state_of(pod, None, !lost.is_empty() && is_on_lost_node()));
+        }
+        for pod in self.diagnosis.findings.iter().flat_map(Finding::objects).filter_map(|id| cluster.pods.get(id)) {
+            states.set(pod, self.look_up_state(pod));
+        }
+        states
     }
 }
 
@@ -47,36 +87,37 @@ impl std::ops::Deref for Ranked<'_> {
 /// The health of a pod: from findings, else from its STATUS and READY.
 /// A running pod with all containers ready is never drawn as broken, even if it is part of an incident.
 pub fn pod_health(report: &Ranked<'_>, pod: &Pod) -> Health {
+    report.state(pod).health
+}
+
+/// `found` is the highest severity among the findings about the pod.
+fn state_of(pod: &Pod, found: Option<Severity>, cut_off: bool) -> PodState {
     let well = pod.is_well();
-    let found = match well {
-        // A critical finding about another object may mention a healthy pod, which does not make the pod unhealthy.
-        Some(true) => report
-            .findings
-            .findings_about(&pod.id)
-            .filter(|it| it.severity < Severity::Critical || it.subject == pod.id)
-            .map(|it| it.severity)
-            .max(),
-        _ => report.findings.severity_of(&pod.id),
-    };
-    match (found, well) {
+    let health = match (found, well) {
         (Some(Severity::Critical), Some(true)) | (Some(Severity::Warning), _) => Health::Look,
         (Some(Severity::Critical), _) => Health::Broken,
         // On an unreachable node, the last known state of a pod may be long out of date.
-        (Some(Severity::Info) | None, Some(true)) if is_cut_off(report, pod) => Health::Unknown,
+        (Some(Severity::Info) | None, Some(true)) if cut_off => Health::Unknown,
         (Some(Severity::Info) | None, Some(true)) => Health::Ok,
         (Some(Severity::Info) | None, Some(false)) => Health::Look,
         (Some(Severity::Info) | None, None) => Health::Unknown,
-    }
+    };
+    let serving = if cut_off || pod.is_over() || pod.unmet_readiness_gate().is_some() { Some(false) } else { well };
+    PodState { health, serving, unreachable: cut_off && well == Some(true), finished: pod.has_finished() }
 }
 
 /// Whether a pod takes requests now, whatever READY last said; `None` if unknown. Every count of ready pods uses this.
-pub(crate) fn is_serving(report: &Report, pod: &Pod) -> Option<bool> {
-    if pod.is_over() || pod.unmet_readiness_gate().is_some() || is_cut_off(report, pod) { Some(false) } else { pod.is_well() }
+pub(crate) fn is_serving(report: &Ranked<'_>, pod: &Pod) -> Option<bool> {
+    report.state(pod).serving
 }
 
-/// Whether the pod's node is lost, as the verdict counts it. A kubelet that only lacks the pod network still reports on its pods.
 fn is_cut_off(report: &Report, pod: &Pod) -> bool {
-    node_of(report, pod).and_then(|node| node_trouble(&report.cluster, node)).is_some_and(|(trouble, _)| trouble != Trouble::Network)
+    node_of(report, pod).is_some_and(|node| is_lost(report, node))
+}
+
+/// Whether a node is lost, as the verdict counts it. A kubelet that only lacks the pod network still reports on its pods.
+fn is_lost(report: &Report, node: &Node) -> bool {
+    node_trouble(&report.cluster, node).is_some_and(|(trouble, _)| trouble != Trouble::Network)
 }
 
 /// The node of a pod. That of a static pod is known from its name.
@@ -102,15 +143,12 @@ pub(crate) struct Readiness {
 }
 
 impl Readiness {
-    pub(crate) fn of<'a>(report: &Report, pods: impl Iterator<Item = &'a Pod>) -> Self {
+    pub(crate) fn of<'a>(report: &Ranked<'_>, pods: impl Iterator<Item = &'a Pod>) -> Self {
         let mut count = Self::default();
-        for pod in pods.filter(|pod| !pod.has_finished()) {
+        for state in pods.map(|pod| report.state(pod)).filter(|it| !it.finished) {
             count.all += 1;
-            if is_serving(report, pod) == Some(true) {
-                count.ready += 1;
-            } else if pod.is_well() == Some(true) && is_cut_off(report, pod) {
-                count.unreachable += 1;
-            }
+            count.ready += u32::from(state.serving == Some(true));
+            count.unreachable += u32::from(state.unreachable);
         }
         count
     }
@@ -136,7 +174,7 @@ impl Readiness {
 }
 
 /// "2 of 4 ready", with the number of unreachable pods if there are any. If all have finished, how many of them completed.
-pub(crate) fn pods_ready(report: &Report, pods: &[&Pod]) -> Caption {
+pub(crate) fn pods_ready(report: &Ranked<'_>, pods: &[&Pod]) -> Caption {
     let count = Readiness::of(report, pods.iter().copied());
     if count.all > 0 || pods.is_empty() {
         return count.caption();

@@ -24,7 +24,7 @@ use crate::report::Report;
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let ranked = Ranked::new(report);
     let wanted = gather::gather(&ranked).into_iter().filter(|(name, _)| spaces::is_wanted(request, Some(*name)));
-    let mut all: Vec<(Space, Paths<'_>)> = wanted.map(|(name, paths)| (space(report, name, &paths), paths)).collect();
+    let mut all: Vec<(Space, Paths<'_>)> = wanted.map(|(name, paths)| (space(&ranked, name, &paths), paths)).collect();
     spaces::sort_faults_first(&mut all);
     // Services that are reachable from outside come first.
     order::sort_by_key(&mut all, |it| it.1.ways.is_empty());
@@ -39,7 +39,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     spaces::arrange(areas, &folded, note.as_ref()).finish()
 }
 
-fn space(report: &Report, name: &str, paths: &Paths<'_>) -> Space {
+fn space(report: &Ranked<'_>, name: &str, paths: &Paths<'_>) -> Space {
     let ways = paths.ways.iter().map(|it| it.card.health);
     let rows = paths.rows.iter().map(row_health);
     // Two Services may have pods in common. Only their number matters, so comparing addresses in memory is enough, and fast.

@@ -44,8 +44,14 @@ pub fn pod_card(report: &Ranked<'_>, pod: &Pod, detail: Detail) -> Card {
 
 /// The card of the pods of one product or workload. Without an identity of its own, it selects the worst of them.
 pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
+    let card = group_card_without_objects(report, pods, id, detail)?;
+    Some(Card { objects: pods.iter().map(|pod| pod.id.clone()).collect(), ..card })
+}
+
+/// The same for callers that list the objects themselves.
+pub(crate) fn group_card_without_objects(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
     // Pods that have ended are not counted if others are running.
-    let counted: Vec<&Pod> = pods.iter().copied().filter(|pod| !pod.has_finished()).collect();
+    let counted: Vec<&Pod> = pods.iter().copied().filter(|pod| !report.has_finished(pod)).collect();
     let counted = if counted.is_empty() { pods } else { &counted };
     let worst = *counted.iter().min_by_key(|pod| (Reverse(pod_health(report, pod)), &pod.id))?;
     if pods.len() == 1 {
@@ -64,11 +70,7 @@ pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail
     if worst.is_well() == Some(false) {
         captions.extend(state(worst));
     }
-    Some(Card {
-        health: pod_health(report, worst),
-        objects: pods.iter().map(|pod| pod.id.clone()).collect(),
-        ..Card::new(id.unwrap_or_else(|| PartId::Pod(worst.id.clone())), captions)
-    })
+    Some(Card { health: pod_health(report, worst), ..Card::new(id.unwrap_or_else(|| PartId::Pod(worst.id.clone())), captions) })
 }
 
 /// Limits the number of cards: keeps the worst, and adds one with the number of the others.

@@ -147,7 +147,6 @@ pub fn short_version(version: &str) -> &str {
 /// Every node that appears anywhere in the text.
 pub fn names(report: &Report) -> Set<String> {
     let cluster = &report.cluster;
-    let of_pods =
-        cluster.pods.values().filter_map(|pod| pod.node.as_ref()).map(|it| &it.value).filter(|it| !it.is_empty() && *it != "<none>");
+    let of_pods = cluster.on_node.keys().filter(|it| !it.is_empty() && *it != "<none>");
     cluster.nodes.keys().chain(cluster.topology.control_plane.iter().map(|it| &it.node)).chain(of_pods).cloned().collect()
 }

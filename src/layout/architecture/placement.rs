@@ -45,11 +45,16 @@ pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
 
 /// Assigns every pod that is not in `drawn` yet. Nodes in `small` have no room for cards.
 pub fn place(report: &Ranked<'_>, names: &Set<String>, drawn: &Set<&ObjectRef>, small: &Set<&String>) -> Placed {
+    place_some(report, &mut report.cluster.pods.values().filter(|pod| !drawn.contains(&pod.id)), names, small)
+}
+
+/// The same for some pods, which must be sorted.
+pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Pod>, names: &Set<String>, small: &Set<&String>) -> Placed {
     let mut placed = Placed::default();
     let mut on_nodes: Map<String, PodsByWorkload<'_>> = Map::new();
     let mut nowhere = PodsByWorkload::new();
     let mut apart = PodsByWorkload::new();
-    for pod in report.cluster.pods.values().filter(|pod| !drawn.contains(&pod.id)) {
+    for pod in pods {
         let (groups, key) = match node_of(pod, names) {
             // For these nodes, only products that serve the cluster are drawn, once for all nodes.
             Some(node) if small.contains(&node) => match &pod.component {

@@ -6,6 +6,7 @@ mod details;
 mod flow;
 mod links;
 mod order;
+mod row_index;
 mod rows;
 
 use std::cmp::Reverse;

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::i18n::thousands;
 use crate::kind::Kind;
 use crate::layout::architecture::nodes::{column, heading};
-use crate::layout::architecture::placement::{Placed, node_of, place};
+use crate::layout::architecture::placement::{Placed, node_of, place_some};
 use crate::layout::architecture::plan::Column;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
@@ -21,6 +21,7 @@ use crate::layout::geometry::Rect;
 use crate::layout::health::{Ranked, pod_health, pods_ready};
 use crate::layout::natural::compare_names;
 use crate::layout::scene::{Caption, Health, Shape};
+use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
@@ -38,19 +39,26 @@ const MAX_SQUARES: usize = 250;
 
 /// What runs on each node.
 pub(super) struct OnNodes<'a> {
-    pods: BTreeMap<String, Vec<&'a Pod>>,
+    cluster: &'a Cluster,
+    /// The static pods whose node is only known from their name.
+    by_name: BTreeMap<String, Vec<&'a Pod>>,
+    /// The pods that the control plane draws.
+    core: Set<&'a ObjectRef>,
     placed: Placed,
 }
 
 impl<'a> OnNodes<'a> {
     pub fn new(report: &'a Ranked<'a>, names: &Set<String>, focus: &Focus<'_>) -> Self {
-        let members = &report.cluster.topology.control_plane;
+        let cluster = &report.cluster;
+        let members = &cluster.topology.control_plane;
         let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
         let core = order::set(members.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())));
-        let mut pods: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();
-        for pod in report.cluster.pods.values().filter(|it| !it.has_finished() && !core.contains(&&it.id)) {
+        let has_no_node = |pod: &&Pod| pod.node.as_ref().is_none_or(|it| it.value.is_empty() || it.value == "<none>");
+        let mut pods: Vec<&Pod> = cluster.pods.values().filter(has_no_node).collect();
+        let mut by_name: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();
+        for pod in &pods {
             if let Some(node) = node_of(pod, names) {
-                pods.entry(node).or_default().push(pod);
+                by_name.entry(node).or_default().push(pod);
             }
         }
         let is_detailed = |name: &String| {
@@ -58,12 +66,19 @@ impl<'a> OnNodes<'a> {
                 || focus.has(&ObjectRef::node(name.as_str()))
                 || members.iter().any(|it| it.node == *name)
         };
-        Self { pods, placed: place(report, names, &core, &order::set(names.iter().filter(|it| !is_detailed(it)))) }
+        // Only these nodes show their pods as cards.
+        pods.extend(names.iter().filter(|it| is_detailed(it)).flat_map(|name| cluster.pods_on(name)));
+        pods.retain(|it| !core.contains(&&it.id));
+        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        let placed = place_some(report, &mut pods.into_iter(), names, &order::set(names.iter().filter(|it| !is_detailed(it))));
+        Self { cluster, by_name, core, placed }
     }
 
     pub fn machine(&mut self, report: &Ranked<'_>, focus: &Focus<'_>, name: &str) -> Machine {
         let mut column = column(report, name, &mut self.placed);
-        let pods = self.pods.remove(name).unwrap_or_default();
+        let mut pods: Vec<&Pod> = self.cluster.pods_on(name).chain(self.by_name.remove(name).unwrap_or_default()).collect();
+        pods.retain(|it| !it.has_finished() && !self.core.contains(&&it.id));
+        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
         let is_member = !column.control_plane.is_empty();
         for caption in &mut column.node.captions {
             // The band says what the role is, and the inspector has the address.

@@ -39,7 +39,7 @@ pub fn node_tile(report: &Ranked<'_>, name: &str, pods: &[&Pod], rich: bool) -> 
     let mut card =
         Card { objects: vec![ObjectRef::node(name)], ..Card::new(PartId::Node(name.to_owned()), vec![Caption::Name(name.to_owned())]) };
     let (cells, ready) = squares(report, pods);
-    let unfinished = pods.iter().filter(|pod| !pod.has_finished()).count();
+    let unfinished = pods.iter().filter(|pod| !report.has_finished(pod)).count();
     if unfinished > 0 {
         card.captions.push(Caption::PodsReady(ready, count_pods(unfinished)));
     }

@@ -1,6 +1,8 @@
 //! The pods behind a Service: by its selector and their labels, else by the addresses of its endpoints. Never claims more than the text
 //! shows.
 
+use std::sync::OnceLock;
+
 use crate::diagnose::replicas::pods_behind;
 use crate::diagnose::services::is_external_name;
 use crate::kind::Kind;
@@ -29,20 +31,15 @@ pub enum Behind<'a> {
 /// Pods and `EndpointSlices` indexed for look-up, built once for each picture.
 pub struct Index<'a> {
     report: &'a Report,
-    by_address: Vec<(&'a str, &'a Pod)>,
+    /// Each address with the index of its pod. Sorted on first use: only endpoints need it.
+    by_address: OnceLock<Vec<(String, usize)>>,
     slices: Map<(&'a str, &'a str), Vec<&'a Other>>,
 }
 
 impl<'a> Index<'a> {
     /// Indexes a report.
     pub fn new(report: &'a Report) -> Self {
-        let mut res = Self { report, by_address: Vec::new(), slices: Map::new() };
-        for pod in report.cluster.pods.values().filter(|pod| !pod.has_finished()) {
-            if let Some(ip) = &pod.ip {
-                res.by_address.push((&ip.value, pod));
-            }
-        }
-        order::sort_by(&mut res.by_address, |a, b| a.0.cmp(b.0));
+        let mut res = Self { report, by_address: OnceLock::new(), slices: Map::new() };
         for it in report.cluster.others.values().filter(|it| it.id.kind == Kind::EndpointSlice) {
             let service = it.fields.get("metadata.labels.kubernetes.io/service-name").map(|it| it.value.as_str());
             let owned = controller_of(it).map(|(_, name)| name);
@@ -78,13 +75,18 @@ impl<'a> Index<'a> {
     }
 
     fn at(&self, addresses: &[&str]) -> Behind<'a> {
+        let by_address = self.by_address.get_or_init(|| {
+            let running = self.report.cluster.pods.values().enumerate().filter(|(_, pod)| !pod.has_finished());
+            let mut all: Vec<_> = running.filter_map(|(at, pod)| Some((pod.ip.as_ref()?.value.clone(), at))).collect();
+            order::sort_by(&mut all, |a, b| a.0.cmp(&b.0));
+            all
+        });
         let mut pods = Vec::new();
         for address in addresses {
-            let from = self.by_address.partition_point(|(ip, _)| ip < address);
+            let from = by_address.partition_point(|(ip, _)| ip.as_str() < *address);
             // Pods on the host's network have the same address, so it is unknown which of them answers.
-            match self.by_address.get(from..).unwrap_or_default().iter().take_while(|(ip, _)| ip == address).collect::<Vec<_>>().as_slice()
-            {
-                [(_, pod)] => pods.push(*pod),
+            match by_address.get(from..).unwrap_or_default().iter().take_while(|(ip, _)| ip == address).collect::<Vec<_>>().as_slice() {
+                [(_, at)] => pods.extend(self.report.cluster.pods.nth(*at).map(|(_, pod)| pod)),
                 _ => return Behind::Addresses(u32::try_from(addresses.len()).unwrap_or(u32::MAX)),
             }
         }

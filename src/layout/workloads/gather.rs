@@ -44,11 +44,12 @@ pub type Drafts<'a> = Map<(u8, String, Option<Kind>), Draft<'a>>;
 pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
     let cluster = &report.cluster;
     let mut spaces: Map<&str, Drafts<'a>> = Map::new();
-    let mut pods: Vec<(Option<&str>, Set<'_>, &Pod)> =
+    let pods: Vec<(Option<&str>, Set<'_>, &Pod)> =
         cluster.pods.values().map(|pod| (pod.id.namespace.as_deref(), owner_set(pod), pod)).collect();
-    // The sort is stable, so pods of a set stay sorted by name.
-    order::sort_by(&mut pods, |a, b| a.0.cmp(&b.0).then_with(|| a.1.cmp(&b.1)));
-    for same in pods.chunk_by(|a, b| a.0 == b.0 && a.1 == b.1) {
+    // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
+    let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
+    order::sort_by_key(&mut runs, |run| run.first().map(|it| (it.0, it.1)));
+    for same in runs {
         let Some((namespace, set, _)) = same.first() else { continue };
         let place = find_workload(report, *namespace, *set);
         let between = place.between.clone();

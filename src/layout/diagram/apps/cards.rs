@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use crate::kind::Kind;
-use crate::layout::architecture::cards::{Detail, group_card};
+use crate::layout::architecture::cards::{Detail, group_card_without_objects};
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
@@ -30,7 +30,7 @@ pub(super) fn workload(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<Card> {
     let mut pods = pods_of(draft);
     let sets = draft.sets.values().filter_map(|it| it.listed);
     let owners: Vec<ObjectRef> = draft.listed.into_iter().chain(sets).map(|it| it.id.clone()).collect();
-    let mut card = match group_card(report, &pods, None, Detail::Restarts) {
+    let mut card = match group_card_without_objects(report, &pods, None, Detail::Restarts) {
         Some(card) => card,
         None => object(report, owners.first()?),
     };

@@ -10,6 +10,7 @@ use crate::layout::diagram::addons::is_infrastructure;
 use crate::layout::diagram::apps::cards::{ends, object, pods_of, target, workload};
 use crate::layout::diagram::apps::details::Field;
 use crate::layout::diagram::apps::links::{callout, is_given, suspect};
+use crate::layout::diagram::apps::row_index::RowIndex;
 use crate::layout::diagram::chips::{folded, group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::health::{Ranked, Readiness};
@@ -90,8 +91,7 @@ pub(super) struct Namespace {
 #[derive(Default)]
 struct Draft<'a> {
     rows: Vec<Row>,
-    /// The row of each object.
-    row_of: BTreeMap<ObjectRef, usize>,
+    row_of: RowIndex,
     pods: Vec<&'a Pod>,
     behind: Vec<(ObjectRef, Vec<ObjectRef>, Health)>,
 }
@@ -103,14 +103,16 @@ impl Draft<'_> {
         if at == self.rows.len() {
             self.rows.push(Row::default());
         }
-        self.row_of.extend(card.objects.iter().map(|id| (id.clone(), at)));
+        for id in &card.objects {
+            self.row_of.insert(id, at);
+        }
         if let Some(row) = self.rows.get_mut(at) {
             row.push(lane, card);
         }
     }
 
     fn row_of_any<'o>(&self, objects: impl IntoIterator<Item = &'o ObjectRef>) -> Option<usize> {
-        objects.into_iter().find_map(|id| self.row_of.get(id)).copied()
+        objects.into_iter().find_map(|id| self.row_of.get(id))
     }
 }
 
@@ -210,7 +212,7 @@ fn add_entries(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>) 
 /// Adds the objects of the focus that are in no row yet, beside the workload that they concern.
 fn add_loose(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>, elsewhere: &BTreeSet<ObjectRef>) {
     let cluster = &report.cluster;
-    let find = |drafts: &Drafts<'_>, id: &ObjectRef| drafts.iter().find_map(|(name, it)| Some((name.clone(), *it.row_of.get(id)?)));
+    let find = |drafts: &Drafts<'_>, id: &ObjectRef| drafts.iter().find_map(|(name, it)| Some((name.clone(), it.row_of.get(id)?)));
     let members = cluster.topology.control_plane.iter();
     let components = members.flat_map(|it| [&it.api_server, &it.etcd, &it.scheduler, &it.controller_manager]);
     let is_component = |id: &ObjectRef| components.clone().any(|it| matches!(it, Presence::Absent { expected, .. } if expected == id));
@@ -251,7 +253,7 @@ fn finish(report: &Ranked<'_>, focus: &Focus<'_>, name: String, draft: Draft<'_>
     let services: Vec<ObjectRef> = touched.filter(|it| it.health >= Health::Look).flat_map(|it| it.objects.clone()).collect();
     let callers = report.cluster.graph.dependents(&services);
     for it in callers {
-        if let Some(row) = row_of.get(&it.link.from).and_then(|at| rows.get_mut(*at)) {
+        if let Some(row) = row_of.get(&it.link.from).and_then(|at| rows.get_mut(at)) {
             row.rank = row.rank.or(Some(focus.objects.len() + it.distance));
         }
     }
