@@ -25,6 +25,7 @@ declare var wasm_bindgen: ((options: { module_or_path: WebAssembly.Module }) => 
 // biome-ignore lint/complexity/noBannedTypes: what Rust calls, each with arguments of its own
 declare var porthole: Record<string, Function>;
 declare var portholePanic: (text: string) => void;
+declare var portholeProgress: (read: number, total: number) => void;
 declare var trustedTypes: { createPolicy(name: string, rules: object): { createScriptURL(url: string): string } } | undefined;
 /** As a worker has it. */
 declare function postMessage(message: unknown, transfer: ArrayBufferLike[]): void;

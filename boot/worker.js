@@ -1,12 +1,14 @@
 // The worker's half: runs after the same glue as in the page, with the module that the page compiled.
 // The page posts that module, then calls: [id, name of an exported function, ...arguments].
 // Answers: [id, result], or [id, null, { message, panic }] where panic is the panic's text, or null.
+// While it reads, it also posts [0, bytes read, bytes in total]. No call has that id.
 'use strict';
 let ready;
 let panic = null;
 globalThis.portholePanic = (text) => {
   panic = text;
 };
+globalThis.portholeProgress = (read, total) => postMessage([0, read, total], []);
 
 onmessage = async ({ data }) => {
   if (data instanceof WebAssembly.Module) {

@@ -11,7 +11,7 @@ use crate::ui::effects::class::{use_class, use_class_in_view};
 use crate::ui::effects::document::{preferred_lang, use_document_theme, use_document_title};
 use crate::ui::effects::drill::use_drill;
 use crate::ui::effects::drop::use_drop;
-use crate::ui::effects::fetch_details::{use_answers, use_secrets};
+use crate::ui::effects::fetch_details::{use_answers, use_prepared_views, use_secrets};
 use crate::ui::effects::focus::{use_entry_focus, use_layer_focus};
 use crate::ui::effects::fragment::{self, use_fragment};
 use crate::ui::effects::keep::{restored_session, use_keep};
@@ -46,6 +46,7 @@ pub fn Root() -> Html {
     use_drop(&app);
     use_analysis(&app);
     use_answers(&app);
+    use_prepared_views(&app);
     use_secrets(&app);
     use_keep(&app);
     use_layer_focus(app.state.overlay);

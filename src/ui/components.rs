@@ -66,6 +66,7 @@ pub mod stage;
 pub mod stage_bar;
 pub mod start;
 pub mod start_preview;
+mod stop_notice;
 pub mod table;
 pub mod text_viewer;
 pub mod top_bar;

@@ -11,7 +11,7 @@ use crate::share::visible::reveal_for_page;
 use crate::ui::effects::fetch_lines::LineFetcher;
 use crate::ui::effects::input_store::Vault;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::{AppState, update};
+use crate::ui::state::{AppState, Run, update};
 use crate::ui::worker::client::Client;
 
 /// Where the state lives. Yew's handle always leads to the newest state; what is drawn, and compared with what was drawn
@@ -59,6 +59,12 @@ impl App {
     /// Changes the state.
     pub fn send(&self, msg: Msg) {
         self.dispatcher.dispatch(msg);
+    }
+
+    /// The run that is shown, if the worker can answer questions about it.
+    pub(crate) fn answerable_run(&self) -> Option<u32> {
+        let run = self.state.analysis.as_ref()?.run;
+        (self.state.run == Run::Idle || self.state.run == Run::Cancelled && self.services.client.has_restored(run)).then_some(run)
     }
 
     /// A fixed text in the reader's language.

@@ -26,6 +26,8 @@ mod focus;
 #[cfg(feature = "web")]
 pub mod follow;
 #[cfg(feature = "web")]
+mod glide;
+#[cfg(feature = "web")]
 pub mod legend;
 #[cfg(feature = "web")]
 pub mod minimap;

@@ -60,6 +60,13 @@ pub fn human_size(bytes: u64) -> String {
     format!("{bytes} B")
 }
 
+/// A part and its whole in the same unit, which only follows the whole: `12` and `147 MB`.
+#[cfg(feature = "web")]
+pub(crate) fn size_range(part: u64, whole: u64) -> (String, String) {
+    let (unit, name) = if whole >= 2_000_000 { (1_000_000, "MB") } else { (1_000, "KB") };
+    ((part / unit).to_string(), format!("{} {name}", whole / unit))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -2,6 +2,7 @@
 
 mod comparison;
 pub mod fault;
+mod pictures;
 pub mod state;
 pub mod storable;
 
@@ -16,3 +17,5 @@ pub mod gb18030;
 mod masked;
 #[cfg(feature = "web")]
 pub mod panic_hook;
+#[cfg(feature = "web")]
+mod progress;

@@ -215,7 +215,7 @@ test('a worker that ends with the reading of a link to a part: the rest of the r
   await details(page).waitFor({ state: 'hidden' });
 });
 
-test('Cancel of a further reading: the result before it stays, and says of a part what it still can', async (t) => {
+test('Cancel of a further reading: the result before it stays, and its parts are explained', async (t) => {
   const { page } = await broken(t, 'hangs', { sound: 1 });
   await paste(page, together);
   await wholePicture(page);
@@ -226,7 +226,7 @@ test('Cancel of a further reading: the result before it stays, and says of a par
   assert.equal(await details(page).locator('.article').count(), 1, 'what was explained stays');
   await page.keyboard.press('Escape');
   await part(page, parts.ghost.en).click();
-  await details(page).getByText('Available after the text has been analysed.').waitFor();
+  await details(page).getByRole('heading', { name: 'etcd on xos-hnbk692u' }).waitFor();
   await page.keyboard.press('Escape');
   await details(page).waitFor({ state: 'hidden' });
   await part(page, parts.ghost.en).click();

@@ -16,6 +16,7 @@ use crate::ui::components::notes::{hardening, notes, unexplained};
 use crate::ui::components::overview::overview;
 use crate::ui::components::secrets::secrets_card;
 use crate::ui::components::shared_notice::shared_notice;
+use crate::ui::components::stop_notice::stop_notice;
 use crate::ui::components::trail::trail;
 use crate::ui::components::verdict::verdict;
 use crate::ui::components::whatif::weak_points;
@@ -37,6 +38,7 @@ pub fn findings(app: &App) -> Html {
     html! {
         <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
             <header class="verdict">
+                { stop_notice(app, sources) }
                 { shared_notice(app) }
                 { if comparing { compared(app) } else { current() } }
             </header>

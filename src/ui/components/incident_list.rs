@@ -11,6 +11,9 @@ use crate::ui::strings::{headline, incidents};
 
 /// More rows would leave no room for the open incident.
 const MAX_ROWS: usize = 6;
+/// The rows in the fold at first, and how many each click adds. Every change of the page renders them, and an outage can have thousands.
+const FIRST_FOLDED_ROWS: usize = 50;
+const MORE_FOLDED_ROWS: usize = 500;
 
 /// How many of `count` incidents have a row outside the fold.
 pub const fn visible_rows(count: usize) -> usize {
@@ -29,18 +32,40 @@ pub fn incident_list(app: &App) -> Html {
     if visible == 0 {
         return Html::default();
     }
-    let rows = || all.iter().enumerate().map(|(index, incident)| row(app, index, incident));
     html! {
         <div class="incident-list">
             <p class="incident-count">{ app.p(&incidents::count(all.len())) }</p>
-            <ol>{ for rows().take(visible) }</ol>
+            <ol>{ for all.iter().enumerate().take(visible).map(|(index, incident)| row(app, index, incident)) }</ol>
             if all.len() > visible {
                 <details>
                     <summary>{ app.p(&incidents::more_incidents(all.len() - visible)) }</summary>
-                    <ol>{ for rows().skip(visible) }</ol>
+                    <FoldedRows app={app.clone()} from={visible} />
                 </details>
             }
         </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FoldedRowsProps {
+    app: App,
+    /// The index of the first incident in the fold.
+    from: usize,
+}
+
+#[component]
+fn FoldedRows(props: &FoldedRowsProps) -> Html {
+    let FoldedRowsProps { app, from } = props;
+    let limit = use_state(|| FIRST_FOLDED_ROWS);
+    let all = app.state.analysis.as_ref().map_or(&[][..], |it| &it.brief.diagnosis.incidents);
+    let rows = all.iter().enumerate().skip(*from).take(*limit).map(|(index, incident)| row(app, index, incident));
+    let left = all.len().saturating_sub(from + *limit);
+    let onclick = Callback::from(move |_: MouseEvent| limit.set(*limit + MORE_FOLDED_ROWS));
+    html! {
+        <>
+            <ol>{ for rows }</ol>
+            if left > 0 { <button type="button" class="button is-quiet" {onclick}>{ app.p(&incidents::more_incidents(left)) }</button> }
+        </>
     }
 }
 

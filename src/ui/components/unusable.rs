@@ -8,6 +8,7 @@ use crate::ui::components::input_area::InputArea;
 use crate::ui::components::secrets::secrets_card;
 use crate::ui::components::source_card::source_card;
 use crate::ui::components::start::command_list;
+use crate::ui::components::stop_notice::stop_notice;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::Origin;
@@ -22,6 +23,7 @@ pub fn unusable(app: &App) -> Html {
     let shared = app.state.inputs.iter().all(|it| it.origin == Origin::Shared);
     html! {
         <main key="unusable" class="unusable" id="main" tabindex="-1">
+            { stop_notice(app, &analysis.brief.sources) }
             <div class="notice is-look" role="status">
                 <h1>{ icon(Glyph::Look) }{ app.t(if shared { share::BROKEN } else { notices::UNUSABLE }) }</h1>
                 <p>{ app.t(if shared { share::BROKEN_WHY } else { notices::UNUSABLE_WHY }) }</p>

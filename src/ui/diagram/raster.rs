@@ -54,8 +54,8 @@ impl Bitmap {
     /// Gives it a size and one colour; keeps its memory.
     pub fn reset(&mut self, w: usize, h: usize, color: Color) {
         (self.w, self.h) = (w, h);
-        self.pixels.clear();
         self.pixels.resize(w * h, color);
+        self.fill(Px { x0: 0, y0: 0, x1: i32::MAX, y1: i32::MAX }, color);
     }
 
     /// Fills pixels `x0..x1` of a row, as far as they exist.
@@ -70,12 +70,28 @@ impl Bitmap {
     }
 
     fn fill(&mut self, at: Px, color: Color) {
-        let height = i32::try_from(self.h).unwrap_or(i32::MAX);
-        for y in at.y0.max(0)..at.y1.min(height) {
-            self.run(y, at.x0, at.x1, color);
+        let within = |value: i32, limit: usize| usize::try_from(value).unwrap_or(0).min(limit);
+        let (x0, x1, y0, y1) = (within(at.x0, self.w), within(at.x1, self.w), within(at.y0, self.h), within(at.y1, self.h));
+        if x0 >= x1 {
+            return;
+        }
+        let (first, width) = (y0 * self.w + x0, x1 - x0);
+        for y in y0..y1 {
+            let start = y * self.w + x0;
+            if y > y0 && width >= MIN_COPIED {
+                self.pixels.copy_within(first..first + width, start);
+            } else if let Some(row) = self.pixels.get_mut(start..start + width) {
+                row.fill(color);
+            }
         }
     }
 }
+
+/// From this width on, copying the first row of a box is faster than filling the others.
+const MIN_COPIED: usize = 24;
+
+/// How much of the card's colour a dimmed square gets.
+const DIMMED_SQUARE: f32 = 0.75;
 
 /// Whole pixels.
 #[derive(Clone, Copy)]
@@ -104,17 +120,13 @@ pub struct Dimmed<'a> {
 pub fn paint(scene: &Scene, camera: Camera, ratio: f32, palette: &Palette, dimmed: &Dimmed<'_>, out: &mut Bitmap) {
     let device = |length: f32| whole(length * ratio);
     out.reset(usize::try_from(device(camera.window.w)).unwrap_or(0), usize::try_from(device(camera.window.h)).unwrap_or(0), palette.ground);
-    let mut brush = Brush { camera, ratio, palette, out };
+    let dim_ok = mixed(palette.ok, palette.card.0, DIMMED_SQUARE);
+    let mut brush = Brush { camera, ratio, palette, out, dim_ok, columns: Vec::new(), faulty: Vec::new() };
     for (at, part) in scene.parts.iter().enumerate().filter(|(_, part)| camera.sees(part.rect)) {
         let dim = (dimmed.part)(at);
         brush.part(part, dim);
         if let Some(cells) = &part.cells {
-            // What is ill is painted last, so that no neighbour hides it however small the squares are.
-            for well in [true, false] {
-                for (index, (_, health)) in cells.of.iter().enumerate().filter(|(_, (_, health))| (*health == Health::Ok) == well) {
-                    brush.cell(cells, index, *health, dim || (dimmed.cell)(at, index));
-                }
-            }
+            brush.cells(cells, &|index| dim || (dimmed.cell)(at, index));
         }
     }
 }
@@ -124,6 +136,12 @@ struct Brush<'a> {
     ratio: f32,
     palette: &'a Palette,
     out: &'a mut Bitmap,
+    /// The colour of a healthy square that is dimmed.
+    dim_ok: Color,
+    /// The pixels of each column of the current squares. Like `faulty`, it is kept to reuse its memory.
+    columns: Vec<(i32, i32)>,
+    /// The current squares that are not healthy, by index.
+    faulty: Vec<(usize, Health)>,
 }
 
 impl Brush<'_> {
@@ -167,13 +185,41 @@ impl Brush<'_> {
         }
     }
 
+    /// Paints the visible rows of squares. Coordinates are computed for each row and column, not for each square.
+    fn cells(&mut self, cells: &Cells, is_dim: &dyn Fn(usize) -> bool) {
+        let per_row = cells.columns.max(1) as usize;
+        let (mut columns, mut faulty) = (std::mem::take(&mut self.columns), std::mem::take(&mut self.faulty));
+        columns.clear();
+        columns.extend((0..per_row.min(cells.of.len())).map(|at| self.px(cells.rect(at))).map(|it| (it.x0, it.x1)));
+        let (ok, dim) = (self.palette.ok, self.dim_ok);
+        for (row, squares) in cells.of.chunks(per_row).enumerate() {
+            let first = cells.rect(row * per_row);
+            if !self.camera.sees(Rect { w: per_row as f32 * cells.pitch, ..first }) {
+                continue;
+            }
+            let at = self.px(first);
+            for (index, ((_, health), &(x0, x1))) in (row * per_row..).zip(squares.iter().zip(&columns)) {
+                if *health == Health::Ok {
+                    self.out.fill(Px { x0, x1, ..at }, if is_dim(index) { dim } else { ok });
+                } else {
+                    faulty.push((index, *health));
+                }
+            }
+        }
+        // Faults are painted last, so that no neighbour hides them however small the squares are.
+        for (index, health) in faulty.drain(..) {
+            self.cell(cells, index, health, is_dim(index));
+        }
+        (self.columns, self.faulty) = (columns, faulty);
+    }
+
     fn cell(&mut self, cells: &Cells, index: usize, health: Health, dim: bool) {
         let rect = cells.rect(index);
         if !self.camera.sees(rect) {
             return;
         }
         let color = self.palette.color_of(health);
-        let color = if dim { mixed(color, self.palette.card.0, 0.75) } else { color };
+        let color = if dim { mixed(color, self.palette.card.0, DIMMED_SQUARE) } else { color };
         let mut at = self.px(rect);
         let side = at.x1 - at.x0;
         match health {

@@ -19,6 +19,7 @@ use crate::ui::diagram::edge_purposes::line_at;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
 use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
+use crate::ui::diagram::glide::{GLIDING, bounds, transform, use_glide, use_stable};
 use crate::ui::diagram::labels::label;
 use crate::ui::diagram::legend::legend;
 use crate::ui::diagram::locate::{Located, locate};
@@ -62,6 +63,7 @@ pub fn View(props: &ViewProps) -> Html {
     // The camera as the latest event left it: several may come before the next drawing.
     let latest = use_mut_ref(|| None::<Camera>);
 
+    let (glide_start, glide) = use_glide();
     let resting = use_mut_ref(|| None::<Timeout>);
     let told = use_mut_ref(|| *look);
     let set = {
@@ -147,7 +149,7 @@ pub fn View(props: &ViewProps) -> Html {
         })
     };
     let onwheel = {
-        let (canvas, latest, set) = (canvas.clone(), latest.clone(), set.clone());
+        let (canvas, latest, set, glide) = (canvas.clone(), latest.clone(), set.clone(), glide.clone());
         Callback::from(move |event: WheelEvent| {
             let (Some(now), Some(canvas)) = (*latest.borrow(), canvas.cast::<Element>()) else { return };
             // A page that scrolls keeps its wheel; with Ctrl, as browsers tell a pinch, it is the picture's.
@@ -158,6 +160,7 @@ pub fn View(props: &ViewProps) -> Html {
             // Lines and pages of a wheel, in pixels.
             let unit = [1.0, 16.0, 400.0].get(event.delta_mode() as usize).copied().unwrap_or(1.0);
             let factor = clamp(-px(event.delta_y()) * unit * 0.0016, -0.5, 0.5).exp();
+            glide.emit(now);
             set.emit(now.zoomed(size, pixel(&canvas, &event), factor));
         })
     };
@@ -202,6 +205,7 @@ pub fn View(props: &ViewProps) -> Html {
             if let Some(next) = moved {
                 // A drag goes on outside the picture; a refusal (the pointer is gone) changes nothing.
                 let _ = canvas.set_pointer_capture(event.pointer_id());
+                glide.emit(now);
                 set.emit(next);
             }
         })
@@ -301,6 +305,7 @@ pub fn View(props: &ViewProps) -> Html {
         })
     };
     let onclick = select.reform(|event: MouseEvent| (None, event));
+    let (on_pick, on_focus) = (use_stable(select.reform(|(at, event)| (Some(at), event))), use_stable(on_focus));
     let pick = {
         let (go, on_select, scene) = (go.clone(), on_select.clone(), scene.clone());
         Callback::from(move |at: usize| {
@@ -322,16 +327,19 @@ pub fn View(props: &ViewProps) -> Html {
             </>
         }
     } else {
+        let gliding = glide_start.zip(*camera).filter(|(drawn, wanted)| drawn.window == wanted.window);
+        let (camera, style) = (gliding.map(|it| it.0).or(*camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
         // Names that would be print too small to read appear when one comes nearer; the pointer and a screen reader have them at once.
         let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
-        let class = classes!("dg-canvas", "dg-words", far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
+        let class =
+            classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING), far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
         let view_box = camera.map_or_else(|| format!("0 0 {} {}", tenths(size.w), tenths(size.h)), Camera::view_box);
         html! {
-            <svg key="shapes" ref={canvas} {class} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
+            <svg key="shapes" ref={canvas} {class} {style} viewBox={view_box} data-size={format!("{} {}", tenths(size.w), tenths(size.h))} preserveAspectRatio="xMidYMin meet" role="group" aria-label={name.get(*lang)}
                 {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick}>
                 { hatch() }
                 <Picture scene={scene.clone()} lang={*lang} selected={located} emphasis={emphasis.clone()} active={*active} line={hovered.and_then(|(it, _)| if let PointerTarget::Line(it) = it { Some(it) } else { None })}
-                    on_pick={select.reform(|(at, event)| (Some(at), event))} {on_focus} />
+                    {on_pick} {on_focus} />
             </svg>
         }
     };
@@ -369,12 +377,12 @@ fn shown<T>(it: Option<T>, draw: impl FnOnce(T) -> Html) -> Html {
 }
 
 fn window_of(canvas: &Element) -> Size {
-    let rect = canvas.get_bounding_client_rect();
+    let rect = bounds(canvas);
     Size { w: px(rect.width()), h: px(rect.height()) }
 }
 
 fn pixel(canvas: &Element, event: &MouseEvent) -> Point {
-    let rect = canvas.get_bounding_client_rect();
+    let rect = bounds(canvas);
     Point { x: event.client_x() as f32 - px(rect.x()), y: event.client_y() as f32 - px(rect.y()) }
 }
 

@@ -8,11 +8,11 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::effects::fetch_details::fetch_answers;
 use crate::ui::input::{Input, ids};
-use crate::ui::state::Run;
 use crate::ui::state::analysis::Analysis;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::on_demand::{Answers, Queries};
 use crate::ui::state::view::View;
+use crate::ui::state::{AppState, Run};
 use crate::ui::worker::fault::Fault;
 
 /// Starts a run for each new run number, and ends the one before.
@@ -20,6 +20,8 @@ use crate::ui::worker::fault::Fault;
 pub fn use_analysis(app: &App) {
     let current = use_mut_ref(|| 0_u32);
     let under_way = use_mut_ref(|| false);
+    // The state in which the result on the screen was read.
+    let shown = use_mut_ref(|| None::<App>);
     let app = app.clone();
     use_effect_with(app.state.run_no, move |run| {
         let run = *run;
@@ -27,7 +29,18 @@ pub fn use_analysis(app: &App) {
         if under_way.replace(false) {
             app.services.client.stop();
         }
-        if app.state.run == Run::Busy {
+        let is_shown = |it: &App| app.state.analysis.as_ref().is_some_and(|analysis| analysis.run == it.state.run_no);
+        let to_restore = shown.borrow().clone().filter(|it| app.state.run == Run::Cancelled && is_shown(it));
+        if let Some(earlier) = to_restore {
+            *under_way.borrow_mut() = true;
+            spawn_local(async move {
+                let is_current = || *current.borrow() == run;
+                restore(&earlier, is_current).await;
+                if is_current() {
+                    *under_way.borrow_mut() = false;
+                }
+            });
+        } else if app.state.run == Run::Busy {
             *under_way.borrow_mut() = true;
             spawn_local(async move {
                 let is_current = || *current.borrow() == run;
@@ -39,6 +52,8 @@ pub fn use_analysis(app: &App) {
                 match outcome {
                     Ok(Some((analysis, told))) => {
                         let (told, fault) = told.map_or_else(|fault| (Answers::default(), Some(fault)), |told| (told, None));
+                        let state = AppState { analysis: None, told: Answers::default(), ..(*app.state).clone() };
+                        *shown.borrow_mut() = Some(App { state: Rc::new(state), ..app.clone() });
                         app.send(Msg::Analysed(Rc::new(analysis), told));
                         // What was read is shown even if the worker failed to explain a part of it.
                         if let Some(fault) = fault {
@@ -51,6 +66,17 @@ pub fn use_analysis(app: &App) {
             });
         }
     });
+}
+
+/// Cancelling terminates the worker. A new one reads the earlier inputs again, so that their result can still be explored.
+async fn restore(earlier: &App, is_current: impl Fn() -> bool) {
+    let run = earlier.state.run_no;
+    // If this fails, the result stays without details, and the notice offers to retry.
+    if matches!(read_all(earlier, run, &is_current).await, Ok(Some(_))) && is_current() {
+        earlier.services.client.note_restored(run);
+        // The empty answer renders the page again, which then asks for what it lacks.
+        earlier.send(Msg::Told(run, Answers::default()));
+    }
 }
 
 /// The result, with what the open panels need of it, so that they change with the rest of the page.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use crate::layout::request::{LayoutRequest, Picture};
 use crate::ui::context::App;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::state::msg::Msg;
@@ -12,17 +13,49 @@ use crate::ui::state::on_demand::{Answers, Queries};
 use crate::ui::worker::client::Client;
 use crate::ui::worker::fault::Fault;
 
+/// From this many bytes of input on, laying out a view takes long enough to notice.
+const PREPARE_FROM: u64 = 2_000_000;
+
 /// Asks whenever the selection or the view needs what has not been told.
 #[hook]
 pub fn use_answers(app: &App) {
     let app = app.clone();
-    use_effect_with(app.state.question(), move |question| {
+    let after_cancel = || app.answerable_run().map(|run| (run, app.state.wanted())).filter(|(_, wanted)| *wanted != Queries::default());
+    let question = app.state.question().or_else(after_cancel);
+    use_effect_with(question, move |question| {
         if let Some((run, wanted)) = question.clone() {
             spawn_local(async move {
                 app.send(match fetch_answers(&app.services.client, &wanted).await {
                     Ok(told) => Msg::Told(run, told),
                     Err(fault) => Msg::Failed(run, fault),
                 });
+            });
+        }
+    });
+}
+
+/// Has the other views of a large cluster laid out once the architecture is shown, one at a time, so that questions can go in between.
+#[hook]
+pub(crate) fn use_prepared_views(app: &App) {
+    let current = use_mut_ref(|| None::<u32>);
+    let is_large = app.state.inputs.iter().map(|it| it.bytes).sum::<u64>() >= PREPARE_FROM;
+    let app = app.clone();
+    use_effect_with(app.answerable_run().filter(|_| is_large && app.state.told.diagram.is_some()), move |run| {
+        let run = *run;
+        *current.borrow_mut() = run;
+        if run.is_some() {
+            spawn_local(async move {
+                for picture in [Picture::Nodes, Picture::Traffic, Picture::Workloads] {
+                    let request =
+                        LayoutRequest { picture, grouping: app.state.grouping, toggled: app.state.toggled.clone(), narrow: false };
+                    let is_current = *current.borrow() == run;
+                    if !is_current {
+                        return;
+                    }
+                    if let (Err(fault), Some(run)) = (app.services.client.prepare_scene(&request).await, run) {
+                        return app.send(Msg::Failed(run, fault));
+                    }
+                }
             });
         }
     });

@@ -9,7 +9,6 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::ui::context::App;
 use crate::ui::lines::ranges;
-use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
 
 /// How many places are fetched before what came is shown.
@@ -90,8 +89,7 @@ impl LineFetcher {
 /// Fetches the lines `from..to` of a source unless they are there, as long as the worker holds them. To be called by what
 /// draws them, each time: asking again costs nothing.
 pub fn want_lines(app: &App, source: u32, from: u32, to: u32) {
-    if app.state.run == Run::Idle {
-        let run = app.state.analysis.as_ref().map_or(0, |analysis| analysis.run);
+    if let Some(run) = app.answerable_run() {
         app.services.lines.want(app, run, source, from..to);
     }
 }

@@ -72,6 +72,12 @@ pub fn reading(inputs: usize, size: &str) -> Phrase {
     Phrase { en: format!("{inputs} {word}, {size}"), zh: format!("{inputs} 份输入，{size}") }
 }
 
+/// `12 of 147 MB`.
+#[cfg(feature = "web")]
+pub(crate) fn bytes_read(read: &str, total: &str) -> Phrase {
+    phrase!("{read} of {total}", "已读取 {read} / {total}", read = read, total = total)
+}
+
 /// `dump.json (1.2 GB)`.
 pub fn named_size(name: &str, size: &str) -> Phrase {
     phrase!("{name} ({size})", "{name}（{size}）", name = name, size = size)

@@ -1,5 +1,6 @@
 //! The page's side of the worker: posts `[id, function, ...arguments]`, gets `[id, result]` or `[id, null, {message, panic}]`.
 
+mod reading;
 mod sharing;
 
 use std::cell::RefCell;
@@ -10,6 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ErrorEvent, File, MessageEvent, Worker};
+use yew::Callback;
 
 use gloo_events::EventListener;
 
@@ -71,12 +73,16 @@ struct Inner {
     beside: Vec<u32>,
     /// The text to mask in everything that is shared. It is kept outside the page's state, so it is never stored.
     masks: Masks,
+    on_progress: Option<Callback<(u64, u64)>>,
+    /// The run whose result the worker has rebuilt after a later run was cancelled.
+    restored: Option<u32>,
 }
 
 impl Inner {
     /// The worker has no inputs any more.
     fn forget(&mut self) {
         self.holds = None;
+        self.restored = None;
         self.beside.clear();
     }
 }
@@ -153,6 +159,12 @@ impl Client {
     pub async fn scene(&self, request: &LayoutRequest) -> Result<Scene, Fault> {
         let request = Uint8Array::from(wire::encode(request).as_slice());
         read::<Option<_>>(&self.ask("worker_scene", &[request.into()]).await?)?.ok_or_else(lost)
+    }
+
+    /// Has a picture laid out ahead of time.
+    pub(crate) async fn prepare_scene(&self, request: &LayoutRequest) -> Result<(), Fault> {
+        let request = Uint8Array::from(wire::encode(request).as_slice());
+        self.call("worker_prepare_scene", &[request.into()], None).await.map(drop)
     }
 
     /// Fetches the architecture, laid out for a room.
@@ -320,6 +332,9 @@ impl Client {
         let Some(id) = answer.get(0).as_f64() else { return };
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the number that was sent as u32")]
         let id = id as u32;
+        if id == reading::PROGRESS_ID {
+            return self.receive_progress(answer);
+        }
         let call = {
             let pending = &mut self.inner.borrow_mut().pending;
             let Some(at) = pending.iter().position(|it| it.id == id) else { return };

@@ -12,11 +12,12 @@ use crate::redact::masks::Masks;
 use crate::session::Session;
 use crate::ui::worker::browser_file::BrowserFile;
 use crate::ui::worker::gb18030::decoder;
+use crate::ui::worker::progress::report_progress;
 use crate::ui::worker::state::{WorkerState, sample};
 use crate::wire::{decode, encode};
 
 thread_local! {
-    static DESK: RefCell<WorkerState> = RefCell::new(WorkerState::new(Session::with_gb18030(decoder)));
+    static DESK: RefCell<WorkerState> = RefCell::new(WorkerState::new(Session::with_gb18030(decoder)).with_progress(report_progress));
     static DRILL: RefCell<Player> = RefCell::default();
 }
 
@@ -57,7 +58,13 @@ pub fn worker_analyze(wish: Vec<u8>) -> Vec<u8> {
 #[wasm_bindgen]
 #[expect(clippy::needless_pass_by_value, reason = "the glue hands over owned bytes")]
 pub fn worker_scene(request: Vec<u8>) -> Vec<u8> {
-    DESK.with_borrow(|desk| encode(&desk.scene(&decode(&request).unwrap_or_default())))
+    DESK.with_borrow_mut(|desk| desk.encoded_scene(&decode(&request).unwrap_or_default()))
+}
+
+/// Lays out a picture ahead of time, so that `worker_scene` answers at once.
+#[wasm_bindgen]
+pub fn worker_prepare_scene(request: Vec<u8>) {
+    worker_scene(request);
 }
 
 /// The architecture, if anything was read. The room for it comes in the bytes of a `DiagramRequest`.

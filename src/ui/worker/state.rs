@@ -1,7 +1,8 @@
 //! What the worker answers, without the browser around it: it keeps the inputs and what they yielded.
 
 use std::borrow::Cow;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
+use std::ops::ControlFlow;
 
 use crate::conversation::Conversation;
 use crate::diagnose::dismissal::Dismissal;
@@ -15,7 +16,6 @@ use crate::fault::{self, Group};
 use crate::i18n::{Lang, Phrase};
 use crate::ingest::origin::Origin;
 use crate::layout::diagram::{DiagramRequest, draw};
-use crate::layout::layout;
 use crate::layout::request::LayoutRequest;
 use crate::layout::scene::Scene;
 use crate::lesson::{Question, Step, questions, steps};
@@ -41,6 +41,7 @@ use crate::table::{Rows, RowsRequest, TableData};
 use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
 use crate::ui::worker::masked::MaskedCopy;
+use crate::ui::worker::pictures::Pictures;
 use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
@@ -85,6 +86,9 @@ pub struct WorkerState {
     masks: Masks,
     /// The inputs with these masks applied, made when they are first shared.
     masked: OnceCell<MaskedCopy>,
+    pictures: RefCell<Pictures>,
+    /// Receives the bytes read and the bytes in total.
+    on_progress: Option<fn(u64, u64) -> ControlFlow<()>>,
 }
 
 impl WorkerState {
@@ -93,10 +97,18 @@ impl WorkerState {
         Self { session, ..Self::default() }
     }
 
+    /// Reports the progress of every read, including that of a text to compare with.
+    #[must_use]
+    pub fn with_progress(mut self, report: fn(u64, u64) -> ControlFlow<()>) -> Self {
+        self.session.on_progress(Box::new(report));
+        Self { on_progress: Some(report), ..self }
+    }
+
     /// Forgets every input and the report.
     pub fn clear(&mut self) {
         self.session.clear();
         self.report = None;
+        self.pictures.take();
         self.masked.take();
         self.beside = None;
         self.aside = false;
@@ -111,6 +123,7 @@ impl WorkerState {
 
     /// Puts the report on its own inputs back into its place.
     fn turn_back(&mut self) {
+        self.pictures.take();
         if let Some(beside) = self.beside.as_mut()
             && std::mem::take(&mut beside.shown)
         {
@@ -122,6 +135,9 @@ impl WorkerState {
     pub fn add(&mut self, name: &str, origin: Box<dyn Origin>) {
         if self.aside {
             let beside = self.beside.get_or_insert_with(|| OtherSide::new(self.session.another()));
+            if let Some(report) = self.on_progress {
+                beside.session.on_progress(Box::new(report));
+            }
             return beside.session.add_origin(name, origin);
         }
         self.report = None;
@@ -163,17 +179,22 @@ impl WorkerState {
             Some(beside) => beside.add_to_summary(&mut brief),
             None => brief.rounds = Cow::Borrowed(self.talk.rounds()),
         }
-        (brief, layout(report, &request))
+        (brief, self.pictures.get_mut().scene(report, &request))
     }
 
     /// Another picture of what was read; `None` where nothing was.
     pub fn scene(&self, request: &LayoutRequest) -> Option<Scene> {
-        self.report.as_ref().map(|report| layout(report, request))
+        self.report.as_ref().map(|report| self.pictures.borrow_mut().scene(report, request))
+    }
+
+    /// The bytes of [`Self::scene`]. The last scene of each picture is kept.
+    pub fn encoded_scene(&mut self, request: &LayoutRequest) -> Vec<u8> {
+        self.report.as_ref().map_or_else(|| wire::encode(&None::<Scene>), |it| self.pictures.get_mut().encoded(it, request).to_vec())
     }
 
     /// The architecture, laid out for a room; `None` where nothing was read.
     pub fn diagram(&self, request: &DiagramRequest) -> Option<Scene> {
-        self.report.as_ref().map(|report| draw(report, request))
+        self.report.as_ref().map(|report| self.pictures.borrow_mut().diagram(report, request))
     }
 
     /// Whether a pod or workload can connect to `to`; `None` where nothing was read.
