@@ -4,6 +4,7 @@
 //! numbers: a line that was joined to the one above leaves a [`FILLER`] in its place, which the window skips.
 //! Only two repairs add lines: a second pane goes to the end of the text, and an object on one line is spread out.
 
+mod columns;
 mod fields;
 mod indentation;
 mod panes;

@@ -219,6 +219,7 @@ impl<'a> Window<'a> {
 
     /// The lines `from..to` unchanged, each with its offset; skips those before.
     pub fn lines(&mut self, from: u32, to: u32) -> Vec<(usize, String)> {
+        self.skip_chunks_before(from);
         let mut found = Vec::new();
         loop {
             let look = self.look();
@@ -230,6 +231,19 @@ impl<'a> Window<'a> {
                 found.push((look.span(0).start as usize, look.as_it_stands(0).to_owned()));
             }
             self.advance(1);
+        }
+    }
+
+    /// Drops the chunks that end before a line. Counting line ends is much faster than splitting and cleaning lines.
+    fn skip_chunks_before(&mut self, line: u32) {
+        while !self.frame.rows {
+            let (text, here) = self.raw();
+            let lines = bytecount::count(text.as_bytes(), b'\n');
+            let Some(last) = text.rfind('\n').filter(|_| here.line.saturating_add(offset(lines)) <= line) else { return };
+            self.skip(last + 1, lines);
+            if !self.read_more() {
+                return;
+            }
         }
     }
 

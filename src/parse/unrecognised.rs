@@ -4,6 +4,7 @@ use crate::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part};
 use crate::parse::issue::Issue;
+use crate::parse::issue::damage::{shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::reader::empty_part;
 use crate::phrase;
@@ -20,13 +21,23 @@ pub struct Unrecognised {
     first: Vec<Span>,
     foreign: Option<String>,
     only_comments: bool,
+    /// The first line that shows a failed container.
+    failure: Option<Span>,
     skimmed: bool,
 }
 
 impl Unrecognised {
     /// None yet.
     pub fn new(context: &Context) -> Self {
-        Self { lines: (0, 0), count: 0, first: Vec::new(), foreign: context.asked.foreign.clone(), only_comments: true, skimmed: false }
+        Self {
+            lines: (0, 0),
+            count: 0,
+            first: Vec::new(),
+            foreign: context.asked.foreign.clone(),
+            only_comments: true,
+            failure: None,
+            skimmed: false,
+        }
     }
 
     /// One more line: the first in sight.
@@ -38,7 +49,9 @@ impl Unrecognised {
         self.lines.1 = span.line;
         self.count += 1;
         self.only_comments &= is_filler(look.text(0));
-        if self.first.len() < MOST_ISSUES {
+        if self.failure.is_none() && self.foreign.is_none() && shows_failure(look.text(0)) {
+            self.failure = Some(span);
+        } else if self.first.len() < MOST_ISSUES {
             self.first.push(span);
         }
     }
@@ -66,7 +79,8 @@ impl Unrecognised {
             }
             (None, None) => not_recognised(),
         };
-        let issues = self.first.iter().map(|span| Issue { span: *span, message: message.clone() }).collect();
+        let failure = self.failure.map(|span| Issue { span, message: unused_failure() });
+        let issues = failure.into_iter().chain(self.first.iter().map(|span| Issue { span: *span, message: message.clone() })).collect();
         let taken_for = match &self.foreign {
             Some(tool) => phrase!("output from {tool}, not kubectl", "{tool} 的输出，不是 kubectl 的输出", tool = tool),
             None if self.skimmed => phrase!(

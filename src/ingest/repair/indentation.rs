@@ -202,7 +202,9 @@ impl<'t> Nesting<'t> {
         // `status: "True"` is the field of a condition, and `status:` that of an object.
         let is_section = key == "status" && matches!(value, "" | "{}");
         let lacks = |map: &Map<'_>| map.lacks(key) && (key != "status" || map.has_field("kind") == is_section);
-        let known = self.open.iter().rposition(|map| lacks(map) && map.is_in_order(key)).or_else(|| self.open.iter().rposition(lacks));
+        // Editors and dashboards print keys in another order.
+        let fits = |map: &Map<'_>| lacks(map) && (map.is_in_order(key) || !map.keys.is_sorted());
+        let known = self.open.iter().rposition(fits).or_else(|| self.open.iter().rposition(lacks));
         let known = if comes_again { Some(top) } else { known.or(in_free_map.then_some(top)) };
         let at = known.or_else(|| self.open.iter().rposition(|map| map.is_in_order(key))).unwrap_or(top);
         self.open.truncate(at + 1);

@@ -100,7 +100,7 @@ fn has_output(pane: &[&str]) -> bool {
     pane.iter().filter_map(|line| line.split(BORDERS).next()).map(str::trim).any(|line| {
         let is_header = ["NAME  ", "NAMESPACE  ", "LAST SEEN  "].iter().any(|it| line.starts_with(it));
         is_header
-            || ["Name:  ", "apiVersion: "].iter().any(|it| line.starts_with(it))
+            || ["Name:  ", "apiVersion: ", "\"apiVersion\": "].iter().any(|it| line.starts_with(it))
             || line.contains("$ kubectl ")
             || line.contains("# kubectl ")
     })

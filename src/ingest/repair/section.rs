@@ -57,7 +57,9 @@ fn ends(form: Form, text: &str, follows_blank: bool) -> bool {
     };
     // The values of a ConfigMap follow `====` at the left edge.
     let is_other_output = || ["```", "~~~", "====", "NAME  ", "NAMESPACE  ", "LAST SEEN  "].iter().any(|it| text.starts_with(it));
-    is_other_form() || !is_own && (follows_blank || is_other_output() || prompted(text).is_some())
+    // The rest of a probe's line begins like the prompt of root.
+    let is_command = || !text.starts_with("#success=") && !text.starts_with("#failure=") && prompted(text).is_some();
+    is_other_form() || !is_own && (follows_blank || is_other_output() || is_command())
 }
 
 /// Whether a line is `Key:` alone or with an aligned value. A single space after the colon is more typical of a message.

@@ -21,12 +21,13 @@ fn split(text: &str) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut words = text.split_whitespace().peekable();
     let mut quote = None;
+    let mut open_braces = 0_usize;
     // A message has words with colons of its own.
     let mut in_message = false;
     while let Some(word) = words.next() {
         let is_key = |word: &str| yaml_key(word).is_some_and(|(key, _)| !in_message || is_known(key));
         let is_item = word == "-" && (!in_message || words.peek().is_some_and(|next| is_key(next)));
-        let starts_line = quote.is_none() && (is_item || word == "---" || is_key(word));
+        let starts_line = quote.is_none() && open_braces == 0 && (is_item || word == "---" || is_key(word));
         if starts_line {
             in_message = word == "message:";
         }
@@ -39,6 +40,9 @@ fn split(text: &str) -> Vec<String> {
                 line.extend([" ", word]);
             }
             _ => lines.push(word.to_owned()),
+        }
+        if quote.is_none() && !in_message {
+            open_braces = (open_braces + word.matches('{').count()).saturating_sub(word.matches('}').count());
         }
         quote = quote.filter(|quote| !word.ends_with(*quote) || word.ends_with("\\\""));
     }

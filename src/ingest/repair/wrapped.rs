@@ -9,6 +9,7 @@
 //! The width is that of the longest line. It counts as a wrap only if lines that reach it are followed by text that fits nowhere else.
 
 use crate::ingest::clean::indent;
+use crate::ingest::repair::columns::{ends_with_cell, is_row, realign, second_column, split_header};
 use crate::ingest::repair::section::{Form, is_describe_key, yaml_key};
 use crate::ingest::repair::width::Measure;
 use crate::ingest::repair::{Line, fields};
@@ -41,7 +42,7 @@ struct Wrap {
 /// Joins the wrapped lines of a section.
 pub(super) fn join(lines: &mut [Line<'_>], form: Form) {
     let Some(wrap) = Wrap::detect(lines, form) else { return };
-    let mut rest = lines;
+    let mut rest = &mut *lines;
     while let Some((first, below)) = rest.split_first_mut() {
         let mut joined = 0;
         let mut width = wrap.width_of(first);
@@ -61,6 +62,9 @@ pub(super) fn join(lines: &mut [Line<'_>], form: Form) {
         }
         rest = below.get_mut(joined..).unwrap_or_default();
     }
+    if wrap.keeps_words && form == Form::Describe {
+        realign(lines);
+    }
 }
 
 impl Wrap {
@@ -70,7 +74,8 @@ impl Wrap {
         let plain = Self { form, base, measure: Measure::Cells, width: 0, keeps_words: false };
         // Intact output has no stray line. Without any indentation, a stray line cannot be told from the others.
         let has_structure = || form == Form::Json || filled().any(|line| plain.inner(line).starts_with("  "));
-        if !filled().skip(1).any(|line| plain.is_stray(plain.inner(line))) || !has_structure() {
+        let is_broken = filled().skip(1).any(|line| plain.is_stray(plain.inner(line))) || plain.split_header(lines).is_some();
+        if !is_broken || !has_structure() {
             return None;
         }
         let measures = if filled().all(|line| line.text.is_ascii()) { 1 } else { 3 };
@@ -89,16 +94,26 @@ impl Wrap {
         // The last character of every full line may be a space.
         let with_space = own().any(|line| self.measure.of(line.margin) + self.measure.of(&line.text) == longest + 1);
         let continued = lines.iter().any(|line| self.width_of(line) == longest + 1);
-        let width = Some(longest + usize::from(with_space || continued)).filter(|width| WIDTHS.contains(width))?;
+        // A header that was wrapped in a gap shows the width, unless its trailing spaces were lost.
+        let header = self.split_header(lines).map(|line| self.measure.of(line.margin) + self.measure.of(&line.text));
+        let width = Some(header.unwrap_or(0).max(longest + usize::from(with_space || continued))).filter(|width| WIDTHS.contains(width))?;
+        let is_usual = width.is_multiple_of(20) || width == 132;
         let wrap = Self { width, ..self };
         let is_full = |line: &Line<'_>| (width - 1..=width).contains(&self.width_of(line));
-        let breaks: Vec<_> = self.breaks(lines).filter(|it| is_full(it.above) && self.width_of(it.below) <= width).collect();
+        let mut breaks: Vec<_> = self.breaks(lines).filter(|it| is_full(it.above) && self.width_of(it.below) <= width).collect();
+        breaks.retain(|it| is_usual || !quotes_output(&it.above.text));
+        match header {
+            Some(header) if header > longest => return Some((wrap, breaks.len() + 2)),
+            // Every break is in a gap, so any width that is beyond all lines keeps the columns aligned.
+            Some(_) if breaks.is_empty() => return Some((Self { width: width + 2, ..self }, 0)),
+            _ => {}
+        }
         let [only] = breaks.as_slice() else { return (!breaks.is_empty()).then_some((wrap, breaks.len())) };
         let (above, below) = (self.inner(only.above).trim_end(), self.inner(only.below));
         if width < MIN_WINDOW {
             return None;
         }
-        if width.is_multiple_of(20) || width == 132 {
+        if is_usual {
             return Some((wrap, 1));
         }
         // The longest line is often the last one, or an event whose message has several lines.
@@ -115,9 +130,15 @@ impl Wrap {
         let wrap = Self { width, keeps_words: true, ..self };
         let breaks: Vec<_> = self.breaks(lines).filter(|it| wrap.overflows(self.width_of(it.above), it.below)).collect();
         let is_sure = breaks.iter().any(|it| it.is_inside && !is_event(self.inner(it.above)))
-            || breaks.iter().filter(|it| !self.is_stray(self.inner(it.above))).count() > 1 && width >= MIN_WINDOW;
-        let is_short = |it: &&Break<'_>| self.width_of(it.above) + 1 < width && !is_open_row(self.inner(it.above));
+            || breaks.iter().filter(|it| !self.is_stray(self.inner(it.above)) && !quotes_output(&it.above.text)).count() > 1
+                && width >= MIN_WINDOW;
+        let is_short =
+            |it: &&Break<'_>| self.width_of(it.above) + 1 < width && !(is_open_row(self.inner(it.above)) && ends_with_cell(&it.above.text));
         is_sure.then(|| (wrap, breaks.iter().filter(is_short).count()))
+    }
+
+    fn split_header<'l, 't>(self, lines: &'l [Line<'t>]) -> Option<&'l Line<'t>> {
+        if self.form == Form::Describe { split_header(lines) } else { None }
     }
 
     /// Every stray line with the line above it.
@@ -145,8 +166,8 @@ impl Wrap {
             }
             let last_word = line.bytes().rev().take(self.width).take_while(|it| *it != b' ').count();
             let is_long_word = width >= self.width && last_word + first_word(below).len() > self.width;
-            let is_column =
-                self.form == Form::Describe && (is_open_row(line) || is_describe_key(line.trim()) && line.trim_end().ends_with(':'));
+            let is_column = self.form == Form::Describe
+                && (is_open_row(line) && ends_with_cell(line) || is_describe_key(line.trim()) && line.trim_end().ends_with(':'));
             return Some(if is_long_word { 0 } else { 1 + 2 * usize::from(is_column) });
         }
         let missing = self.width.checked_sub(width).filter(|_| self.width_of(next) <= self.width)?;
@@ -252,14 +273,10 @@ fn is_mount_output(text: &str) -> bool {
     ["Mounting command: ", "Mounting arguments: ", "Output: "].iter().any(|it| text.starts_with(it))
 }
 
-/// The offset of the second column of a table row.
-fn second_column(text: &str) -> Option<usize> {
-    let (_, rest) = text.trim().split_once("  ")?;
-    Some(text.trim_end().len() - rest.trim_start().len())
-}
-
-fn is_row(text: &str) -> bool {
-    text.trim().split_once("  ").is_some_and(|(first, _)| !first.ends_with(':'))
+/// Whether an event quotes the output of a program, which often has several lines.
+fn quotes_output(text: &str) -> bool {
+    let is_command = |(_, result): (&str, &str)| !["Get ", "HTTP ", "dial "].iter().any(|it| result.starts_with(it));
+    is_event(text) && (text.split_once("probe failed: ").is_some_and(is_command) || text.contains("utput: ") || text.contains("stderr"))
 }
 
 /// Whether a line is a table row that may have more columns.

@@ -11,6 +11,7 @@ use crate::parse::describe::unflatten::{is_flat, unflatten};
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::issue::Issue;
+use crate::parse::issue::damage::lost_indentation;
 use crate::parse::kubectl_command::plural;
 use crate::parse::log::section::heading;
 use crate::parse::outline::{Field, find, of_mount, outline};
@@ -142,14 +143,18 @@ impl DescribeReading {
         }
         let lines = std::mem::take(&mut self.lines);
         let spans = std::mem::take(&mut self.spans);
-        let mut lines = if is_flat(&lines, self.base) { unflatten(&lines) } else { lines };
+        let was_flat = is_flat(&lines, self.base);
+        let mut lines = if was_flat { unflatten(&lines) } else { lines };
         let stray = remove_stray_lines(&mut lines, &spans, self.base);
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
         let told = self.context.told.as_ref().and_then(|told| told.resource.clone());
         let resource = told.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
         let misplaced = || if resource == "pods" && !fragment { misplaced_failure(&fields) } else { None };
-        self.damage = self.damage.take().or(stray).or_else(misplaced);
+        // The nesting of a custom resource cannot be restored from known keys.
+        let is_guessed = was_flat && find(&fields, "API Version").is_some();
+        let guessed = spans.first().filter(|_| is_guessed).map(|span| Issue { span: *span, message: lost_indentation() });
+        self.damage = self.damage.take().or(stray).or(guessed).or_else(misplaced);
         let value = |key: &str| find(&fields, key).and_then(Field::known).map(str::to_owned);
         // A node's lease is held in its name.
         let holder = || find(&fields, "Lease").and_then(|lease| lease.child("HolderIdentity")).and_then(Field::known).map(str::to_owned);

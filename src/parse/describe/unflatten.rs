@@ -10,6 +10,7 @@ const ENDS: &[(&str, &[&str])] = &[
     ("Init Containers", &["Containers", "Conditions", "Volumes", "QoS Class", "Events"]),
     ("Ephemeral Containers", &["Conditions", "Volumes", "QoS Class", "Events"]),
     ("Conditions", &["Addresses", "Volumes", "OldReplicaSets", "NewReplicaSet", "QoS Class", "Events", "Capacity", "Node-Selectors"]),
+    ("Metadata", &["Spec", "Status", "Events"]),
     ("Non-terminated Pods", &["Allocated resources", "Events"]),
     ("Allocated resources", &["Events"]),
     ("Events", &[]),
@@ -20,7 +21,9 @@ pub fn is_flat(lines: &[String], base: usize) -> bool {
     let deepest = lines.iter().map(|line| line.len() - line.trim_start().len()).max().unwrap_or(0);
     let sections =
         lines.iter().filter_map(|line| split_key(line.trim())).filter(|(key, value)| value.is_empty() && TOP.contains(key)).count();
-    deepest <= base + 1 && sections > 0 && lines.len() > 4
+    // The metrics of an autoscaler are below a key that has a value.
+    let has_metrics = || lines.iter().any(|line| line.trim_start().starts_with("resource "));
+    deepest <= base + 1 && (sections > 0 || has_metrics()) && lines.len() > 4
 }
 
 /// The lines, indented as describe prints them.

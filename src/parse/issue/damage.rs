@@ -43,10 +43,10 @@ pub(crate) fn stray_line() -> Phrase {
     )
 }
 
-/// The message for YAML whose nesting is not certain.
+/// The message for an object whose nesting is not certain.
 pub(crate) fn lost_indentation() -> Phrase {
     phrase!(
-        "This YAML lost its indentation, so some fields may have been misread. Save the output to a file and open that file.",
-        "这段 YAML 丢失了缩进，部分字段可能读取有误。请把输出保存为文件后再打开。",
+        "This output lost its indentation, so some fields may have been misread. Save the output to a file and open that file.",
+        "这段输出丢失了缩进，部分字段可能读取有误。请把输出保存为文件后再打开。",
     )
 }

@@ -78,7 +78,11 @@ impl Wrap {
     /// Whether the first line ahead is as long as the terminal is wide and is followed by text that is not a command.
     pub fn continues(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
-        let full = text.len() >= NARROWEST && length(text) >= self.width.unwrap_or(self.longest);
+        // A space at the edge is lost when a line is copied. Then only the middle of a sentence below shows the wrap.
+        let is_mid_sentence = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.ends_with(':');
+        let goes_on = || !look.text(1).contains("  ") && look.text(1).split(' ').next().is_some_and(is_mid_sentence);
+        let width = self.width.unwrap_or(self.longest);
+        let full = text.len() >= NARROWEST && (length(text) >= width || length(text) + 1 == width && goes_on());
         full && look.len() > 1 && !look.text(1).trim().is_empty()
     }
 }
@@ -108,6 +112,7 @@ pub fn with_output<'l>(
 /// Joins wrapped lines.
 pub fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'static, str> {
     let mut whole = String::new();
+    let longest = || (0..look.len()).map(|at| length(look.text(at))).max().unwrap_or(0);
     for at in 0..lines {
         let text = look.text(at);
         match join {
@@ -116,7 +121,8 @@ pub fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'stati
             Join::Hard(width) => {
                 whole.push_str(text);
                 // Trailing spaces are lost when a line is copied.
-                let missing = width.map_or(0, |width| (width * (at + 1)).saturating_sub(length(&whole)));
+                let missing = width
+                    .map_or_else(|| usize::from(length(text) + 1 == longest()), |width| (width * (at + 1)).saturating_sub(length(&whole)));
                 if at + 1 < lines {
                     whole.extend(std::iter::repeat_n(' ', missing));
                 }
