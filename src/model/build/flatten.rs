@@ -53,7 +53,7 @@ fn below(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool,
             }
         }
         Sort::List => {
-            for (at, child) in value.children().enumerate() {
+            for (at, child) in value.children().enumerate().take(MOST.saturating_sub(fields.len())) {
                 let length = path.len();
                 path.push('.');
                 path.push_str(&at.to_string());
