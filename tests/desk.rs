@@ -4,9 +4,9 @@ use crate::support::seed::{SEED, report};
 
 use porthole::explain::explanation::Explanation;
 use porthole::explain::panel::explain;
-use porthole::layout::diagram::DiagramRequest;
+use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::layout;
-use porthole::layout::request::LayoutRequest;
+use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::Scene;
 use porthole::lesson::{Question, questions};
 use porthole::parse::correction::{CorrectedFields, Correction};
@@ -36,6 +36,27 @@ fn the_brief_and_the_picture_arrive_as_they_were_made() {
     assert_eq!((&*brief.sources, &*brief.diagnosis), (&*report.sources, &report.diagnosis));
     assert_eq!((brief.facts.len(), brief.empty, brief.understood()), (8, false, true));
     assert_eq!(scene, layout(&report, &LayoutRequest::default()));
+}
+
+#[test]
+fn kept_pictures_equal_those_that_are_drawn_afresh() {
+    let (report, mut desk) = (report(&SEED), desk());
+    desk.analyze(AnalysisOptions::default());
+    for (width, height, incident) in [(1400, 800, Some(0)), (390, 600, Some(0)), (390, 600, None), (1400, 800, Some(0))] {
+        let request = DiagramRequest { width, height, incident, ..DiagramRequest::default() };
+        assert_eq!(desk.diagram(&request), Some(draw(&report, &request)), "{request:?}");
+    }
+    let [nodes, workloads] = [Picture::Nodes, Picture::Workloads].map(|picture| LayoutRequest { picture, ..LayoutRequest::default() });
+    for request in [&nodes, &workloads, &nodes] {
+        assert_eq!(decode(&desk.encoded_scene(request)), Some(Some(layout(&report, request))), "{request:?}");
+    }
+    desk.add(
+        "more",
+        Box::new(b"$ kubectl get nodes\nNAME    STATUS   ROLES    AGE   VERSION\nadded   Ready    <none>   1d    v1.25.16\n".to_vec()),
+    );
+    desk.analyze(AnalysisOptions::default());
+    let after = decode::<Option<Scene>>(&desk.encoded_scene(&nodes)).flatten();
+    assert_eq!(after, desk.scene(&nodes), "nothing is kept of the earlier report");
 }
 
 #[test]
