@@ -27,11 +27,15 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
 /// A controller repeats its current complaint. One that it has not repeated for this long, beside a newer one, was replaced.
 const REPLACED_SECS: i64 = 1_800;
 
+/// Maximum number of comparisons among the events of one object. Beyond 2,000 events, each is compared only with the last ones.
+const MAX_COMPARISONS: usize = 4_000_000;
+
 impl Timeline<'_> {
     pub(super) fn of_event(&self, event: &Event) -> Standing {
         let state = event.object.as_ref().map_or(State::Unknown, |id| state_of(self.cluster, id));
         let siblings = self.events.get(&event.object.as_ref()).map_or(&[][..], Vec::as_slice);
-        let later: Vec<&Event> = siblings.iter().copied().filter(|other| is_later(other, event)).collect();
+        let skipped = siblings.len().saturating_sub(MAX_COMPARISONS / siblings.len().max(1));
+        let later: Vec<&Event> = siblings.iter().skip(skipped).copied().filter(|other| is_later(other, event)).collect();
         if let Some(resolution) = self.by_later_events(event, &later, state) {
             return Standing::Resolved(resolution);
         }
