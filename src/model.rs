@@ -16,6 +16,7 @@ pub mod fields;
 pub mod graph;
 pub(crate) mod health;
 pub mod log_fact;
+mod lookups;
 pub mod moment;
 pub mod node;
 pub mod node_group;

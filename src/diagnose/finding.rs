@@ -93,11 +93,15 @@ impl Proof {
     /// The same with one more line.
     #[must_use]
     pub fn and(mut self, span: Span, note: Phrase) -> Self {
-        let next = Evidence { span, note };
-        if self.iter().all(|have| have.span != next.span) {
-            self.rest.push(next);
-        }
+        self.add(span, note);
         self
+    }
+
+    /// Adds a line, unless it is already there.
+    pub(crate) fn add(&mut self, span: Span, note: Phrase) {
+        if self.iter().all(|have| have.span != span) {
+            self.rest.push(Evidence { span, note });
+        }
     }
 
     /// The same with this line, which it already has, in first place.

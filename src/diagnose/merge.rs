@@ -187,9 +187,10 @@ fn explain_failures(
 ) -> Vec<Candidate> {
     let index = Index::new(messages.cluster, &of_entries);
     let mut kept = Vec::new();
+    let mut objects = vec![duplicates::Objects::new(); of_entries.len()];
     for mut rule in of_rules {
         let found = Some(&rule).filter(|it| it.depth == Depth::Failure).and_then(|it| explanation(messages, &index, &of_entries, it));
-        let Some(entry) = found.and_then(|at| of_entries.get_mut(at)) else {
+        let Some((entry, objects)) = found.and_then(|at| of_entries.get_mut(at).zip(objects.get_mut(at))) else {
             if rule.depth == Depth::Failure {
                 let reason = rule.reading.as_ref().map(|it| it.chain.cause().entry.role().into());
                 // Without a message, only a status is known.
@@ -199,7 +200,7 @@ fn explain_failures(
             continue;
         };
         trace.note(entry, Decision::MergedInto(rule.finding.rule.clone()));
-        duplicates::absorb(entry, &rule);
+        duplicates::absorb(entry, &rule, objects);
         entry.finding.severity =
             if entry.rule.is_some() { entry.finding.severity.max(rule.finding.severity) } else { rule.finding.severity };
         // A generic cause does not say what failed, but the rule does.

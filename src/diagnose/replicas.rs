@@ -1,6 +1,6 @@
 //! The pods of each workload and Service, looked up by one of them.
 
-use crate::diagnose::workload::workload_name;
+use crate::diagnose::workload::{pods_of_workload, workload_name};
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -24,10 +24,14 @@ pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<
     cluster.graph.selected_pods(cluster, service).filter(|pod| pod.id.namespace == service.namespace).collect()
 }
 
+/// The pods that should run, by namespace and workload.
+type Workloads<'a> = Map<(Option<&'a str>, &'a str), Vec<&'a Pod>>;
+
 /// The pods of a cluster by workload and Service.
 pub struct Replicas<'a> {
     cluster: &'a Cluster,
-    workloads: Map<(Option<&'a str>, &'a str), Vec<&'a Pod>>,
+    /// All workloads, if most of them will be asked for.
+    workloads: Option<Workloads<'a>>,
     services: Vec<Serving<'a>>,
     services_of: Map<&'a ObjectRef, Vec<usize>>,
     /// How many pods should run but are not ready, or are on a silent node.
@@ -50,14 +54,10 @@ impl<'a> Serving<'a> {
 }
 
 impl<'a> Replicas<'a> {
-    /// Reads all pods of a cluster once.
+    /// Finds the pods of all Services. Those of a workload are found on demand: an incident touches few in a large cluster.
     pub fn new(cluster: &'a Cluster) -> Self {
-        let mut res = Self { cluster, workloads: Map::new(), services: Vec::new(), services_of: Map::new(), unready: 0 };
-        for pod in cluster.pods.values().filter(|pod| !pod.is_over()) {
-            let namespace = pod.id.namespace.as_deref();
-            res.workloads.slot((namespace, workload_name(pod)), Vec::new).push(pod);
-            res.unready += usize::from(pod.is_ready() != Some(true));
-        }
+        let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: Map::new(), unready: 0 };
+        res.unready = cluster.noteworthy_pods().filter(|pod| !pod.is_over() && pod.is_ready() != Some(true)).count();
         let silent = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
         res.unready +=
             silent.flat_map(|node| cluster.pods_on(&node.id.name)).filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).count();
@@ -74,15 +74,29 @@ impl<'a> Replicas<'a> {
         res
     }
 
+    /// Finds the pods of all workloads in one pass, which is faster if most of them will be asked for.
+    pub(crate) fn index_workloads(&mut self) {
+        let mut workloads = Workloads::new();
+        for pod in self.cluster.pods.values().filter(|pod| !pod.is_over()) {
+            workloads.slot((pod.id.namespace.as_deref(), workload_name(pod)), Vec::new).push(pod);
+        }
+        self.workloads = Some(workloads);
+    }
+
     /// The workloads of some pods.
     pub fn workloads_of(&self, pods: &Set<&ObjectRef>) -> Vec<Serving<'a>> {
         let keys = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(|pod| (pod.id.namespace.as_deref(), workload_name(pod)));
         let keys: Set<(Option<&str>, &str)> = keys.collect();
-        let workload = |key: &(Option<&str>, &str)| {
-            let pods = self.workloads.get(key)?.clone();
-            Some(Serving { name: ObjectRef::path(key.0, key.1), pods })
+        keys.into_iter().filter_map(|(namespace, name)| self.workload(namespace, name)).collect()
+    }
+
+    /// A workload, if any of its pods should run.
+    pub(crate) fn workload(&self, namespace: Option<&str>, name: &str) -> Option<Serving<'a>> {
+        let pods: Vec<&Pod> = match &self.workloads {
+            Some(all) => all.get(&(namespace, name))?.clone(),
+            None => pods_of_workload(self.cluster, namespace, name).filter(|pod| !pod.is_over()).collect(),
         };
-        keys.iter().filter_map(workload).collect()
+        (!pods.is_empty()).then(|| Serving { name: ObjectRef::path(namespace, name), pods })
     }
 
     /// The Services that select any of these pods, if the text shows selectors and labels.

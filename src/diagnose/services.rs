@@ -36,8 +36,10 @@ pub fn matches(pod: &Pod, selector: &[(&str, &str)]) -> bool {
 
 /// Workloads in its namespace.
 pub fn workloads_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterator<Item = &'a Other> {
-    let kind = |it: &Other| matches!(it.id.kind, Kind::Deployment | Kind::StatefulSet | Kind::ReplicationController);
-    cluster.others.values().filter(move |it| kind(it) && it.id.namespace == service.id.namespace)
+    let mut kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicationController];
+    crate::order::sort(&mut kinds);
+    let of_kind = |kind: Kind| cluster.others.part(&|id| (&id.kind, &id.namespace).cmp(&(&kind, &service.id.namespace)));
+    kinds.into_iter().flat_map(of_kind).map(|(_, it)| it)
 }
 
 /// Whether a workload is scaled to 0.
@@ -62,9 +64,13 @@ pub fn selects_workload(selector: &[(&str, &str)], workload: &Other) -> Option<b
 
 /// Whether a workload that the Service may select is scaled to 0.
 pub fn scaled_to_zero(cluster: &Cluster, service: &Other) -> bool {
+    may_select_any(service, workloads_beside(cluster, service).filter(|it| is_zero(it)))
+}
+
+/// Whether a Service may select one of these workloads.
+pub(crate) fn may_select_any<'a>(service: &Other, mut workloads: impl Iterator<Item = &'a Other>) -> bool {
     let selector = selector(service).map(|(pairs, _)| pairs);
-    let may = |it: &Other| selector.as_ref().is_none_or(|pairs| selects_workload(pairs, it) != Some(false));
-    workloads_beside(cluster, service).any(|it| is_zero(it) && may(it))
+    workloads.any(|it| selector.as_ref().is_none_or(|pairs| selects_workload(pairs, it) != Some(false)))
 }
 
 /// The cause is about the Service or pod that a program cannot reach.

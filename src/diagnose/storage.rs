@@ -40,7 +40,11 @@ pub fn newest_event_about<'a>(cluster: &'a Cluster, id: &ObjectRef, reasons: &[&
     // An event without a name is about the claim that only events show.
     let own = |it: &Event| claim_of(it).map_or_else(|| !cluster.others.contains_key(id), |object| object == id);
     let about = |it: &&Event| reasons.contains(&it.reason.as_str()) && own(it);
-    cluster.events.iter().filter(about).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX))
+    let age = |it: &&Event| it.age_secs.unwrap_or(i64::MAX);
+    if cluster.others.contains_key(id) {
+        return cluster.events_about(id).filter(about).min_by_key(age);
+    }
+    cluster.events.iter().filter(about).min_by_key(age)
 }
 
 /// The claim of an event. An event without a name may have been assigned to a nearby pod.
@@ -109,8 +113,7 @@ pub fn claims_of(cluster: &Cluster, pod: &Pod) -> Vec<String> {
     }
     // A StatefulSet calls the claims of its pod `<template>-<pod>`.
     let ending = format!("-{}", pod.id.name);
-    let same = |it: &&Other| it.id.namespace == pod.id.namespace && it.id.name.ends_with(&ending);
-    cluster.others_of(&Kind::PersistentVolumeClaim).filter(same).map(|it| it.id.name.clone()).collect()
+    cluster.claims_ending(pod.id.namespace.as_deref(), &ending).map(|it| it.id.name.clone()).collect()
 }
 
 /// The links from a claim without a volume to the pods that wait for it.
@@ -153,7 +156,7 @@ pub fn event_driver(event: &Event) -> Option<&str> {
 
 /// The pods are the provisioner of the claim.
 pub fn link_provisioner(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let by_event = cluster.events.iter().filter(|it| it.object.as_ref() == Some(&effect.subject)).find_map(event_driver);
+    let by_event = cluster.events_about(&effect.subject).find_map(event_driver);
     let class = || storage_class(cluster.others.get(&effect.subject)?);
     let by_class = || {
         let class = class()?;

@@ -111,6 +111,11 @@ pub fn workload_name(pod: &Pod) -> &str {
     }
 }
 
+/// The pods of a workload, in order.
+pub(crate) fn pods_of_workload<'a>(cluster: &'a Cluster, namespace: Option<&str>, name: &str) -> impl Iterator<Item = &'a Pod> {
+    cluster.pods_related(namespace, name).filter(move |pod| workload_name(pod) == name)
+}
+
 /// The name of a `StatefulSet` from its pod `db-0`. Static pods end with the name of their node, which may be a number.
 fn set_of(pod: &Pod) -> Option<&str> {
     let known = pod.owner.is_some() || pod.component.as_ref().is_some_and(|it| it.role.is_control_plane());
@@ -137,7 +142,7 @@ pub fn replica_set(pod: &Pod) -> Option<&str> {
 pub fn youngest_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
     let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
     let set = replica_set(pod)?;
-    let siblings = cluster.pods_in(pod.id.namespace.as_deref()).filter(|it| replica_set(it) == Some(set));
+    let siblings = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(|it| replica_set(it) == Some(set));
     // A pod that is itself being deleted replaces nothing.
     let siblings = siblings.filter(|it| !pod_status(it).starts_with("Terminating"));
     siblings.filter(|it| pod_status(it) != "Evicted" && age(it).is_some() && age(it) < age(pod)).min_by_key(|it| age(it))

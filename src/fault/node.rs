@@ -169,7 +169,7 @@ fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> 
             let elsewhere = it.node.is_none() || it.node != pod.node;
             replica_set(it) == Some(set) && younger && elsewhere && !it.is_over() && !taken.contains(&&it.id)
         };
-        let newest = cluster.pods_in(pod.id.namespace.as_deref()).filter(other).min_by_key(|it| age(it));
+        let newest = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(other).min_by_key(|it| age(it));
         if let Some(new) = newest {
             taken.push(&new.id);
             let state = if new.is_well() == Some(true) { State::Done } else { State::Look };

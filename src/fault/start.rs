@@ -15,7 +15,7 @@ use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
-use crate::model::statement::{Carrier, Statement, statements};
+use crate::model::statement::{Carrier, Statement, statements_about};
 use crate::span::Span;
 use crate::{order, phrase, text};
 
@@ -207,7 +207,7 @@ fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
 
 /// The steps of a pod, what it is made from, who needs it, and the pods that fare alike. Nothing where none of them is worth a look.
 pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
-    let mut said: Vec<Statement<'_>> = statements(cluster).into_iter().filter(|it| it.object.as_ref() == Some(id)).collect();
+    let mut said = statements_about(cluster, id);
     // The newest first; of equal age the last in the text.
     order::sort_by_key(&mut said, |it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
     let of_event = |span: &Span| said.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);

@@ -7,6 +7,7 @@ use crate::model::component::{Certainty, Role};
 use crate::model::event::Event;
 use crate::model::graph::Graph;
 use crate::model::log_fact::{LogFact, LogText};
+use crate::model::lookups::Lookups;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -87,7 +88,8 @@ fn key(node: &str) -> (u128, &str) {
 
 /// Whether a shell takes a text as a single word.
 pub fn is_plain(text: &str) -> bool {
-    text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_' | b':' | b'/' | b'@'))
+    // Counting has no branch for each byte, and every name in a cluster is checked. Between `-` and `:` are `.`, `/` and the digits.
+    text.bytes().filter(|byte| matches!(byte, b'-'..=b':' | b'@'..=b'Z' | b'_' | b'a'..=b'z')).count() == text.len()
 }
 
 impl Cluster {
@@ -116,12 +118,13 @@ impl Cluster {
         self.others.part(&|id| id.kind.cmp(kind)).map(|(_, other)| other)
     }
 
-    fn pods_at<'a>(&'a self, places: &'a [usize]) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub(super) fn pods_at<'a>(&'a self, places: &'a [usize]) -> impl Iterator<Item = &'a Pod> + use<'a> {
         places.iter().filter_map(|at| self.pods.nth(*at)).map(|(_, pod)| pod)
     }
 
     /// Builds the indices. Must be called after objects were added.
     pub fn index(&mut self) {
+        self.graph.lookups = Lookups::default();
         // Nodes are sorted, so starting with them keeps the index sorted.
         let mut on_node: Map<(u128, &str), Vec<usize>> = self.nodes.keys().map(|node| (key(node), Vec::new())).collect();
         let mut of_role: Map<Role, Vec<usize>> = Map::new();
@@ -132,7 +135,7 @@ impl Cluster {
             }
         };
         for (at, pod) in self.pods.values().enumerate() {
-            let own = [Some(&pod.id.name), pod.id.namespace.as_ref(), pod.node.as_ref().map(|it| &it.value)];
+            let own = [Some(&pod.id.name), pod.id.namespace.as_ref()];
             own.into_iter().flatten().chain(pod.containers.iter().map(|it| &it.name)).for_each(|it| see(it));
             if let Some(node) = &pod.node {
                 on_node.slot(key(&node.value), Vec::new).push(at);
@@ -144,12 +147,13 @@ impl Cluster {
                 told.push(at);
             }
         }
+        on_node.keys().for_each(|(_, node)| see(node));
         self.on_node = on_node.into_iter().filter(|(_, pods)| !pods.is_empty()).map(|((_, node), pods)| (node.to_owned(), pods)).collect();
         (self.of_role, self.told) = (of_role, told);
         let objects = self.others.keys().chain(self.events.iter().filter_map(|it| it.object.as_ref()));
         let logs = self.logs.iter().flat_map(|it| [it.name.as_deref(), it.namespace.as_deref(), it.program.as_deref()]);
         let names = objects.flat_map(|it| [Some(it.name.as_str()), it.namespace.as_deref()]).chain(logs).flatten();
-        names.chain(self.nodes.keys().map(String::as_str)).for_each(see);
+        names.for_each(see);
         order::sort_by(&mut odd, |a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         odd.dedup();
         self.odd_names = odd;

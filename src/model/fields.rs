@@ -84,10 +84,9 @@ impl Cluster {
     /// a recent event shows that it is still changing. A manifest was never created.
     pub(crate) fn has_had_time(&self, it: &Other, secs: i64) -> bool {
         let is_manifest = it.fields.contains_key("metadata.name") && !it.fields.contains_key("metadata.creationTimestamp");
-        let mut events = self.events.iter().filter(|event| event.object.as_ref() == Some(&it.id));
         match self.age_of(it) {
             Some(age) => age >= secs,
-            None => !is_manifest && !events.any(|event| event.age_secs.is_some_and(|age| age < secs)),
+            None => !is_manifest && !self.events_about(&it.id).any(|event| event.age_secs.is_some_and(|age| age < secs)),
         }
     }
 

@@ -21,6 +21,7 @@ pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
+use crate::model::lookups::Lookups;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{ManifestNotes, Spec, may_be_same_namespace};
@@ -41,6 +42,7 @@ pub struct Graph {
     /// The indices of the links that lead to each spec.
     incoming: BTreeMap<ObjectRef, Vec<usize>>,
     pub(crate) notes: ManifestNotes,
+    pub(super) lookups: Lookups,
 }
 
 impl Graph {
@@ -124,12 +126,8 @@ impl Graph {
     /// The pods in the text that a workload stands for.
     pub(crate) fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
         let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
-        let place = |id: &ObjectRef| {
-            let by_name = if id.name.starts_with(&stem) { std::cmp::Ordering::Equal } else { id.name.cmp(&stem) };
-            id.namespace.cmp(&workload.id.namespace).then(by_name)
-        };
-        let pods: Vec<&Pod> = cluster.pods.part(&place).map(|(_, pod)| pod).collect();
-        pods.into_iter().filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
+        let pods = cluster.pods_starting(workload.id.namespace.as_deref(), &stem);
+        pods.filter(move |pod| self.workload_of(cluster, &pod.id).is_some_and(|it| it.id == workload.id))
     }
 
     pub(crate) fn links(&self) -> &[Link] {

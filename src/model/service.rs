@@ -62,7 +62,7 @@ impl Cluster {
         if let Some(endpoints) = self.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() }) {
             return endpoints.no_address();
         }
-        let mut slices = self.others_of(&Kind::EndpointSlice).filter(|it| it.service_behind() == service.id).peekable();
+        let mut slices = self.slices_of(&service.id).peekable();
         if slices.peek().is_some() {
             return slices.map(Other::no_address).reduce(Option::and).flatten();
         }

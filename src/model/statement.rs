@@ -8,6 +8,7 @@ use crate::meanings::{Circumstances, Meaning, level::Level};
 use crate::model::cluster::{Cluster, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
+use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Pod};
 use crate::model::pod_in::pod_in;
@@ -144,14 +145,8 @@ pub(crate) const RESIZE_PENDING: &str = "PodResizePending";
 pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
     let mut all: Vec<Statement<'_>> = cluster.events.iter().map(event).collect();
     all.extend(cluster.noteworthy_pods().flat_map(states));
-    for pod in cluster.noteworthy_pods() {
-        all.extend(pod.conditions.iter().filter_map(|(name, it)| condition(&pod.id, name, it)));
-    }
-    for node in cluster.nodes.values() {
-        all.extend(node.conditions.iter().filter_map(|(name, it)| condition(&node.id, name, it)));
-        all.extend(node.taints.iter().flatten().filter(|it| awaited(&it.value)).map(|it| taint(&node.id, it)));
-        all.extend(node.fields.get("usage.CPU(cores)").filter(|it| it.value == "<unknown>").map(|it| unmeasured(&node.id, it)));
-    }
+    all.extend(cluster.noteworthy_pods().flat_map(pod_conditions));
+    all.extend(cluster.nodes.values().flat_map(of_node));
     all.extend(cluster.others.values().flat_map(reported_state::statements));
     all.extend(cluster.logs.iter().map(|it| log(cluster, it)));
     let errors = cluster.messages.iter().filter(|it| it.class != MessageClass::Empty);
@@ -169,6 +164,29 @@ pub fn statements(cluster: &Cluster) -> Vec<Statement<'_>> {
         span: it.span,
     }));
     all
+}
+
+/// Those of [`statements`] that are about one object, in the same order.
+pub(crate) fn statements_about<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Vec<Statement<'a>> {
+    let mut all: Vec<Statement<'_>> = cluster.events_about(id).map(event).collect();
+    if let Some(pod) = cluster.pods.get(id) {
+        all.extend(states(pod).chain(pod_conditions(pod)));
+    }
+    all.extend(cluster.nodes.get(&id.name).filter(|node| node.id == *id).into_iter().flat_map(of_node));
+    all.extend(cluster.others.get(id).into_iter().flat_map(reported_state::statements));
+    all.extend(cluster.logs_about(id).map(|it| log(cluster, it)));
+    all
+}
+
+fn pod_conditions(pod: &Pod) -> impl Iterator<Item = Statement<'_>> {
+    pod.conditions.iter().filter_map(|(name, it)| condition(&pod.id, name, it))
+}
+
+fn of_node(node: &Node) -> impl Iterator<Item = Statement<'_>> {
+    let conditions = node.conditions.iter().filter_map(|(name, it)| condition(&node.id, name, it));
+    let taints = node.taints.iter().flatten().filter(|it| awaited(&it.value)).map(|it| taint(&node.id, it));
+    let usage = node.fields.get("usage.CPU(cores)").filter(|it| it.value == "<unknown>").map(|it| unmeasured(&node.id, it));
+    conditions.chain(taints).chain(usage)
 }
 
 /// Whether a taint is removed once a controller or agent has done its work. As long as it exists, that has not happened.
@@ -228,13 +246,18 @@ fn log<'a>(cluster: &Cluster, it: &'a LogFact) -> Statement<'a> {
         reason: None,
         state: None,
         level: it.level,
-        object: pod_in(&it.message).map(|id| shown(cluster, id)).or_else(|| owner(cluster, it)),
+        object: subject_of_log(cluster, it),
         namespace: None,
         count: it.count,
         age_secs: age,
         carrier: Carrier::Log,
         span: it.last_span,
     }
+}
+
+/// The pod that a log line names, else the object that wrote it.
+pub(super) fn subject_of_log(cluster: &Cluster, it: &LogFact) -> Option<ObjectRef> {
+    pod_in(&it.message).map(|id| shown(cluster, id)).or_else(|| owner(cluster, it))
 }
 
 /// The pod in the cluster, for outputs that lack its namespace.
@@ -249,8 +272,8 @@ fn owner(cluster: &Cluster, it: &LogFact) -> Option<ObjectRef> {
         return Some(it.node(cluster)).filter(|it| it.kind == Kind::Node);
     }
     let name = it.name.as_deref()?;
-    let known = cluster.pods.keys().find(|id| id.name == name && (it.namespace.is_none() || id.namespace == it.namespace));
-    Some(known.cloned().unwrap_or_else(|| ObjectRef::pod(it.namespace.as_deref(), name)))
+    let known = cluster.pod_named(it.namespace.as_deref(), name);
+    Some(known.map_or_else(|| ObjectRef::pod(it.namespace.as_deref(), name), |pod| pod.id.clone()))
 }
 
 /// The runtime's messages about the containers of a pod.

@@ -2,6 +2,9 @@
 
 use std::borrow::Borrow;
 
+/// Up to this size, inserting into the middle costs less than sorting.
+const SMALL: usize = 512;
+
 /// Items in order, each once.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Set<T>(Vec<T>);
@@ -90,10 +93,30 @@ impl<T> IntoIterator for Set<T> {
 
 impl<T: Ord> FromIterator<T> for Set<T> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
-        let mut set = Self::default();
+        let (mut set, mut late) = (Self::default(), Vec::new());
         for item in items {
-            set.insert(item);
+            set.insert_or_defer(item, &mut late);
         }
+        set.merge(late);
         set
+    }
+}
+
+impl<T: Ord> Set<T> {
+    /// Inserting into the middle of a large set would move half of it each time.
+    fn insert_or_defer(&mut self, item: T, late: &mut Vec<T>) {
+        if self.len() < SMALL || self.0.last().is_some_and(|last| *last < item) {
+            self.insert(item);
+        } else if !self.contains(&item) {
+            late.push(item);
+        }
+    }
+
+    fn merge(&mut self, late: Vec<T>) {
+        if !late.is_empty() {
+            self.0.extend(late);
+            super::sort(&mut self.0);
+            self.0.dedup();
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Who replaces a pod.
 
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::workload::{replica_set, workload_name};
+use crate::diagnose::workload::{pods_of_workload, replica_set, workload_name};
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
@@ -87,14 +87,12 @@ pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
 /// Whether there are several such pods, each on a node of its own, as a DaemonSet leaves them.
 fn one_a_node(cluster: &Cluster, pod: &Pod) -> bool {
     let name = workload_name(pod);
-    let mut nodes: Vec<&str> = cluster
-        .pods_in(pod.id.namespace.as_deref())
-        .filter(|it| !it.is_over() && workload_name(it) == name)
+    let mut nodes: Vec<&str> = pods_of_workload(cluster, pod.id.namespace.as_deref(), name)
+        .filter(|it| !it.is_over())
         .filter_map(|it| it.node.as_ref().map(|it| it.value.as_str()))
         .collect();
     let all = nodes.len();
     crate::order::sort(&mut nodes);
     nodes.dedup();
-    let workers = cluster.nodes.values().filter(|it| !it.is_control_plane()).count();
-    all > 1 && nodes.len() == all && all >= workers
+    all > 1 && nodes.len() == all && cluster.nodes.values().filter(|it| !it.is_control_plane()).nth(all).is_none()
 }

@@ -1,8 +1,11 @@
 //! What is lost: workloads that lose their last pod, and whether they come back by themselves.
 
+use std::collections::BTreeMap;
+
 use crate::diagnose::command::command;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::diagnose::replicas::Serving;
+use crate::diagnose::workload::workload_name;
 use crate::explain::words::span_of;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -47,22 +50,23 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let mut room = Room::new(s.known, &|node| silent.contains(node) || s.drained.contains(node));
     let nodes: Vec<&str> = lost.iter().copied().collect();
     let left = left(s.known, &nodes, &mut room);
-    let ids: Set<&ObjectRef> = left
-        .iter()
-        .filter(|it| it.end != End::Bound && controller(s.known.cluster, it.pod) != Controller::Job)
-        .map(|it| &it.pod.id)
-        .collect();
+    let counts = |it: &Left<'_>| it.end != End::Bound && controller(s.known.cluster, it.pod) != Controller::Job;
+    let ids: Set<&ObjectRef> = left.iter().filter(|it| counts(it)).map(|it| &it.pod.id).collect();
+    let mut by_workload: BTreeMap<(Option<&str>, &str), Vec<&Left<'_>>> = BTreeMap::new();
+    for it in &left {
+        by_workload.entry((it.pod.id.namespace.as_deref(), workload_name(it.pod))).or_default().push(it);
+    }
     let (mut gone, mut kept) = (Vec::new(), Vec::new());
     let halted = !s.control.writes() || matches!(brake, Brake::All | Brake::Zone { .. });
-    for workload in s.known.replicas.workloads_of(&ids) {
-        let own = |it: &&Left<'_>| workload.pods.iter().any(|pod| pod.id == it.pod.id);
-        let hit = || left.iter().filter(own);
+    for ((namespace, name), hit) in by_workload {
         // What was down before is not lost now.
-        if hit().all(|it| it.pod.is_ready() == Some(false)) {
+        if !hit.iter().any(|it| counts(it)) || hit.iter().all(|it| it.pod.is_ready() == Some(false)) {
             continue;
         }
-        if workload.ready(&ids).len() + beside(s.known.cluster, &workload, &ids) == 0 {
-            let stuck = halted || hit().all(|it| it.end.is_stuck());
+        let Some(workload) = s.known.replicas.workload(namespace, name) else { continue };
+        let serves = |pod: &&Pod| pod.is_ready() == Some(true) && !ids.contains(&&pod.id);
+        if !workload.pods.iter().any(serves) && beside(s.known.cluster, &workload, &ids) == 0 {
+            let stuck = halted || hit.iter().all(|it| it.end.is_stuck());
             gone.push(Workload::new(workload, stuck));
         } else {
             kept.push(Workload::new(workload, false));
@@ -82,7 +86,7 @@ pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>)
     let own = base(pod);
     let same =
         |it: &&Pod| it.id != pod.id && it.is_ready() == Some(true) && !lost.contains(&&it.id) && of_stateful_set(it) && base(it) == own;
-    cluster.pods_in(pod.id.namespace.as_deref()).filter(same).count()
+    cluster.pods_starting(pod.id.namespace.as_deref(), own.as_deref().unwrap_or_default()).filter(same).count()
 }
 
 /// The same as numbers.

@@ -69,6 +69,7 @@ pub const MOST: usize = 500;
 /// Every single failure that takes something down, the worst first; and how many were tried.
 pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
     let mut known = Known::new(cluster);
+    known.replicas.index_workloads();
     known.roomy = known.nodes.len() > LARGE;
     let works = |name: &&&str| cluster.nodes.get(**name).is_none_or(Node::answers);
     let mut whole: Vec<Failure> = known.nodes.iter().filter(works).map(|it| Failure::new(What::Power, it)).collect();

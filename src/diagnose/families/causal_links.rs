@@ -335,7 +335,7 @@ pub fn gives_addresses(cluster: &Cluster, cause: &Finding, effect: &Finding) -> 
         matches!(role, Some(Role::LoadBalancer | Role::CloudControllerManager)) && !pod.id.name.contains("speaker")
     };
     // If it has written an event itself, it runs.
-    let silent = cluster.events.iter().all(|it| it.object.as_ref() != Some(&effect.subject) || it.kind != "Warning");
+    let silent = cluster.events_about(&effect.subject).all(|it| it.kind != "Warning");
     let here = pods(cluster, cause).any(|pod| gives(&pod));
     let none = cluster.pods.values().filter(gives).all(|pod| pod.is_ready() != Some(true));
     (silent && here && none).then(|| phrase!("these pods assign load balancer addresses", "负载均衡器地址由这些 Pod 分配"))

@@ -17,8 +17,8 @@ use crate::phrase;
 
 /// The DNS servers that should run: no evicted or finished pods, no node-local caches.
 pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
-    let server = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Dns && SERVERS.contains(&it.product.as_str()));
-    let all = || cluster.pods.values().filter(server);
+    let server = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| SERVERS.contains(&it.product.as_str()));
+    let all = || cluster.pods_of(Role::Dns).filter(server);
     let running: Vec<&Pod> = all().filter(|pod| !pod.is_over()).collect();
     if !running.is_empty() {
         return running;
@@ -52,7 +52,10 @@ pub fn no_nodes(cluster: &Cluster) -> bool {
 
 /// A line of a pod's log that says that a name could not be resolved.
 pub fn lookup_failed<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a LogFact> {
-    cluster.logs.iter().filter(|it| matches!(it.signature.as_str(), "host-unknown" | "dns-no-answer")).find(|it| is_from_pod(it, pod))
+    cluster
+        .logs_named(&pod.name)
+        .filter(|it| matches!(it.signature.as_str(), "host-unknown" | "dns-no-answer"))
+        .find(|it| is_from_pod(it, pod))
 }
 
 /// The finding is about a DNS server itself.

@@ -16,10 +16,8 @@ pub fn job_failure(cluster: &Cluster, job: &ObjectRef, shown: Option<&Other>) ->
         Some(Outcome::Failed(reason, span)) => return Some((reason.to_owned(), span)),
         None => {}
     }
-    let gave_up = |it: &&crate::model::event::Event| {
-        it.object.as_ref() == Some(job) && matches!(it.reason.as_str(), "BackoffLimitExceeded" | "DeadlineExceeded")
-    };
-    newest_event(cluster.events.iter().filter(gave_up)).map(|it| (it.reason.clone(), it.span))
+    let gave_up = |it: &&crate::model::event::Event| matches!(it.reason.as_str(), "BackoffLimitExceeded" | "DeadlineExceeded");
+    newest_event(cluster.events_about(job).filter(gave_up)).map(|it| (it.reason.clone(), it.span))
 }
 
 /// Whether the text shows that the Job of a pod has finished.

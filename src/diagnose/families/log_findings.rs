@@ -15,7 +15,7 @@ use crate::strings::truncate;
 
 /// The log facts with one meaning that are still current.
 pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFact> {
-    cluster.logs.iter().filter(|it| it.signature == signature && !is_past(cluster, it)).collect()
+    cluster.logs_meaning(signature).filter(|it| !is_past(cluster, it)).collect()
 }
 
 /// Whether the lines are history, and no evidence of a present fault.
@@ -51,8 +51,8 @@ pub fn kubeadm_complains(fact: &LogFact) -> bool {
 /// The object of a log: its pod; the cluster if the log has no name.
 pub fn log_object(cluster: &Cluster, fact: &LogFact) -> ObjectRef {
     let Some(name) = fact.name.as_deref() else { return ObjectRef::cluster() };
-    let known = cluster.pods.keys().find(|id| id.name == name && (fact.namespace.is_none() || id.namespace == fact.namespace));
-    known.cloned().unwrap_or_else(|| ObjectRef::pod(fact.namespace.as_deref(), name))
+    let known = cluster.pod_named(fact.namespace.as_deref(), name);
+    known.map_or_else(|| ObjectRef::pod(fact.namespace.as_deref(), name), |pod| pod.id.clone())
 }
 
 /// Whether a finding is about this object, first or among others.
@@ -78,7 +78,7 @@ pub fn is_from_pod(fact: &LogFact, pod: &ObjectRef) -> bool {
 /// The worst line in the log of a pod, if that was pasted. Warnings and lines without a level count if the catalogue knows them.
 pub fn worst_line<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a LogFact> {
     let bad = |it: &LogFact| it.is_error() || matches!(it.level, Level::Unknown | Level::Warning) && !it.signature.is_empty();
-    let own = cluster.logs.iter().filter(|it| is_from_pod(it, pod) && bad(it) && !is_past(cluster, it) && !is_noise(it));
+    let own = cluster.logs_named(&pod.name).filter(|it| is_from_pod(it, pod) && bad(it) && !is_past(cluster, it) && !is_noise(it));
     own.max_by_key(|it| (it.level != Level::Warning, !it.signature.is_empty(), it.level, it.last_span))
 }
 

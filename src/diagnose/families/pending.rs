@@ -84,7 +84,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
     let mut found: Map<(Option<&str>, String), Pod> = Map::new();
     for event in cluster.events.iter().filter(|it| it.reason == "FailedScheduling" && it.age_secs.is_none_or(|age| age < EVENT_SECS)) {
         let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
-        let placed = cluster.events.iter().any(|it| it.object.as_ref() == Some(id) && it.reason == "Scheduled");
+        let placed = cluster.events_about(id).any(|it| it.reason == "Scheduled");
         if placed || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
             continue;
         }
@@ -310,8 +310,8 @@ pub fn finding(cluster: &Cluster, stuck: &Stuck<'_>, words: Words) -> Finding {
         evidence = evidence.and(line.span, line.note.clone());
     }
     let workload = workload_of(first);
-    let serves = |pod: &Pod| pod.is_ready() == Some(true) && pod.id.namespace == first.id.namespace && workload_of(pod) == workload;
-    let severity = match cluster.pods.values().any(serves) {
+    let serves = |pod: &Pod| pod.is_ready() == Some(true) && workload_of(pod) == workload;
+    let severity = match cluster.pods_related(first.id.namespace.as_deref(), &workload).any(serves) {
         // Add-ons of small clusters often have a second replica that may not share the only node.
         true if stuck.refusal.of == Some(1) && stuck.refusal.closest() == RefusalReason::AntiAffinity => Severity::Info,
         true => Severity::Warning,

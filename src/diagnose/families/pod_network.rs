@@ -11,7 +11,7 @@ use crate::model::pod::Pod;
 /// Whether all pods are listed and none belongs to a network plugin.
 pub fn is_absent(cluster: &Cluster) -> bool {
     let of_network = |role: Role| matches!(role, Role::Cni | Role::CniController);
-    let any = cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| of_network(it.role)));
+    let any = cluster.has_role(of_network);
     // MicroK8s has its own, which ran outside pods before 1.19.
     let built_in = cluster.distribution.as_ref().is_some_and(|it| it.value == "microk8s");
     !any && !built_in && cluster.cni.is_none() && !cluster.pods.is_empty() && cluster.scope.covers_all(&Kind::Pod)

@@ -107,10 +107,8 @@ fn about(cluster: &Cluster, at: usize, event: &Event) -> Option<ObjectRef> {
 
 /// Whether the pod still waits: it is not known to run, to be gone, or to have started since.
 fn still(cluster: &Cluster, id: &ObjectRef, event: &Event) -> bool {
-    let later = |it: &Event| {
-        it.reason == "Started" && it.object.as_ref() == Some(id) && it.age_secs.zip(event.age_secs).is_some_and(|(it, this)| it < this)
-    };
-    if cluster.events.iter().any(later) {
+    let later = |it: &Event| it.reason == "Started" && it.age_secs.zip(event.age_secs).is_some_and(|(it, this)| it < this);
+    if cluster.events_about(id).any(later) {
         return false;
     }
     match cluster.pods.get(id) {

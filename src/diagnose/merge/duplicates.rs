@@ -8,6 +8,10 @@ use crate::diagnose::finding::Finding;
 use crate::diagnose::read::Messages;
 use crate::diagnose::render::title::without_subject;
 use crate::kind::Kind;
+use crate::model::object_ref::ObjectRef;
+
+/// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.
+pub(super) type Objects = BTreeSet<ObjectRef>;
 
 /// How many lines of one meaning are quoted.
 const MAX_QUOTES: usize = 7;
@@ -23,7 +27,7 @@ pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Can
     let has_values = |it: &Candidate| it.chain().is_some_and(|chain| !chain.outer.slots.is_empty() || chain.inner.is_some());
     let with_values: BTreeSet<String> = candidates.iter().filter(|it| has_values(it)).map(|it| it.finding.rule.clone()).collect();
     let mut joined: Vec<Candidate> = Vec::new();
-    let mut places = BTreeMap::new();
+    let mut places: BTreeMap<_, (usize, Objects)> = BTreeMap::new();
     let (detailed, summaries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(has_values);
     for candidate in detailed.into_iter().chain(summaries) {
         let Some(title) = candidate.reading.as_ref().and_then(|it| Some(without_subject(messages, messages.get(it.message)?, &it.chain)))
@@ -31,10 +35,10 @@ pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Can
             continue;
         };
         let key = (candidate.finding.rule.clone(), title);
-        if let Some(first) = places.get(&key).and_then(|at| joined.get_mut(*at)) {
-            absorb(first, &candidate);
+        if let Some((first, objects)) = places.get_mut(&key).and_then(|(at, objects)| Some((joined.get_mut(*at)?, objects))) {
+            absorb(first, &candidate, objects);
         } else if has_values(&candidate) || !with_values.contains(&candidate.finding.rule) {
-            places.insert(key, joined.len());
+            places.insert(key, (joined.len(), Objects::new()));
             joined.push(candidate);
         }
     }
@@ -48,25 +52,32 @@ pub(super) fn join_same_words(candidates: Vec<Candidate>) -> Vec<Candidate> {
             && (&one.title, &one.why, &one.fix) == (&other.title, &other.why, &other.fix)
     };
     let mut joined: Vec<Candidate> = Vec::with_capacity(candidates.len());
+    let mut objects = Objects::new();
     for candidate in candidates {
-        match joined.last_mut().filter(|last| last.reading.is_none() && is_same(&last.finding, &candidate.finding)) {
-            Some(last) => absorb(last, &candidate),
-            None => joined.push(candidate),
+        if let Some(last) = joined.last_mut().filter(|last| last.reading.is_none() && is_same(&last.finding, &candidate.finding)) {
+            absorb(last, &candidate, &mut objects);
+        } else {
+            objects.clear();
+            joined.push(candidate);
         }
     }
     joined
 }
 
 /// Adds the objects and the evidence of another candidate.
-pub(super) fn absorb(into: &mut Candidate, other: &Candidate) {
+pub(super) fn absorb(into: &mut Candidate, other: &Candidate, objects: &mut Objects) {
     let finding = &mut into.finding;
+    if objects.is_empty() {
+        objects.extend(finding.objects().cloned());
+    }
     if other.rule.is_some() || finding.evidence.iter().count() < MAX_QUOTES {
-        finding.evidence = other.finding.evidence.iter().fold(finding.evidence.clone(), |proof, it| proof.and(it.span, it.note.clone()));
+        other.finding.evidence.iter().for_each(|it| finding.evidence.add(it.span, it.note.clone()));
     }
     for object in other.finding.objects().filter(|id| id.kind != Kind::Cluster) {
+        let is_new = objects.insert(object.clone());
         if finding.subject.kind == Kind::Cluster && finding.also.is_empty() && into.reading.is_some() {
             finding.subject = object.clone();
-        } else if !finding.objects().any(|have| have == object) {
+        } else if is_new {
             finding.also.push(object.clone());
         }
     }

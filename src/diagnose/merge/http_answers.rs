@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::candidate::{Candidate, Depth};
-use crate::diagnose::merge::duplicates::absorb;
+use crate::diagnose::merge::duplicates::{Objects, absorb};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
 use crate::meanings::entry::Harm;
@@ -25,7 +25,7 @@ pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candi
         let Some(status) = candidates.get(at).cloned() else { continue };
         let Some(body) = candidates.get_mut(*body) else { continue };
         trace.note(&status, Decision::MergedInto(body.finding.rule.clone()));
-        absorb(body, &status);
+        absorb(body, &status, &mut Objects::new());
         body.finding.severity = body.finding.severity.max(status.finding.severity);
         merged.insert(at);
     }

@@ -35,7 +35,7 @@ pub(super) fn usual_server(address: &str) -> Option<Phrase> {
 /// The pod or Service with an address, if the text shows one: `10.244.2.11:80`, `10.244.2.11 port 80`.
 pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)> {
     let host = address.split([':', ' ', ',']).next().filter(|it| it.contains('.'))?;
-    let mut pods = cluster.pods.values().filter(|pod| pod.ip.as_ref().is_some_and(|it| it.value == host));
+    let mut pods = cluster.pods_with_ip(host);
     // Pods on the network of their node share its address.
     if let Some(pod) = pods.next().filter(|_| pods.next().is_none()) {
         let node = pod.node.as_ref().map_or("?", |it| it.value.as_str());

@@ -25,7 +25,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 fn finding(cluster: &Cluster, cron: &ObjectRef) -> Option<Finding> {
-    let about = || cluster.events.iter().filter(|it| it.object.as_ref() == Some(cron));
+    let about = || cluster.events_about(cron);
     let event = newest_event(about().filter(|it| missed(it)))?;
     let started = newest_event(about().filter(|it| it.reason == "SuccessfulCreate"));
     // It has started a Job since then.

@@ -51,7 +51,9 @@ fn runs(cluster: &Cluster) -> Map<ObjectRef, Runs<'_>> {
             _ => {}
         }
     }
-    for pod in cluster.pods.values() {
+    // Few pods belong to a CronJob, and the first byte that is no digit rules out the others.
+    let has_minute = |pod: &&Pod| pod.id.name.bytes().rev().skip_while(|it| *it != b'-').skip(1).take(7).all(|it| it.is_ascii_digit());
+    for pod in cluster.pods.values().filter(has_minute) {
         let Some((job, _)) = pod.id.name.rsplit_once('-') else { continue };
         let Some((name, minute)) = scheduled_run(job).filter(|_| pod.id.workload().1 != pod.id.name) else { continue };
         let runs = all.slot(cron_job(&pod.id, name), Runs::default);

@@ -98,8 +98,10 @@ fn stalled<'a>(cluster: &Cluster, group: &'a Group<'_>) -> Option<&'a Pod> {
 
 fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidence: Proof) -> Finding {
     let name = id.name.as_str();
-    let waiting: Vec<&Pod> =
-        cluster.pods_in(id.namespace.as_deref()).filter(|pod| pod.is_ready() == Some(false) && workload_of(pod) == name).collect();
+    let waiting: Vec<&Pod> = cluster
+        .pods_related(id.namespace.as_deref(), name)
+        .filter(|pod| pod.is_ready() == Some(false) && workload_of(pod) == name)
+        .collect();
     for pod in waiting.iter().take(3) {
         evidence = evidence.and(pod_line(pod), phrase!("a pod that is not ready", "未就绪的 Pod"));
     }

@@ -26,7 +26,9 @@ const WORDS: &str = "exec format error";
 fn said(cluster: &Cluster, pod: &Pod) -> Option<Span> {
     let in_state = pod.containers.iter().filter_map(|it| it.message.as_ref()).find(|it| it.value.contains(WORDS)).map(|it| it.span);
     let in_event = || pod.events.iter().find(|it| it.message.contains(WORDS)).map(|it| it.span);
-    let in_log = || cluster.logs.iter().filter(|it| is_from_pod(it, &pod.id)).find(|it| it.message.contains(WORDS)).map(|it| it.last_span);
+    let in_log = || {
+        cluster.logs_named(&pod.id.name).filter(|it| is_from_pod(it, &pod.id)).find(|it| it.message.contains(WORDS)).map(|it| it.last_span)
+    };
     in_state.or_else(in_event).or_else(in_log)
 }
 

@@ -97,13 +97,11 @@ type Blind = (ObjectRef, Proof, bool);
 /// The HPAs that lack a metric.
 fn blind(cluster: &Cluster) -> Vec<Blind> {
     let failed = |it: &&Event| it.reason.starts_with("FailedGet") && it.reason.ends_with("Metric");
-    let event_of = |id: &ObjectRef| {
-        cluster.events.iter().filter(failed).filter(|it| it.object.as_ref() == Some(id)).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX))
-    };
+    let event_of = |id: &ObjectRef| cluster.events_about(id).filter(failed).min_by_key(|it| it.age_secs.unwrap_or(i64::MAX));
     // A newer error about the target replaces those about metrics.
     let has_lost_target = |id: &ObjectRef| {
         let Some(metric_age) = event_of(id).and_then(|it| it.age_secs) else { return false };
-        let mut errors = cluster.events.iter().filter(|it| it.reason == "FailedGetScale" && it.object.as_ref() == Some(id));
+        let mut errors = cluster.events_about(id).filter(|it| it.reason == "FailedGetScale");
         errors.any(|it| it.age_secs.is_some_and(|age| age < metric_age))
     };
     let note = || phrase!("the metric is unknown", "指标未知");

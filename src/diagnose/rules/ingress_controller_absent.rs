@@ -17,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // A cloud controller runs outside the cluster; a mesh can serve Ingresses, too.
     let serves = |role: Role| matches!(role, Role::Ingress | Role::Mesh);
-    let any = cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| serves(it.role)));
+    let any = cluster.has_role(serves);
     if any || on_cloud(cluster) || !cluster.scope.covers_all(&Kind::Pod) || cluster.pods.is_empty() {
         return Vec::new();
     }

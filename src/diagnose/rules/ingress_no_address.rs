@@ -4,7 +4,6 @@ use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
-use crate::model::event::Event;
 use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -20,8 +19,8 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 600;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let controller = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| matches!(it.role, Role::Ingress | Role::Mesh));
-    let ready: Vec<bool> = cluster.pods.values().filter(controller).map(|pod| pod.is_ready() == Some(true)).collect();
+    let controllers = cluster.pods_of(Role::Ingress).chain(cluster.pods_of(Role::Mesh));
+    let ready: Vec<bool> = controllers.map(|pod| pod.is_ready() == Some(true)).collect();
     // Other rules report a controller that is absent or fails.
     if ready.is_empty() && cluster.scope.covers_all(&Kind::Pod) && !on_cloud(cluster) || !ready.is_empty() && !ready.contains(&true) {
         return Vec::new();
@@ -44,12 +43,11 @@ fn finding(cluster: &Cluster, it: &Other, runs: bool) -> Option<Finding> {
     if cluster.age_of(it).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
-    let own = |event: &&Event| event.object.as_ref() == Some(&it.id);
-    let refused = cluster.events.iter().filter(own).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
+    let refused = cluster.events_about(&it.id).filter(|it| it.kind == "Warning").min_by_key(|it| it.age_secs);
     let class = it.field(&["CLASS", "Ingress Class", "spec.ingressClassName", "metadata.annotations.kubernetes.io/ingress.class"]);
     let unclassed = class.as_ref().map_or_else(|| it.fields.contains_key("metadata.name"), is_none);
     // A running controller can be set to write no addresses; one that wrote events serves the Ingress.
-    if refused.is_none() && (runs && !unclassed || cluster.events.iter().any(|it| own(&it))) {
+    if refused.is_none() && (runs && !unclassed || cluster.events_about(&it.id).next().is_some()) {
         return None;
     }
     let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));

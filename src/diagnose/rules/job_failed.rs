@@ -46,7 +46,7 @@ fn finding(cluster: &Cluster, job: &ObjectRef, reason: &str, span: Span) -> Find
             .as_ref()
             .map_or_else(|| pod.id.name.strip_prefix(name).is_some_and(|it| it.starts_with('-')), |owner| owner.value.name == name)
     };
-    let pods: Vec<&Pod> = cluster.pods_in(job.namespace.as_deref()).filter(own).collect();
+    let pods: Vec<&Pod> = cluster.pods_related(job.namespace.as_deref(), name).filter(own).collect();
     for pod in pods.iter().take(3) {
         evidence = evidence.and(pod_line(pod), phrase!("one of its attempts", "它的一次尝试"));
     }

@@ -4,7 +4,7 @@ use crate::diagnose::families::log_findings::{current_facts, is_about, log_note,
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{pods_beside, selector};
+use crate::diagnose::services::selector;
 use crate::diagnose::workload::workload_of;
 use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
@@ -79,7 +79,12 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
             .strip_prefix(name)
             .is_some_and(|rest| rest.is_empty() || rest.strip_prefix('-').is_some_and(|it| it.parse::<u32>().is_ok())),
     };
-    let pods: Vec<&Pod> = pods_beside(cluster, service).filter(behind).collect();
+    let namespace = service.id.namespace.as_deref();
+    let by_labels = selected.iter().filter_map(|id| cluster.pods.get(*id)).filter(|pod| pod.id.namespace.as_deref() == namespace);
+    let mut pods: Vec<&Pod> =
+        cluster.pods_related(namespace, name).chain(by_labels).filter(|pod| !pod.has_finished()).filter(behind).collect();
+    crate::order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+    pods.dedup_by(|a, b| a.id == b.id);
     let selects_nothing = || cluster.graph.selection(target).filter(|it| it.broken().is_some()).map(|it| it.field.span);
     let empty = cluster.no_endpoints(service).or_else(selects_nothing);
     if pods.iter().any(|pod| pod.is_ready() != Some(false)) || pods.is_empty() && empty.is_none() {

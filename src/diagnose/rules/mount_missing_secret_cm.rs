@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     let name = trouble.id.name.as_str();
     // The kubelet names one at a time.
-    let of_pod = cluster.events.iter().filter(|it| it.object.as_ref() == Some(&trouble.id));
+    let of_pod = cluster.events_about(&trouble.id);
     let mut lacking: Vec<(&str, &str)> = Vec::new();
     for it in std::iter::once(trouble.event).chain(of_pod).filter_map(missing_object) {
         if !lacking.contains(&it) {

@@ -182,7 +182,7 @@ fn words(cluster: &Cluster, node: &Node, agent: Option<&Pod>, plugin: bool) -> (
             ),
         );
     }
-    let any = cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| matches!(it.role, Role::Cni | Role::CniController)));
+    let any = cluster.has_role(|role| matches!(role, Role::Cni | Role::CniController));
     if !any && cluster.cni.is_none() && cluster.scope.covers_all(&Kind::Pod) {
         return (
             phrase!(

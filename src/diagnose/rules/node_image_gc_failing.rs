@@ -40,7 +40,7 @@ fn failed(event: &&Event) -> bool {
 }
 
 fn finding(cluster: &Cluster, node: &ObjectRef) -> Option<Finding> {
-    let event = newest_event(cluster.events.iter().filter(|it| it.object.as_ref() == Some(node)).filter(failed))?;
+    let event = newest_event(cluster.events_about(node).filter(failed))?;
     let name = node.name.as_str();
     Some(
         Finding::warning(phrase!(

@@ -58,9 +58,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
         let over = |it: &Event| {
             matches!(it.reason.as_str(), "Created" | "Started" | "Killing" | "AddedInterface") && it.age_secs <= event.age_secs
         };
-        if cluster.events.iter().any(|it| it.object.as_ref() == Some(id) && over(it))
-            || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some()
-        {
+        if cluster.events_about(id).any(over) || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
             continue;
         }
         let pod = found.slot(id.clone(), || Pod { sightings: vec![event.span], ..Pod::new(id.clone()) });

@@ -52,7 +52,7 @@ fn failed(event: &&Event) -> bool {
 }
 
 fn finding(cluster: &Cluster, id: &ObjectRef) -> Option<Finding> {
-    let about = || cluster.events.iter().filter(|it| it.object.as_ref() == Some(id));
+    let about = || cluster.events_about(id);
     let event = newest_event(about().filter(failed))?;
     let done = newest_event(about().filter(|it| matches!(it.reason.as_str(), "VolumeResizeSuccessful" | "FileSystemResizeSuccessful")));
     if done.is_some_and(|it| it.age_secs <= event.age_secs) {

@@ -22,11 +22,11 @@ const GRACE_SECS: i64 = 180;
 fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
     let kind = service.field(&["TYPE", "Type", "spec.type"]).filter(|it| it.value == "LoadBalancer")?;
     let pending = service.has_load_balancer_address() == Some(false);
-    let own = |it: &&crate::model::event::Event| it.object.as_ref() == Some(&service.id) && it.kind == "Warning";
-    let event =
-        cluster.events.iter().filter(own).find(|it| {
-            matches!(it.reason.as_str(), "SyncLoadBalancerFailed" | "AllocationFailed" | "FailedBuildModel" | "FailedDeployModel")
-        });
+    let is_warning = |it: &&crate::model::event::Event| it.kind == "Warning";
+    let event = cluster
+        .events_about(&service.id)
+        .filter(is_warning)
+        .find(|it| matches!(it.reason.as_str(), "SyncLoadBalancerFailed" | "AllocationFailed" | "FailedBuildModel" | "FailedDeployModel"));
     let old = cluster.has_had_time(service, GRACE_SECS);
     if !pending {
         return None;
@@ -38,7 +38,7 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
     }
     let name = service.id.name.as_str();
     let gives = |role: Role| matches!(role, Role::LoadBalancer | Role::CloudControllerManager);
-    let giver = cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| gives(it.role)));
+    let giver = cluster.has_role(gives);
     let nobody = !giver && !on_cloud(cluster) && cluster.scope.covers_all(&Kind::Pod);
     let mut evidence = Proof::new(service.fields.get("EXTERNAL-IP").unwrap_or(kind).span, phrase!("no address assigned", "没有分配地址"));
     if let Some(event) = event {

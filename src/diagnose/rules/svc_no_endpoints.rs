@@ -3,8 +3,9 @@
 use crate::diagnose::families::log_findings::{current_facts, log_proof};
 use crate::diagnose::queries::{on_lost_node, pod_line};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{is_external_name, pods_beside, scaled_to_zero, selector};
+use crate::diagnose::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
 use crate::order::Map;
+use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -20,7 +21,30 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    cluster.others_of(&Kind::Service).filter_map(|service| finding(cluster, service)).chain(heard(cluster)).chain(asked(cluster)).collect()
+    let mut namespaces: Map<Option<&str>, Neighbours<'_>> = Map::new();
+    let shown = cluster.others_of(&Kind::Service).filter_map(|service| {
+        let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
+        finding(cluster, service, span, namespaces.slot(service.id.namespace.as_deref(), || Neighbours::new(cluster, service)))
+    });
+    shown.chain(heard(cluster)).chain(asked(cluster)).collect()
+}
+
+/// What is the same for all Services of a namespace.
+struct Neighbours<'a> {
+    /// How many pods should run.
+    pods: usize,
+    has_broken_pod: bool,
+    scaled_to_zero: Vec<&'a Other>,
+}
+
+impl<'a> Neighbours<'a> {
+    fn new(cluster: &'a Cluster, service: &'a Other) -> Self {
+        Self {
+            pods: pods_beside(cluster, service).count(),
+            has_broken_pod: pods_beside(cluster, service).any(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod)),
+            scaled_to_zero: workloads_beside(cluster, service).filter(|it| is_zero(it)).collect(),
+        }
+    }
 }
 
 /// Services that the text does not show, from the log of an ingress controller.
@@ -91,26 +115,24 @@ fn nothing_behind() -> Phrase {
     )
 }
 
-fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
-    let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
+fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbours<'_>) -> Option<Finding> {
     let namespace = service.id.namespace.as_deref();
     // Without a selector, someone manages the endpoints by hand.
-    if is_external_name(service) || selector(service).is_some_and(|(pairs, _)| pairs.is_empty()) || scaled_to_zero(cluster, service) {
+    if is_external_name(service) || selector(service).is_some_and(|(pairs, _)| pairs.is_empty()) {
         return None;
     }
     let listed = namespace.is_some() && cluster.scope.covering(&Kind::Pod, namespace).is_some();
-    let pods: Vec<&Pod> = pods_beside(cluster, service).collect();
     // A pod that is not ready, or on a lost node, is the cause, and has a finding of its own.
-    if pods.iter().any(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod)) {
+    if neighbours.has_broken_pod || may_select_any(service, neighbours.scaled_to_zero.iter().copied()) {
         return None;
     }
     let name = service.id.name.as_str();
     let mut evidence = Proof::new(span, phrase!("no endpoints", "没有端点"));
-    let named: Vec<&&Pod> = pods.iter().filter(|pod| pod.id.name.starts_with(name)).collect();
+    let named: Vec<&Pod> = cluster.pods_starting(namespace, name).filter(|pod| !pod.has_finished()).collect();
     for pod in named.iter().take(2) {
         evidence = evidence.and(pod_line(pod), phrase!("similar name, and ready", "名称相近且已就绪"));
     }
-    let (confidence, why) = if listed && pods.is_empty() {
+    let (confidence, why) = if listed && neighbours.pods == 0 {
         (
             Confidence::Certain,
             phrase!(
@@ -125,7 +147,7 @@ fn finding(cluster: &Cluster, service: &Other) -> Option<Finding> {
                 "The namespace has {n} ‹pod, which is ready|pods, all ready›, but the Service has no endpoints. Either its selector \
                 matches no pod, or it targets a port name that no matching pod declares.",
                 "其命名空间的 {n} 个 Pod 全部就绪，却没有一个是它的端点：选择算符不匹配，或引用了 Pod 没有的命名端口。",
-                n = pods.len()
+                n = neighbours.pods
             ),
         )
     } else {

@@ -5,7 +5,7 @@ use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
+use crate::diagnose::workload::workload_name;
 use crate::model::workload::Replicas;
 use crate::order::Map;
 use crate::span::Span;
@@ -63,7 +63,7 @@ const STARTING_SECS: i64 = 600;
 
 /// Whether a pod belongs to it, by its owner or its name.
 fn owns(it: &Other, pod: &Pod) -> bool {
-    let workload = workload_of(pod);
+    let workload = workload_name(pod);
     let own = workload == it.id.name
         || it.id.kind == Kind::StatefulSet
             && workload.rsplit_once('-').is_some_and(|(name, at)| name == it.id.name && at.parse::<u32>().is_ok());
@@ -92,7 +92,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
         return None;
     }
     // A pod that is not ready has its own finding, or is starting. If one has just become ready, the counts are older than the list.
-    let pods: Vec<&Pod> = cluster.pods_in(it.id.namespace.as_deref()).filter(|pod| owns(it, pod)).collect();
+    let pods: Vec<&Pod> = cluster.pods_related(it.id.namespace.as_deref(), &it.id.name).filter(|pod| owns(it, pod)).collect();
     let enough = pods.len() as u64 >= wanted;
     let for_long = |pod: &&Pod| {
         let restarted =
@@ -107,10 +107,12 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
         refused(cluster, &[""]).iter().any(|refused| refused.workload.name == it.id.name && refused.workload.namespace == it.id.namespace);
     let told = cluster.events.iter().any(|event| {
         event.kind == "Warning"
-            && event
-                .object
-                .as_ref()
-                .is_some_and(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id) && owns(it, &Pod::new(id.clone())))
+            && event.object.as_ref().is_some_and(|id| {
+                id.kind == Kind::Pod
+                    && id.name.starts_with(&it.id.name)
+                    && !cluster.pods.contains_key(id)
+                    && owns(it, &Pod::new(id.clone()))
+            })
     });
     if refused || told {
         return None;

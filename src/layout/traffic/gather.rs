@@ -1,5 +1,7 @@
 //! Services with their ingresses and pods → rows by namespace. Knows no coordinates.
 
+use std::collections::BTreeMap;
+
 use crate::kind::Kind;
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
@@ -71,12 +73,21 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Paths<'a>> {
 /// Puts Services reachable from outside first, in the order of their ingresses, so that few lines cross.
 fn sort(paths: &mut Paths<'_>) {
     order::sort_by_key(&mut paths.ways, |it| !matches!(it.card.id, PartId::Pod(_)));
-    let reached: Vec<PartId> = paths.ways.iter().flat_map(|it| &it.to).map(|it| it.service.clone()).collect();
-    let place = |id: &PartId| reached.iter().position(|it| it == id).unwrap_or(usize::MAX);
+    let reached = first_places(paths.ways.iter().flat_map(|it| &it.to).map(|it| &it.service));
+    let place = |id: &PartId| reached.get(id).copied().unwrap_or(usize::MAX);
     order::sort_by_key(&mut paths.rows, |it| place(&it.service.id));
-    let rows: Vec<PartId> = paths.rows.iter().map(|it| it.service.id.clone()).collect();
-    let first = |it: &Way| it.to.iter().filter_map(|link| rows.iter().position(|id| *id == link.service)).min().unwrap_or(usize::MAX);
+    let rows = first_places(paths.rows.iter().map(|it| &it.service.id));
+    let first = |it: &Way| it.to.iter().filter_map(|link| rows.get(&link.service).copied()).min().unwrap_or(usize::MAX);
     order::sort_by_key(&mut paths.ways, first);
+}
+
+/// Where each part first occurs.
+fn first_places<'a>(parts: impl Iterator<Item = &'a PartId>) -> BTreeMap<&'a PartId, usize> {
+    let mut places = BTreeMap::new();
+    for (at, part) in parts.enumerate() {
+        places.entry(part).or_insert(at);
+    }
+    places
 }
 
 fn row<'a>(report: &'a Ranked<'a>, index: &Index<'a>, it: &'a Other) -> Row<'a> {

@@ -9,6 +9,7 @@ use crate::kind::Kind;
 use crate::lesson::case::{Case, Look, plain};
 use crate::model::cluster::Other;
 use crate::model::component::Role;
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::order;
 
@@ -23,7 +24,7 @@ fn about(service: &Other) -> Case {
 }
 
 fn endpoints<'a>(look: &Look<'a>, service: &Other) -> Option<&'a Other> {
-    look.cluster.others_of(&Kind::Endpoints).find(|it| it.id.name == service.id.name && it.id.namespace == service.id.namespace)
+    look.cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() })
 }
 
 /// Whether it has no address of its own.
@@ -36,10 +37,12 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
     if let Some(cell) = endpoints(look, service).and_then(|it| it.fields.get("ENDPOINTS")) {
         // `10.244.1.6:8080,10.244.3.6:8080 + 3 more...` leaves open which others there are.
         let whole = Some(&cell.value).filter(|it| !it.contains('+')).map_or("", String::as_str);
-        let addresses: Vec<&str> = whole.split(',').filter_map(|it| it.rsplit_once(':')).map(|(address, _)| address).collect();
+        let addresses = order::set(whole.split(',').filter_map(|it| it.rsplit_once(':')).map(|(address, _)| address));
         // All pods in the network of a node have its address.
-        let own = |pod: &&Pod| pod.ip.as_ref().is_some_and(|it| addresses.contains(&it.value.as_str())) && !of_node(look, pod);
-        return pods_beside(look.cluster, service).filter(own).collect();
+        let own = |pod: &&Pod| pod.id.namespace == service.id.namespace && !pod.has_finished() && !of_node(look, pod);
+        let mut pods: Vec<&Pod> = addresses.into_iter().flat_map(|ip| look.cluster.pods_with_ip(ip)).filter(own).collect();
+        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        return pods;
     }
     pods_behind(look.cluster, &service.id)
 }

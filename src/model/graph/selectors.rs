@@ -177,7 +177,10 @@ fn match_all<'a>(queries: &[Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Membe
 struct LooseEnds<'a> {
     cluster: &'a Cluster,
     graph: &'a Graph,
-    by_namespace: BTreeMap<Option<&'a str>, Vec<Member<'a>>>,
+    /// The members, and whether the text shows all labels of each.
+    by_namespace: BTreeMap<Option<&'a str>, Vec<(Member<'a>, bool)>>,
+    /// For each namespace and kind of member, whether the text shows the labels of all.
+    all_known: BTreeMap<(Option<&'a str>, &'a Kind), bool>,
     /// Each kind of holder with the members that it selects.
     selected: BTreeSet<(&'a Kind, &'a ObjectRef)>,
     /// How many selectors of each kind of holder match nothing.
@@ -186,12 +189,21 @@ struct LooseEnds<'a> {
 
 impl<'a> LooseEnds<'a> {
     fn new(cluster: &'a Cluster, graph: &'a Graph, queries: &[Query<'a>], members: &[Member<'a>], matched: &[Vec<Member<'a>>]) -> Self {
-        let mut loose = Self { cluster, graph, by_namespace: BTreeMap::new(), selected: BTreeSet::new(), unmatched: BTreeMap::new() };
+        let mut loose = Self {
+            cluster,
+            graph,
+            by_namespace: BTreeMap::new(),
+            all_known: BTreeMap::new(),
+            selected: BTreeSet::new(),
+            unmatched: BTreeMap::new(),
+        };
         if matched.iter().all(|it| !it.is_empty()) {
             return loose;
         }
         for &member in members {
-            loose.by_namespace.entry(member.id().namespace.as_deref()).or_default().push(member);
+            let (namespace, is_known) = (member.id().namespace.as_deref(), member.is_known(graph));
+            loose.by_namespace.entry(namespace).or_default().push((member, is_known));
+            *loose.all_known.entry((namespace, &member.id().kind)).or_insert(true) &= is_known;
         }
         for (query, targets) in queries.iter().zip(matched) {
             let kind = &query.holder.id.kind;
@@ -211,10 +223,11 @@ impl<'a> LooseEnds<'a> {
         }
         let namespace = query.holder.namespace();
         let own = || self.by_namespace.get(&namespace).into_iter().flatten().copied();
-        let all: Vec<Member<'a>> = self.by_namespace.values().flatten().copied().take(MAX_CANDIDATES + 1).collect();
+        let all: Vec<(Member<'a>, bool)> = self.by_namespace.values().flatten().copied().take(MAX_CANDIDATES + 1).collect();
         let near = if all.len() > MAX_CANDIDATES { own().take(MAX_CANDIDATES).collect() } else { all };
-        let is_loose = |it: &Member<'a>| it.is_known(self.graph) && !self.selected.contains(&(&query.holder.id.kind, it.id()));
-        let (reached, elsewhere): (Vec<_>, Vec<_>) = near.into_iter().filter(is_loose).partition(|it| query.reaches(*it));
+        let is_loose = |it: &Member<'a>| !self.selected.contains(&(&query.holder.id.kind, it.id()));
+        let known = near.into_iter().filter_map(|(member, is_known)| is_known.then_some(member));
+        let (reached, elsewhere): (Vec<_>, Vec<_>) = known.filter(is_loose).partition(|it| query.reaches(*it));
         if let Some(member) = elsewhere.iter().find(|it| query.matches(**it)) {
             return State::Broken(Break::OtherNamespace(member.id().clone()));
         }
@@ -227,8 +240,7 @@ impl<'a> LooseEnds<'a> {
         if let Some((_, id)) = best {
             return State::Broken(Break::NearMiss(id.clone()));
         }
-        let listed = || own().filter(|it| it.id().kind == *kind);
-        let is_known = listed().next().is_some() && listed().all(|it| it.is_known(self.graph));
+        let is_known = self.all_known.get(&(namespace, kind)) == Some(&true);
         let list = self.cluster.scope.covering(kind, namespace).filter(|_| is_known && query.holder.form != Form::Manifest);
         list.map_or(State::NotPasted, |it| State::Broken(Break::Missing(it.span)))
     }

@@ -2,7 +2,7 @@
 
 use crate::diagnose::queries::pod_reason;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
-use crate::diagnose::workload::workload_name;
+use crate::diagnose::workload::{pods_of_workload, workload_name};
 use crate::kind::Kind;
 use crate::meanings::catalogue::entry;
 use crate::meanings::level::Level;
@@ -105,7 +105,8 @@ fn was_outlived(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     // A line is at least as old as any dated line below it.
     let log = log_of(cluster, fact);
     let is_below = |it: &&LogFact| it.last_span.start > fact.last_span.start && log.is_some_and(|log| log.contains_line(it.last_span));
-    let mut below = cluster.logs.iter().filter(is_below).filter_map(|it| cluster.provenance.series(it.span)?.silent_secs);
+    let mut below =
+        cluster.logs_in(fact.last_span.source).filter(is_below).filter_map(|it| cluster.provenance.series(it.span)?.silent_secs);
     // An error that repeats is over only after a pause that is longer than all its repetitions, unless the program worked between them.
     let spread = fact.last_span.line.saturating_sub(fact.span.line);
     let is_sporadic = spread > MAX_TRACE_LINES && u64::from(spread) > series.repeats.saturating_mul(u64::from(TAIL_LINES));
@@ -138,19 +139,19 @@ pub(crate) fn object_of_log(cluster: &Cluster, fact: &LogFact) -> Option<ObjectR
         return Some(fact.node(cluster)).filter(|it| it.kind == Kind::Node).or_else(host);
     }
     let pod = ObjectRef::pod(fact.namespace.as_deref(), fact.name.as_deref()?);
-    let in_any_namespace = || cluster.pods.keys().find(|id| id.name == pod.name).filter(|_| pod.namespace.is_none()).cloned();
-    Some(in_any_namespace().unwrap_or(pod))
+    let in_any_namespace = pod.namespace.is_none().then(|| cluster.pod_named(None, &pod.name)).flatten();
+    Some(in_any_namespace.map_or(pod, |it| it.id.clone()))
 }
 
 fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     let follows = |it: &LogFact| it.last_span.source == fact.last_span.source && it.last_span.start > fact.last_span.start;
     let is_same_host = |it: &LogFact| fact.namespace.is_none() && (it.name == fact.name || it.name.is_none() || fact.name.is_none());
-    if cluster.logs.iter().any(|it| follows(it) && SUCCESS_SIGNALS.contains(&it.signature.as_str()) && is_same_host(it)) {
+    let is_logged_later = |signal: &str| cluster.logs_meaning(signal).any(|it| follows(it) && is_same_host(it));
+    if SUCCESS_SIGNALS.iter().any(|signal| is_logged_later(signal)) {
         return Some(Resolution::Succeeded);
     }
     // A pod on the host network starts without a network plugin, so a node that is not ready outweighs such a line.
     let is_harmed = || object_of_log(cluster, fact).is_some_and(|id| state_of(cluster, &id) == State::Harmed);
-    let is_logged_later = |signal: &str| cluster.logs.iter().any(|it| it.signature == signal && follows(it) && is_same_host(it));
     if RECOVERIES.iter().any(|&(success, failure)| fact.signature == failure && is_logged_later(success)) && !is_harmed() {
         return Some(Resolution::Succeeded);
     }
@@ -162,14 +163,14 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     }
     // The next container does not complain.
     let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
-    let is_same = |it: &&LogText| it.span.source == own.span.source && it.program == own.program && it.name == own.name;
-    let is_quiet = |next: &LogText| !cluster.logs.iter().any(|it| it.is_error() && next.contains_line(it.last_span));
-    let mut runs = cluster.log_texts.iter().filter(is_same);
+    let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
+    let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
+    let mut runs = cluster.log_texts_in(own.span.source).filter(is_same);
     runs.any(|next| next.span != own.span && next.follows(own) && is_quiet(next)).then_some(Resolution::Succeeded)
 }
 
 fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {
-    cluster.log_texts.iter().find(|it| it.contains_line(fact.last_span))
+    cluster.log_texts_in(fact.last_span.source).find(|it| it.contains_line(fact.last_span))
 }
 
 /// Whether a program logged nothing else for a while, and then went on.
@@ -182,7 +183,7 @@ fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool 
 /// Whether a pod has failed permanently, and another pod of its workload is healthy or has completed.
 fn was_replaced(cluster: &Cluster, id: &ObjectRef) -> bool {
     let Some(pod) = cluster.pods.get(id).filter(|pod| pod.has_finished()) else { return false };
-    cluster.pods_in(id.namespace.as_deref()).any(|other| other.is_well() == Some(true) && workload_name(other) == workload_name(pod))
+    pods_of_workload(cluster, id.namespace.as_deref(), workload_name(pod)).any(|other| other.is_well() == Some(true))
 }
 
 /// Whether the namespace of the called webhook has been deleted: `https://hook.trial-7.svc:443/…`.

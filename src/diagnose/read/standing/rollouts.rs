@@ -21,7 +21,7 @@ pub(super) struct Rollouts<'a> {
 impl<'a> Rollouts<'a> {
     pub(super) fn new(cluster: &'a Cluster) -> Self {
         let mut workloads: BTreeMap<_, (Vec<&Pod>, Vec<&Pod>)> = BTreeMap::new();
-        for pod in cluster.pods.values() {
+        for pod in cluster.noteworthy_pods() {
             let workload = || (pod.id.namespace.as_deref(), workload_name(pod));
             // A pod on a lost node does not finish terminating.
             if pod.is_over() && !pod.has_finished() && !on_lost_node(cluster, pod) {

@@ -1,0 +1,202 @@
+//! Finds the events, log lines and pods that belong to one object. During an outage thousands of objects are asked about, so a search
+//! through all of them for each would take quadratic time. Each index is built when it is first needed.
+
+use std::cmp::Ordering;
+use std::sync::OnceLock;
+
+use crate::kind::Kind;
+use crate::model::cluster::{Cluster, Other};
+use crate::model::component::Role;
+use crate::model::event::Event;
+use crate::model::log_fact::{LogFact, LogText};
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::statement::subject_of_log;
+use crate::order;
+use crate::span::SourceId;
+
+/// Positions in the lists of a cluster, sorted by a key. Equal keys keep the order of the list.
+#[derive(Default)]
+pub(crate) struct Lookups {
+    events_by_object: OnceLock<Vec<usize>>,
+    logs_by_name: OnceLock<Vec<usize>>,
+    logs_by_signature: OnceLock<Vec<usize>>,
+    logs_by_source: OnceLock<Vec<usize>>,
+    logs_by_subject: OnceLock<Vec<(ObjectRef, usize)>>,
+    log_texts_by_source: OnceLock<Vec<usize>>,
+    pods_by_name: OnceLock<Vec<usize>>,
+    pods_by_ip: OnceLock<Vec<usize>>,
+    /// Only the pods whose name does not begin with that of their owner.
+    pods_by_owner: OnceLock<Vec<usize>>,
+    /// Sorted by their names read backwards.
+    claims_by_ending: OnceLock<Vec<usize>>,
+    slices_by_service: OnceLock<Vec<(ObjectRef, usize)>>,
+}
+
+/// A copy may be changed, so it builds its own indices.
+impl Clone for Lookups {
+    fn clone(&self) -> Self {
+        Self::default()
+    }
+}
+
+/// The indices only repeat what the cluster holds.
+impl PartialEq for Lookups {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Lookups {}
+
+impl std::fmt::Debug for Lookups {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Lookups").finish_non_exhaustive()
+    }
+}
+
+impl Cluster {
+    /// The events about an object, in the order of the text.
+    pub(crate) fn events_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let key = |at: usize| self.events.get(at)?.object.as_ref();
+        matching(&self.graph.lookups.events_by_object, self.events.len(), &key, &Some(id)).iter().filter_map(|at| self.events.get(*at))
+    }
+
+    /// The facts from the logs of a pod or node with that name, in any namespace.
+    pub(crate) fn logs_named<'a>(&'a self, name: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+        let key = |at: usize| self.logs.get(at)?.name.as_deref();
+        self.logs_at(matching(&self.graph.lookups.logs_by_name, self.logs.len(), &key, &Some(name)))
+    }
+
+    /// The log facts with one meaning.
+    pub(crate) fn logs_meaning<'a>(&'a self, signature: &str) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+        let key = |at: usize| self.logs.get(at).map(|it| it.signature.as_str());
+        self.logs_at(matching(&self.graph.lookups.logs_by_signature, self.logs.len(), &key, &Some(signature)))
+    }
+
+    /// The log facts whose last line is in a source.
+    pub(crate) fn logs_in(&self, source: SourceId) -> impl Iterator<Item = &LogFact> {
+        let key = |at: usize| self.logs.get(at).map(|it| it.last_span.source);
+        self.logs_at(matching(&self.graph.lookups.logs_by_source, self.logs.len(), &key, &Some(source)))
+    }
+
+    /// The log facts whose statement is about an object.
+    pub(crate) fn logs_about<'a>(&'a self, id: &ObjectRef) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+        let subjects = || self.logs.iter().enumerate().filter_map(|(at, it)| Some((subject_of_log(self, it)?, at))).collect();
+        paired(&self.graph.lookups.logs_by_subject, &subjects, id).iter().filter_map(|(_, at)| self.logs.get(*at))
+    }
+
+    fn logs_at<'a>(&'a self, places: &'a [usize]) -> impl Iterator<Item = &'a LogFact> + use<'a> {
+        places.iter().filter_map(|at| self.logs.get(*at))
+    }
+
+    /// The logs in a source.
+    pub(crate) fn log_texts_in(&self, source: SourceId) -> impl Iterator<Item = &LogText> {
+        let key = |at: usize| self.log_texts.get(at).map(|it| it.span.source);
+        let places = matching(&self.graph.lookups.log_texts_by_source, self.log_texts.len(), &key, &Some(source));
+        places.iter().filter_map(|at| self.log_texts.get(*at))
+    }
+
+    /// The pod with a name. Without a namespace, it is the first in any.
+    pub(crate) fn pod_named(&self, namespace: Option<&str>, name: &str) -> Option<&Pod> {
+        if namespace.is_some() {
+            return self.pods_starting(namespace, name).next().filter(|pod| pod.id.name == name);
+        }
+        let key = |at: usize| self.pods.nth(at).map(|(id, _)| id.name.as_str());
+        self.pods_at(matching(&self.graph.lookups.pods_by_name, self.pods.len(), &key, &Some(name))).next()
+    }
+
+    /// The pods with an IP address, in order.
+    pub(crate) fn pods_with_ip<'a>(&'a self, ip: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        let key = |at: usize| self.pods.nth(at)?.1.ip.as_ref().map(|it| it.value.as_str());
+        self.pods_at(matching(&self.graph.lookups.pods_by_ip, self.pods.len(), &key, &Some(ip)))
+    }
+
+    /// The pods of a namespace whose name begins with `prefix`, in order.
+    pub(crate) fn pods_starting<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        self.pods.part(&|id| id.namespace.as_deref().cmp(&namespace).then_with(|| by_prefix(&id.name, prefix))).map(|(_, pod)| pod)
+    }
+
+    /// The pods of a namespace whose name or owner begins with `prefix`, in order. All pods of a workload with that name are among them.
+    pub(crate) fn pods_related<'a>(&'a self, namespace: Option<&str>, prefix: &str) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        let key =
+            |at: usize| self.pods.nth(at).and_then(|(id, pod)| Some((id.namespace.as_deref(), pod.owner.as_ref()?.value.name.as_str())));
+        let renamed = self.graph.lookups.pods_by_owner.get_or_init(|| {
+            let is_renamed = |pod: &Pod| pod.owner.as_ref().is_some_and(|it| !pod.id.name.starts_with(&it.value.name));
+            sorted(self.pods.values().enumerate().filter(|(_, pod)| is_renamed(pod)).map(|(at, _)| at).collect(), &key)
+        });
+        let place = |at: &usize| key(*at).map_or(Ordering::Less, |(own, owner)| own.cmp(&namespace).then_with(|| by_prefix(owner, prefix)));
+        let others = self.pods_at(equal_range(renamed, &place)).filter(|pod| !pod.id.name.starts_with(prefix));
+        let mut pods: Vec<&Pod> = others.collect();
+        let is_mixed = !pods.is_empty();
+        pods.extend(self.pods_starting(namespace, prefix));
+        if is_mixed {
+            order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        }
+        pods.into_iter()
+    }
+
+    /// Whether a pod has one of these roles.
+    pub(crate) fn has_role(&self, wanted: impl Fn(Role) -> bool) -> bool {
+        self.of_role.keys().copied().any(wanted)
+    }
+
+    /// The claims of a namespace whose name ends in `suffix`, in order.
+    pub(crate) fn claims_ending<'a>(&'a self, namespace: Option<&str>, suffix: &str) -> impl Iterator<Item = &'a Other> + use<'a> {
+        let place = |at: usize, namespace: Option<&str>, name: &str, length: usize| {
+            let Some((id, _)) = self.others.nth(at) else { return Ordering::Less };
+            id.namespace.as_deref().cmp(&namespace).then_with(|| id.name.bytes().rev().take(length).cmp(name.bytes().rev()))
+        };
+        let claims = self.graph.lookups.claims_by_ending.get_or_init(|| {
+            let claims = self.others.keys().enumerate().filter(|(_, id)| id.kind == Kind::PersistentVolumeClaim);
+            let mut claims: Vec<(usize, &ObjectRef)> = claims.collect();
+            order::sort_by(&mut claims, |(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
+            claims.into_iter().map(|(at, _)| at).collect()
+        });
+        let mut found = equal_range(claims, &|at| place(*at, namespace, suffix, suffix.len())).to_vec();
+        order::sort(&mut found);
+        found.into_iter().filter_map(|at| Some(self.others.nth(at)?.1))
+    }
+
+    /// The `EndpointSlices` of a Service, in order.
+    pub(crate) fn slices_of<'a>(&'a self, service: &ObjectRef) -> impl Iterator<Item = &'a Other> + use<'a> {
+        let slices = || self.others.values().enumerate().filter(|(_, it)| it.id.kind == Kind::EndpointSlice);
+        let services = || slices().map(|(at, it)| (it.service_behind(), at)).collect();
+        paired(&self.graph.lookups.slices_by_service, &services, service).iter().filter_map(|(_, at)| Some(self.others.nth(*at)?.1))
+    }
+}
+
+/// Where a name stands among those that begin with `prefix`.
+fn by_prefix(name: &str, prefix: &str) -> Ordering {
+    if name.starts_with(prefix) { Ordering::Equal } else { name.cmp(prefix) }
+}
+
+/// The positions below `len` whose key is the wanted one.
+fn matching<'a, K: Ord>(index: &'a OnceLock<Vec<usize>>, len: usize, key: &dyn Fn(usize) -> K, wanted: &K) -> &'a [usize] {
+    equal_range(index.get_or_init(|| sorted((0..len).collect(), key)), &|at| key(*at).cmp(wanted))
+}
+
+/// The same for keys that are too costly to compute in each comparison.
+fn paired<'a>(
+    index: &'a OnceLock<Vec<(ObjectRef, usize)>>,
+    pairs: &dyn Fn() -> Vec<(ObjectRef, usize)>,
+    wanted: &ObjectRef,
+) -> &'a [(ObjectRef, usize)] {
+    let all = index.get_or_init(|| {
+        let mut all = pairs();
+        order::sort(&mut all);
+        all
+    });
+    equal_range(all, &|(id, _)| id.cmp(wanted))
+}
+
+fn sorted<K: Ord>(mut places: Vec<usize>, key: &dyn Fn(usize) -> K) -> Vec<usize> {
+    order::sort_by_key(&mut places, |at| key(*at));
+    places
+}
+
+/// The items of a sorted slice for which `place` is `Equal`.
+fn equal_range<'a, T>(sorted: &'a [T], place: &dyn Fn(&T) -> Ordering) -> &'a [T] {
+    let rest = sorted.get(sorted.partition_point(|it| place(it).is_lt())..).unwrap_or_default();
+    rest.get(..rest.partition_point(|it| place(it).is_eq())).unwrap_or_default()
+}
