@@ -19,7 +19,7 @@ mod weave;
 
 use flaw::Flaw;
 use named::Named;
-use squeeze::{expand, squeeze};
+use squeeze::{expand, squeeze, store};
 use weave::{unweave, weave};
 
 /// How it is packed: version and codec, as they stand before the dot in a link. A new way gets a new mark, and this one stays readable.
@@ -40,21 +40,27 @@ pub struct Payload {
 impl Payload {
     /// Its bytes: their length, a check value, and the texts, deflated.
     pub fn pack(&self) -> Vec<u8> {
+        self.pack_up_to(usize::MAX)
+    }
+
+    /// The same, but incomplete if the deflated texts are longer than `most`.
+    fn pack_up_to(&self, most: usize) -> Vec<u8> {
         let plain = weave(self, false);
-        let mut body = squeeze(&plain);
+        let mut body = squeeze(&plain, most);
         // Which of the two is smaller depends on how much repeats itself.
         let woven = weave(self, true);
         if woven != plain {
-            let other = squeeze(&woven);
+            let other = squeeze(&woven, most.min(body.len()));
             if other.len() < body.len() {
                 body = other;
             }
         }
-        let mut packed = Vec::with_capacity(body.len() + 8);
-        number::write(body.len(), &mut packed);
-        packed.extend_from_slice(&check(&body));
-        packed.append(&mut body);
-        packed
+        framed(body)
+    }
+
+    /// Bytes that open to the same parcel, without the time that compressing takes.
+    fn pack_loosely(&self) -> Vec<u8> {
+        framed(store(&weave(self, false)))
     }
 
     /// The parcel of these bytes. What follows its end is left out: mail and chat programs add a dot or a bracket to a link.
@@ -68,6 +74,15 @@ impl Payload {
         }
         expand(body).and_then(|woven| unweave(&woven)).ok_or(Flaw::Altered)
     }
+}
+
+/// Deflated texts behind their length and check value.
+fn framed(mut body: Vec<u8>) -> Vec<u8> {
+    let mut packed = Vec::with_capacity(body.len() + 8);
+    number::write(body.len(), &mut packed);
+    packed.extend_from_slice(&check(&body));
+    packed.append(&mut body);
+    packed
 }
 
 /// The 32-bit FNV-1a hash.

@@ -19,6 +19,7 @@ use crate::report::Report;
 use crate::session::Session;
 use crate::share::excerpt::Detail;
 use crate::share::excerpt::kept::prompt_hosts;
+use crate::share::excerpt::plain::changes_texts;
 use crate::share::link;
 use crate::share::notes::Notes;
 use crate::wire;
@@ -62,23 +63,32 @@ impl ShareInput {
 /// For a link: everything, if that is short enough; else without the details of healthy pods, if the report stays the same; else the
 /// incidents with what they touch, if they stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
-    let mut best = of(session, report, notes, Detail::Whole);
-    let mut length = best.parcel.link().len();
-    if length > COMFORTABLE {
-        let brief = of(session, report, notes, Detail::ReportSummary);
-        // Of tables nothing is shortened, and packing takes time.
-        let short = if brief.parcel == best.parcel { length } else { brief.parcel.link().len() };
-        if short < length && short <= MOST && same(&opened(&brief.parcel).diagnosis, &report.diagnosis) {
-            (best, length) = (brief, short);
-        }
-        if length > COMFORTABLE && !report.diagnosis.incidents.is_empty() {
-            let few = of(session, report, notes, Detail::Incidents);
-            if let Some(parcel) = incidents::parcel(report, &few.parcel, length) {
-                best = ShareInput { parcel, detail: Detail::Incidents, replaced: Vec::new() };
-            }
+    let whole = of(session, report, notes, Detail::Whole);
+    shortened(session, report, notes, &whole.parcel).unwrap_or(whole).hidden(session, report, hide)
+}
+
+/// Less than the `whole` parcel, if that is too long and less will do.
+fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload) -> Option<ShareInput> {
+    let length = Some(whole.link_length(MOST)).filter(|it| *it > COMFORTABLE)?;
+    // Reading the texts again and packing them takes time, so neither is done where nothing can be gained.
+    let with = |detail| changes_texts(report, detail).then(|| of(session, report, notes, detail).parcel);
+    let brief = with(Detail::ReportSummary);
+    let measured = brief.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
+    let shorter = measured.filter(|(it, short)| *short < length && same(&opened(it).diagnosis, &report.diagnosis));
+    let (best, length) = shorter.unwrap_or((whole, length));
+    let input = |parcel, detail| ShareInput { parcel, detail, replaced: Vec::new() };
+    if length > COMFORTABLE && !report.diagnosis.incidents.is_empty() {
+        let few = with(Detail::Incidents);
+        if let Some(parcel) = incidents::parcel(report, few.as_ref().or(brief.as_ref()).unwrap_or(whole), best, length) {
+            return Some(input(parcel, Detail::Incidents));
         }
     }
-    best.hidden(session, report, hide)
+    shorter.map(|(it, _)| input(it.clone(), Detail::ReportSummary))
+}
+
+/// Whether a parcel begins with all texts of another, so that its link cannot be shorter.
+fn includes(parcel: &Payload, other: &Payload) -> bool {
+    parcel.texts.starts_with(&other.texts)
 }
 
 /// For a file, whose length does not matter.
@@ -139,7 +149,7 @@ fn opened(parcel: &Payload) -> Report {
     let notes = Notes::read(&parcel.notes, link::NAME);
     session.correct(notes.corrections);
     session.dismiss(notes.dismissals);
-    session.add(link::NAME, parcel.file());
+    session.add(link::NAME, parcel.loose_file());
     let mut opened = session.analyze();
     opened.select_cluster(notes.cluster);
     opened

@@ -10,23 +10,42 @@ const MOST: usize = 256 << 20;
 /// Bytes that are given at a time.
 const STEP: usize = 64 << 10;
 
-/// The bytes, deflated.
-pub fn squeeze(bytes: &[u8]) -> Vec<u8> {
+/// The bytes, deflated. It stops early, with an incomplete result, once that is longer than `most`.
+pub fn squeeze(bytes: &[u8], most: usize) -> Vec<u8> {
     let mut deflate = Compress::new(Compression::new(10), false);
-    drop(run(&mut deflate, WORDS, FlushCompress::Sync));
-    run(&mut deflate, bytes, FlushCompress::Finish)
+    drop(run(&mut deflate, WORDS, FlushCompress::Sync, usize::MAX));
+    run(&mut deflate, bytes, FlushCompress::Finish, most)
 }
 
-fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress) -> Vec<u8> {
+/// The bytes in the same format, but not compressed, which takes no time.
+pub(super) fn store(bytes: &[u8]) -> Vec<u8> {
+    let mut out = Vec::with_capacity(bytes.len() + bytes.len() / STEP * 8 + 16);
+    for block in bytes.chunks(usize::from(u16::MAX)) {
+        push_stored(block, false, &mut out);
+    }
+    push_stored(&[], true, &mut out);
+    out
+}
+
+/// A block of at most 65,535 bytes. Source: RFC 1951, section 3.2.4.
+fn push_stored(block: &[u8], is_last: bool, out: &mut Vec<u8>) {
+    let length = u16::try_from(block.len()).unwrap_or(u16::MAX);
+    out.push(u8::from(is_last));
+    out.extend_from_slice(&length.to_le_bytes());
+    out.extend_from_slice(&(!length).to_le_bytes());
+    out.extend_from_slice(block);
+}
+
+fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress, most: usize) -> Vec<u8> {
     let (mut out, mut rest) = (Vec::new(), bytes);
     loop {
-        out.reserve(STEP);
+        out.reserve(STEP.min(most.saturating_add(1)));
         let (taken, room) = (deflate.total_in(), out.capacity());
         let ended = deflate.compress_vec(rest, &mut out, flush).is_ok_and(|status| status == Status::StreamEnd);
         let taken = usize::try_from(deflate.total_in() - taken).unwrap_or_default();
         rest = rest.get(taken..).unwrap_or_default();
         // All is out when room is left.
-        if ended || flush == FlushCompress::Sync && rest.is_empty() && out.len() < room {
+        if ended || out.len() > most || flush == FlushCompress::Sync && rest.is_empty() && out.len() < room {
             return out;
         }
     }
@@ -36,11 +55,8 @@ fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress) -> Vec<u8> {
 pub fn expand(body: &[u8]) -> Option<Vec<u8>> {
     let mut inflate = Decompress::new(false);
     let mut out = Vec::new();
-    let length = u16::try_from(WORDS.len()).ok()?;
-    let mut stored = vec![0];
-    stored.extend_from_slice(&length.to_le_bytes());
-    stored.extend_from_slice(&(!length).to_le_bytes());
-    stored.extend_from_slice(WORDS);
+    let mut stored = Vec::new();
+    push_stored(WORDS, false, &mut stored);
     for bytes in [&stored, body] {
         let mut rest = bytes;
         loop {

@@ -19,7 +19,14 @@ impl Payload {
         format!("{MARK}.{}", letters::encode(&self.pack()))
     }
 
-    /// The same as a drill.
+    /// The length of [`Self::link`], or `most + 1` if it is longer. Packing stops as soon as that is certain.
+    pub(crate) fn link_length(&self, most: usize) -> usize {
+        // Four letters hold three bytes.
+        let packed = self.pack_up_to(most.div_ceil(4) * 3);
+        (MARK.len() + 1 + letters::encode(&packed).len()).min(most + 1)
+    }
+
+    /// As the payload of a drill's link.
     pub fn drill_link(&self) -> String {
         format!("{DRILL}.{}", letters::encode(&self.pack()))
     }
@@ -49,6 +56,11 @@ impl Payload {
     /// As a file.
     pub fn file(&self) -> Vec<u8> {
         [FILE, MARK.as_bytes(), b"\n", &self.pack()].concat()
+    }
+
+    /// As a file that is opened at once, so that its size does not matter.
+    pub(crate) fn loose_file(&self) -> Vec<u8> {
+        [FILE, MARK.as_bytes(), b"\n", &self.pack_loosely()].concat()
     }
 
     /// The parcel in a file, or in a link that was saved or pasted as text.

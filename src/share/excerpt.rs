@@ -5,7 +5,7 @@ pub mod cut;
 pub(crate) mod kept;
 mod needless;
 mod objects;
-mod plain;
+pub(crate) mod plain;
 mod spread;
 
 use std::borrow::Cow;

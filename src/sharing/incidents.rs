@@ -12,29 +12,47 @@ use crate::model::object_ref::ObjectRef;
 use crate::order;
 use crate::report::Report;
 use crate::sharing::touched::parcels;
-use crate::sharing::{COMFORTABLE, MOST, opened, same};
+use crate::sharing::{COMFORTABLE, MOST, includes, opened, same};
 
 /// How many texts may be tried for whether the incidents need them: each time the others are read again.
 const TRIES: usize = 16;
 
-/// A parcel with the incidents and what they touch, made of one with all pods; `whole` is the length of a link with everything.
-pub fn parcel(report: &Report, all: &Payload, whole: usize) -> Option<Payload> {
+/// A parcel with the incidents and what they touch, made of one with all pods; `best` is the shortest so far, and `length` that of its link.
+pub fn parcel(report: &Report, all: &Payload, best: &Payload, length: usize) -> Option<Payload> {
     let told = Told::of(report);
     let remains = |parcel: &Payload| told.remains(&opened(parcel));
     let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
     order::sort_by_key(&mut parcels, size);
+    parcels.dedup();
+    // An only text that nothing was cut from can neither stay nor be left out.
+    parcels.retain(|it| best.texts.len() > 1 || !includes(it, best));
     // Packing takes time: what is longer than a parcel that is too long is not tried.
-    let short = parcels.iter().take_while(|it| it.link().len() <= COMFORTABLE).count();
+    let short = parcels.iter().take_while(|it| !includes(it, best) && fits(it, COMFORTABLE)).count();
     let (short, long) = parcels.split_at(short);
     // Of those that arrive everywhere, the one that tells most.
     if let Some(parcel) = short.iter().rev().find(|it| remains(it)) {
         return Some(parcel.clone());
     }
-    if whole <= MOST {
+    if length <= MOST {
         return None;
     }
-    let parcel = long.iter().find(|it| remains(it))?;
-    Some(without_needless(parcel.clone(), remains)).filter(|it| it.link().len() <= MOST)
+    let parcel = long.iter().take_while(|it| fits(&without(it, &longest(it)), MOST)).find(|it| remains(it))?;
+    without_needless(parcel.clone(), remains).filter(|it| fits(it, MOST))
+}
+
+fn fits(parcel: &Payload, most: usize) -> bool {
+    parcel.link_length(most) <= most
+}
+
+/// The names of the texts that may be left out, the longest first.
+fn longest(parcel: &Payload) -> Vec<String> {
+    let mut texts: Vec<_> = parcel.texts.iter().collect();
+    order::sort_by_key(&mut texts, |it| Reverse(it.text.len()));
+    texts.into_iter().take(TRIES).map(|it| it.name.clone()).collect()
+}
+
+fn without(parcel: &Payload, names: &[String]) -> Payload {
+    Payload { notes: parcel.notes.clone(), texts: parcel.texts.iter().filter(|it| !names.contains(&it.name)).cloned().collect() }
 }
 
 /// Its letters before it is packed.
@@ -43,20 +61,23 @@ fn size(parcel: &Payload) -> usize {
 }
 
 /// Leaves out texts without which the incidents remain the same, the longest first, until a link arrives everywhere.
-fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> Payload {
-    let mut names: Vec<(usize, String)> = parcel.texts.iter().map(|it| (it.text.len(), it.name.clone())).collect();
-    order::sort_by_key(&mut names, |it| Reverse(it.0));
-    for (_, name) in names.into_iter().take(TRIES) {
-        let mut less = parcel.clone();
-        less.texts.retain(|it| it.name != name);
+/// `None` once it is certain that no link can hold the rest.
+fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> Option<Payload> {
+    let names = longest(&parcel);
+    let mut untried = names.as_slice();
+    while let Some((name, rest)) = untried.split_first() {
+        untried = rest;
+        let less = without(&parcel, std::slice::from_ref(name));
         if remains(&less) {
             parcel = less;
-            if parcel.link().len() <= COMFORTABLE {
+            if fits(&parcel, COMFORTABLE) {
                 break;
             }
+        } else if !fits(&without(&parcel, untried), MOST) {
+            return None;
         }
     }
-    parcel
+    Some(parcel)
 }
 
 /// The sentences about an incident, except those that count all pods: a link has fewer.

@@ -37,10 +37,10 @@ pub(super) fn parcels(
     statements: &[Vec<Statement>],
     all: &Payload,
 ) -> impl Iterator<Item = Payload> {
-    [Beside::Nothing, Beside::Several, Beside::Counted, Beside::Workloads, Beside::System].into_iter().map(move |beside| {
-        let left_out = left_out(report, pictures, statements, beside);
-        Payload { notes: all.notes.clone(), texts: cut(&all.texts, &left_out) }
-    })
+    let levels = [Beside::Nothing, Beside::Several, Beside::Counted, Beside::Workloads, Beside::System];
+    let mut distinct = Vec::from(levels.map(|beside| left_out(report, pictures, statements, beside)));
+    distinct.dedup();
+    distinct.into_iter().map(move |left_out| Payload { notes: all.notes.clone(), texts: cut(&all.texts, &left_out) })
 }
 
 fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], beside: Beside) -> LeftOut<'a> {

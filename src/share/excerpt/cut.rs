@@ -12,6 +12,7 @@ const FILTER: &str = " | grep -f incidents # ";
 const SYSTEM: &str = "kube-system";
 
 /// Whose rows are left out.
+#[derive(PartialEq, Eq)]
 pub struct LeftOut<'a> {
     /// Pods, by their names: events name them, too.
     pub pods: Set<&'a str>,
@@ -26,7 +27,7 @@ impl LeftOut<'_> {
     fn takes(&self, line: &str) -> bool {
         let mut cells = line.split_ascii_whitespace();
         !line.starts_with(' ')
-            && (line.split([' ', '/']).any(|word| self.pods.contains(word))
+            && (line.split([' ', '/']).any(|word| !word.is_empty() && self.pods.contains(word))
                 || cells.next().zip(cells.next()).is_some_and(|(namespace, name)| {
                     let name = name.rsplit('/').next().unwrap_or(name);
                     self.others.contains(&(namespace, name))
@@ -40,7 +41,9 @@ pub fn cut(texts: &[Named], left_out: &LeftOut<'_>) -> Vec<Named> {
         let mut text = String::new();
         let mut rest = it.text.as_str();
         while !rest.is_empty() {
-            let end = ["\n$ ", "\nroot@", "\n```\n"].iter().filter_map(|it| rest.find(it)).min();
+            let begins_part =
+                |at: &usize| ["\n$ ", "\nroot@", "\n```\n"].iter().any(|it| rest.get(*at..).is_some_and(|rest| rest.starts_with(it)));
+            let end = memchr::memchr_iter(b'\n', rest.as_bytes()).find(begins_part);
             let (part, more) = rest.split_at(end.map_or(rest.len(), |at| at + 1));
             output(part, left_out, &mut text);
             rest = more;
@@ -61,12 +64,12 @@ pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
 /// One command with its output.
 fn output(part: &str, left_out: &LeftOut<'_>, out: &mut String) {
     let (command, body) = part.split_once('\n').filter(|it| is_prompt(it.0) || it.0 == "```").unwrap_or(("", part));
-    let header = body.lines().find(|line| line.contains("NAME")).unwrap_or_default();
-    let kept: Vec<&str> = body.lines().filter(|it| !left_out.takes(it)).collect();
-    let all = body.lines().count();
+    let mut all = 0;
+    let kept: Vec<&str> = body.lines().inspect(|_| all += 1).filter(|it| !left_out.takes(it)).collect();
     if kept.len() == all {
         return *out += part;
     }
+    let header = body.lines().find(|line| line.contains("NAME")).unwrap_or_default();
     // `kubectl get all` prints tables of several kinds, each with its own columns.
     let alone = body.lines().filter(|it| it.starts_with("NAME")).count() == 1;
     let own = header

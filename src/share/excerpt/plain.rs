@@ -75,10 +75,23 @@ fn nodes(report: &Report) -> impl Iterator<Item = &Node> {
 
 /// Whether a row of the texts shows it already.
 fn listed(report: &Report, sightings: &[Span]) -> bool {
-    sightings.iter().any(|span| {
-        let blocks = report.sources.get(span.source.0 as usize).map_or(&[][..], |it| &it.blocks);
-        blocks.iter().any(|it| it.format == "table" && (it.lines.0..=it.lines.1).contains(&span.line))
-    })
+    sightings.iter().any(|span| is_row(report, *span))
+}
+
+fn is_row(report: &Report, span: Span) -> bool {
+    let blocks = report.sources.get(span.source.0 as usize).map_or(&[][..], |it| &it.blocks);
+    let rest = blocks.get(blocks.partition_point(|it| it.lines.1 < span.line)..).unwrap_or_default();
+    rest.iter().take_while(|it| it.lines.0 <= span.line).any(|it| it.format == "table")
+}
+
+/// Whether a level of detail may give other texts than the level before it. Objects that only tables show stay as they are.
+pub(crate) fn changes_texts(report: &Report, detail: Detail) -> bool {
+    let is_detailed = |sightings: &[Span]| sightings.is_empty() || !sightings.iter().all(|span| is_row(report, *span));
+    match detail {
+        Detail::Whole => true,
+        Detail::ReportSummary => pods(report).any(|it| is_detailed(&it.sightings)),
+        Detail::Incidents => nodes(report).any(|it| is_detailed(&it.sightings)),
+    }
 }
 
 /// A command with the table that it prints; `None` without rows.
