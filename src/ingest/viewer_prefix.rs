@@ -1,5 +1,7 @@
 //! What a viewer added before each line: numbers from `cat -n`, `less -N` or an editor, quotation marks, a margin.
 
+mod html;
+
 use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 
@@ -48,7 +50,7 @@ impl ViewerPrefix {
                 || line.trim_start().starts_with("FirstSeen\tLastSeen\t")
         };
         let stops = lines.iter().any(stops);
-        let rows = text.trim_start().starts_with('<') && text.contains("<tr") && text.contains("<td");
+        let rows = html::has_table(text);
         let separated = lines.iter().find_map(|line| separated(line));
         let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
         let prefix = Self { numbered, quoted, margin, indent: 0, stops, rows, separated };
@@ -58,7 +60,7 @@ impl ViewerPrefix {
     /// A row of cells separated by commas or tags, converted to Markdown; `None` if the line is not one.
     pub fn row(&self, line: &str) -> Option<String> {
         if self.rows && line.contains('<') {
-            return Some(untagged(line));
+            return html::untagged(line);
         }
         let (sign, count) = self.separated?;
         let cells = cells(line, sign);
@@ -102,27 +104,6 @@ fn cells(line: &str, sign: char) -> Vec<String> {
         }
     }
     cells
-}
-
-/// The text between tags, with a vertical bar before each cell.
-fn untagged(line: &str) -> String {
-    let mut out = String::new();
-    let mut rest = line;
-    while let Some((text, after)) = rest.split_once('<') {
-        out.push_str(text.trim());
-        let (tag, after) = after.split_once('>').unwrap_or((after, ""));
-        let name = tag.split([' ', '\n']).next().unwrap_or_default();
-        match name {
-            "td" | "th" => out.push_str(" | "),
-            "/tr" => out.push_str(" |"),
-            // Words of kubectl that the page's author did not escape.
-            "none" | "unset" | "unknown" | "pending" | "invalid" => out.extend(["<", name, ">"]),
-            _ => {}
-        }
-        rest = after;
-    }
-    out.push_str(rest.trim());
-    out
 }
 
 /// The line with tabs expanded to spaces.

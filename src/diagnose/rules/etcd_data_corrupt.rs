@@ -16,7 +16,8 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-data-corrupt");
     let Some(first) = facts.first() else { return Vec::new() };
-    let who = log_findings::log_names(&facts);
+    // etcdctl only reports the alarm.
+    let who = log_findings::log_names(&facts).replace("etcdctl", "etcd");
     let node = first.name.as_deref().map_or("control-plane", |it| it.strip_prefix("etcd-").unwrap_or(it));
     log_findings::finding(
         cluster,

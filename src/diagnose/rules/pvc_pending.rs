@@ -151,8 +151,8 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         // This class has no provisioner. Source: kubernetes.io, "Storage Classes", local.
         let manual = driver == "kubernetes.io/no-provisioner";
         title = phrase!(
-            "PVC {name} is waiting for a volume of class {class}",
-            "PVC {name} 在等待存储类 {class} 的卷",
+            "PVC {name} is Pending, waiting for a volume of class {class}",
+            "PVC {name} 处于 Pending，在等待存储类 {class} 的卷",
             name = name,
             class = class
         );

@@ -363,6 +363,7 @@
   patterns:
     - 'etcdserver: corrupt cluster'
     - 'alarm raised … CORRUPT'
+    - 'alarm:CORRUPT'
     - 'found data inconsistency with peers'
     - 'crc mismatch'
     - 'freepages: failed to get all reachable pages'
@@ -4353,6 +4354,24 @@
       zh: 哪些成员在运行
   samples:
     - 'https://10.0.0.12:2379 is unhealthy: failed to commit proposal: context deadline exceeded'
+
+- id: etcd-member-unstarted
+  source: etcd-io/etcd etcdctl/ctlv3/command/printer.go
+  severity: warning
+  role: state
+  speakers: any
+  patterns:
+    - 'etcdctl lists the member at «{peer}» as unstarted'
+  en:
+    title: 'the etcd member at {peer} was added but has not started'
+    why: 'The member has never joined. Unless it is a learner, it already counts towards the quorum, so the cluster tolerates fewer failures.'
+    fix: 'Start etcd on that host with --initial-cluster-state=existing, or remove the entry with `etcdctl member remove` if the join was abandoned.'
+  zh:
+    title: '{peer} 上的 etcd 成员已添加，但尚未启动'
+    why: '该成员从未加入。除非它是 learner，否则已计入法定人数，集群能容忍的故障因此更少。'
+    fix: '在该主机上以 --initial-cluster-state=existing 启动 etcd；如果已放弃加入，用 `etcdctl member remove` 移除该条目。'
+  samples:
+    - 'etcdctl lists the member at «https://10.0.0.12:2380» as unstarted'
 
 - id: etcd-data-dir
   source: etcd-io/etcd server/etcdserver/bootstrap.go

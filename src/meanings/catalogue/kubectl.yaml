@@ -3741,6 +3741,7 @@
   patterns:
     - 'error: no rollout history found for deployment "{workload}"'
     - 'error: no last revision to roll back to'
+    - 'error: unable to find the specified revision'
     - 'error: unable to find specified revision {revision} in history'
   en:
     title: the revision to roll back to does not exist
@@ -4158,6 +4159,224 @@
     - 'error: unknown command "neat" for "kubectl"'
     - 'error: unknown command "oidc-login" for "kubectl"'
 
+- id: cli-unknown-flag
+  source: spf13/pflag flag.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'the command line of «{tool}» has an error, unknown flag «{flag}»'
+  en:
+    title: 'the flag {flag} is not recognized by {tool}'
+    why: 'The flag is misspelled, belongs to another subcommand, or does not exist in this version of {tool}. The command did not run.'
+    fix: 'Correct the flag. Run the command with `--help` to list its flags.'
+  zh:
+    title: '{tool} 无法识别参数 {flag}'
+    why: '该参数拼写有误、属于其他子命令，或在该版本的 {tool} 中不存在。命令没有执行。'
+    fix: '修正该参数。在命令后加 `--help` 可列出它的参数。'
+  samples:
+    - 'the command line of «kubectl» has an error, unknown flag «--namespaces»'
+
+- id: cli-unknown-command
+  source: spf13/cobra args.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'the command line of «{tool}» has an error, unknown subcommand «{command}»'
+  en:
+    title: 'the subcommand {command} is not recognized by {tool}'
+    why: 'The subcommand is misspelled or does not exist in this version of {tool}. The command did not run.'
+    fix: 'Correct the spelling. Run {tool} with `--help` to list its subcommands.'
+  zh:
+    title: '{tool} 无法识别子命令 {command}'
+    why: '该子命令拼写有误，或在该版本的 {tool} 中不存在。命令没有执行。'
+    fix: '修正拼写。在 {tool} 后加 `--help` 可列出它的子命令。'
+  samples:
+    - 'the command line of «velero» has an error, unknown subcommand «bakup»'
+
+- id: cli-flag-value
+  source: spf13/pflag flag.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'the command line of «{tool}» has an error, bad value for «{flag}»'
+  en:
+    title: 'the flag {flag} of {tool} has a missing or invalid value'
+    why: 'The value was left out or has the wrong type. An unset shell variable also leaves a flag without its value. The command did not run.'
+    fix: 'Give {flag} a valid value. Run the command with `--help` to see what the flag accepts.'
+  zh:
+    title: '{tool} 的参数 {flag} 缺少取值或取值无效'
+    why: '取值被遗漏或类型不对。未设置的 shell 变量也会使参数缺少取值。命令没有执行。'
+    fix: '为 {flag} 提供有效的取值。在命令后加 `--help` 可查看该参数接受的值。'
+  samples:
+    - 'the command line of «kubectl» has an error, bad value for «--tail»'
+
+- id: rollout-not-supported
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/objectpauser.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'rollout status is only available for RollingUpdate strategy type'
+    - '" pausing is not supported'
+    - '" resuming is not supported'
+    - '" restarting is not supported'
+    - 'no status viewer has been implemented for'
+    - 'no history viewer has been implemented for'
+    - 'no rollbacker has been implemented for'
+  en:
+    title: 'this `kubectl rollout` command does not apply to the object'
+    why: 'Only Deployments can be paused and resumed. Status, history, undo and restart also work for StatefulSets and DaemonSets; status needs the RollingUpdate strategy.'
+    fix: 'Run the command on the workload that owns the pods. With the OnDelete strategy, delete the pods to update them.'
+  zh:
+    title: '该 `kubectl rollout` 命令不适用于此对象'
+    why: '只有 Deployment 可以暂停和恢复。查看状态、历史、回滚和重启也适用于 StatefulSet 和 DaemonSet；查看状态要求使用 RollingUpdate 策略。'
+    fix: '对拥有这些 Pod 的工作负载执行该命令。使用 OnDelete 策略时，删除 Pod 即可更新。'
+  samples:
+    - 'error: statefulsets.apps "db" pausing is not supported'
+
+- id: rollout-nothing-to-do
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/objectpauser.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_restart.go
+  severity: info
+  role: cause
+  speakers: any
+  patterns:
+    - 'deployments.apps "{workload}" is already paused'
+    - 'deployments.apps "{workload}" is not paused'
+    - 'failed to create patch for {workload}: if restart has already been triggered within the past second'
+  en:
+    title: 'the rollout of {workload} is already in the requested state'
+    why: 'The workload was already paused or resumed, or was restarted less than a second ago. The command changed nothing.'
+    fix: 'Check the rollout with `kubectl rollout status`.'
+  zh:
+    title: '{workload} 的发布已处于所请求的状态'
+    why: '该工作负载已经暂停或恢复，或在不到一秒之前刚被重启。命令没有做任何更改。'
+    fix: '用 `kubectl rollout status` 查看发布状态。'
+  samples:
+    - 'error: deployments.apps "web" is already paused'
+
+- id: rollout-superseded
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go; kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_status.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'desired revision ({wanted}) is different from the running revision ({running})'
+    - 'error: object has been deleted'
+  en:
+    title: 'the watched rollout was replaced or its workload was deleted'
+    why: '`kubectl rollout status` stops when the workload is deleted, or is at a different revision from the one given with --revision.'
+    fix: 'Check whether another deployment changed the workload, then watch the current revision.'
+  zh:
+    title: '所监视的发布已被取代，或其工作负载已被删除'
+    why: '工作负载被删除，或其版本与 --revision 指定的不同时，`kubectl rollout status` 会停止。'
+    fix: '检查是否有其他部署更改了该工作负载，然后监视当前版本。'
+  samples:
+    - 'error: desired revision (3) is different from the running revision (4)'
+
+- id: run-pod-failed
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/run/run.go
+  severity: warning
+  role: outcome
+  speakers: any
+  patterns:
+    - 'pod {namespace}/{pod} terminated ({reason})'
+    - 'pod {namespace}/{pod} failed with unknown exit code'
+  en:
+    title: 'the command in pod {pod} failed'
+    why: '`kubectl run` waited for the container, which exited with an error ({reason|no exit code}).'
+    fix: 'Read the output above this line. To inspect the pod afterwards, run it again without --rm.'
+  zh:
+    title: 'Pod {pod} 中的命令执行失败'
+    why: '`kubectl run` 等待的容器因错误退出（{reason|没有退出码}）。'
+    fix: '查看这一行上方的输出。如需事后检查该 Pod，去掉 --rm 再运行一次。'
+  samples:
+    - 'pod default/probe terminated (Error)'
+
+- id: cp-interrupted
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/cp/cp.go
+  severity: warning
+  role: cause
+  speakers: any
+  patterns:
+    - 'Dropping out copy after {count} retries'
+    - 'error: tar contents corrupted'
+  en:
+    title: '`kubectl cp` did not copy the whole archive'
+    why: 'The stream from the container ended early or did not have the expected content. Large files often hit a proxy timeout.'
+    fix: 'Copy again with `--retries=10`, and compare the checksums of both files.'
+  zh:
+    title: '`kubectl cp` 没有复制完整的归档'
+    why: '来自容器的数据流提前结束，或内容与预期不符。大文件经常遇到代理超时。'
+    fix: '加上 `--retries=10` 重新复制，并比较两个文件的校验和。'
+  samples:
+    - 'Dropping out copy after 0 retries'
+
+- id: logs-pod-unscheduled
+  source: kubernetes/kubernetes pkg/registry/core/pod/strategy.go
+  severity: warning
+  role: state
+  speakers: any
+  patterns:
+    - 'pod {pod} does not have a host assigned'
+  en:
+    title: 'the pod {pod} is not scheduled to a node yet'
+    why: 'A Pending pod without a node has no running container, so it has no logs and cannot run a command.'
+    fix: 'Read the FailedScheduling event of the pod.'
+  zh:
+    title: 'Pod {pod} 尚未调度到节点'
+    why: '没有节点的 Pending Pod 没有运行中的容器，因此没有日志，也无法执行命令。'
+    fix: '查看该 Pod 的 FailedScheduling 事件。'
+  next:
+    - 'kubectl describe pod {pod}'
+  samples:
+    - 'Error from server (BadRequest): pod web-1 does not have a host assigned'
+
+- id: logs-container-gone
+  source: kubernetes/kubernetes pkg/kubelet/kubelet_pods.go
+  severity: info
+  role: state
+  speakers: any
+  patterns:
+    - 'container "{container}" in pod "{pod}" is terminated'
+    - 'container "{container}" in pod "{pod}" is not available'
+  en:
+    title: 'the container {container} has no log on its node'
+    why: 'The container never started or has been removed, for example after an eviction.'
+    fix: 'Check the pod''s status and events instead.'
+  zh:
+    title: '容器 {container} 在节点上没有日志'
+    why: '该容器从未启动，或已被移除，例如在驱逐之后。'
+    fix: '改为查看该 Pod 的状态和事件。'
+  next:
+    - 'kubectl describe pod {pod}'
+  samples:
+    - 'Error from server (BadRequest): container "web" in pod "web-1" is terminated'
+
+- id: log-not-fetched
+  source: kubernetes/kubernetes staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo_dump.go; kubernetes/kubernetes staging/src/k8s.io/cri-client/pkg/logs/logs.go; replicatedhq/troubleshoot pkg/collect/logs.go
+  severity: info
+  role: state
+  speakers: any
+  patterns:
+    - 'failed to try resolving symlinks in path … no such file or directory'
+    - 'failed to get log stream: the server rejected our request for an unknown reason'
+    - 'failed to get log stream: the server could not find the requested resource'
+    - 'Request log error: the server could not find the requested resource'
+    - 'Request log error: pods "{pod}" not found'
+  en:
+    title: 'the log of this container could not be fetched'
+    why: 'This error was written in place of the log and does not come from the application. The container had not started, or it or its log had been removed.'
+    fix: 'Fetch the log again with `kubectl logs`, or check the pod''s status and events.'
+  zh:
+    title: '未能获取该容器的日志'
+    why: '这条错误取代了日志，并非来自应用。容器当时尚未启动，或容器或其日志已被移除。'
+    fix: '用 `kubectl logs` 重新获取日志，或查看该 Pod 的状态和事件。'
+  samples:
+    - 'Request log error: the server could not find the requested resource (get pods web-1)'
+
 - id: kubectl-usage
   source: kubernetes/kubernetes staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
   severity: warning
@@ -4177,6 +4396,20 @@
     - 'error: you must specify at least one command for the container'
     - 'error: arguments in resource/name form must have a single resource and name'
     - 'Unexpected args: ['
+    - 'error: required resource not specified'
+    - 'error: source and destination are required'
+    - 'error: one of src or dest must be a'
+    - 'error: filespec must match the canonical format'
+    - 'error: filepath can not be empty'
+    - 'error: NAME is required for run'
+    - 'error: required flag(s) "image" not set'
+    - 'error: --rm should only be used for attached containers'
+    - 'error: -i/--stdin is required for containers with -t'
+    - 'error: --port must be set when exposing a service'
+    - 'error: --dry-run=[server|client] can''t be used with attached containers'
+    - 'error: revision must be a positive integer'
+    - 'error: invalid restart policy:'
+    - 'error: invalid image pull policy:'
   en:
     title: 'the kubectl arguments are invalid'
     why: 'A required argument is missing, or the names, types and flags cannot be combined.'

@@ -49,7 +49,7 @@ fn named(path: &str, pods: &[ObjectRef]) -> Option<ObjectRef> {
     let mut best: &[ObjectRef] = &[];
     for part in path.rsplit(['/', '\\']).take(PARTS) {
         let ends = part.match_indices(['-', '_', '.']).map(|(at, _)| at).chain([part.len()]);
-        for from in [0].into_iter().chain(part.match_indices(['-', '_']).map(|(at, _)| at + 1)) {
+        for from in [0].into_iter().chain(part.match_indices(['-', '_', '.']).map(|(at, _)| at + 1)) {
             for name in ends.clone().filter_map(|to| part.get(from..to)) {
                 // A single word may mean anything, unless it is the whole part.
                 let telling =
@@ -63,7 +63,8 @@ fn named(path: &str, pods: &[ObjectRef]) -> Option<ObjectRef> {
     // Among pods of the same name, prefer the one whose namespace is in the path.
     let there = |id: &&ObjectRef| {
         let has = |namespace: &str| {
-            path.split(['/', '\\', '_']).any(|part| part.strip_prefix(namespace).is_some_and(|it| it.is_empty() || it.starts_with('-')))
+            path.split(['/', '\\', '_', '.'])
+                .any(|part| part.strip_prefix(namespace).is_some_and(|it| it.is_empty() || it.starts_with('-')))
         };
         id.namespace.as_deref().is_some_and(has)
     };

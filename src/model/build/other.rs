@@ -12,6 +12,8 @@ use crate::parse::record::{Described, Object, Row};
 use crate::span::Seen;
 use crate::time::Stamp;
 
+mod endpoints;
+
 /// The kind of objects whose table does not reveal it. It contains a space, so no real kind can have this name.
 pub(super) const CUSTOM: &str = "custom resource";
 
@@ -62,6 +64,13 @@ pub(super) fn described_object(id: ObjectRef, it: &Described) -> Option<Other> {
         if matches!(id.kind, Kind::Secret | Kind::ConfigMap) && field.key == "Data" {
             continue;
         }
+        // The items of a slice are read by API path, because each has its own readiness.
+        if id.kind == Kind::EndpointSlice
+            && field.key == "Endpoints"
+            && field.children.iter().any(|it| it.value.starts_with("- Addresses:"))
+        {
+            continue;
+        }
         let value = field.values().map(|(value, _)| value).collect::<Vec<_>>().join("\n");
         fields.insert(field.key.clone(), Seen::new(value, field.span));
         if field.key == "Conditions" {
@@ -88,6 +97,9 @@ pub(super) fn described_object(id: ObjectRef, it: &Described) -> Option<Other> {
     }
     if id.kind == Kind::Service {
         ports(&mut fields, it);
+    }
+    if matches!(id.kind, Kind::Endpoints | Kind::EndpointSlice) {
+        endpoints::read(&it.fields, &mut fields);
     }
     if id.kind == Kind::ResourceQuota {
         quota(&mut fields, it);

@@ -6,6 +6,8 @@ use crate::model::cluster::Other;
 use crate::model::statement::{Statement, is_bad, of_state};
 use crate::span::Seen;
 
+mod polarity;
+
 /// Columns and fields with the state: those that report a problem when False, and those with words.
 const CHECKS: &[&str] = &["READY", "AVAILABLE", "HEALTHY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE"];
 const STATES: &[&str] = &["PHASE", "STATUS", "STATE", "HEALTH", "HEALTH STATUS", "ROBUSTNESS", "status.phase", "status.state"];
@@ -74,7 +76,12 @@ fn of_condition<'a>(it: &'a Other, path: &'a str, field: &'a Seen<String>) -> Op
         // In `kubectl get cs`, only the check of etcd is real.
         (Kind::ComponentStatus, _) if !it.id.name.starts_with("etcd") => false,
         (Kind::Job, "Suspended") => status == "True",
-        _ => !FINE.contains(&reason) && is_bad(&it.id.kind, name, status),
+        _ if FINE.contains(&reason) => false,
+        (Kind::Other(_), _) => {
+            let message = message.map_or("", |it| it.value.as_str());
+            polarity::reports_problem(name, status, reason, message, is_bad(&it.id.kind, name, status))
+        }
+        _ => is_bad(&it.id.kind, name, status),
     };
     // Without a message, the reason or the bare status of the most important conditions still counts.
     let needs_no_message =

@@ -142,6 +142,8 @@ pub const TOP: &[&str] = &[
     "Value",
     "PreemptionPolicy",
     "Drivers",
+    "GlobalDefault",
+    "DriverName",
 ];
 
 /// Keys of a container.
@@ -191,6 +193,7 @@ pub const SECOND: &[&str] = &[
     "Selector",
     "StorageClass",
     "Role",
+    "GlobalDefault",
     // `kubectl describe nodes | grep -E 'Name:|Taints'`
     "Taints",
 ];
@@ -232,6 +235,16 @@ const TELLING: &[(&str, &[&str])] = &[
     ("serviceaccounts", &["Mountable secrets"]),
     ("clusterroles", &["PolicyRule"]),
     ("priorityclasses", &["PreemptionPolicy"]),
+    ("priorityclasses", &["GlobalDefault"]),
+    ("volumeattributesclasses", &["DriverName", "Parameters"]),
+    ("poddisruptionbudgets", &["Min available", "Selector"]),
+    ("poddisruptionbudgets", &["Max unavailable", "Selector"]),
+    ("serviceaccounts", &["Image pull secrets"]),
+    ("certificatesigningrequests", &["Requesting User"]),
+    ("networkpolicies", &["Created on", "Spec"]),
+    ("ingressclasses", &["Controller", "Annotations"]),
+    ("servicecidrs", &["CIDRs"]),
+    ("ipaddresses", &["Parent Reference"]),
     // The middle was left out.
     ("pods", &["Node", "Status"]),
     ("pods", &["Node", "IP"]),
@@ -257,6 +270,16 @@ pub fn resource_from_fields(fields: &[Field]) -> Option<String> {
         // Of the two kinds with data, only a Secret has a type.
         if has(&"Type") && rows("Data") {
             return Some("secrets".to_owned());
+        }
+        if find(fields, "Spec").is_some_and(|it| it.child("Drivers").is_some()) {
+            return Some("csinodes".to_owned());
+        }
+        // Only a RoleBinding can refer to a Role.
+        if find(fields, "Role").and_then(|it| it.child("Kind")).is_some_and(|it| it.value == "Role") {
+            return Some("rolebindings".to_owned());
+        }
+        if has(&"Status") && (rows("No resource quota.") || rows("Resource Quotas")) {
+            return Some("namespaces".to_owned());
         }
         let found = [("resourcequotas", "Resource Used Hard"), ("limitranges", "Type Resource Min Max"), ("configmaps", "Data ====")];
         found.iter().find(|(_, head)| rows(head)).map(|(resource, _)| (*resource).to_owned())

@@ -10,7 +10,7 @@ use crate::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;
-use crate::parse::formats::rollout::{deleted, drain_success};
+use crate::parse::formats::rollout::{deleted, drain_success, history};
 use crate::parse::formats::sentence::emit_sentence;
 use crate::parse::objects::emit::configuration;
 use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record};
@@ -165,7 +165,9 @@ impl Format for Shapes {
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
-        Opened::Lines(Box::new(Told { shape: self.find(look, context), context: context.clone(), rows: 0, begun: false }))
+        let shape = self.find(look, context);
+        let is_quoted = history(look) || shape.is_some_and(|it| it.format != "table");
+        Opened::Lines(Box::new(Told { shape, context: context.clone(), rows: 0, begun: false, is_quoted }))
     }
 }
 
@@ -174,6 +176,8 @@ struct Told {
     context: Context,
     rows: u32,
     begun: bool,
+    /// Whether its lines are documentation, manifests or change causes, whose words report no fault.
+    is_quoted: bool,
 }
 
 impl Reading for Told {
@@ -187,6 +191,9 @@ impl Reading for Told {
             return 0;
         }
         self.rows += u32::from((shape.counts)(text));
+        if self.is_quoted {
+            return 1;
+        }
         emit_sentence(text, look.span(0), sink);
         // The drain keeps retrying, but what blocks it is an error all the same.
         if text.starts_with("error when evicting ") {

@@ -11,7 +11,10 @@
 //!       --etcd-servers=https://127.0.0.1:2379
 //! ```
 
+use std::rc::Rc;
+
 use crate::ingest::window::Lookahead;
+use crate::parse::correction::CorrectedFields;
 use crate::parse::describe::keys::{CONTAINER, STATE, TOP, is_heartbeats, split_key};
 use crate::parse::describe::reading::{DescribeReading, begins_object, indent};
 use crate::parse::format::{Context, Format, Opened};
@@ -33,8 +36,17 @@ impl Format for Describe {
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
-        Opened::Lines(Box::new(DescribeReading::new(look, context)))
+        Opened::Lines(Box::new(DescribeReading::new(look, &with_resource_of_command(context))))
     }
+}
+
+/// The fields of a description usually decide its kind. Those of a Role are the same as those of a `ClusterRole`, and those of a
+/// `ReplicationController` as those of a `ReplicaSet`, so for these the command decides.
+fn with_resource_of_command(context: &Context) -> Context {
+    let resource =
+        context.asked.resource().filter(|it| context.asked.verb == "describe" && matches!(*it, "roles" | "replicationcontrollers"));
+    let asked = || Some(Rc::new(CorrectedFields { resource: Some(resource?.to_owned()), ..CorrectedFields::default() }));
+    Context { told: context.told.clone().or_else(asked), ..context.clone() }
 }
 
 /// Whether the state of a container or a failed pod starts here. People often copy just these two or three lines.

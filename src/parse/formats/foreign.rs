@@ -10,11 +10,13 @@ use crate::ingest::window::Lookahead;
 use crate::meanings::{Circumstances, find, look_up};
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::formats::{
-    any_matches, can_i, cluster_info, describe, health, installer, json, log, rollout, server_message, table, unfinished, version,
+    any_matches, can_i, cluster_info, describe, health, inert, installer, json, log, rollout, server_message, table, unfinished, version,
+    yaml,
 };
 use crate::parse::issue::Issue;
 use crate::parse::log::level::reports_failure;
 use crate::parse::log::said::truncate;
+use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
@@ -23,12 +25,15 @@ use crate::phrase;
 use crate::span::Span;
 
 pub mod crictl;
+pub(crate) mod etcdctl;
 pub mod helm;
 pub mod machine;
 pub mod sign;
 mod status;
 
 use crictl::Containers;
+use etcdctl::Members;
+use helm::Release;
 use machine::Machine;
 use sign::Sign;
 use status::States;
@@ -42,6 +47,7 @@ pub struct Foreign;
 
 /// Formats that end another program's output even without a blank line between. Formats recognised by single cells are not among them.
 const OTHERS: &[&dyn Format] = &[
+    &inert::FORMAT,
     &installer::FORMAT,
     &unfinished::FORMAT,
     &log::FORMAT,
@@ -77,6 +83,8 @@ impl Format for Foreign {
             manifest: None,
             containers: Containers::default(),
             machine: Machine::default(),
+            members: Members::default(),
+            release: Release::new(sign.is_some_and(|it| it.program == "helm") && helm::is_dry_run(look, context)),
             units: UnitReader::default(),
             states: States::default(),
             told: 0,
@@ -112,6 +120,8 @@ struct Output {
     manifest: Option<Span>,
     containers: Containers,
     machine: Machine,
+    members: Members,
+    release: Release,
     units: UnitReader,
     states: States,
     /// How many of its lines meant something.
@@ -128,6 +138,12 @@ impl Output {
     /// Emits the meaning of a line, if it has one.
     fn tell(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
         let program = self.sign.map_or("", |sign| sign.program);
+        // etcdctl's last line only sums up the lines above, which name the member.
+        if program == "helm" && self.release.is_inert(text) || self.told > 0 && text.trim() == "Error: unhealthy cluster" {
+            return;
+        }
+        let in_words = if program == "etcdctl" { self.members.row(text, span) } else { None };
+        let text = in_words.as_deref().unwrap_or(text);
         if program == "ls" && text.contains("kube-apiserver.yaml") {
             self.manifest = Some(span);
         }
@@ -181,13 +197,19 @@ impl Output {
     fn over_blanks(&self, look: Lookahead<'_>) -> usize {
         let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 0 };
         let more = look.from(next);
-        let goes_on = self.sign.is_some_and(|sign| sign.continues(more) || sign.through_blanks() && !any_matches(more, &self.context));
+        let through_blanks = |sign: Sign| sign.through_blanks() || self.release.is_dry_run();
+        let goes_on = self.sign.is_some_and(|sign| sign.continues(more) || through_blanks(sign) && !any_matches(more, &self.context));
         if goes_on && helm::helm_table_kind(more).is_none() { next } else { 0 }
     }
 
     fn ends(&self, look: Lookahead<'_>) -> bool {
+        // The values of a chart may look like any output, and a dry run goes on below them.
+        if self.release.is_dry_run() && self.release.in_values() {
+            return false;
+        }
         let another = sign(look, &self.context).zip(self.sign).is_some_and(|(sign, own)| sign.program != own.program);
-        another || helm::helm_table_kind(look).is_some() || OTHERS.iter().any(|format| format.matches(look, &self.context))
+        let manifest = self.release.in_manifests() && yaml::FORMAT.matches(look.from(count_filler(look).unwrap_or(0)), &self.context);
+        another || manifest || helm::helm_table_kind(look).is_some() || OTHERS.iter().any(|format| format.matches(look, &self.context))
     }
 }
 
@@ -214,6 +236,13 @@ impl Reading for Output {
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         if let Some((wrong, line)) = self.machine.end().zip(self.manifest) {
             self.complain(wrong, line, sink);
+        }
+        // Releases before 3.4 have no column for errors.
+        if let Some(row) = self.members.without_leader().filter(|_| self.told == 0 && self.context.typed.text.contains(" --cluster")) {
+            self.complain(etcdctl::NO_LEADER, row, sink);
+        }
+        if self.release.is_dry_run() && self.told == 0 {
+            return Part::new("objects", 0, phrase!("a dry run of Helm", "Helm 的试运行"));
         }
         for (name, row, span) in self.containers.restarting() {
             self.told += 1;

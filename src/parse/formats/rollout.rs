@@ -9,6 +9,7 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::formats::can_i::{Shape, Shapes};
 use crate::parse::formats::foreign::sign::matches_sign;
+use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::message::is_notice;
 use crate::phrase;
 
@@ -18,15 +19,25 @@ pub const FORMAT: Shapes = Shapes(&[
         begins: |look, _| history(look),
         // `rollout history --revision` prints the template of that revision.
         goes_on: |line| {
-            is_revision(line) || line.starts_with([' ', '\t']) || line.starts_with("Pod Template:") || line.starts_with("REVISION")
+            is_revision(line)
+                || line.starts_with([' ', '\t'])
+                || ["Pod Template:", "REVISION", NO_HISTORY].iter().any(|it| line.starts_with(it))
         },
         counts: is_revision,
         format: "table",
         words: |_| phrase!("rollout history", "发布的历史"),
     },
     Shape {
+        // Copied without its command, a remark is explained by the catalogue.
+        begins: |look, context| is_remark(look.text(0)) && (context.command_seen || sentence_meaning(look.text(0)).is_none()),
+        goes_on: is_remark,
+        counts: |_| false,
+        format: "table",
+        words: |_| phrase!("a notice from kubectl", "kubectl 的提示"),
+    },
+    Shape {
         begins: |look, _| is_done(look.text(0)) || is_progress(look.text(0)),
-        goes_on: |line| is_done(line) || is_progress(line) || is_notice(line) || is_left(line),
+        goes_on: |line| is_done(line) || is_progress(line) || is_notice(line) || is_left(line) || is_reconciliation(line),
         counts: is_done,
         format: "table",
         words: |_| phrase!("results of kubectl changes", "kubectl 变更操作的结果"),
@@ -39,7 +50,7 @@ labeled|annotated|scaled|exposed|autoscaled|restarted|rolled back|paused|resumed
 rollback|cordoned|uncordoned|already cordoned|already \
 uncordoned|drained|evicted|tainted|untainted|modified|serverside-applied|pruned|approved|denied|condition \
 met|successfully rolled out|env updated|image updated|resource requirements updated|serviceaccount updated|selector \
-updated|subjects updated|data updated|reconciled";
+updated|subjects updated|data updated|reconciled|already paused|already resumed";
 
 /// What may follow the verb.
 const AFTER: &[&str] = &[" (", " from ", " with revision "];
@@ -51,7 +62,16 @@ roll out complete: |waiting for statefulset |Waiting for partitioned roll out to
 update to be observed|evicting pod |error when evicting pod|There are pending … to be drained|There are pending pods \
 in node |Forwarding from … -> |Switched to context \"|Context \"…\" modified.|Context \"…\" created.|Cluster \"…\" \
 set.|User \"…\" set.|Property \"…\" |deleted context … from |Now using project \"|Already on project \"|Edit \
-cancelled, no changes made|warning: deleting cluster-scoped resources|warning: Immediate deletion does not wait";
+cancelled, no changes made|warning: deleting cluster-scoped resources|warning: Immediate deletion does not wait|Waiting for \
+statefulset spec update to be observed|Context \"…\" renamed to |deleted user … from |deleted cluster … from |Starting to serve on ";
+
+/// What `cp`, `run`, `attach` and `debug` print while they work. Source: their packages in kubectl's `pkg/cmd`.
+const REMARKS: &str = "tar: Removing leading |tar: removing leading |tar: …: file changed as we read it|tar: …: socket ignored|tar: Exiting \
+with failure status|tar: error exit delayed from|warning: skipping symlink: |warning: file … is outside target destination|Resuming copy at \
+# bytes|All commands and output from this session will be recorded|Session ended, |warning: couldn't attach to pod/|warning: couldn't fetch \
+pre-attach logs|--profile=legacy is deprecated";
+
+const NO_HISTORY: &str = "No rollout history found.";
 
 /// The text after the object at the start of a line: `pod "web-1" …`, `deployment.apps/web …`.
 fn object(line: &str) -> Option<&str> {
@@ -111,12 +131,23 @@ fn is_revision(line: &str) -> bool {
     line.starts_with(|c: char| c.is_ascii_digit())
 }
 
+fn is_remark(line: &str) -> bool {
+    // The first character rules out nearly every line.
+    line.starts_with(['t', 'w', 'R', 'A', 'S', '-']) && REMARKS.split('|').any(|sign| matches_sign(sign, line))
+}
+
+/// Whether a line is one of the details that `auth reconcile` prints below an object.
+fn is_reconciliation(line: &str) -> bool {
+    ["reconciliation required ", "missing …added:", "extra …removed:", "{Verbs:", "{Kind:"].iter().any(|sign| matches_sign(sign, line))
+}
+
 fn is_progress(line: &str) -> bool {
     PROGRESS.split('|').any(|sign| matches_sign(sign, line))
 }
 
-/// Whether a list of revisions starts here: an object, then the header.
-fn history(look: Lookahead<'_>) -> bool {
-    let columns = || ["REVISION…CHANGE-CAUSE", "REVISION…STATUS…CAUSE"].iter().any(|sign| matches_sign(sign, look.text(1)));
-    object(look.text(0).trim()).is_some_and(|rest| rest.is_empty() && columns() || rest.starts_with("with revision #"))
+/// Whether a list of revisions starts here, or the template of one, which `rollout undo --dry-run` also prints.
+pub(super) fn history(look: Lookahead<'_>) -> bool {
+    let columns = || ["REVISION…CHANGE-CAUSE", "REVISION…STATUS…CAUSE", NO_HISTORY].iter().any(|sign| matches_sign(sign, look.text(1)));
+    let is_template = |rest: &str| ["with revision #", "Pod Template:", "will roll back to "].iter().any(|it| rest.starts_with(it));
+    object(look.text(0).trim()).is_some_and(|rest| rest.is_empty() && columns() || is_template(rest))
 }

@@ -45,7 +45,8 @@ fn said(look: Lookahead<'_>) -> Option<Found> {
     if let Some((text, lines)) = error_field(look) {
         return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines, of_people: false });
     }
-    let first = look.text(0).trim();
+    let shortened = without_rejected_value(look.text(0));
+    let first = shortened.as_deref().unwrap_or(look.text(0)).trim();
     if let Some(id) = sentence_meaning(first) {
         return Some(Found { text: first.to_owned(), id, lines: 1, of_people: false });
     }
@@ -69,6 +70,13 @@ fn said(look: Lookahead<'_>) -> Option<Found> {
     }
     let text = if of_people && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
     (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, of_people: false })
+}
+
+/// A validation error without the object that it quotes. The reason follows the object, and would be lost when the message is cut.
+fn without_rejected_value(line: &str) -> Option<String> {
+    let (before, rest) = Some(line).filter(|it| truncate(it).len() < it.len())?.split_once("Invalid value: ")?;
+    let (_, reason) = rest.rsplit_once("}: ")?;
+    Some(format!("{before}Invalid value: {{…}}: {reason}"))
 }
 
 /// The value of a YAML field that holds an error, unfolded, with the number of its lines.

@@ -34,11 +34,17 @@ impl Format for ServerMessage {
             open: false,
             noticed: false,
             patch: false,
+            conflict: false,
         }))
     }
 }
 
+/// Beginnings of the lines below a conflict. Source: kubectl, `cmd/apply`.
+const CONFLICT: &[&str] =
+    &["- .", "conflicts with ", "Please review the fields above", "are the ways you can", "* If you ", "* You may ", "  ", "See https://"];
+
 /// Consecutive messages of one class: kubectl retries five times and prints five errors.
+#[expect(clippy::struct_excessive_bools, reason = "each is another thing that was printed")]
 struct Messages {
     context: Context,
     class: Option<MessageClass>,
@@ -48,6 +54,7 @@ struct Messages {
     noticed: bool,
     /// Whether the rejected patch is still being printed.
     patch: bool,
+    conflict: bool,
 }
 
 impl Reading for Messages {
@@ -57,6 +64,10 @@ impl Reading for Messages {
         if self.patch {
             self.patch = !text.starts_with("for: ") && !look.text(1).trim().is_empty();
             emit_sentence(text, look.span(0), sink);
+            return 1;
+        }
+        // The fields and the advice below a conflict of server-side apply.
+        if self.conflict && CONFLICT.iter().any(|it| look.text(0).starts_with(it)) {
             return 1;
         }
         if !self.open && is_notice(text) {
@@ -70,6 +81,7 @@ impl Reading for Messages {
         }
         (self.class, self.open) = (Some(class), true);
         self.patch = text.ends_with("error when applying patch:");
+        self.conflict = text.contains("Apply failed with ");
         self.namespace = namespace.map(str::to_owned);
         // A message is one line, which a terminal or a chat may have wrapped.
         let whole = Some(look)

@@ -4,10 +4,12 @@ use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::parse::common::Common;
 use crate::parse::format::{Context, MatchCertainty, Part, Sink};
+use crate::parse::formats::inert::is_raw;
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::plural;
+use crate::parse::objects::mixed_list::Kinds;
 use crate::parse::objects::shape::kind_by_shape;
-use crate::parse::objects::{answer, of_path};
+use crate::parse::objects::{answer, etcdctl, of_path};
 use crate::parse::record::{Listed, Object, Places, Record, Version, name_field};
 use crate::parse::table::counted::count_phrase;
 use crate::phrase;
@@ -26,6 +28,7 @@ pub struct Objects {
     pub count: u32,
     resources: Common,
     namespaces: Common,
+    kinds: Kinds,
     other: u32,
     /// Objects that were left out because they have no kind or no name.
     left_out: Vec<Span>,
@@ -68,6 +71,13 @@ impl Objects {
             }
             return;
         }
+        if let Some(inner) = wrapped(value).filter(|_| kind.is_none() && deepest > 0) {
+            let objects: Vec<Value<'_>> = if inner.sort() == Sort::List { inner.children().collect() } else { vec![inner] };
+            for object in objects {
+                self.take_at(object, None, places, context, sink, deepest - 1);
+            }
+            return;
+        }
         // Programs write an empty list as `"items": null`.
         if let Some(kind) = kind.filter(|kind| kind.ends_with("List"))
             && value.get("items").is_none_or(|items| items.sort() == Sort::Null)
@@ -77,6 +87,9 @@ impl Objects {
             self.empty = Some(kind.to_owned());
             return;
         }
+        // Other programs have a field `kind` too.
+        let kind = kind
+            .filter(|kind| kind.starts_with(char::is_uppercase) || ["apiVersion", "metadata"].iter().any(|key| value.get(key).is_some()));
         let of_list = list_kind.and_then(|kind| kind.strip_suffix("List")).filter(|kind| !kind.is_empty());
         let metadata = value.get("metadata").filter(|it| it.sort() == Sort::Map).unwrap_or(value);
         let text = |key: &str| metadata.get(key).and_then(Value::str);
@@ -114,6 +127,7 @@ impl Objects {
         self.count += 1;
         self.resources.note(Some(kind));
         self.namespaces.note(namespace);
+        self.kinds.note(kind, namespace);
     }
 
     /// `kubectl version -o json`, `kubectl config view`, or a value that is no object of the API.
@@ -124,8 +138,13 @@ impl Objects {
             self.contexts = Some(u32::try_from(contexts.children().count()).unwrap_or(u32::MAX));
             return;
         }
-        for (key, server) in [("clientVersion", false), ("serverVersion", true)] {
-            if let Some(version) = value.get(key).and_then(|it| it.get("gitVersion"))
+        if etcdctl::emit(value, places, sink) {
+            self.told = self.told.saturating_add(1);
+            return;
+        }
+        let of_server = value.get("serverVersion").or_else(|| is_raw(context).then_some(value));
+        for (versions, server) in [(value.get("clientVersion"), false), (of_server, true)] {
+            if let Some(version) = versions.and_then(|it| it.get("gitVersion"))
                 && let Some(text) = version.str()
             {
                 self.versions += 1;
@@ -134,7 +153,9 @@ impl Objects {
         }
         if self.versions == 0 && value.sort() != Sort::Null {
             self.other += 1;
-            let records = answer::emit_answer(value, places, context, sink);
+            // The API's documentation describes errors without reporting any.
+            let is_schema = value.get("openapi").or(value.get("swagger")).is_some();
+            let records = if is_schema { 0 } else { answer::emit_answer(value, places, context, sink) };
             self.told = self.told.saturating_add(records);
             // Configuration files, such as a Kustomization, have a kind too, but neither of these keys.
             let is_manifest = value.get("apiVersion").is_some() && ["metadata", "spec"].iter().any(|key| value.get(key).is_some());
@@ -175,13 +196,16 @@ impl Objects {
             let listed = Listed { resource, has_namespaces: several, namespace, whole: !self.incomplete, rows: self.count, span };
             sink.record(Record::Listed(listed));
         }
+        if self.list && self.resources == Common::Several {
+            self.kinds.emit(!self.incomplete, span, context, sink);
+        }
         if self.told > 0 && self.count == 0 {
             return Part {
                 sure: MatchCertainty::Likely,
                 ..Part::new("objects", self.told, phrase!("a response, or part of an object", "程序的响应，或对象的一部分"))
             };
         }
-        if self.other > 0 && self.count == 0 && context.asked.values {
+        if self.other > 0 && self.count == 0 && (context.asked.values || is_raw(context)) {
             return Part::new("objects", 0, phrase!("requested values", "所查询的值"));
         }
         if self.other > 0 && self.count == 0 && (!self.list || list_kind.is_none() && resource.is_none()) {
@@ -204,6 +228,14 @@ impl Objects {
                 .map(str::to_owned);
         Part { resource, namespace, issues: self.issues, ..Part::new("objects", self.count, taken_for) }
     }
+}
+
+/// The object in an event of a watch, or those in the result of an Ansible task.
+fn wrapped(value: Value<'_>) -> Option<Value<'_>> {
+    let is_object = |it: Value<'_>| it.get("kind").is_some() && it.at("metadata.name").is_some();
+    let inner = ["object", "resources", "result"].iter().find_map(|key| value.get(key))?;
+    let is_deleted = value.get("type").and_then(Value::str) == Some("DELETED");
+    Some(inner).filter(|it| !is_deleted && (is_object(*it) || it.sort() == Sort::List && it.children().next().is_some_and(is_object)))
 }
 
 /// What kubectl's own configuration is called.

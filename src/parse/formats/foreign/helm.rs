@@ -33,6 +33,51 @@ pub fn what_is_listed(program: &str, header: &str) -> Option<&'static str> {
     LISTS.iter().find(|(own, column, _)| *own == program && header.contains(column)).map(|(.., kind)| *kind)
 }
 
+/// Whether the release that is printed ahead was only simulated. Its status is then always pending.
+pub(crate) fn is_dry_run(look: Lookahead<'_>, context: &Context) -> bool {
+    let typed = &context.typed.text;
+    if typed.split(' ').any(|word| matches!(word, "--dry-run" | "--dry-run=client" | "--dry-run=server" | "--dry-run=true")) {
+        return true;
+    }
+    let has = |begin: &str| (0..look.len()).any(|at| look.text(at).starts_with(begin));
+    // `helm get all` also prints the manifests, but names the chart. `helm status --debug` prints the values before them.
+    let prints_manifests = (has("HOOKS:") || has("MANIFEST:")) && !has("CHART:") && !typed.contains(" get ") && !typed.contains(" status ");
+    has("DESCRIPTION: Dry run complete") || has("STATUS: pending-") && prints_manifests
+}
+
+/// The sections in which Helm prints a release. Source: helm/helm `pkg/cmd/status.go`.
+pub(super) struct Release {
+    is_dry_run: bool,
+    /// The heading of the section with the chart's own text, once one has begun.
+    section: Option<&'static str>,
+}
+
+impl Release {
+    pub(super) fn new(is_dry_run: bool) -> Self {
+        Self { is_dry_run, section: None }
+    }
+
+    pub(super) fn is_dry_run(&self) -> bool {
+        self.is_dry_run
+    }
+
+    pub(super) fn in_values(&self) -> bool {
+        self.section.is_some_and(|it| it.ends_with("VALUES:"))
+    }
+
+    pub(super) fn in_manifests(&self) -> bool {
+        matches!(self.section, Some("HOOKS:" | "MANIFEST:"))
+    }
+
+    /// Whether a line reports nothing about the cluster: the status of a dry run, or the chart's values, manifests and notes.
+    pub(super) fn is_inert(&mut self, line: &str) -> bool {
+        let headings = ["USER-SUPPLIED VALUES:", "COMPUTED VALUES:", "HOOKS:", "MANIFEST:", "NOTES:"];
+        self.section = headings.into_iter().find(|it| line.trim_end() == *it).or(self.section);
+        let is_error = ["Error", "error: "].iter().any(|it| line.starts_with(it));
+        self.section.is_some() && !is_error || self.is_dry_run && line.starts_with("STATUS: ")
+    }
+}
+
 /// A table of one release, or a list of releases.
 pub struct Related {
     table: Box<TableReading>,

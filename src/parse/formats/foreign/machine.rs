@@ -4,7 +4,7 @@
 const FULL: u32 = 90;
 
 /// The programs whose lines are all looked at.
-const READ: &[&str] = &["df", "ls", "systemctl status", "systemctl"];
+const READ: &[&str] = &["df", "ls", "systemctl status", "systemctl", "etcdctl"];
 
 /// Whether nothing of a program's output is passed over.
 pub fn is_read(program: &str) -> bool {

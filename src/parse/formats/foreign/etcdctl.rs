@@ -1,0 +1,63 @@
+//! `etcdctl endpoint status`, `endpoint health` and `member list` in their simple and table forms.
+//! Source: etcd-io/etcd `etcdctl/ctlv3/command/printer.go`.
+//!
+//! ```text
+//! https://10.0.0.11:2379, 8e9e05c52164694d, 3.5.12, 25 MB, true, false, 4, 1234, 1234,
+//! | https://10.0.0.12:2379 |  false | 5.0s | context deadline exceeded |
+//! ```
+
+use crate::span::Span;
+
+/// The words of the simple form for a failed health check.
+pub(crate) fn unhealthy(endpoint: &str, error: &str) -> String {
+    format!("{endpoint} is unhealthy: {}", if error.is_empty() { "the health check failed" } else { error })
+}
+
+/// Words that the catalogue knows for a member that was added and has never joined.
+pub(crate) fn unstarted(peer: &str) -> String {
+    format!("etcdctl lists the member at «{peer}» as unstarted")
+}
+
+/// The words with which a member reports that it has no leader.
+pub(crate) const NO_LEADER: &str = "etcdserver: no leader";
+
+fn cells(line: &str) -> Vec<&str> {
+    let line = line.trim();
+    match line.strip_prefix(['|', '│']) {
+        Some(row) => row.split(['|', '│']).map(str::trim).collect(),
+        None => line.split(", ").map(str::trim).collect(),
+    }
+}
+
+fn is_id(cell: &str) -> bool {
+    (12..=16).contains(&cell.len()) && cell.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+/// What the rows of `endpoint status` showed so far.
+#[derive(Default)]
+pub(super) struct Members {
+    first: Option<Span>,
+    has_leader: bool,
+}
+
+impl Members {
+    /// The fault that a row shows only as a value, in words.
+    pub(super) fn row(&mut self, line: &str, span: Span) -> Option<String> {
+        match cells(line).as_slice() {
+            [endpoint, "false", _, error, ..] if endpoint.contains(':') => Some(unhealthy(endpoint, error)),
+            [id, "unstarted", _, peer, ..] if is_id(id) => Some(unstarted(peer)),
+            [_, id, rest @ ..] if is_id(id) => {
+                // In every release, IS LEADER is the first column with a truth value.
+                self.has_leader |= *rest.iter().find(|it| matches!(**it, "true" | "false"))? == "true";
+                self.first.get_or_insert(span);
+                None
+            }
+            _ => None,
+        }
+    }
+
+    /// The first row, if no row is that of a leader. This is a fault only if all members were asked.
+    pub(super) fn without_leader(&self) -> Option<Span> {
+        self.first.filter(|_| !self.has_leader)
+    }
+}

@@ -1,0 +1,39 @@
+//! A List with objects of several kinds, as `kubectl get pvc,sc -o yaml` prints it. It is a whole list of each of them.
+
+use crate::order::Map;
+use crate::parse::common::Common;
+use crate::parse::format::{Context, Sink};
+use crate::parse::kubectl_command::plural;
+use crate::parse::record::{Listed, Record};
+use crate::span::Span;
+
+/// The kinds in a list, each with the number and the namespace of its objects.
+#[derive(Debug, Default)]
+pub(super) struct Kinds(Map<String, (u32, Common)>);
+
+impl Kinds {
+    pub(super) fn note(&mut self, kind: &str, namespace: Option<&str>) {
+        // Looking up first saves an allocation for each object.
+        if !self.0.contains_key(kind) {
+            self.0.insert(kind.to_owned(), (0, Common::Nothing));
+        }
+        if let Some((count, namespaces)) = self.0.get_mut(kind) {
+            *count += 1;
+            namespaces.note(namespace);
+        }
+    }
+
+    /// Emits a list for each kind. A kind that was asked for and is absent gets none, because its request may have been forbidden.
+    pub(super) fn emit(&self, whole: bool, span: Span, context: &Context, sink: &mut dyn Sink) {
+        for (kind, (rows, namespaces)) in self.0.iter() {
+            let resource = &plural(kind);
+            let was_asked = context.asked.verb == "get" && context.asked.resources.iter().any(|it| it == resource || it == "all");
+            // Without its command, the List may be a selection. People who list classes list all of them.
+            let is_class = !context.command_seen && matches!(resource.as_str(), "storageclasses" | "ingressclasses");
+            if was_asked || is_class {
+                let has_namespaces = *namespaces == Common::Several;
+                sink.record(Record::Listed(Listed { resource, has_namespaces, namespace: namespaces.one(), whole, rows: *rows, span }));
+            }
+        }
+    }
+}
