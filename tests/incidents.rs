@@ -127,3 +127,29 @@ fn pods_of_one_node_that_lack_their_sandbox_for_two_reasons_stay_apart() {
     let of: Vec<usize> = found.iter().filter(|it| it.rule == "pod-sandbox-failed").map(|it| it.objects().count()).collect();
     assert_eq!(of, [1, 1]);
 }
+
+#[test]
+fn each_of_hundreds_of_pods_waits_for_its_own_claim() {
+    let rows = |row: fn(usize) -> String| (100..400).map(row).collect::<String>();
+    let pods = rows(|at| format!("team-{at}    db{at}-0   0/1     Pending   0          47m\n"));
+    let claims = rows(|at| format!("team-{at}    data-db{at}-0   Pending                                      c{at}           47m\n"));
+    let events = rows(|at| {
+        let message = "0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims.";
+        format!("team-{at}    4m          Warning   FailedScheduling   pod/db{at}-0   {message}\n")
+    });
+    let diagnosis = diagnosis(&format!(
+        "$ kubectl get pods -A\n\
+        NAMESPACE   NAME      READY   STATUS    RESTARTS   AGE\n{pods}\n\
+        $ kubectl get pvc -A\n\
+        NAMESPACE   NAME           STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\n{claims}\n\
+        $ kubectl get events -A\n\
+        NAMESPACE   LAST SEEN   TYPE      REASON             OBJECT        MESSAGE\n{events}"
+    ));
+    assert_eq!(diagnosis.incidents.len(), 300);
+    for incident in &diagnosis.incidents {
+        let claim = &diagnosis.findings[incident.root].subject.name;
+        assert_eq!(incident.effects.len(), 1, "{claim}");
+        let waiting = &diagnosis.findings[incident.effects[0].finding];
+        assert!(waiting.objects().any(|id| *claim == format!("data-{}", id.name)), "{claim}");
+    }
+}

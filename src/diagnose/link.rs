@@ -3,6 +3,7 @@
 mod answers;
 mod implicit;
 pub(super) mod node_groups;
+mod related;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::link::node_groups::NodeGroup;
+use crate::diagnose::link::related::Related;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::Messages;
 use crate::i18n::Phrase;
@@ -121,13 +123,12 @@ impl Causes {
 
 /// The links that rules declare.
 fn declared(cluster: &Cluster, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
+    let mut related = Related::new(cluster, index, candidates);
     let mut edges = Vec::new();
     for (cause, candidate) in candidates.iter().enumerate() {
         for link in candidate.rule.iter().flat_map(|rule| rule.explains) {
-            for &effect in index.with_id(link.effect).iter().filter(|effect| **effect != cause) {
-                let because = candidates.get(effect).and_then(|it| (link.because)(cluster, &candidate.finding, &it.finding));
-                edges.extend(because.map(|because| Edge { cause, effect, because }));
-            }
+            let effects = related.effects(&candidate.finding, link).into_iter().filter(|(effect, _)| *effect != cause);
+            edges.extend(effects.map(|(effect, because)| Edge { cause, effect, because }));
         }
     }
     edges
@@ -163,7 +164,9 @@ fn add_up(cluster: &Cluster, effect: &Finding, one: &Finding, other: &Finding) -
         return true;
     }
     let hits = |cause: &Finding, object: &ObjectRef| {
-        let node = cluster.pods.get(object).and_then(|pod| pod.node.as_ref());
+        // An effect can have thousands of pods and of rival causes, so a pod is looked up only if its node matters.
+        let has_node = cause.objects().any(|it| it.kind == Kind::Node);
+        let node = if has_node { cluster.pods.get(object).and_then(|pod| pod.node.as_ref()) } else { None };
         cause.objects().any(|it| it == object || it.kind == Kind::Node && node.is_some_and(|node| node.value == it.name))
     };
     let of_both: Vec<(bool, bool)> = effect.objects().map(|object| (hits(one, object), hits(other, object))).collect();

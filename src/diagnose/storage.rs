@@ -1,5 +1,7 @@
 //! Claims and volumes: their state, pods and events.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::diagnose::finding::Finding;
 use crate::diagnose::rule::Link;
 use crate::diagnose::workload::workload_name;
@@ -131,7 +133,59 @@ pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Optio
         pod.id.namespace == cause.subject.namespace && (claims.contains(&cause.subject.name) || is_unknown && fits(pod))
     };
     let same = effect.subject == cause.subject || pods.into_iter().any(uses);
-    same.then(|| phrase!("the pod uses this unbound PVC", "该 Pod 使用的正是这个尚未绑定卷的 PVC"))
+    same.then(uses_claim)
+}
+
+/// The reason that [`same_claim`] gives.
+pub(crate) fn uses_claim() -> Phrase {
+    phrase!("the pod uses this unbound PVC", "该 Pod 使用的正是这个尚未绑定卷的 PVC")
+}
+
+/// The answers of [`same_claim`] for many effects, with each pod read once. The two must be changed together.
+#[derive(Default)]
+pub(crate) struct ClaimUsers<'a> {
+    subjects: BTreeMap<&'a ObjectRef, Vec<usize>>,
+    /// By the namespace and name of a claim that a pod is known to use.
+    names: BTreeMap<(Option<&'a str>, String), Vec<usize>>,
+    /// By the namespace and a text that the claim's name must contain, for pods whose claims are unknown.
+    parts: BTreeMap<(Option<&'a str>, &'a str), BTreeSet<usize>>,
+    part_lengths: BTreeSet<usize>,
+}
+
+impl<'a> ClaimUsers<'a> {
+    /// Each effect comes with the number that `of` returns for it.
+    pub(crate) fn new(cluster: &'a Cluster, effects: impl Iterator<Item = (usize, &'a Finding)>) -> Self {
+        let mut users = Self::default();
+        for (at, effect) in effects {
+            users.subjects.entry(&effect.subject).or_default().push(at);
+            for pod in effect.objects().filter_map(|id| cluster.pods.get(id)) {
+                let namespace = pod.id.namespace.as_deref();
+                let claims = claims_of(cluster, pod);
+                if claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty() {
+                    let part = if effect.rule == "pvc-unbound" { "" } else { workload_name(pod) };
+                    users.parts.entry((namespace, part)).or_default().insert(at);
+                    users.part_lengths.insert(part.len());
+                }
+                for name in claims {
+                    users.names.entry((namespace, name)).or_default().push(at);
+                }
+            }
+        }
+        users
+    }
+
+    /// The effects that wait for a claim.
+    pub(crate) fn of(&self, claim: &ObjectRef) -> BTreeSet<usize> {
+        let (namespace, name) = (claim.namespace.as_deref(), claim.name.as_str());
+        let mut found: BTreeSet<usize> = self.subjects.get(&claim).into_iter().flatten().copied().collect();
+        found.extend(self.names.get(&(namespace, name.to_owned())).into_iter().flatten().copied());
+        for length in self.part_lengths.iter().copied() {
+            for part in (0..=name.len()).filter_map(|start| name.get(start..start + length)) {
+                found.extend(self.parts.get(&(namespace, part)).into_iter().flatten().copied());
+            }
+        }
+        found
+    }
 }
 
 /// The words of a driver's name that are also in its pod names: csi-nfs-controller, ebs-csi-controller.
