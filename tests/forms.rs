@@ -8,7 +8,7 @@ use porthole::diagnose::finding::Severity;
 use porthole::report::Report;
 use porthole::session::Session;
 
-const FORMS: [&str; 5] = ["table", "wide", "describe", "yaml", "json"];
+const FORMS: [&str; 6] = ["table", "wide", "describe", "yaml", "kyaml", "json"];
 
 fn report(forms: &[&str]) -> Report {
     let mut session = Session::default();
@@ -73,5 +73,43 @@ fn forms_show_no_change() {
             let changes = report(&[a, b]).cluster.changes;
             assert!(changes.is_empty(), "{a} and {b}: {changes:?}");
         }
+    }
+}
+
+fn verdicts_of(text: &[u8]) -> BTreeSet<String> {
+    let mut session = Session::default();
+    session.add("paste", text.to_vec());
+    verdicts(&session.analyze())
+}
+
+#[test]
+fn json_on_one_line_reads_like_indented_json() {
+    let text = std::fs::read_to_string("tests/forms/json.txt").unwrap();
+    let compact: String =
+        text.lines().map(|line| if line.starts_with('$') { ["\n", line, "\n"].concat() } else { line.trim().to_owned() }).collect();
+    assert_eq!(verdicts_of(compact.as_bytes()), verdicts_of(text.as_bytes()));
+}
+
+#[test]
+fn the_encoding_may_change_at_any_line() {
+    let text = std::fs::read_to_string("tests/forms/table.txt").unwrap().replace('\n', "\r\n");
+    let wide = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+    let wanted = verdicts_of(text.as_bytes());
+    for (at, _) in text.match_indices('\n') {
+        let (head, tail) = text.split_at(at + 1);
+        assert_eq!(verdicts_of(&[head.as_bytes(), &wide(tail)].concat()), wanted, "UTF-16 from {at}");
+        assert_eq!(verdicts_of(&[b"\xFF\xFE".as_slice(), &wide(head), tail.as_bytes()].concat()), wanted, "UTF-16 up to {at}");
+    }
+}
+
+/// `variants.txt` has custom columns, rows without a header and tailed logs: `### name`, the text, `=>`, severity, rule and name.
+#[test]
+fn other_columns_and_prefixes() {
+    for case in include_str!("forms/variants.txt").split("### ").skip(1) {
+        let (title, case) = case.split_once('\n').unwrap();
+        let (text, wanted) = case.split_once("=>\n").unwrap();
+        let wanted: BTreeSet<String> = wanted.trim().lines().map(str::to_owned).collect();
+        let by_name = |verdict: &String| format!("{} {}", verdict.rsplit_once(' ').unwrap().0, verdict.rsplit('/').next().unwrap());
+        assert_eq!(verdicts_of(text.as_bytes()).iter().map(by_name).collect::<BTreeSet<_>>(), wanted, "{title}");
     }
 }

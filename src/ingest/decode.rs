@@ -1,14 +1,20 @@
-//! Bytes → text, as a stream. Recognises UTF-8, UTF-16 (written by PowerShell's `>`) and GB18030 with its subsets GBK and GB2312
-//! (Chinese Windows consoles). Anything else is reported, not guessed.
+//! Bytes → text, as a stream. Recognises UTF-8, UTF-16 (written by PowerShell's `>`), GB18030 with its subsets GBK and GB2312
+//! (Chinese Windows consoles) and Windows-1252, also mixed in one file. Anything else is reported, not guessed.
+
+mod narrow;
+mod wide;
 
 use crate::i18n::Phrase;
 use crate::ingest::magic::magic;
 use crate::phrase;
+use narrow::Narrow;
+pub(crate) use narrow::is_gb18030;
+use wide::{NarrowEnd, Order};
 
-/// The encoding of a text.
+/// The encoding with which a text begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Encoding {
-    /// UTF-8; invalid bytes become U+FFFD.
+    /// UTF-8; lines that are not valid in it are read as GB18030 or Windows-1252.
     Utf8,
     /// UTF-16, little-endian.
     Utf16Le,
@@ -26,6 +32,8 @@ pub trait Gb18030 {
 
 /// Creates a decoder for GB18030.
 pub type MakeGb18030 = fn() -> Box<dyn Gb18030>;
+
+const UTF8_MARK: &[u8] = b"\xEF\xBB\xBF";
 
 /// How many bytes are examined to detect the encoding.
 pub const HEAD: usize = 64 * 1024;
@@ -46,25 +54,44 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
         _ => (without_mark(head, gb18030), 0),
     };
     let mut text = String::new();
-    Decoder::new(found.0, None).push(head.get(found.1..).unwrap_or_default(), true, &mut text);
+    let mut decoder = Decoder::new(found.0, gb18030.then_some(Placeholders::boxed));
+    decoder.push(head.get(found.1..).unwrap_or_default(), true, &mut text);
     let all = text.chars().count();
     let odd = text.chars().filter(|c| c.is_control() && !matches!(c, '\n' | '\r' | '\t' | '\x1b' | '\x08' | '\x0c' | '\x07')).count();
-    let lost = if found.0 == Encoding::Gb18030 { 0 } else { text.chars().filter(|c| *c == char::REPLACEMENT_CHARACTER).count() };
+    let lost = usize::try_from(decoder.lost).unwrap_or(all);
     if (odd + lost) * 100 > all * MOST_ODD_PERCENT {
         return Err(phrase!(
-            "This file is binary or uses an unsupported encoding (supported: UTF-8, UTF-16, GB18030). Save the output with \
+            "This file is binary or uses an unsupported encoding (supported: UTF-8, UTF-16, GB18030, Windows-1252). Save the output with \
             `kubectl … > out.txt` and open that file.",
-            "这不是可读的文本：它是二进制内容，或者编码不是 UTF-8、UTF-16、GB18030。请用 `kubectl … > out.txt` 保存输出，再打开该文件。",
+            "这不是可读的文本：它是二进制内容，或者编码不是 UTF-8、UTF-16、GB18030、Windows-1252。请用 `kubectl … > out.txt` 保存输出，再打开该文件。",
         ));
     }
     Ok(found)
+}
+
+/// Stands in for the caller's decoder where only the number of characters matters.
+struct Placeholders;
+
+impl Placeholders {
+    fn boxed() -> Box<dyn Gb18030> {
+        Box::new(Self)
+    }
+}
+
+impl Gb18030 for Placeholders {
+    fn push(&mut self, bytes: &[u8], _last: bool, out: &mut String) {
+        out.extend(bytes.iter().map(|byte| if byte.is_ascii() { char::from(*byte) } else { '?' }));
+    }
 }
 
 fn without_mark(head: &[u8], gb18030: bool) -> Encoding {
     // ASCII text in UTF-16 has a zero in every other byte.
     let sample = head.get(..head.len().min(512)).unwrap_or_default();
     let zeros = |parity: usize| sample.iter().skip(parity).step_by(2).filter(|byte| **byte == 0).count();
-    let pairs = sample.len() / 2;
+    // A short line in ASCII may precede it, and shift its pairs. The decoder finds where it begins.
+    let first_line = sample.split(|byte| *byte == b'\n').next().unwrap_or_default();
+    let starts_narrow = wide::is_narrow(sample) || first_line.len() > 1 && first_line.iter().all(|byte| (b' '..=b'~').contains(byte));
+    let pairs = if starts_narrow { 0 } else { sample.len() / 2 };
     if pairs >= 4 && zeros(1) * 10 >= pairs * 9 {
         return Encoding::Utf16Le;
     }
@@ -76,100 +103,86 @@ fn without_mark(head: &[u8], gb18030: bool) -> Encoding {
     if !utf8 && gb18030 && is_gb18030(head) { Encoding::Gb18030 } else { Encoding::Utf8 }
 }
 
-/// Whether all non-ASCII bytes form GB18030 pairs or quadruples, most of them everyday Chinese characters and punctuation (GB2312).
-/// Source: GB 18030-2005, the ranges of its two- and four-byte codes.
-fn is_gb18030(head: &[u8]) -> bool {
-    let (mut at, mut codes, mut common) = (0, 0_usize, 0_usize);
-    while let Some(lead) = head.get(at).copied() {
-        if lead < 0x80 {
-            at += 1;
-            continue;
-        }
-        let Some(trail) = head.get(at + 1).copied() else { break };
-        codes += 1;
-        at += match (lead, trail) {
-            (0x81..=0xFE, 0x30..=0x39) => 4,
-            (0x81..=0xFE, 0x40..=0x7E | 0x80..=0xFE) => 2,
-            _ => return false,
-        };
-        common += usize::from(matches!(lead, 0xA1..=0xA3 | 0xB0..=0xF7) && trail >= 0xA1);
-    }
-    codes > 0 && common * 10 >= codes * 7
-}
-
 /// Decodes a text as a stream.
 pub struct Decoder {
-    encoding: Encoding,
-    gb18030: Option<Box<dyn Gb18030>>,
-    /// An incomplete character at the end of the last bytes.
+    narrow: Narrow,
+    /// The byte order, while the text is in UTF-16.
+    order: Option<Order>,
+    /// The last bytes, if what they mean depends on the next ones.
     cut: Vec<u8>,
-    /// How many invalid bytes became U+FFFD.
+    /// Whether the last character in UTF-16 was ASCII.
+    after_ascii: bool,
+    /// Whether the last byte outside UTF-16 was in the middle of a line.
+    in_line: bool,
+    /// How many bytes were invalid, or were read as Windows-1252 for lack of a better encoding.
     pub lost: u64,
 }
 
 impl Decoder {
     /// A decoder for the bytes after the byte-order mark.
     pub fn new(encoding: Encoding, gb18030: Option<MakeGb18030>) -> Self {
-        let gb18030 = gb18030.filter(|_| encoding == Encoding::Gb18030).map(|make| make());
-        Self { encoding, gb18030, cut: Vec::new(), lost: 0 }
+        let order = match encoding {
+            Encoding::Utf16Le => Some(Order::Little),
+            Encoding::Utf16Be => Some(Order::Big),
+            Encoding::Utf8 | Encoding::Gb18030 => None,
+        };
+        Self {
+            narrow: Narrow::new(gb18030, encoding == Encoding::Gb18030),
+            order,
+            cut: Vec::new(),
+            after_ascii: false,
+            in_line: false,
+            lost: 0,
+        }
     }
 
     /// Appends the text of more bytes; `last` marks the end.
     pub fn push(&mut self, bytes: &[u8], last: bool, out: &mut String) {
-        match self.encoding {
-            Encoding::Utf16Le => self.utf16(bytes, u16::from_le_bytes, last, out),
-            Encoding::Utf16Be => self.utf16(bytes, u16::from_be_bytes, last, out),
-            Encoding::Utf8 => self.utf8(bytes, last, out),
-            Encoding::Gb18030 => match &mut self.gb18030 {
-                Some(decoder) => decoder.push(bytes, last, out),
-                None => self.utf8(bytes, last, out),
-            },
-        }
-    }
-
-    fn utf8(&mut self, bytes: &[u8], last: bool, out: &mut String) {
-        if self.cut.is_empty() {
-            return self.utf8_run(bytes, last, out);
-        }
         let mut joined = std::mem::take(&mut self.cut);
-        joined.extend_from_slice(bytes);
-        self.utf8_run(&joined, last, out);
-    }
-
-    fn utf8_run(&mut self, mut bytes: &[u8], last: bool, out: &mut String) {
+        let mut rest = if joined.is_empty() {
+            bytes
+        } else {
+            joined.extend_from_slice(bytes);
+            &joined
+        };
         loop {
-            let error = match std::str::from_utf8(bytes) {
-                Ok(text) => return out.push_str(text),
-                Err(error) => error,
+            let (used, has_changed) = match self.order {
+                Some(order) => self.push_wide(rest, order, last, out),
+                None => self.push_narrow(rest, last, out),
             };
-            let (good, rest) = bytes.split_at_checked(error.valid_up_to()).unwrap_or_default();
-            out.push_str(std::str::from_utf8(good).unwrap_or_default());
-            let Some(bad) = error.error_len().or(last.then_some(rest.len())) else {
-                self.cut = rest.to_vec();
-                return;
-            };
-            out.push(char::REPLACEMENT_CHARACTER);
-            self.lost += 1;
-            bytes = rest.get(bad..).unwrap_or_default();
+            rest = rest.get(used..).unwrap_or_default();
+            if !has_changed {
+                break;
+            }
         }
+        self.cut = rest.to_vec();
     }
 
-    fn utf16(&mut self, bytes: &[u8], unit: fn([u8; 2]) -> u16, last: bool, out: &mut String) {
-        let mut joined = std::mem::take(&mut self.cut);
-        joined.extend_from_slice(bytes);
-        let mut units: Vec<u16> =
-            joined.chunks_exact(2).map(|it| unit([it.first().copied().unwrap_or(0), it.get(1).copied().unwrap_or(0)])).collect();
-        let mut used = units.len() * 2;
-        // The rest of the character may still arrive.
-        if !last && units.last().is_some_and(|it| (0xD800..0xDC00).contains(it)) {
-            units.pop();
-            used -= 2;
-        }
-        self.cut = joined.get(used..).unwrap_or_default().to_vec();
-        for c in char::decode_utf16(units) {
-            self.lost += u64::from(c.is_err());
-            out.push(c.unwrap_or(char::REPLACEMENT_CHARACTER));
-        }
+    /// Decodes up to the end of UTF-16. Returns the number of bytes, and whether another encoding follows.
+    fn push_wide(&mut self, bytes: &[u8], order: Order, last: bool, out: &mut String) -> (usize, bool) {
+        let from = out.len();
+        let (used, next) = wide::push(bytes, order, &mut self.after_ascii, last, out);
+        self.lost += out.get(from..).unwrap_or_default().matches(char::REPLACEMENT_CHARACTER).count() as u64;
+        (self.order, self.in_line) = (next, false);
+        let has_mark = next.is_none() && bytes.get(used..).is_some_and(|rest| rest.starts_with(UTF8_MARK));
+        (used + if has_mark { UTF8_MARK.len() } else { 0 }, next.is_none())
+    }
+
+    /// The same up to the start of UTF-16.
+    fn push_narrow(&mut self, bytes: &[u8], last: bool, out: &mut String) -> (usize, bool) {
+        let end = match wide::find_start(bytes, self.in_line, last) {
+            NarrowEnd::None => bytes.len(),
+            NarrowEnd::Undecided(end) => end,
+            NarrowEnd::Wide { end, start, order } => {
+                self.narrow.push(bytes.get(..end).unwrap_or_default(), true, out, &mut self.lost);
+                // The first character is taken as UTF-16 in any case, so that decoding always advances.
+                (self.order, self.after_ascii) = (Some(order), false);
+                return (start, true);
+            }
+        };
+        let used = self.narrow.push(bytes.get(..end).unwrap_or_default(), last, out, &mut self.lost);
+        self.in_line = used.checked_sub(1).and_then(|at| bytes.get(at)).map_or(self.in_line, |byte| *byte != b'\n');
+        (used, false)
     }
 }
 
@@ -207,6 +220,26 @@ mod tests {
     }
 
     #[test]
+    fn encodings_may_change_between_lines() {
+        let (head, table) = ("pods of shop\r\n", "NAME    STATUS\r\n节点-1   Ready\r\n");
+        let le: Vec<u8> = table.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let be: Vec<u8> = table.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        for wide in [[b"\xFF\xFE", le.as_slice()].concat(), [b"\xFE\xFF", be.as_slice()].concat(), le, be] {
+            for pad in ["", "x"] {
+                let bytes = [pad.as_bytes(), head.as_bytes(), &wide, head.as_bytes(), &wide].concat();
+                assert_eq!(decode(&bytes), Ok([pad, head, table, head, table].concat()));
+            }
+        }
+    }
+
+    #[test]
+    fn windows_1252_is_read_with_its_spaces_and_accents() {
+        let bytes = b"NAME\xA0\xA0 STATUS \x96 termin\xE9\xA0\xA0 and the rest of the line\nGr\xF6\xDFe of the volume\n";
+        let text = "NAME\u{A0}\u{A0} STATUS – terminé\u{A0}\u{A0} and the rest of the line\nGröße of the volume\n";
+        assert_eq!(decode(bytes).as_deref(), Ok(text));
+    }
+
+    #[test]
     fn bytes_that_are_no_text_are_named() {
         for bytes in [vec![0u8, 1, 2, 3, 4, 5, 6, 7, 8, 9], vec![0x80; 64]] {
             assert!(sniff(&bytes, true).is_err());
@@ -230,10 +263,10 @@ mod tests {
         }
 
         #[test]
-        fn what_is_no_utf8_is_replaced_as_the_standard_library_does(bytes in proptest::collection::vec(any::<u8>(), 0..40)) {
+        fn any_bytes_are_decoded(bytes in proptest::collection::vec(prop_oneof![Just(0u8), Just(b'a'), Just(b'\n'), any::<u8>()], 0..80)) {
             let mut out = String::new();
             Decoder::new(Encoding::Utf8, None).push(&bytes, true, &mut out);
-            prop_assert_eq!(out, String::from_utf8_lossy(&bytes).into_owned());
+            prop_assert!(out.chars().count() <= bytes.len());
         }
     }
 }

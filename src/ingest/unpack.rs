@@ -24,6 +24,7 @@ mod zip_record;
 use std::io::Read;
 use std::ops::ControlFlow;
 
+use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 use guard::{Guard, Meter};
 use gunzip::Gunzip;
@@ -51,7 +52,19 @@ pub type Visit<'a> = dyn FnMut(Packed<'_>) -> ControlFlow<()> + 'a;
 /// Passes on every file of an input in the archive's order; an input that is not an archive is passed on itself. Content that the
 /// receiver does not read is skipped, and a break ends the whole run. Returns what was not opened.
 pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, visit: &mut Visit<'_>) -> Vec<Refused> {
-    let meter = Meter::new(limits);
+    unpack_with(name, origin, limits, None, visit)
+}
+
+/// The same with a decoder for the names of files in GBK.
+pub(crate) fn unpack_with(
+    name: &str,
+    origin: &dyn Origin,
+    limits: Limits,
+    gb18030: Option<MakeGb18030>,
+    visit: &mut Visit<'_>,
+) -> Vec<Refused> {
+    let mut meter = Meter::new(limits);
+    meter.gb18030 = gb18030;
     let mut walk = Walk { meter: &meter, visit, refused: Vec::new(), unlisted: 0, entries: 0, held: 0, broken_off: false };
     walk.input(name, origin);
     if meter.unreadable() {

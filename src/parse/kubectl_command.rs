@@ -125,11 +125,7 @@ impl KubectlCommand {
                 words.find(|word| program(word) == "kubectl");
             }
             other => {
-                let foreign = OTHERS.contains(&other).then(|| other.to_owned());
-                // `docker logs`, `crictl logs`, and programs that only show logs.
-                let verb = words.next().filter(|word| *word == "logs").or_else(|| TAILS.contains(&other).then_some("logs"));
-                let verb = verb.unwrap_or_default().to_owned();
-                return Self { program: other.to_owned(), foreign, verb, ..Self::default() };
+                return Self::of_other_program(other, &words.collect::<Vec<_>>());
             }
         }
         let mut asked = Self { program: tool.to_owned(), ..Self::default() };
@@ -198,6 +194,27 @@ impl KubectlCommand {
         asked
     }
 
+    /// A command of a program other than kubectl, with the words after its name.
+    fn of_other_program(program: &str, words: &[&str]) -> Self {
+        let is_tail = TAILS.contains(&program);
+        let renders = words.contains(&"template") || words.array_windows().any(|pair| matches!(pair, ["get", "manifest" | "hooks"]));
+        let verb = match program {
+            // `docker logs`, `crictl logs`, and programs that only show logs.
+            _ if is_tail || words.first() == Some(&"logs") => "logs",
+            "helm" if renders => "template",
+            _ => "",
+        };
+        let flagged = words.array_windows().find(|[flag, _]| matches!(*flag, "-n" | "--namespace")).map(|[_, value]| *value);
+        let namespace = flagged.or_else(|| words.iter().find_map(|word| word.strip_prefix("--namespace=")));
+        Self {
+            program: program.to_owned(),
+            foreign: OTHERS.contains(&program).then(|| program.to_owned()),
+            verb: verb.to_owned(),
+            namespace: namespace.filter(|it| is_tail && is_name(it)).map(str::to_owned),
+            ..Self::default()
+        }
+    }
+
     /// `pods a b`, `pods,svc`, `pod/a node/b`.
     fn read_objects<'a>(&mut self, mut plain: impl Iterator<Item = &'a str>) {
         let Some(first) = plain.next() else { return };
@@ -227,6 +244,16 @@ impl KubectlCommand {
     /// Whether kubectl output may follow.
     pub fn may_show_kubectl(&self) -> bool {
         self.foreign.is_none()
+    }
+
+    /// Whether objects in YAML may follow: also after `helm template` and `helm get manifest`.
+    pub(crate) fn may_show_manifests(&self) -> bool {
+        self.may_show_kubectl() || self.verb == "template"
+    }
+
+    /// Whether it follows the logs of several pods, as a program of its own or as a plugin of kubectl.
+    pub(crate) fn is_tail(&self) -> bool {
+        TAILS.contains(&self.program.as_str()) || matches!(self.verb.as_str(), "stern" | "tail")
     }
 
     /// The resource, if it is only one.

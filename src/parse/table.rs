@@ -3,10 +3,12 @@
 pub mod align;
 pub mod cell;
 pub mod counted;
+pub(crate) mod custom;
 pub mod cut;
 pub mod header;
 pub mod headless;
 pub mod kinds;
 pub mod reading;
 pub mod resource;
+mod signature;
 pub mod wrap;

@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 
 use crate::i18n::Phrase;
 use crate::ingest::sources::{Source, offset};
-use crate::ingest::unpack::{Limits, Refused, unpack};
+use crate::ingest::unpack::{Limits, Refused, unpack_with};
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::report::{SourceReport, UNREAD_REST};
@@ -68,7 +68,7 @@ impl<'a> Reading<'a> {
     pub fn run(&mut self, inputs: &[Input], progress: &Progress<'_>, scheduler: &mut dyn Scheduler) {
         for (at, input) in inputs.iter().enumerate() {
             let origin = progress.watch(input.origin.as_ref());
-            let refused = unpack(&input.name, &origin, Limits::default(), &mut |packed| {
+            let refused = unpack_with(&input.name, &origin, Limits::default(), self.settings.gb18030, &mut |packed| {
                 let id = SourceId(self.first.saturating_add(offset(self.sources.len() + scheduler.pending())));
                 let is_whole_input = packed.path.len() <= input.name.len();
                 let is_cut = || progress.cancelled().is_some() || is_whole_input && input.origin.is_truncated();

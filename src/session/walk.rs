@@ -4,7 +4,7 @@ use std::io::Read;
 use std::ops::ControlFlow;
 
 use crate::ingest::sources::offset;
-use crate::ingest::unpack::{Limits, unpack};
+use crate::ingest::unpack::{Limits, unpack_with};
 use crate::ingest::window::Window;
 use crate::session::Session;
 use crate::span::SourceId;
@@ -16,7 +16,7 @@ impl Session {
         for (at, input) in self.inputs.iter().enumerate() {
             // The files of an input come in the order of its sources. Files after the last source were not read.
             let mut sources = self.sources.iter().enumerate().skip(self.sources.partition_point(|it| it.input < at));
-            unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
+            unpack_with(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
                 let Some((source, of)) = sources.next().filter(|(_, it)| it.input == at && it.name == packed.path) else {
                     return ControlFlow::Break(());
                 };

@@ -5,6 +5,7 @@ use std::cell::Cell;
 use super::crc::crc;
 use super::refusal::{Damage, Refusal};
 use super::stream::{Fault, Stream};
+use crate::ingest::decode::MakeGb18030;
 
 /// The limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,6 +36,8 @@ impl Default for Limits {
 /// What has been consumed and produced so far, shared by all readers of one input.
 pub struct Meter {
     pub limits: Limits,
+    /// Decodes the names that Chinese Windows writes into a zip.
+    pub gb18030: Option<MakeGb18030>,
     /// Bytes read from the input, or from a zip in memory.
     taken: Cell<u64>,
     /// Bytes produced by decoders.
@@ -46,7 +49,7 @@ pub struct Meter {
 impl Meter {
     pub fn new(limits: Limits) -> Self {
         let none = || Cell::new(0);
-        Self { limits, taken: none(), given: none(), over: Cell::new(false), unreadable: Cell::new(false) }
+        Self { limits, gb18030: None, taken: none(), given: none(), over: Cell::new(false), unreadable: Cell::new(false) }
     }
 
     /// Counts bytes that were read.

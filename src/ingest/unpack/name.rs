@@ -1,6 +1,8 @@
 //! Checks names in archives. Nothing is written to disk, but a name that only an attack or an error can produce should not be shown
 //! as if it were a file.
 
+use crate::ingest::decode::{MakeGb18030, is_gb18030};
+
 /// Maximum length of a name, in bytes.
 const LONGEST: usize = 4096;
 
@@ -71,6 +73,16 @@ pub fn decoded(bytes: &[u8]) -> String {
     };
     // Old versions of .NET separate folders with backslashes.
     if text.contains('/') { text } else { text.replace('\\', "/") }
+}
+
+/// A name in the code page of Chinese Windows; `None` if it is UTF-8 or looks like another code page.
+pub fn decoded_gbk(bytes: &[u8], make: MakeGb18030) -> Option<String> {
+    if std::str::from_utf8(bytes).is_ok() || !is_gb18030(bytes) {
+        return None;
+    }
+    let mut text = String::new();
+    make().push(bytes, true, &mut text);
+    Some(decoded(text.as_bytes()))
 }
 
 /// Whether a file of this name would be read if it were not a link: text, or a log, possibly rotated.

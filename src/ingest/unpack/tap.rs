@@ -4,6 +4,7 @@ use std::io::ErrorKind::Interrupted;
 
 use super::guard::Meter;
 use super::stream::{Fault, Stream, copy};
+use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 
 /// How much is read at a time. Files held by the browser answer slowly, however little is requested.
@@ -25,6 +26,11 @@ impl<'a> Tap<'a> {
     /// At the start.
     pub fn new(origin: &'a dyn Origin, meter: &'a Meter) -> Self {
         Self { origin, size: origin.size(), at: 0, ahead: Vec::new(), from: 0, meter }
+    }
+
+    /// The decoder for names in GBK, if there is one.
+    pub fn gb18030(&self) -> Option<MakeGb18030> {
+        self.meter.gb18030
     }
 
     /// The position of the next byte.

@@ -2,7 +2,7 @@
 
 use super::crc::crc;
 use super::guard::Promise;
-use super::name::decoded;
+use super::name::{decoded, decoded_gbk};
 use super::stream::{Stream, little_endian, read_until_full};
 use super::tap::Tap;
 
@@ -79,7 +79,7 @@ impl Record {
             }
         }
         Some(Self {
-            name: unicode_name(&name, &extra).unwrap_or_else(|| decoded(&name)),
+            name: unicode_name(&name, &extra).or_else(|| decoded_gbk(&name, tap.gb18030()?)).unwrap_or_else(|| decoded(&name)),
             flags: short(2),
             method: short(4),
             promise: Promise { size, crc: u32::try_from(little_endian(fields, 10, 4)).unwrap_or_default() },

@@ -14,7 +14,10 @@ pub(super) fn read(node: &mut Node, row: Row<'_>) {
             *field = Some(value);
         }
     };
-    keep(&mut node.status, "STATUS");
+    // Another word, such as that of another program's table, does not mean that the node is not Ready.
+    if row.cell("STATUS").is_some_and(|status| ["Ready", "Unknown"].iter().any(|word| status.contains(word))) {
+        keep(&mut node.status, "STATUS");
+    }
     keep(&mut node.version, "VERSION");
     keep(&mut node.internal_ip, "INTERNAL-IP");
     keep(&mut node.os_image, "OS-IMAGE");

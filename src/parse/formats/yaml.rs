@@ -41,7 +41,7 @@ const LOOK: usize = 8;
 
 impl Format for Yaml {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
-        if !context.asked.may_show_kubectl() {
+        if !context.asked.may_show_manifests() {
             return false;
         }
         let mark = look.text(0).trim_end() == "---";

@@ -99,6 +99,23 @@ impl LogReading {
         }
     }
 
+    /// Reads one line whose prefix another format has removed.
+    pub(crate) fn read_message(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
+        if text.trim().is_empty() {
+            return;
+        }
+        self.span = Some(self.span.map_or(span, |all| all.to(span)));
+        let Some(line) = line(text) else {
+            let is_harmless = text.starts_with([' ', '\t']) && matches!(self.level, Level::Info | Level::Debug);
+            let level = if is_harmless { self.level } else { Level::Unknown };
+            return self.tell(text, &Line { rest: text.trim(), level, ..Line::default() }, span, sink);
+        };
+        self.level = line.level;
+        text.clone_into(&mut self.last_line);
+        // The prefix has named the pod, so the host of a syslog line must not replace it.
+        self.tell(text, &Line { host: "", ..line }, span, sink);
+    }
+
     /// Up to how many lines count as pasted on purpose.
     fn few(&self) -> u32 {
         if self.how == LogEvidence::Asked { FEW_ASKED } else { FEW }

@@ -94,7 +94,8 @@ impl CellKind {
             ("persistentvolumeclaims", "STATUS") => Self::OneOf("Pending|Bound|Lost|Terminating"),
             ("persistentvolumes", "STATUS") => Self::OneOf("Pending|Available|Bound|Released|Failed|Terminating"),
             ("jobs", "STATUS") => Self::OneOf("Running|Complete|Failed|Suspended|Terminating|FailureTarget|SuccessCriteriaMet"),
-            ("persistentvolumeclaims", "VOLUME") => Self::Later(Later::Volume),
+            ("services", "TYPE") => Self::OneOf("ClusterIP|NodePort|LoadBalancer|ExternalName"),
+            ("persistentvolumeclaims", "VOLUME") | (_, "LABEL") => Self::Later(Later::Volume),
             ("persistentvolumeclaims", "CAPACITY") => Self::Later(Later::Size),
             ("persistentvolumeclaims", "ACCESS MODES" | "ACCESSMODES") => Self::Later(Later::Modes),
             ("ingresses", "HOSTS") => Self::Host,
@@ -124,7 +125,7 @@ impl CellKind {
         match self {
             Self::Name => !cell.strip_suffix(" (default)").unwrap_or(cell).contains(' '),
             Self::Age => is_age(cell),
-            Self::Ready => ratio(cell) || number(cell) || matches!(cell, "True" | "False" | "Unknown"),
+            Self::Ready => ratio(cell) || number(cell) || matches!(cell, "True" | "False" | "Unknown" | "true" | "false"),
             // `-o custom-columns` prints a number for each container.
             Self::Restarts => {
                 cell.split(',').all(number) || cell.split_once(" (").is_some_and(|(n, ago)| number(n) && ago.ends_with(" ago)"))

@@ -2,7 +2,7 @@
 
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
-use crate::parse::table::header::{Apart, Column, Header};
+use crate::parse::table::header::{Apart, Column, Header, bar_of};
 
 /// A cell as a byte range of its line.
 pub type Cell = (usize, usize);
@@ -41,10 +41,24 @@ impl Cutter {
         match self.apart {
             Apart::Place => (self.by_place(line, cells) || self.by_gaps(line, cells)) && self.fits(line, cells),
             Apart::Tabs => self.by_sign(line, '\t', cells) && self.fits(line, cells),
-            Apart::Bars => line.contains('|') && self.by_sign(line, '|', cells) && self.fits(line, cells),
+            Apart::Bars => bar_of(line).is_some_and(|bar| self.by_sign(line, bar, cells)) && self.fits(line, cells),
             Apart::Spaces => self.loosely(line, cells),
             Apart::Gaps => self.by_gaps(line, cells) && self.fits(line, cells),
             Apart::First => by_first_gap(line, cells),
+        }
+    }
+
+    /// Lets columns hold any words if a line shows that they do. A custom resource may use the title of a built-in column for another
+    /// type. The positions of the cells and the age prove that the line is a row.
+    pub(super) fn widen(&mut self, line: &str) {
+        let (line, mut cells) = (line.trim_end(), Vec::new());
+        let is_row = self.apart == Apart::Place
+            && self.by_place(line, &mut cells)
+            && self.at("AGE", line, &cells).is_some_and(|age| CellKind::Age.proves(age));
+        for (sort, (from, to)) in self.sorts.iter_mut().zip(cells).filter(|_| is_row) {
+            if *sort != CellKind::Name && !sort.accepts(line.get(from..to).unwrap_or_default()) {
+                *sort = CellKind::Words;
+            }
         }
     }
 
@@ -109,13 +123,13 @@ impl Cutter {
     /// By a separator character. Trailing cells may be missing.
     fn by_sign(&self, line: &str, sign: char, cells: &mut Vec<Cell>) -> bool {
         cells.clear();
-        let inner = if sign == '|' { line.trim().trim_matches('|') } else { line };
+        let inner = if sign == '\t' { line } else { line.trim().trim_matches(sign) };
         let mut from = line.find(inner).unwrap_or(0);
         for part in inner.split(sign) {
             let text = part.trim();
             let start = from + (part.len() - part.trim_start().len());
             cells.push((start, start + text.len()));
-            from += part.len() + 1;
+            from += part.len() + sign.len_utf8();
         }
         let enough = (2..=self.columns.len()).contains(&cells.len());
         cells.resize(self.columns.len(), (line.len(), line.len()));

@@ -44,21 +44,31 @@ const FIRST: &[&str] = &["NAME", "NAMESPACE", "EVENT", "LAST SEEN", "LASTSEEN", 
 /// Parses a header; `None` if the line is not one.
 pub fn header(line: &str) -> Option<Header> {
     // Rules out nearly every line.
-    let first = line.trim_start_matches([' ', '|', '\t']);
+    let first = line.trim_start_matches([' ', '|', '│', '\t']);
     if !first.starts_with(|c: char| c.is_ascii_uppercase()) || !first.as_bytes().get(1).is_some_and(u8::is_ascii_uppercase) {
         return None;
     }
-    if !line.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || " \t-_()%/.|…:".contains(c) || "coresbyt".contains(c)) {
+    if !line.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || " \t-_()%/.|│…:".contains(c) || "coresbyt".contains(c)) {
         return None;
     }
-    let header = if line.contains('|') {
-        Header { columns: parted(line, '|'), apart: Apart::Bars }
+    let header = if let Some(bar) = bar_of(line) {
+        Header { columns: parted(line, bar), apart: Apart::Bars }
     } else if line.contains('\t') {
         Header { columns: parted(line, '\t'), apart: Apart::Tabs }
     } else {
         spaced(line)
     };
     (header.begins() && header.columns.len() >= 2).then_some(header)
+}
+
+/// The vertical bar between the cells of a line, if it has one.
+pub(super) fn bar_of(line: &str) -> Option<char> {
+    ['|', '│'].into_iter().find(|bar| line.contains(*bar))
+}
+
+/// The rule below the header in Markdown and text editors, or that of a frame: `|---|---|`, `----  ------`, `├───┼───┤`.
+pub(super) fn is_rule(text: &str) -> bool {
+    text.trim().len() > 2 && text.chars().all(|c| matches!(c, '|' | '-' | '+' | ':' | ' ' | '=' | '_' | '─'..='╿'))
 }
 
 /// The columns on a line that continues a wrapped header; `None` if it does not.
@@ -77,7 +87,7 @@ impl Header {
 
 fn parted(line: &str, sign: char) -> Vec<Column> {
     // Issue trackers write `||NAME||READY||`.
-    let names = line.trim().trim_matches(sign).split(sign).map(str::trim).filter(|name| sign != '|' || !name.is_empty());
+    let names = line.trim().trim_matches(sign).split(sign).map(str::trim).filter(|name| sign == '\t' || !name.is_empty());
     names.map(|name| Column { name: name.to_owned(), start: 0 }).collect()
 }
 

@@ -4,12 +4,14 @@ use crate::ingest::window::Lookahead;
 use crate::kind::Kind;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Opened};
+use crate::parse::kubectl_command::plural;
 use crate::parse::table::align::{align, cost};
 use crate::parse::table::cell::{CellKind, is_phase};
-use crate::parse::table::header::{Apart, Column, Header};
+use crate::parse::table::header::{Apart, Column, Header, words_apart};
 use crate::parse::table::kinds::{Printed, printed};
 use crate::parse::table::reading::TableReading;
 use crate::parse::table::resource::Resource;
+use crate::parse::table::signature::{kind_prefix, signed_resource, usage_columns};
 
 /// Kinds whose rows cannot be confused with others.
 const TELLING: &[&str] = &[
@@ -27,6 +29,8 @@ const TELLING: &[&str] = &[
 ];
 /// How many lines must be rows of the same table, if there are that many.
 const LOOK: usize = 3;
+/// Maximum columns that `-L` is assumed to have added.
+const MAX_LABEL_COLUMNS: usize = 6;
 
 /// Whether rows without a header begin at the first line ahead.
 pub fn is_headless_table(look: Lookahead<'_>, context: &Context) -> bool {
@@ -44,21 +48,39 @@ pub fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
     let told = context.told.as_ref().and_then(|told| told.resource.as_deref());
     let (header, name) = table(look, context).unwrap_or_else(|| (Header { apart: Apart::First, ..columns(&["NAME", "MESSAGE"]) }, ""));
     let name = told.unwrap_or(name).to_owned();
-    let resource = Resource { name, sure: MatchCertainty::Likely, doubt: None, usage: false };
+    let usage = header.columns.iter().any(|column| column.name == "CPU(cores)");
+    let resource = Resource { name, sure: MatchCertainty::Likely, doubt: None, usage };
     Opened::Lines(Box::new(TableReading::without_header(header, resource, context, look)))
 }
 
 /// The columns that fit best, and their resource.
 fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str)> {
     let line = look.text(0);
+    // `top --containers` has the container where the name of the pod is expected.
+    if let Some((names, resource)) = usage_columns(line).filter(|_| !context.typed.text.contains("--containers")) {
+        return line.trim().contains("  ").then(|| (columns(names), resource));
+    }
     if !may_be_row(line, context) {
         return None;
     }
-    let asked = context.resource();
-    let known = |it: &Printed| asked.map_or_else(|| TELLING.contains(&it.resource), |asked| asked == it.resource);
-    let more = (1..look.len().min(LOOK)).map(|at| look.text(at)).take_while(|text| may_be_row(text, context));
+    let prefix = kind_prefix(line);
+    let more =
+        (1..look.len().min(LOOK)).map(|at| look.text(at)).take_while(|text| may_be_row(text, context) && kind_prefix(text) == prefix);
     let lines: Vec<&str> = std::iter::once(line).chain(more).collect();
-    let mut best: Option<(u32, Header, &'static str)> = None;
+    let of_prefix = prefix.map(plural);
+    let shown = of_prefix.as_deref().or_else(|| lines.iter().find_map(|text| signed_resource(text)));
+    let best = |resource: Option<&str>| best_fit(&lines, resource, false, context).or_else(|| best_fit(&lines, resource, true, context));
+    context.resource().is_none().then_some(shown).flatten().and_then(|it| best(Some(it))).or_else(|| best(context.resource()))
+}
+
+/// The cheapest columns for these lines among the tables of a resource, or of any that can be told from others.
+/// `with_labels`: the lines end in columns of `-L` or `--show-labels`.
+fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: &Context) -> Option<(Header, &'static str)> {
+    let cells = lines.iter().map(|line| words_apart(line, 2).len()).max().unwrap_or_default();
+    let has_pairs = lines.iter().any(|line| line.split_whitespace().next_back().is_some_and(|word| word.contains('=')));
+    let known = |it: &Printed| resource.map_or_else(|| TELLING.contains(&it.resource), |asked| asked == it.resource);
+    let is_asked = context.resource().is_some();
+    let mut best: Option<(u32, Vec<&str>, &'static str)> = None;
     for it in printed().filter(|it| !it.is_screen()).filter(known) {
         let always: Vec<&'static str> = it.always().collect();
         let wide: Vec<&'static str> = always.iter().copied().chain(it.wide()).collect();
@@ -67,34 +89,52 @@ fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str
         for set in [always.as_slice(), wide.as_slice(), wide.get(..some).unwrap_or_default()] {
             // The command tells whether there is a namespace column.
             let namespaced = Kind::parse(it.resource).namespaced() != Some(false);
-            let told = asked.is_some() && context.asked.verb == "get";
-            let with = if told { [context.asked.all_namespaces && namespaced; 2] } else { [false, true] };
+            let told = is_asked && context.asked.verb == "get";
+            let with: &[bool] = if told { &[context.asked.all_namespaces && namespaced] } else { &[false, true] };
             for with_namespace in with {
-                let names: Vec<&str> = with_namespace.then_some("NAMESPACE").into_iter().chain(set.iter().copied()).collect();
+                let mut names: Vec<&str> = with_namespace.then_some("NAMESPACE").into_iter().chain(set.iter().copied()).collect();
+                let extra = cells.saturating_sub(names.len());
+                if with_labels && (!(1..=MAX_LABEL_COLUMNS).contains(&extra) || it.resource == "events") {
+                    continue;
+                }
+                if with_labels {
+                    names.extend(std::iter::repeat_n("LABEL", extra - usize::from(has_pairs)));
+                }
+                if has_pairs && (with_labels || extra == 1) && it.resource != "events" {
+                    names.push("LABELS");
+                }
                 let sorts: Vec<CellKind> = names.iter().map(|name| CellKind::of_headless_column(name, it.resource)).collect();
-                let prices = lines.iter().map(|text| price(text, &sorts, asked.is_some()));
-                let Some(price) = prices.sum::<Option<u32>>() else { continue };
-                if best.as_ref().is_none_or(|(least, ..)| price < *least) {
-                    best = Some((price, columns(&names), it.resource));
+                let Some(price) = lines.iter().map(|text| price(text, &sorts, resource.is_some())).sum::<Option<u32>>() else { continue };
+                let needs_names = !is_asked && it.resource != "events";
+                if best.as_ref().is_none_or(|(least, ..)| price < *least) && is_plausible(lines.first()?, &names, &sorts, needs_names) {
+                    best = Some((price, names, it.resource));
                 }
             }
         }
     }
-    let (_, header, resource) = best?;
-    let sorts: Vec<CellKind> = header.columns.iter().map(|column| CellKind::of_headless_column(&column.name, resource)).collect();
+    best.map(|(_, names, resource)| (columns(&names), resource))
+}
+
+/// Whether names and addresses are in their columns. A timestamp or other mark before the name means that this is not a row.
+fn is_plausible(line: &str, columns: &[&str], sorts: &[CellKind], needs_names: bool) -> bool {
     let mut cells = Vec::new();
-    align(line, &sorts, false, &mut cells);
-    let named = header.columns.iter().zip(&cells).filter(|(column, _)| matches!(column.name.as_str(), "NAME" | "NAMESPACE"));
-    // A timestamp or other mark before the name means that this is not a row.
-    if asked.is_none() && resource != "events" && !named.clone().all(|(_, (from, to))| names(line.get(*from..*to).unwrap_or_default())) {
-        return None;
-    }
-    Some((header, resource))
+    align(line, sorts, false, &mut cells);
+    columns.iter().zip(cells).all(|(column, (from, to))| {
+        let cell = line.get(from..to).unwrap_or_default();
+        match *column {
+            "NAME" | "NAMESPACE" => !needs_names || names(cell.trim_end_matches(" (default)")),
+            // The row of a Deployment has a number there.
+            "STATUS" => !cell.starts_with(|c: char| c.is_ascii_digit()),
+            // People replace addresses with marks such as `x.x.x.x` or `***`, but a label looks like a name.
+            "IP" | "INTERNAL-IP" => !is_name(cell) || cell.matches('.').count() == 3 || cell.bytes().all(|byte| byte == b'x'),
+            _ => true,
+        }
+    })
 }
 
 /// `web-1`, `pod/web-1`, `web-…`.
 fn names(cell: &str) -> bool {
-    let bare = cell.split_once('/').map_or(cell, |(_, bare)| bare);
+    let bare = cell.split_once('/').filter(|(kind, _)| kind.starts_with(char::is_alphabetic)).map_or(cell, |(_, bare)| bare);
     is_name(bare.trim_end_matches('…').trim_end_matches('-'))
 }
 
@@ -106,7 +146,7 @@ fn price(line: &str, sorts: &[CellKind], asked: bool) -> Option<u32> {
     (proofs >= needed).then(|| cost * 10 / u32::try_from(sorts.len()).unwrap_or(1))
 }
 
-/// Rules out most other lines quickly: a row has a readiness, a version, an age or an event type as a word of its own.
+/// Rules out most other lines quickly: a row has a readiness, a version, an event type or an age as a word of its own.
 fn may_be_row(line: &str, context: &Context) -> bool {
     let words = line.split_whitespace();
     let telling = |word: &str| {
@@ -118,5 +158,7 @@ fn may_be_row(line: &str, context: &Context) -> bool {
             || is_phase(word)
     };
     let asked = context.asked.verb == "get" && context.resource().is_some();
-    words.clone().nth(1).is_some() && words.clone().any(|word| telling(word) || asked && CellKind::Age.proves(word)) && line.len() < 4_000
+    let has_gaps = line.trim_start().contains("  ");
+    let is_age = |word: &str| (asked || has_gaps && word.ends_with(['s', 'm', 'h', 'd', 'y'])) && CellKind::Age.proves(word);
+    line.len() < 4_000 && words.clone().nth(1).is_some() && words.clone().any(|word| telling(word) || is_age(word))
 }

@@ -12,8 +12,9 @@ use crate::parse::record::{Listed, Record, Row};
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
 use crate::parse::table::cut::{Cell, Cutter};
-use crate::parse::table::header::{Header, header};
-use crate::parse::table::resource::{Resource, resource};
+use crate::parse::table::header::{Header, header, is_rule};
+use crate::parse::table::resource::{Resource, is_custom, resource};
+use crate::parse::table::signature::kind_prefix;
 use crate::parse::table::wrap::{Join, NARROWEST, Wrap, unwrap_lines, with_output};
 use crate::span::Span;
 use crate::{phrase, text};
@@ -52,6 +53,7 @@ pub struct TableReading {
     /// Whether the totals follow.
     sums: bool,
     whole: bool,
+    is_custom: bool,
     issues: Vec<Issue>,
     cells: Vec<Cell>,
     spare: Vec<Cell>,
@@ -83,6 +85,7 @@ impl TableReading {
         Self {
             context: context.clone(),
             cutter: Cutter::new(header, &resource.name),
+            is_custom: is_custom(&resource.name),
             resource,
             of_rows: None,
             first: None,
@@ -312,8 +315,14 @@ impl Reading for TableReading {
             self.sums |= text.contains("____");
             return 1;
         }
-        if header(text).is_some() {
+        // Without headers, only the kind before the name shows where the next table of `get all` begins.
+        let is_other_kind =
+            self.header.is_none() && self.of_rows.as_deref().is_some_and(|own| kind_prefix(text).is_some_and(|it| it != own));
+        if header(text).is_some() || is_other_kind {
             return 0;
+        }
+        if self.is_custom {
+            self.cutter.widen(text);
         }
         self.wrap.sees(text);
         let Some((mut row, mut lines)) = self.row(look) else { return self.misfit(look) };
@@ -383,11 +392,6 @@ fn is_beginning(first: &Cutter, text: &str, cells: &[Cell]) -> bool {
         return (0..cells.len()).all(|at| !cell(at).is_empty());
     }
     telling().all(|(at, _)| !cell(at).is_empty())
-}
-
-/// The rule below the header in Markdown and text editors: `|---|---|`, `----  ------`.
-fn is_rule(text: &str) -> bool {
-    text.trim().len() > 2 && text.chars().all(|c| matches!(c, '|' | '-' | '+' | ':' | ' ' | '=' | '─' | '_'))
 }
 
 fn headless() -> Phrase {

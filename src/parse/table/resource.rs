@@ -30,12 +30,17 @@ fn is_telling(resource: &str) -> bool {
         || matches!(Kind::parse(resource), Kind::Other(_)) && printed().any(|it| it.resource == resource && it.always().count() > 3)
 }
 
-fn is_custom(resource: &str) -> bool {
+pub(super) fn is_custom(resource: &str) -> bool {
     matches!(Kind::parse(resource), Kind::Other(_)) && !printed().any(|it| it.resource == resource)
 }
 
 /// Many custom resources have NAME, STATUS, VERSION and AGE, as nodes had before they got ROLES. Nodes always began with their STATUS.
-fn may_be_nodes(columns: &[&str], context: &Context) -> bool {
+fn may_be_nodes(columns: &[&str], row: &str, context: &Context) -> bool {
+    // Other programs list versions and roles too, with words of their own for the status.
+    let has_status = ["Ready", "Unknown", "…"].iter().any(|word| row.contains(word)) || !row.contains(char::is_numeric);
+    if !has_status && !columns.ends_with(&["ROLES", "AGE", "VERSION"]) && !columns.contains(&"INTERNAL-IP") {
+        return false;
+    }
     let is_old_table = matches!(columns, ["NAME", "STATUS" | "LABELS", ..]) && !context.asked.resource().is_some_and(is_custom);
     is_old_table || columns.contains(&"ROLES")
 }
@@ -49,7 +54,7 @@ pub fn resource(header: &Header, row: &str, context: &Context) -> Resource {
         return certain(told);
     }
     let mut fitting = identify(&columns);
-    fitting.retain(|it| *it != "nodes" || usage || may_be_nodes(&columns, context));
+    fitting.retain(|it| *it != "nodes" || usage || may_be_nodes(&columns, row, context));
     if let Some(asked) = fitting.iter().find(|it| context.asked.resources.iter().any(|asked| asked == **it)) {
         return certain(asked);
     }

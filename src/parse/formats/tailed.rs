@@ -1,0 +1,122 @@
+//! The interleaved logs of several pods, as stern, kubetail and kail print them. Each container's lines are read as a log of its own.
+//!
+//! ```text
+//! + web-7d4b9c6f5d-2x4kz › app
+//! web-7d4b9c6f5d-2x4kz app 2026/11/23 20:15:01 starting
+//! ```
+
+mod prefix;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use crate::ingest::window::Lookahead;
+use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
+use crate::parse::kubectl_command::KubectlCommand;
+use crate::parse::log::begin::LogEvidence;
+use crate::parse::log::line::line;
+use crate::parse::log::reading::LogReading;
+use crate::parse::log::words::describe_log;
+use crate::phrase;
+use prefix::{Container, Known, announced, is_kubetail_banner, split};
+
+/// Logs of several pods.
+pub(crate) const FORMAT: Tailed = Tailed;
+
+/// The entry in `formats!`.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Tailed;
+
+/// How many lines ahead are searched for a line with a prefix.
+const LOOK: usize = 4;
+
+impl Format for Tailed {
+    fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
+        let text = look.text(0);
+        if announced(text).is_some() || is_kubetail_banner(text) {
+            return true;
+        }
+        let known = Known::new(context.asked.is_tail());
+        let Some(first) = split(text, &known).filter(|_| context.asked.may_show_kubectl()) else { return false };
+        if context.asked.is_tail() || first.is_certain {
+            return true;
+        }
+        // Two words before a sentence may be anything, unless a log line follows them.
+        let mut lines = (0..LOOK).map_while(|at| split(look.text(at), &known));
+        context.asked.verb.is_empty() && lines.any(|it| line(&it.message).is_some())
+    }
+
+    fn open(&self, _look: Lookahead<'_>, context: &Context) -> Opened {
+        let known = Known::new(context.asked.is_tail());
+        Opened::Lines(Box::new(Logs { context: context.clone(), known, by_container: BTreeMap::new(), last: None, in_banner: false }))
+    }
+}
+
+struct Logs {
+    context: Context,
+    known: Known,
+    by_container: BTreeMap<Container, LogReading>,
+    /// The container of the previous line.
+    last: Option<Container>,
+    /// Whether kubetail is still listing its pods.
+    in_banner: bool,
+}
+
+impl Logs {
+    fn add(&mut self, of: Container, message: &str, look: Lookahead<'_>, sink: &mut dyn Sink) {
+        let log = self.by_container.entry(of.clone()).or_insert_with(|| {
+            let asked = KubectlCommand {
+                verb: "logs".to_owned(),
+                names: vec![of.pod.clone()],
+                container: of.name.clone(),
+                namespace: of.namespace.clone().or_else(|| self.context.namespace().map(str::to_owned)),
+                ..KubectlCommand::default()
+            };
+            LogReading::new(LogEvidence::Asked, look.until(0), &Context { asked: Rc::new(asked), ..self.context.clone() })
+        });
+        log.read_message(message, look.span(0), sink);
+        self.last = Some(of);
+    }
+}
+
+impl Reading for Logs {
+    fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
+        let text = look.text(0);
+        if let Some(container) = announced(text) {
+            self.known.add(container);
+            return 1;
+        }
+        if is_kubetail_banner(text) || self.in_banner && self.known.add_listed(text) {
+            self.in_banner = true;
+            return 1;
+        }
+        self.in_banner = false;
+        if let Some(it) = split(text, &self.known) {
+            self.add(it.container, &it.message, look, sink);
+            return 1;
+        }
+        // A terminal wrapped the line above, or the tool printed a message of its own.
+        let goes_on = (1..LOOK).any(|at| announced(look.text(at)).is_some() || split(look.text(at), &self.known).is_some());
+        let Some(last) = self.last.take().filter(|_| goes_on) else { return 0 };
+        self.add(last, text, look, sink);
+        1
+    }
+
+    fn close(self: Box<Self>, sink: &mut dyn Sink) -> Part {
+        let mut parts: Vec<Part> = self.by_container.into_values().map(|log| Box::new(log).close(sink)).collect();
+        let (count, rows) = (parts.len(), parts.iter().map(|part| part.rows).fold(0, u32::saturating_add));
+        match parts.pop() {
+            None => Part::new("log", 0, describe_log(None, None, None, 0)),
+            Some(only) if count == 1 => only,
+            Some(_) => {
+                let words = phrase!(
+                    "logs of {count} containers, {rows} ‹line|lines›",
+                    "{count} 个容器的日志，{rows} 行",
+                    count = count,
+                    rows = rows
+                );
+                Part::new("log", rows, words)
+            }
+        }
+    }
+}
