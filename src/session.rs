@@ -2,6 +2,7 @@
 
 mod masked;
 mod progress;
+mod quote;
 mod reading;
 mod stop;
 mod text;
@@ -16,18 +17,17 @@ use std::ops::ControlFlow;
 use crate::diagnose;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissal;
-use crate::diagnose::render::quote::shorten_quote;
 use crate::i18n::Phrase;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 use crate::ingest::sources::{STEP, Source, lines_of};
-use crate::ingest::unpack::{Limits, unpack};
+use crate::ingest::unpack::{Limits, unpack_with};
 use crate::ingest::window::Window;
 use crate::model::build::Builder;
 use crate::model::build::budget::Amounts;
 use crate::model::cluster::Cluster;
 use crate::parse::correction::Correction;
-use crate::parse::outline::of_mount;
+use crate::parse::issue::damage::unused_failure;
 use crate::parse::reader::Read as Block;
 use crate::parse::unrecognised::not_recognised;
 use crate::phrase;
@@ -38,12 +38,8 @@ use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
 use crate::session::text::Settings;
-use crate::span::{SourceId, Span};
+use crate::span::SourceId;
 
-/// A line longer than this is shown around the place that matters: a whole JSON file can be one line.
-const LONG_LINE: usize = 400;
-/// Most lines of a message, such as an event with the output of `mount`.
-const LONG_MESSAGE: u32 = 14;
 
 /// The inputs of a sitting.
 #[derive(Default)]
@@ -187,6 +183,7 @@ impl Session {
         }
         let last = self.inputs.len().saturating_sub(1);
         reading.notices.extend(self.inherited_notices.iter().map(|notice| (last, notice.clone())));
+        reading.builder.is_partial = !reading.notices.is_empty();
         reading.add_notices();
         (self.sources, self.stopped_at) = (reading.sources, reading.stopped_at);
         (reading.builder, reading.reports)
@@ -256,7 +253,7 @@ impl Session {
 
     fn read_again(&self, source: &Source, read: &mut dyn FnMut(&mut dyn Read)) {
         let Some(input) = self.inputs.get(source.input) else { return };
-        unpack(&input.name, input.origin.as_ref(), Limits::default(), &mut |packed| {
+        unpack_with(&input.name, input.origin.as_ref(), Limits::default(), self.gb18030, &mut |packed| {
             if packed.path != source.name {
                 return ControlFlow::Continue(());
             }
@@ -265,55 +262,16 @@ impl Session {
             ControlFlow::Break(())
         });
     }
-
-    /// Source name, 1-based line and text of the line at which a span begins, with the further lines of an event's message; of a very
-    /// long line the part around it.
-    pub fn line_text(&self, span: Span) -> (String, u32, String) {
-        let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
-        let last = Some(span.last).filter(|last| (span.line..span.line + LONG_MESSAGE).contains(last)).unwrap_or(span.line);
-        let mut lines = self.lines(span.source.0, span.line, last.saturating_add(1)).into_iter();
-        let mut line = lines.next().unwrap_or_default();
-        // The span of a list has many lines too, but none of them is part of a message.
-        for more in lines.filter(|it| !it.trim().is_empty()) {
-            if !line.contains("Warning ") && !of_mount(&line, &more) {
-                break;
-            }
-            line = [line.trim_end(), " ", more.trim()].concat();
-        }
-        let text = match line.len() {
-            0..=LONG_LINE => line,
-            // The whole line is meant, such as an event.
-            length if (span.end - span.start) as usize >= length / 2 => shorten_quote(&line, LONG_LINE),
-            _ => excerpt(source, span, self.secrets(source)).unwrap_or(line),
-        };
-        (source.name.clone(), span.line, text)
-    }
 }
 
-/// Number of lines inside objects and tables that could not be read.
+/// Number of lines that could not be read and may hide a fault: those inside objects and tables, and those that show a failure.
 fn unread_lines(sources: &[SourceReport]) -> usize {
-    let blocks =
-        sources.iter().flat_map(|source| &source.blocks).filter(|block| matches!(&*block.format, "describe" | "objects" | "table"));
-    blocks.flat_map(|block| &block.issues).filter(|issue| !issue.is_read()).count()
-}
-
-/// The text around a span in a line that is too long to be shown.
-fn excerpt(source: &Source, span: Span, secrets: &[Found]) -> Option<String> {
-    let text = source.text.as_ref()?;
-    let boundary = |at: usize, forward: bool| {
-        let mut at = at.min(text.len());
-        while !text.is_char_boundary(at) {
-            at = if forward { at + 1 } else { at - 1 };
-        }
-        at
+    let failure = unused_failure();
+    let count = |block: &BlockReport| {
+        let is_object = matches!(&*block.format, "describe" | "objects" | "table");
+        block.issues.iter().filter(|issue| is_object && !issue.is_read() || issue.message == failure).count()
     };
-    // Not from the line before.
-    let begin = text.get(..boundary(span.start as usize, false))?.rfind('\n').map_or(0, |at| at + 1);
-    let from = boundary((span.start as usize).saturating_sub(LONG_LINE / 8), false).max(begin);
-    let to = boundary(from + LONG_LINE / 2, true);
-    let part = masked(text.get(from..to)?, from, secrets);
-    let line = part.split('\n').next()?;
-    Some(format!("{}{line}…", if from > begin { "…" } else { "" }))
+    sources.iter().flat_map(|source| &source.blocks).map(count).sum()
 }
 
 fn source_report(source: &Source, read: Vec<Block>) -> SourceReport {

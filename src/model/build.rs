@@ -78,6 +78,8 @@ pub struct Builder {
     first_program: Option<usize>,
     /// Whether the texts tell of one moment after the other.
     successive: bool,
+    /// Whether reading stopped early, so that a dump may lack namespaces.
+    pub(crate) is_partial: bool,
     budget: Rc<Budget>,
 }
 

@@ -89,7 +89,7 @@ Options:
 
 Exit codes:
   0    the input was recognised, with or without faults
-  1    usage error or unreadable file
+  1    usage error or unreadable file; with --fail-on, also if reading stopped at a limit
   2    the input contains no kubectl output
   3    a finding meets the --fail-on threshold
 
@@ -120,7 +120,7 @@ Examples:
 
 退出码：
   0    输入已识别，无论其中有没有故障
-  1    用法错误，或文件无法读取
+  1    用法错误，或文件无法读取；使用 --fail-on 时，读取因达到上限而停止也是如此
   2    输入中没有任何 kubectl 输出
   3    有发现达到 --fail-on 的严重程度
 

@@ -275,7 +275,12 @@ fn verdict(report: &Report, fail_on: Option<Severity>) -> u8 {
         return NOT_KUBECTL;
     }
     let found = |least: Severity| report.clusters().iter().any(|(_, it)| it.findings.iter().any(|finding| finding.severity >= least));
-    if fail_on.is_some_and(found) { FOUND } else { 0 }
+    match fail_on {
+        Some(least) if found(least) => FOUND,
+        // A check must not pass because the fault is in the part that was not read.
+        Some(_) if stop_notices(&report.sources).next().is_some() => FAILED,
+        _ => 0,
+    }
 }
 
 /// Writes to standard output and returns `code`. A closed pipe (`| head`) is not an error.

@@ -24,7 +24,7 @@ use crate::time::Stamp;
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let doubles = doubles(digests);
-    let mut parts = Parts { all: builder.parts, digests: digests.to_vec() };
+    let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
     let texts = std::mem::take(&mut logs.texts);
@@ -145,7 +145,9 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     cluster.access = access(parts, at);
     cluster.provenance = Provenance { origins: origins(parts, at), series: series.to_vec(), units, unread_lines: 0 };
     cluster.scope.dumps = dumps(parts, at);
-    scope::whole_dump(&mut cluster.scope);
+    if !parts.is_partial {
+        scope::whole_dump(&mut cluster.scope);
+    }
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());
     let mut newest: Vec<_> = newest.collect();
     order::sort(&mut newest);

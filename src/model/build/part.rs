@@ -100,6 +100,8 @@ pub(super) struct Parts {
     pub all: Vec<Part>,
     /// The hash of each source.
     pub digests: Vec<u64>,
+    /// Whether reading stopped before the last part of the input.
+    pub is_partial: bool,
 }
 
 impl Parts {

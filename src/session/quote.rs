@@ -1,0 +1,71 @@
+//! The text that a span points at, masked and short enough to quote.
+
+use crate::diagnose::render::quote::shorten_quote;
+use crate::ingest::sources::Source;
+use crate::parse::outline::of_mount;
+use crate::redact::hit::Found;
+use crate::redact::masked;
+use crate::session::Session;
+use crate::span::Span;
+
+/// A line longer than this is shown around the place that matters: a whole JSON file can be one line.
+const LONG_LINE: usize = 400;
+/// Most lines of a message, such as an event with the output of `mount`.
+const LONG_MESSAGE: u32 = 14;
+
+impl Session {
+    /// Source name, 1-based line and text of the line at which a span begins, with the further lines of an event's message; of a very
+    /// long line the part around it.
+    pub fn line_text(&self, span: Span) -> (String, u32, String) {
+        let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
+        if is_deep_in_long_line(source, span)
+            && let Some(text) = excerpt(source, span, self.secrets(source))
+        {
+            return (source.name.clone(), span.line, text);
+        }
+        let last = Some(span.last).filter(|last| (span.line..span.line + LONG_MESSAGE).contains(last)).unwrap_or(span.line);
+        let mut lines = self.lines(span.source.0, span.line, last.saturating_add(1)).into_iter();
+        let mut line = lines.next().unwrap_or_default();
+        // The span of a list has many lines too, but none of them is part of a message.
+        for more in lines.filter(|it| !it.trim().is_empty()) {
+            if !line.contains("Warning ") && !of_mount(&line, &more) {
+                break;
+            }
+            line = [line.trim_end(), " ", more.trim()].concat();
+        }
+        let text = match line.len() {
+            0..=LONG_LINE => line,
+            // The whole line is meant, such as an event.
+            length if (span.end - span.start) as usize >= length / 2 => shorten_quote(&line, LONG_LINE),
+            _ => excerpt(source, span, self.secrets(source)).unwrap_or(line),
+        };
+        (source.name.clone(), span.line, text)
+    }
+}
+
+/// Whether a span is a small part of a very long line. Copying that line for each quote would take quadratic time.
+fn is_deep_in_long_line(source: &Source, span: Span) -> bool {
+    let reach = 2 * LONG_LINE.max((span.end - span.start) as usize);
+    let before = (span.start as usize).checked_sub(reach).and_then(|from| source.text.as_ref()?.as_bytes().get(from..span.start as usize));
+    before.is_some_and(|before| !before.contains(&b'\n'))
+}
+
+/// The text around a span in a line that is too long to be shown.
+fn excerpt(source: &Source, span: Span, secrets: &[Found]) -> Option<String> {
+    let text = source.text.as_ref()?;
+    let boundary = |at: usize, forward: bool| {
+        let mut at = at.min(text.len());
+        while !text.is_char_boundary(at) {
+            at = if forward { at + 1 } else { at - 1 };
+        }
+        at
+    };
+    // Not from the line before.
+    let earliest = boundary((span.start as usize).saturating_sub(LONG_LINE), false);
+    let begin = earliest + text.get(earliest..boundary(span.start as usize, false))?.rfind('\n').map_or(0, |at| at + 1);
+    let from = boundary((span.start as usize).saturating_sub(LONG_LINE / 8), false).max(begin);
+    let to = boundary(from + LONG_LINE / 2, true);
+    let part = masked(text.get(from..to)?, from, secrets);
+    let line = part.split('\n').next()?;
+    Some(format!("{}{line}…", if from > begin { "…" } else { "" }))
+}
