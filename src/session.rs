@@ -40,7 +40,6 @@ use crate::session::reading::{Reading, Scheduler, Sequential};
 use crate::session::text::Settings;
 use crate::span::SourceId;
 
-
 /// The inputs of a sitting.
 #[derive(Default)]
 pub struct Session {

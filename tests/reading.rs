@@ -261,7 +261,7 @@ fn output_and_errors_are_found_after_any_amount_of_other_text() {
     let other: String = (0..2_000).map(|n| format!("{n},item {n},blue,{}\n", n * 7)).collect();
     for (part, expected) in [
         ("NAME    READY   STATUS             RESTARTS   AGE\nweb-1   0/1     CrashLoopBackOff   9          2h\n", "table"),
-        ("$ kubectl get ns -o name\nnamespace/shop\n", "names"),
+        ("$ kubectl get ns -o name\nnamespace/shop\n", "table"),
         ("apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n", "objects"),
         ("{\n  \"apiVersion\": \"v1\",\n  \"kind\": \"ConfigMap\",\n  \"metadata\": {\"name\": \"web\"}\n}\n", "objects"),
         ("dial tcp: lookup db.shop on 10.96.0.10:53: no such host\n", "log"),

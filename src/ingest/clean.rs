@@ -58,7 +58,7 @@ fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
     let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
     let has_markup = || {
         memchr3_iter(b'&', b'*', b'\\', bytes).any(|at| match bytes.get(at..).unwrap_or_default() {
-            [b'*', b'*', ..] | [b'\\', b'<' | b'>', ..] => true,
+            [b'*', b'*', ..] | [b'\\', b'<', ..] => true,
             rest @ [b'&', ..] => ENTITIES.iter().any(|(name, _)| rest.starts_with(name.as_bytes())),
             _ => false,
         })
@@ -317,6 +317,7 @@ mod tests {
             "[root@node ~]# kubectl get po",
             "[INFO] plugin/reload",
             "a -> b",
+            r"C:\>kubectl get nodes",
             "        > 1",
             "10.0.0.1 [10m]",
             "a\tb",

@@ -35,7 +35,7 @@ impl Format for CustomColumns {
             is_at_header: layout.has_header,
             layout,
             context: context.clone(),
-            rows: 0,
+            count: 0,
             whole,
             span: look.span(0),
         }))
@@ -46,7 +46,7 @@ struct Rows {
     layout: Layout,
     context: Context,
     is_at_header: bool,
-    rows: u32,
+    count: u32,
     /// Whether no row is missing.
     whole: bool,
     span: Span,
@@ -72,7 +72,7 @@ impl Reading for Rows {
         let row = Row { resource: &self.layout.resource, namespace: None, name: "", columns: &columns, text: &text, cells: &cells, span };
         let namespace = row.cell("NAMESPACE").or(self.context.namespace());
         sink.record(Record::Row(Row { namespace, name: row.cell("NAME").unwrap_or_default(), ..row }));
-        self.rows += 1;
+        self.count += 1;
         self.span = self.span.to(span);
         1
     }
@@ -80,10 +80,10 @@ impl Reading for Rows {
     fn close(self: Box<Self>, sink: &mut dyn Sink) -> Part {
         let Layout { resource, meanings, sure, .. } = self.layout;
         let has_namespaces = meanings.contains(&Meaning::Column("NAMESPACE"));
-        let listed = Listed { resource: &resource, has_namespaces, namespace: None, whole: self.whole, rows: self.rows, span: self.span };
+        let listed = Listed { resource: &resource, has_namespaces, namespace: None, whole: self.whole, rows: self.count, span: self.span };
         sink.record(Record::Listed(listed));
         let namespace = if has_namespaces { Some("*") } else { self.context.namespace() }.map(str::to_owned);
-        let part = Part::new(if resource == "events" { "events" } else { "table" }, self.rows, count_phrase(self.rows, &resource));
+        let part = Part::new(if resource == "events" { "events" } else { "table" }, self.count, count_phrase(self.count, &resource));
         Part { sure: sure.unwrap_or(part.sure), namespace, resource: Some(resource), ..part }
     }
 }

@@ -158,7 +158,8 @@ fn may_be_row(line: &str, context: &Context) -> bool {
             || is_phase(word)
     };
     let asked = context.asked.verb == "get" && context.resource().is_some();
-    let has_gaps = line.trim_start().contains("  ");
-    let is_age = |word: &str| (asked || has_gaps && word.ends_with(['s', 'm', 'h', 'd', 'y'])) && CellKind::Age.proves(word);
-    line.len() < 4_000 && words.clone().nth(1).is_some() && words.clone().any(|word| telling(word) || is_age(word))
+    let has_age = || words.clone().any(|word| CellKind::Age.proves(word));
+    // An age alone proves nothing: `timeout server  5m` has one, too.
+    let shows_kind = || line.trim_start().contains("  ") && has_age() && (kind_prefix(line).is_some() || signed_resource(line).is_some());
+    line.len() < 4_000 && words.clone().nth(1).is_some() && (words.clone().any(telling) || if asked { has_age() } else { shows_kind() })
 }

@@ -18,7 +18,7 @@ pub(crate) fn signed_resource(line: &str) -> Option<&'static str> {
     let has = |test: &dyn Fn(&str) -> bool| before.iter().any(|cell| test(cell));
     let is_schedule = |cell: &str| cell.starts_with('@') || cell.contains('*') && cell.split(' ').count() == 5;
     let is_workload = |cell: &str| ["Deployment/", "StatefulSet/", "ReplicaSet/", "Rollout/"].iter().any(|kind| cell.starts_with(kind));
-    let is_endpoint = |cell: &str| cell.split([',', ' ']).next().is_some_and(|it| it.parse::<std::net::SocketAddr>().is_ok());
+    let is_endpoint = |cell: &str| cell.split([',', ' ']).next().is_some_and(|it| it.parse::<core::net::SocketAddr>().is_ok());
     let has_hash =
         |name: &str| name.rsplit_once('-').is_some_and(|(_, hash)| (8..=10).contains(&hash.len()) && hash.contains(char::is_numeric));
     Some(match before {
@@ -30,7 +30,9 @@ pub(crate) fn signed_resource(line: &str) -> Option<&'static str> {
         [_, _, .., "80" | "80, 443"] if has(&|cell| cell == "*" || cell.contains('.')) => "ingresses",
         [_, addresses] | [_, _, addresses] if is_endpoint(addresses) => "endpoints",
         [.., name, wanted, now, ready] if [wanted, now, ready].iter().all(|it| is_number(it)) && has_hash(name) => "replicasets",
-        [_, .., a, b, c, d, e, selector] if [a, b, c, d, e].iter().all(|it| is_number(it)) && !is_number(selector) => "daemonsets",
+        [_, rest @ .., selector] if rest.last_chunk::<5>().is_some_and(|it| it.iter().all(|it| is_number(it))) && !is_number(selector) => {
+            "daemonsets"
+        }
         _ => return None,
     })
 }

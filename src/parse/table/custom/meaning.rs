@@ -1,4 +1,4 @@
-//! What a custom column holds: from its JSONPath, or from its title if the command is not visible.
+//! What a custom column holds: from its JSON path, or from its title if the command is not visible.
 
 use crate::kind::Kind;
 
