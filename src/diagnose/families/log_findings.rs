@@ -83,7 +83,7 @@ pub fn worst_line<'a>(cluster: &'a Cluster, pod: &ObjectRef) -> Option<&'a LogFa
 }
 
 /// Entries for messages that replace a log that could not be fetched. They are not from the program.
-const NO_LOG: &[&str] = &["dump-log-unreachable", "dump-log-not-started", "logs-gone"];
+const NO_LOG: &[&str] = &["dump-log-unreachable", "dump-log-not-started", "logs-gone", "logs-no-previous", "log-not-fetched"];
 
 /// Whether the catalogue knows the line as harmless.
 fn is_noise(fact: &LogFact) -> bool {
