@@ -34,6 +34,11 @@ pub fn pod_status(pod: &Pod) -> &str {
     pod.status.as_ref().map_or("", |it| it.value.as_str())
 }
 
+/// Whether a pod is known only from a row without an age. Nothing then suggests that it has just been created.
+pub(crate) fn is_row_without_age(pod: &Pod) -> bool {
+    pod.age_secs.is_none() && pod.ready.is_some() && pod.containers.is_empty() && pod.conditions.is_empty() && pod.events.is_empty()
+}
+
 /// The last part of STATUS: `Init:CrashLoopBackOff` → `CrashLoopBackOff`.
 pub fn pod_reason(pod: &Pod) -> &str {
     let status = pod_status(pod);

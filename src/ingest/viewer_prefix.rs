@@ -64,7 +64,8 @@ impl ViewerPrefix {
         }
         let (sign, count) = self.separated?;
         let cells = cells(line, sign);
-        (cells.len() == count).then(|| format!("| {} |", cells.join(" | ")))
+        let row = (cells.len() == count).then(|| format!("| {} |", cells.join(" | ")))?;
+        Some(if is_title_case_header(line) && separated(line).is_some() { row.to_ascii_uppercase() } else { row })
     }
 
     /// Whether there may be such rows.
@@ -83,12 +84,18 @@ impl ViewerPrefix {
 
 /// The separator of a header and the number of its columns: `NAMESPACE,NAME,READY`, `"NAME";"STATUS"`.
 fn separated(line: &str) -> Option<(char, usize)> {
-    if !line.trim_start_matches('"').starts_with("NAME") {
+    if !line.trim_start_matches('"').starts_with("NAME") && !is_title_case_header(line) {
         return None;
     }
     let names =
         |sign: &char| cells(line, *sign).iter().all(|name| name.starts_with(|c: char| c.is_ascii_uppercase()) && !name.contains("  "));
     [',', ';'].into_iter().filter(names).map(|sign| (sign, cells(line, sign).len())).find(|(_, count)| *count > 2)
+}
+
+/// `Name,Ready,Status`, as dashboards export it. Without a column for the state, it may be a list of anything.
+fn is_title_case_header(line: &str) -> bool {
+    line.trim_start_matches('"').starts_with("Name")
+        && line.split([',', ';']).any(|it| matches!(it.trim().trim_matches('"'), "Status" | "Ready"))
 }
 
 /// The cells of a line. A separator in quotes belongs to its cell.

@@ -73,7 +73,7 @@ impl Other {
         // `0 Active (0 Ready) / 0 Succeeded / 7 Failed`
         let pods = self.fields.get("Pods Statuses");
         let part = |word: &str| pods?.value.split(" / ").find(|part| part.contains(word))?.split(' ').next()?.parse::<u64>().ok();
-        let (active, succeeded, failed) = (part("Active"), part("Succeeded"), part("Failed"));
+        let (active, succeeded, failed) = (part("Active").or_else(|| part("Running")), part("Succeeded"), part("Failed"));
         let all = self.field_text(&["COMPLETIONS"]).split_once('/').is_some_and(|(done, all)| done == all);
         let enough = succeeded.is_some_and(|it| it > 0 && it >= self.field_number(&["Completions"]).unwrap_or(1));
         if all || enough || is("Complete").is_some() {
@@ -86,7 +86,9 @@ impl Other {
             return Some(Outcome::Failed("", status.span));
         }
         // No pod is running and there were more failures than allowed, so it has given up.
-        let over = failed? > self.field_number(&["Backoff Limit"])? && active == Some(0);
+        // Older releases do not print the limit. Exactly seven failures are what the default of six leads to.
+        let limit = self.field_number(&["Backoff Limit"]).or((failed == Some(7)).then_some(6))?;
+        let over = failed? > limit && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))
     }
 }

@@ -9,6 +9,9 @@ use crate::parse::table::cut::Cell;
 use crate::parse::table::header::Column;
 use crate::span::Span;
 
+/// The conditions of a node, besides Ready, that a row may have as columns of the same name.
+pub(crate) const NODE_CONDITIONS: [&str; 4] = ["DiskPressure", "MemoryPressure", "PIDPressure", "NetworkUnavailable"];
+
 /// One piece of information from a text.
 #[derive(Clone, Copy)]
 pub enum Record<'a> {

@@ -1,7 +1,7 @@
 //! A pod is stuck in a state that is neither running nor finished, and nothing else in the text explains it.
 
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
-use crate::diagnose::queries::{on_lost_node, pod_status};
+use crate::diagnose::queries::{is_row_without_age, on_lost_node, pod_status};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups_by, youngest_sibling};
 use crate::i18n::Text;
@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// States that are healthy, or that another rule covers.
-const TOLD: &str = " Running Completed Succeeded Pending SchedulingGated CrashLoopBackOff Error OOMKilled RunContainerError \
+const TOLD: &str = " Running Completed Succeeded Pending CrashLoopBackOff Error OOMKilled RunContainerError \
     StartError ContainerCannotRun ImagePullBackOff ErrImagePull InvalidImageName ErrImageNeverPull \
     ImageInspectError RegistryUnavailable SignatureValidationFailed CreateContainerConfigError \
     CreateContainerError Evicted ";
@@ -59,6 +59,16 @@ static MEANINGS: &[Meaning] = &[
             "An internal kubelet hook (CPU, memory or topology manager) failed. The pod's own `lifecycle` hooks are not \
             involved.",
             "kubelet 的内部钩子（CPU、内存或拓扑管理器）执行失败。这与 Pod 自己的 `lifecycle` 钩子无关。"
+        ),
+    },
+    Meaning {
+        words: &["SchedulingGated"],
+        last: false,
+        title: text!("is held back by a scheduling gate", "被调度门控阻挡"),
+        why: text!(
+            "The scheduler ignores the pod until its `spec.schedulingGates` are removed. The controller that added them, such as a \
+            job queue, is waiting for capacity or is not running.",
+            "移除 `spec.schedulingGates` 之前，调度器不会处理该 Pod。添加门控的控制器（例如作业队列）在等待资源，或没有运行。"
         ),
     },
     Meaning {
@@ -181,7 +191,7 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     let bare = state.strip_prefix("Init:").unwrap_or(state);
     let told = TOLD.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
     let last = meaning(pod).is_some_and(|it| it.last);
-    let old = pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
+    let old = is_row_without_age(pod) || pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
     // Other rules cover the control plane and DNS, if their containers were created at all.
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core() || it.role == Role::Dns);
     // Other rules cover what its events say; a pod that was replaced is only a record.
@@ -199,6 +209,10 @@ fn advice(state: &str) -> Phrase {
         "Preempting" => phrase!(
             "Check that a replacement is running, then delete this pod. Leave room on the node for critical pods.",
             "确认替代的 Pod 已在运行，然后删除该 Pod。在节点上为关键 Pod 留出资源。"
+        ),
+        "SchedulingGated" => phrase!(
+            "Read the names in the pod's `spec.schedulingGates`, then check the controller that they belong to.",
+            "查看该 Pod 的 `spec.schedulingGates` 中的名称，再检查对应的控制器。"
         ),
         "DeadlineExceeded" => phrase!(
             "Find out why the pod ran so long, or increase `activeDeadlineSeconds`.",
@@ -245,7 +259,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     }
     Some(
         Finding::with_severity(
-            if starts { Severity::Critical } else { Severity::Warning },
+            if starts && pod.age_secs.is_some() { Severity::Critical } else { Severity::Warning },
             group.title(words(name, name), |n, workload| {
                 let who = phrase!("Each of {n} pods of {workload}", "{workload} 的 {n} 个 Pod", n = n, workload = workload);
                 words(&who.en, &who.zh)

@@ -113,12 +113,15 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
                 .step(phrase!("the volume's status, claimRef, class, size and access modes", "它的状态、claimRef、存储类、容量与访问模式")),
         );
     } else if cluster.scope.covering(&Kind::StorageClass, None).is_none() && said.is_none() {
-        if let Some(class) = storage_class(claim).filter(|_| age.is_none_or(|it| it < LONG_SECS)) {
+        // A row without an age does not suggest that the claim is new.
+        let is_undated_row = age.is_none() && claim.field(&["STATUS"]).is_some();
+        let may_be_new = !is_undated_row && age.is_none_or(|it| it < LONG_SECS);
+        if let Some(class) = storage_class(claim).filter(|_| may_be_new) {
             return Some(class_not_shown(claim, class, evidence, next));
         }
         // Old tables have no column for the class.
         let shows_class = claim.field(&["STORAGECLASS", "StorageClass", "spec.accessModes.0"]).is_some();
-        if !shows_class && age.is_none_or(|it| it < LONG_SECS) {
+        if !shows_class && may_be_new {
             return None;
         }
         severity = Severity::Warning;
@@ -129,6 +132,10 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
                 "Either StorageClass {class} is waiting for a pod to use the claim, or its provisioner is failing.",
                 "可能是存储类 {class} 在等待使用该 PVC 的 Pod，而没有这样的 Pod；也可能是其制备器出错。",
                 class = class
+            ),
+            None if is_undated_row => phrase!(
+                "Unless the claim is new or is waiting for its first pod, no volume matches it or its provisioner is failing.",
+                "除非该 PVC 刚刚创建或在等待第一个 Pod，否则是没有匹配的卷，或其制备器出错。"
             ),
             None => phrase!(
                 "The claim has no StorageClass, so no volume is provisioned. Either there is no default class, or the claim sets \

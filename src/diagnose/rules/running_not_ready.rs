@@ -3,7 +3,7 @@
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::queries::pod_status;
+use crate::diagnose::queries::{is_row_without_age, pod_status};
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::workload::{Group, groups};
 
@@ -49,7 +49,8 @@ fn affected(pod: &Pod) -> bool {
     let old = pod.age_secs.as_ref().is_some_and(|it| since(it.value));
     let settled = old && pod.restarts.as_ref().is_some_and(|it| it.value.count == 0 || it.value.last_ago_secs.is_some_and(since));
     let told = failed_probe(pod, "Readiness").is_some() || pod.events.iter().any(|it| it.kind == "Warning");
-    !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && (settled || restarts_again(pod).is_some()) && !told
+    let lasts = settled || is_row_without_age(pod) || restarts_again(pod).is_some();
+    !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !told
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
@@ -68,18 +69,32 @@ fn finding(group: &Group<'_>) -> Finding {
     if let Some(count) = group.pods().filter_map(restarts_again).max() {
         return restarting(group, count);
     }
+    let (why, seen) = if group.first.age_secs.is_some() {
+        (
+            phrase!(
+                "The pod has had enough time to start, so either its readiness probe is failing or one of its containers has exited. It \
+                receives no Service traffic until it is ready.",
+                "它早已启动，本应就绪：可能是就绪探针失败，或者多个容器中有一个已退出。就绪之前，它不会从 Service 收到流量。",
+            ),
+            phrase!("still not ready long after starting", "未就绪，而上次启动已过去很久"),
+        )
+    } else {
+        (
+            phrase!(
+                "The text does not show the pod's age. Unless it has just started, either its readiness probe is failing or one of its \
+                containers has exited. It receives no Service traffic until it is ready.",
+                "文本没有显示该 Pod 已运行多久。除非它刚刚启动，否则是就绪探针失败，或者有容器已退出。就绪之前，它不会从 Service 收到流量。",
+            ),
+            phrase!("running, but not ready", "在运行，但未就绪"),
+        )
+    };
     Finding::warning(group.title(phrase!("{name} is running but not ready", "{name} 在运行但未就绪", name = name), |n, workload| {
         phrase!("{n} pods of {workload} are running but not ready", "{workload} 的 {n} 个 Pod 在运行但未就绪", n = n, workload = workload)
     }))
     .likely()
     .about(&group.first.id)
     .also(group.also())
-    .why(phrase!(
-        "The pod has had enough time to start, so either its readiness probe is failing or one of its containers has exited. It \
-        receives no Service traffic until it is ready.",
-        "它早已启动，本应就绪：可能是就绪探针失败，或者多个容器中有一个已退出。就绪之前，它不会从 Service 收到流\
-        量。",
-    ))
+    .why(why)
     .fix(phrase!(
         "Find the failing check in the events and logs, then fix what it depends on.",
         "从事件和日志找出失败的检查，再修复它所依赖的部分。"
@@ -92,7 +107,7 @@ fn finding(group: &Group<'_>) -> Finding {
         command!("kubectl logs{of} {name} --all-containers --tail=50", of, name)
             .step(phrase!("what the application is waiting for", "程序在等待什么")),
     )
-    .proof(group.proof(phrase!("still not ready long after starting", "未就绪，而上次启动已过去很久")))
+    .proof(group.proof(seen))
 }
 
 fn restarting(group: &Group<'_>, count: u64) -> Finding {

@@ -1,8 +1,9 @@
 //! A row of `kubectl get nodes` → node.
 
 use crate::model::node::Node;
+use crate::model::pod::Condition;
 use crate::order;
-use crate::parse::record::Row;
+use crate::parse::record::{NODE_CONDITIONS, Row};
 use crate::span::Seen;
 use crate::time::parse_age;
 
@@ -29,6 +30,12 @@ pub(super) fn read(node: &mut Node, row: Row<'_>) {
     }
     if let Some(age) = row.cell("AGE").and_then(parse_age) {
         node.age_secs = Some(Seen::new(age, row.span));
+    }
+    for kind in NODE_CONDITIONS {
+        if let Some(status) = row.cell(kind).filter(|it| matches!(*it, "True" | "False" | "Unknown")) {
+            let condition = Condition { status: status.to_owned(), reason: None, message: None, since: None };
+            node.conditions.insert(kind.to_owned(), Seen::new(condition, row.span));
+        }
     }
     // `--show-labels` tells pool and zone. `cell` returns nothing for a cut cell, so labels are never incomplete.
     for (key, value) in row.cell("LABELS").into_iter().flat_map(|it| it.split(',')).filter_map(|pair| pair.split_once('=')) {

@@ -15,7 +15,7 @@ use crate::parse::table::cut::{Cell, Cutter};
 use crate::parse::table::header::{Header, header, is_rule};
 use crate::parse::table::resource::{Resource, is_custom, resource};
 use crate::parse::table::signature::kind_prefix;
-use crate::parse::table::wrap::{Join, NARROWEST, Wrap, unwrap_lines, with_output};
+use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_go_on, unwrap_lines, with_output};
 use crate::span::Span;
 use crate::{phrase, text};
 
@@ -166,7 +166,7 @@ impl TableReading {
     /// of the table were wrapped too.
     fn wraps(&mut self, look: Lookahead<'_>) -> bool {
         let last = self.cells.last().is_some_and(|(from, to)| from < to);
-        if !last || self.cutter.sorts.last() == Some(&CellKind::Text) {
+        if !last || self.cutter.sorts.last() == Some(&CellKind::Text) || labels_go_on(&self.cutter.columns, look) {
             return true;
         }
         (2..look.len().saturating_sub(1)).any(|at| {

@@ -109,6 +109,22 @@ pub fn with_output<'l>(
     (whole, lines)
 }
 
+/// Whether the second line ahead is the rest of the labels that end the first. A plain word might be prose, so it counts only if the
+/// labels are incomplete without it or the row has a usual terminal width.
+pub(super) fn labels_go_on(columns: &[Column], look: Lookahead<'_>) -> bool {
+    let (row, rest) = (look.text(0), look.text(1).trim_end());
+    let has_labels = columns.last().is_some_and(|it| it.name.ends_with("SELECTOR") || it.name == "LABELS");
+    let is_piece = rest.contains(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
+        && !rest.starts_with(|c: char| c.is_ascii_uppercase())
+        && rest.chars().all(|c| c.is_ascii_alphanumeric() || "-_./=,".contains(c));
+    let last = row.rsplit([' ', ',']).next().unwrap_or_default();
+    let is_incomplete = !last.contains('=') || last.ends_with(['=', '-', '.']);
+    has_labels
+        && is_piece
+        && !last.ends_with('>')
+        && (is_incomplete || rest.contains('=') || matches!(length(row), 80 | 100 | 120 | 132 | 160))
+}
+
 /// Joins wrapped lines.
 pub fn unwrap_lines(look: Lookahead<'_>, lines: usize, join: Join) -> Cow<'static, str> {
     let mut whole = String::new();

@@ -1,6 +1,7 @@
 //! What a custom column holds: from its JSON path, or from its title if the command is not visible.
 
 use crate::kind::Kind;
+use crate::parse::record::NODE_CONDITIONS;
 
 /// The content of a column.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +88,8 @@ impl Meaning {
         let (before, rest) = path.split_once('[').unwrap_or((path, ""));
         let (filter, after) = rest.split_once(']').unwrap_or_default();
         let plain = [before, after].concat();
-        let of_ready = filter.rsplit('=').next().is_some_and(|kind| kind.trim_matches([' ', '\\', ')']) == "Ready");
+        let selected = filter.rsplit('=').next().unwrap_or_default().trim_matches([' ', '\\', ')', '"', '\'']);
+        let of_ready = selected == "Ready";
         let find = |table: &[(&str, &'static str)]| table.iter().find(|(own, _)| *own == plain).map(|(_, column)| *column);
         let of_container = plain.strip_prefix("status.containerStatuses.").unwrap_or_default();
         let is_reason = plain.ends_with(".state.waiting.reason") || plain.ends_with(".state.terminated.reason");
@@ -105,6 +107,7 @@ impl Meaning {
             ("nodes", "status.conditions.status") if of_ready => Self::NodeReady,
             ("nodes", "status.conditions.status") if filter.starts_with("-1") => Self::LastConditionStatus,
             ("nodes", "status.conditions.status") if !filter.starts_with('?') => Self::ConditionStatuses,
+            ("nodes", "status.conditions.status") => Self::of_node_condition(selected),
             ("nodes", "status.conditions.type") if !filter.starts_with('?') => Self::ConditionTypes,
             ("nodes", "status.conditions.reason") => Self::NodeReady,
             ("nodes", "spec.unschedulable") => Self::Unschedulable,
@@ -113,6 +116,10 @@ impl Meaning {
             (_, "status.conditions.status") if of_ready => Self::Column("READY"),
             _ => find(COLUMNS).map(Self::Column).or_else(|| find(COUNTS).map(Self::Count)).unwrap_or_else(|| Self::titled(resource, title)),
         }
+    }
+
+    fn of_node_condition(name: &str) -> Self {
+        NODE_CONDITIONS.into_iter().find(|it| it.eq_ignore_ascii_case(name)).map_or(Self::Unused, Self::Column)
     }
 
     fn titled(resource: &str, title: &str) -> Self {
@@ -142,6 +149,7 @@ impl Meaning {
             ("nodes", "STATUS" | "READY" | "REASON" | "STATE" | "CONDITION") => Self::NodeReady,
             ("nodes", "VERSION" | "KUBELET" | "KUBELETVERSION") => Self::Column("VERSION"),
             ("nodes", "UNSCHEDULABLE") => Self::Unschedulable,
+            ("nodes", _) => Self::of_node_condition(title),
             _ => Self::Unused,
         }
     }
