@@ -43,17 +43,10 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
 
 /// Whether no step of cleaning would change a line. It allocates nothing, because every line of a large log passes here.
 fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
-    const UNPRINTABLE: u8 = 1;
-    const BRACKET: u8 = 2;
-    const MARKUP: u8 = 4;
     let bytes = line.as_bytes();
     let allowed = if frame.stops { b' ' } else { b'\t' };
-    // One pass over all bytes without an early exit is fastest, because the compiler vectorises it.
-    let found = bytes.iter().fold(0, |found, &byte| {
-        let unprintable = u8::from(byte.wrapping_sub(0x20) >= 0x5F) & u8::from(byte != allowed);
-        let markup = u8::from(byte == b'&') | u8::from(byte == b'*') | u8::from(byte == b'\\');
-        found | (unprintable * UNPRINTABLE) | (u8::from(byte == b'[') * BRACKET) | (markup * MARKUP)
-    });
+    // The compiler vectorises a maximum over all bytes, but not a search with an early exit.
+    let is_printable = bytes.iter().map(|&byte| if byte == allowed { 0 } else { byte.wrapping_sub(b' ') }).fold(0, u8::max) <= b'~' - b' ';
     let after = |at: usize| line.get(at + 1..).unwrap_or_default();
     let has_code = || line.starts_with("fatal: [") || memchr_iter(b'[', bytes).any(|at| after_broken_escape(after(at)).is_some());
     let has_markup = || {
@@ -65,7 +58,7 @@ fn is_plain(line: &str, frame: &ViewerPrefix) -> bool {
     };
     // Rows of wide tables end in `<none>`, which looks like HTML.
     let is_marked = matches!(bytes.trim_ascii(), [b'>' | b'<' | b'`', ..] | [.., b'`']) || line.ends_with('>') && !line.ends_with("<none>");
-    !(found & UNPRINTABLE != 0 || is_marked || found & BRACKET != 0 && has_code() || found & MARKUP != 0 && has_markup())
+    is_printable && !is_marked && !has_code() && !has_markup()
 }
 
 /// Removes escape sequences, control characters and zero-width characters.

@@ -57,7 +57,10 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
     let mut decoder = Decoder::new(found.0, gb18030.then_some(Placeholders::boxed));
     decoder.push(head.get(found.1..).unwrap_or_default(), true, &mut text);
     let all = text.chars().count();
-    let odd = text.chars().filter(|c| c.is_control() && !matches!(c, '\n' | '\r' | '\t' | '\x1b' | '\x08' | '\x0c' | '\x07')).count();
+    // Nearly every text has only these bytes, and this check is vectorised.
+    let is_plain = text.bytes().map(|byte| if byte == b'\n' { 0 } else { byte.wrapping_sub(b' ') }).fold(0, u8::max) <= b'~' - b' ';
+    let is_odd = |c: &char| c.is_control() && !matches!(c, '\n' | '\r' | '\t' | '\x1b' | '\x08' | '\x0c' | '\x07');
+    let odd = if is_plain { 0 } else { text.chars().filter(is_odd).count() };
     let lost = usize::try_from(decoder.lost).unwrap_or(all);
     if (odd + lost) * 100 > all * MOST_ODD_PERCENT {
         return Err(phrase!(
