@@ -32,7 +32,7 @@ pub mod edit;
 #[doc(hidden)]
 pub mod effect;
 pub mod facts;
-mod families;
+pub(crate) mod families;
 pub mod fields;
 pub mod finding;
 pub mod follow_up;

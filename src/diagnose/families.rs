@@ -1,5 +1,9 @@
 //! What several rules share, one file for each family of faults.
 
+pub(crate) mod group_proof;
+pub(crate) mod storage_links;
+pub(crate) mod service_links;
+pub(crate) mod flags_step;
 pub(crate) mod broken_names;
 pub(crate) mod causal_links;
 pub(crate) mod container_start;

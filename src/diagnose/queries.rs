@@ -3,8 +3,6 @@
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::commands::{in_namespace, kubectl, on_node};
-use crate::diagnose::command::Command;
-use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -84,7 +82,3 @@ pub fn is_machine_config_pool(id: &ObjectRef) -> bool {
     id.kind.name().to_ascii_lowercase().starts_with("machineconfigpool")
 }
 
-/// `kubectl describe` of a control-plane pod, for its flags.
-pub fn describe(pod: &Pod) -> Step {
-    Command::describe("pod", &pod.id).step(phrase!("the full command line and flags", "完整的命令及其所有参数"))
-}

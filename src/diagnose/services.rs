@@ -1,6 +1,5 @@
 //! The selector of a Service, its pods and workloads.
 
-use crate::diagnose::finding::Finding;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
@@ -71,17 +70,6 @@ pub fn scaled_to_zero(cluster: &Cluster, service: &Other) -> bool {
 pub(crate) fn may_select_any<'a>(service: &Other, mut workloads: impl Iterator<Item = &'a Other>) -> bool {
     let selector = selector(service).map(|(pairs, _)| pairs);
     workloads.any(|it| selector.as_ref().is_none_or(|pairs| selects_workload(pairs, it) != Some(false)))
-}
-
-/// The cause is about the Service or pod that a program cannot reach.
-pub fn link_called_service(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let target = cause.objects().any(|id| *id != effect.subject && effect.also.contains(id));
-    target.then(|| phrase!("the application connects to this target", "应用连接的正是该目标"))
-}
-
-/// Both are about one Ingress.
-pub fn link_same_ingress(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    (cause.subject == effect.subject).then(|| phrase!("the controller therefore cannot serve this Ingress", "控制器因此无法处理该 Ingress"))
 }
 
 /// Whether a cloud may provide load balancers.

@@ -1,9 +1,5 @@
 //! Claims and volumes: their state, pods and events.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use crate::diagnose::finding::Finding;
-use crate::diagnose::rule::Link;
 use crate::diagnose::workload::workload_name;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -118,76 +114,6 @@ pub fn claims_of(cluster: &Cluster, pod: &Pod) -> Vec<String> {
     cluster.claims_ending(pod.id.namespace.as_deref(), &ending).map(|it| it.id.name.clone()).collect()
 }
 
-/// The links from a claim without a volume to the pods that wait for it.
-pub(crate) const WAITING_PODS: &[Link] =
-    &[Link { effect: "pvc-unbound", because: same_claim }, Link { effect: "sched-no-event", because: same_claim }];
-
-/// Pods wait because their claim has no volume.
-pub fn same_claim(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let pods = effect.also.iter().chain([&effect.subject]).filter_map(|id| cluster.pods.get(id));
-    // A table does not show the volumes of a pod. Then the scheduler's reason or the name of the claim connects them.
-    let fits = |pod: &Pod| effect.rule == "pvc-unbound" || cause.subject.name.contains(workload_name(pod));
-    let uses = |pod: &Pod| {
-        let claims = claims_of(cluster, pod);
-        let is_unknown = claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty();
-        pod.id.namespace == cause.subject.namespace && (claims.contains(&cause.subject.name) || is_unknown && fits(pod))
-    };
-    let same = effect.subject == cause.subject || pods.into_iter().any(uses);
-    same.then(uses_claim)
-}
-
-/// The reason that [`same_claim`] gives.
-pub(crate) fn uses_claim() -> Phrase {
-    phrase!("the pod uses this unbound PVC", "该 Pod 使用的正是这个尚未绑定卷的 PVC")
-}
-
-/// The answers of [`same_claim`] for many effects, with each pod read once. The two must be changed together.
-#[derive(Default)]
-pub(crate) struct ClaimUsers<'a> {
-    subjects: BTreeMap<&'a ObjectRef, Vec<usize>>,
-    /// By the namespace and name of a claim that a pod is known to use.
-    names: BTreeMap<(Option<&'a str>, String), Vec<usize>>,
-    /// By the namespace and a text that the claim's name must contain, for pods whose claims are unknown.
-    parts: BTreeMap<(Option<&'a str>, &'a str), BTreeSet<usize>>,
-    part_lengths: BTreeSet<usize>,
-}
-
-impl<'a> ClaimUsers<'a> {
-    /// Each effect comes with the number that `of` returns for it.
-    pub(crate) fn new(cluster: &'a Cluster, effects: impl Iterator<Item = (usize, &'a Finding)>) -> Self {
-        let mut users = Self::default();
-        for (at, effect) in effects {
-            users.subjects.entry(&effect.subject).or_default().push(at);
-            for pod in effect.objects().filter_map(|id| cluster.pods.get(id)) {
-                let namespace = pod.id.namespace.as_deref();
-                let claims = claims_of(cluster, pod);
-                if claims.is_empty() && effect.subject.kind != Kind::PersistentVolumeClaim && pod.containers.is_empty() {
-                    let part = if effect.rule == "pvc-unbound" { "" } else { workload_name(pod) };
-                    users.parts.entry((namespace, part)).or_default().insert(at);
-                    users.part_lengths.insert(part.len());
-                }
-                for name in claims {
-                    users.names.entry((namespace, name)).or_default().push(at);
-                }
-            }
-        }
-        users
-    }
-
-    /// The effects that wait for a claim.
-    pub(crate) fn of(&self, claim: &ObjectRef) -> BTreeSet<usize> {
-        let (namespace, name) = (claim.namespace.as_deref(), claim.name.as_str());
-        let mut found: BTreeSet<usize> = self.subjects.get(&claim).into_iter().flatten().copied().collect();
-        found.extend(self.names.get(&(namespace, name.to_owned())).into_iter().flatten().copied());
-        for length in self.part_lengths.iter().copied() {
-            for part in (0..=name.len()).filter_map(|start| name.get(start..start + length)) {
-                found.extend(self.parts.get(&(namespace, part)).into_iter().flatten().copied());
-            }
-        }
-        found
-    }
-}
-
 /// The words of a driver's name that are also in its pod names: csi-nfs-controller, ebs-csi-controller.
 pub fn driver_name_parts(driver: &str) -> Vec<&str> {
     let plain = |word: &&str| {
@@ -208,38 +134,3 @@ pub fn event_driver(event: &Event) -> Option<&str> {
     event.source.as_deref()?.split('_').next().filter(|it| it.contains(['.', '/']))
 }
 
-/// The pods are the provisioner of the claim.
-pub fn link_provisioner(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let by_event = cluster.events_about(&effect.subject).find_map(event_driver);
-    let class = || storage_class(cluster.others.get(&effect.subject)?);
-    let by_class = || {
-        let class = class()?;
-        let all = cluster.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
-        storage_field(all, ["PROVISIONER", "Provisioner", "provisioner"]).map(|it| it.value.as_str())
-    };
-    let driver = by_event.or_else(by_class)?;
-    let words = driver_name_parts(driver);
-    let its = |pod: &Pod| {
-        let named = |word: &&str| pod.id.name.contains(word) || pod.id.namespace.as_deref().is_some_and(|it| it.contains(word));
-        (pod.id.name.contains("provisioner") || pod.id.name.contains("controller")) && words.iter().any(named)
-    };
-    let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
-    pods.any(its)
-        .then(|| phrase!("these pods belong to {driver}, which provisions the volume", "这些 Pod 属于制备该卷的 {driver}", driver = driver))
-}
-
-/// The pods are the driver's plugin on the node of the waiting pod.
-pub fn link_node_plugin(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let about = |it: &&Event| it.object.as_ref() == Some(&effect.subject);
-    let driver = |it: &'_ Event| it.message.split_once("driver name ").and_then(|(_, rest)| rest.split(' ').next()).map(str::to_owned);
-    let own = || cluster.pods.get(&effect.subject).into_iter().flat_map(|pod| &pod.events);
-    let driver = cluster.events.iter().filter(about).chain(own()).find_map(driver)?;
-    let words = driver_name_parts(&driver);
-    let node = cluster.pods.get(&effect.subject)?.node.as_ref()?;
-    let its = |pod: &Pod| {
-        let named = words.iter().any(|word| pod.id.name.contains(word)) && !pod.id.name.contains("controller");
-        named && pod.id.name != effect.subject.name && pod.node.as_ref().is_some_and(|it| it.value == node.value)
-    };
-    let mut pods = cause.objects().filter_map(|id| cluster.pods.get(id));
-    pods.any(its).then(|| phrase!("this is the {driver} plugin on that node", "这是 {driver} 在该节点上的插件", driver = driver))
-}

@@ -1,6 +1,5 @@
 //! Groups pods: several of one workload with the same fault are one finding.
 
-use crate::diagnose::finding::Proof;
 use crate::diagnose::queries::{pod_line, pod_reason, pod_status};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
@@ -32,21 +31,9 @@ impl<'a> Group<'a> {
         std::iter::once(self.first).chain(self.rest.iter().copied())
     }
 
-    /// The line of each of them.
-    pub fn proof(&self, note: Phrase) -> Proof {
-        let first = Proof::new(pod_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), phrase!("the same", "同上")))
-    }
-
     /// The others by their ids.
     pub fn also(&self) -> Vec<ObjectRef> {
         self.rest.iter().map(|pod| pod.id.clone()).collect()
-    }
-
-    /// The line with the STATUS of each. In a description, restarts are on another line.
-    pub fn proof_of_status(&self, note: Phrase) -> Proof {
-        let first = Proof::new(status_line(self.first), note);
-        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), phrase!("the same", "同上")))
     }
 
     /// The title for one pod, or for several from their number and workload.

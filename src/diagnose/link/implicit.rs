@@ -8,7 +8,7 @@ use crate::diagnose::link::Edge;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::queries::pod_status;
 use crate::diagnose::read::Messages;
-use crate::diagnose::storage::same_claim;
+use crate::diagnose::families::storage_links::same_claim;
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::meanings::level::Level;

@@ -12,7 +12,7 @@ use crate::diagnose::families::init_wait::link_awaited_pods;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::rule::{Because, Link};
-use crate::diagnose::storage::{ClaimUsers, same_claim, uses_claim};
+use crate::diagnose::families::storage_links::{ClaimUsers, same_claim, uses_claim};
 use crate::i18n::Phrase;
 use crate::kind::Kind;
 use crate::model::cluster::Cluster;

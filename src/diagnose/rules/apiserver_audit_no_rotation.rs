@@ -1,7 +1,8 @@
 //! Audit logs are written and never deleted.
 
 use crate::diagnose::facts::releases::minor;
-use crate::diagnose::queries::{describe, pods_of};
+use crate::diagnose::families::flags_step::describe;
+use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

@@ -1,6 +1,7 @@
 //! The API server allows every authenticated request.
 
-use crate::diagnose::queries::{command_line, describe, pods_of};
+use crate::diagnose::queries::{command_line, pods_of};
+use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

@@ -1,6 +1,7 @@
 //! No encryption at rest: Secrets are stored in etcd as they are.
 
-use crate::diagnose::queries::{command_line, describe, pods_of};
+use crate::diagnose::queries::{command_line, pods_of};
+use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

@@ -1,6 +1,7 @@
 //! More mutating requests may be in flight than requests that only read, where each of the two has a limit of its own.
 
-use crate::diagnose::queries::{describe, pods_of};
+use crate::diagnose::families::flags_step::describe;
+use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

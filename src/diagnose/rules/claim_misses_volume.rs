@@ -7,7 +7,7 @@ use self::difference::{Difference, Field};
 use self::pairs::Pair;
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::same_claim;
+use crate::diagnose::families::storage_links::same_claim;
 use crate::model::spec::Node;
 use crate::strings::truncate;
 

@@ -1,6 +1,7 @@
 //! etcd serves its clients without TLS, or without requiring a certificate.
 
-use crate::diagnose::queries::{describe, pods_of};
+use crate::diagnose::families::flags_step::describe;
+use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress points to a Service that does not exist.", "Ingress 指向不存在的 Service。"),
     needs: "manifests; kubectl describe ingress …",
     check,
-    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::services::link_same_ingress }],
+    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::families::service_links::link_same_ingress }],
     ..Rule::DEFAULT
 };
 

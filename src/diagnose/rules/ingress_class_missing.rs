@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("An Ingress references an IngressClass that does not exist.", "Ingress 引用了不存在的 IngressClass。"),
     needs: "kubectl get ingress,ingressclass -A",
     check,
-    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::services::link_same_ingress }],
+    explains: &[Link { effect: "ingress-no-address", because: crate::diagnose::families::service_links::link_same_ingress }],
     ..Rule::DEFAULT
 };
 

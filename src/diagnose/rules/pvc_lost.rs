@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim has lost its volume.", "PVC 绑定的卷已不存在。"),
     needs: "kubectl get pvc -A, kubectl get pv",
     check,
-    explains: crate::diagnose::storage::WAITING_PODS,
+    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

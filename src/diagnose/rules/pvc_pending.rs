@@ -2,7 +2,8 @@
 
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{WAITING_PODS, pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::diagnose::families::storage_links::WAITING_PODS;
+use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -10,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim names a StorageClass that does not exist.", "PVC 指定的 StorageClass 不存在。"),
     needs: "kubectl describe pvc …, kubectl get pvc,sc",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: crate::diagnose::storage::WAITING_PODS,
+    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim has no StorageClass and no matching volume.", "未指定存储类的 PVC 找不到可用的卷。"),
     needs: "kubectl describe pvc …, kubectl get pvc,pv",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: crate::diagnose::storage::WAITING_PODS,
+    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

@@ -9,7 +9,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A claim is waiting for an unresponsive provisioner.", "PVC 等待的制备器没有响应。"),
     needs: "kubectl describe pvc …, kubectl get pods -A",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: crate::diagnose::storage::WAITING_PODS,
+    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

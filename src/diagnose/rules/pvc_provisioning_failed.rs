@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("A provisioner failed to create a volume.", "制备器创建卷失败。"),
     needs: "kubectl describe pvc …, kubectl get events",
     check: |cluster| pending_claims(cluster).iter().filter_map(|claim| finding(cluster, claim)).collect(),
-    explains: crate::diagnose::storage::WAITING_PODS,
+    explains: crate::diagnose::families::storage_links::WAITING_PODS,
     ..Rule::DEFAULT
 };
 

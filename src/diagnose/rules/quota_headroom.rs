@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get quota -A, kubectl describe quota …",
     check: |cluster| cluster.others_of(&Kind::ResourceQuota).filter_map(|quota| finding(cluster, quota)).collect(),
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link { effect: "call-target-broken", because: NO_SERVICE },
         Link { effect: "ingress-backend-missing", because: NO_SERVICE },
     ],

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get pods",
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link {
             effect: "svc-no-endpoints",
             because: |_, cause, effect| {

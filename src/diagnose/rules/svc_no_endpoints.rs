@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get svc,endpoints -A; kubectl describe svc …",
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
     ],
     ..Rule::DEFAULT

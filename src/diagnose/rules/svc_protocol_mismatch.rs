@@ -2,7 +2,7 @@
 
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::link_called_service;
+use crate::diagnose::families::service_links::link_called_service;
 use crate::model::spec::ServicePort;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get svc,deploy,sts -o wide",
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
     ],
     ..Rule::DEFAULT

@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     check: |cluster| cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service)).collect(),
     explains: &[
         Link { effect: "svc-no-endpoints", because: SAME },
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
     ],
     ..Rule::DEFAULT

@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "manifests; kubectl get svc,pods -o yaml; kubectl describe svc,pods",
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link {
             effect: "svc-no-endpoints",
             because: |_, cause, effect| {

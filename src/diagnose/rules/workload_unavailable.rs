@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get deploy,sts,ds -A",
     check,
     explains: &[
-        Link { effect: "log-refused-joined", because: crate::diagnose::services::link_called_service },
+        Link { effect: "log-refused-joined", because: crate::diagnose::families::service_links::link_called_service },
         Link { effect: "webhook-backend-down", because: crate::diagnose::families::webhook::link_service },
         Link {
             effect: "svc-no-endpoints",

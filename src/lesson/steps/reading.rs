@@ -2,7 +2,8 @@
 
 use crate::diagnose::command::command;
 use crate::diagnose::finding::{Evidence, Finding};
-use crate::diagnose::queries::{describe, pods_of};
+use crate::diagnose::families::flags_step::describe;
+use crate::diagnose::queries::pods_of;
 use crate::explain::articles::article;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::look_up;

@@ -1,0 +1,21 @@
+//! The lines that prove a finding about a group of pods.
+
+use crate::i18n::Phrase;
+use crate::diagnose::finding::Proof;
+use crate::diagnose::queries::pod_line;
+use crate::diagnose::workload::{Group, status_line};
+use crate::phrase;
+
+impl Group<'_> {
+    /// The line of each of them.
+    pub fn proof(&self, note: Phrase) -> Proof {
+        let first = Proof::new(pod_line(self.first), note);
+        self.rest.iter().fold(first, |proof, pod| proof.and(pod_line(pod), phrase!("the same", "同上")))
+    }
+
+    /// The line with the STATUS of each. In a description, restarts are on another line.
+    pub fn proof_of_status(&self, note: Phrase) -> Proof {
+        let first = Proof::new(status_line(self.first), note);
+        self.rest.iter().fold(first, |proof, pod| proof.and(status_line(pod), phrase!("the same", "同上")))
+    }
+}
