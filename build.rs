@@ -6,12 +6,12 @@ use std::{env, fs};
 
 use serde_json::Value;
 
-#[path = "src/meanings/schema.rs"]
+#[path = "src/catalogue/schema.rs"]
 mod schema;
-#[path = "src/meanings/source.rs"]
+#[path = "src/catalogue/source.rs"]
 mod source;
 
-const CATALOGUE: &str = "src/meanings/catalogue";
+const CATALOGUE: &str = "src/catalogue/entries";
 
 fn main() -> ExitCode {
     println!("cargo::rerun-if-changed={CATALOGUE}");

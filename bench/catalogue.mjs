@@ -1,7 +1,7 @@
-// The fixed strings that Porthole searches every log for. This follows `Wording::anchor` and `Finder::new` in src/meanings.
+// The fixed strings that Porthole searches every log for. This follows `Wording::anchor` and `Finder::new` in src/catalogue.
 import { readdirSync, readFileSync } from 'node:fs';
 
-const FOLDER = new URL('../src/meanings/catalogue/', import.meta.url);
+const FOLDER = new URL('../src/catalogue/entries/', import.meta.url);
 const ANCHOR_LENGTH = 20;
 
 /** The value of each `patterns` key: a scalar, a list in brackets, or a list of lines. */

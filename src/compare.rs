@@ -3,6 +3,7 @@
 
 mod changed;
 pub mod comparison;
+pub mod follow_up;
 mod kin;
 mod objects;
 mod side;
@@ -11,9 +12,9 @@ mod troubles;
 mod when;
 mod words;
 
+use crate::base::i18n::Phrase;
 use crate::compare::comparison::{Comparison, KnownBy, SameCluster, Trend};
 use crate::compare::side::Side;
-use crate::i18n::Phrase;
 use crate::phrase;
 use crate::report::Report;
 

@@ -3,4 +3,5 @@
 pub(crate) mod architecture;
 pub(crate) mod catalogue;
 pub(crate) mod commands;
+pub(crate) mod paths;
 pub(crate) mod statements;

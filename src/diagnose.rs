@@ -15,9 +15,9 @@ use crate::diagnose::candidate::Candidate;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::Dismissal;
 use crate::diagnose::read::Messages;
-use crate::diagnose::replicas::Replicas;
 use crate::diagnose::trace::Trace;
 use crate::model::cluster::Cluster;
+use crate::model::query::replicas::Replicas;
 
 pub(crate) mod candidate;
 #[doc(hidden)]
@@ -43,26 +43,22 @@ pub mod incident;
 pub mod kubectl_errors;
 mod link;
 mod merge;
-pub mod node_fit;
-pub mod pdb;
 pub mod pod_placement;
-pub mod queries;
 mod rank;
 pub mod reach;
 pub(crate) mod read;
 pub mod read_back;
 pub(crate) mod render;
-pub mod replicas;
 pub mod rule;
 pub mod rules;
-pub mod services;
 pub(crate) mod site;
-pub mod storage;
 mod trace;
 pub(crate) mod typed_command;
 pub mod unexplained;
 pub mod verdict;
-pub mod workload;
+
+#[doc(hidden)]
+pub use crate::compat::paths::diagnose::*;
 
 pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
 

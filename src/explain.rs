@@ -7,6 +7,7 @@ pub mod explanation;
 pub mod find;
 pub mod flags;
 pub mod glossary;
+pub mod incident;
 pub mod inspection;
 pub mod overview;
 pub mod panel;

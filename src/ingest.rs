@@ -11,6 +11,7 @@ pub mod clean;
 pub mod command;
 pub mod decode;
 pub mod line_prefix;
+pub mod link_format;
 pub mod magic;
 pub mod origin;
 pub mod prompt;

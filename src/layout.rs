@@ -20,6 +20,7 @@ pub mod scene;
 mod site;
 pub mod spaces;
 pub mod squares;
+pub mod table;
 pub mod timeline;
 pub mod traffic;
 pub mod workloads;

@@ -29,6 +29,7 @@ pub mod product;
 pub mod products;
 pub mod provenance;
 pub mod quantity;
+pub mod query;
 pub mod recognise;
 mod replaced;
 pub mod scope;

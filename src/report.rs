@@ -1,10 +1,10 @@
 //! All that one analysis yields; what the page shows and the terminal prints.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Step;
 use crate::diagnose::glance::was_run_on_other_node;
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;

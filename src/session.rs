@@ -14,10 +14,11 @@ use std::borrow::Cow;
 use std::io::Read;
 use std::ops::ControlFlow;
 
+use crate::base::i18n::Phrase;
+use crate::base::span::SourceId;
 use crate::diagnose;
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::dismissal::Dismissal;
-use crate::i18n::Phrase;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 use crate::ingest::sources::{STEP, Source, lines_of};
@@ -38,7 +39,6 @@ use crate::report::{BlockReport, IssueReport, Report, SourceReport, stop_notices
 use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
 use crate::session::text::Settings;
-use crate::span::SourceId;
 
 /// The inputs of a sitting.
 #[derive(Default)]

@@ -9,22 +9,34 @@
 //! be shown. Cancelling ends the worker. The painters' own elements are also what is written into an SVG file.
 //! Parts without state of their own are plain functions, not Yew components.
 
+pub mod compare;
 pub mod diagram;
+pub mod drill;
+pub mod incidents;
 pub mod input;
+pub mod inspector;
+pub mod lesson;
 pub mod lines;
+pub mod reference;
 pub mod route;
+pub mod saved;
+pub mod share;
+pub mod shell;
+pub mod sources;
+pub mod start;
 pub mod state;
-pub mod strings;
+pub mod table;
 pub mod theme;
+pub mod whatif;
+pub mod widgets;
 pub mod worker;
 
 #[cfg(feature = "web")]
 pub mod app;
 #[cfg(feature = "web")]
-pub mod components;
-#[cfg(feature = "web")]
 pub mod context;
 #[cfg(feature = "web")]
-pub mod effects;
-#[cfg(feature = "web")]
 pub mod icons;
+
+#[doc(hidden)]
+pub use crate::compat::paths::ui::*;

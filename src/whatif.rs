@@ -25,12 +25,12 @@ mod timing;
 mod users;
 mod volumes;
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::Step;
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::order;
 use crate::phrase;
 use crate::wire;
 

@@ -131,7 +131,7 @@ fn a_link_can_be_reviewed_and_masked() {
 #[test]
 fn two_outputs_are_compared() {
     let diff = |more: &[&str], before: &str, after: &str| run(&[&["diff"], more, &[before, after]].concat());
-    let (before, after) = ("src/examples/lesson", "src/examples/lesson-mended");
+    let (before, after) = ("src/teach/examples/lesson", "src/teach/examples/lesson-mended");
     let told = diff(&[], before, after);
     assert_eq!(told.status.code(), Some(0), "{}", String::from_utf8_lossy(&told.stderr));
     assert!(out(&told).starts_with("Better: etcd-lab-q4tz81wd is back, kube-apiserver-lab-q4tz81wd has recovered\n"), "{}", out(&told));

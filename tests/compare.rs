@@ -3,19 +3,19 @@
 use std::fs;
 use std::path::Path;
 
+use porthole::base::i18n::Lang;
+use porthole::base::span::Span;
 use porthole::compare::compare;
 use porthole::compare::comparison::{Comparison, KnownBy, ObjectChange, Trend};
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Evidence;
-use porthole::i18n::Lang;
+use porthole::export::compared::compose_comparison;
+use porthole::export::line::Line;
+use porthole::export::text::text;
 use porthole::layout::scene::Scene;
 use porthole::report::Report;
-use porthole::report_summary::ReportSummary;
 use porthole::session::Session;
-use porthole::share::compared::compose_comparison;
-use porthole::share::line::Line;
-use porthole::share::text::text;
-use porthole::span::Span;
+use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 use porthole::wire::{self, Wire, encode};
 use proptest::prelude::*;
@@ -88,14 +88,14 @@ fn each_pair_is_told_as_reviewed() {
 
 #[test]
 fn the_lesson_after_etcd_has_returned() {
-    let both = read(&folder("src/examples/lesson"), &folder("src/examples/lesson-mended"));
+    let both = read(&folder("src/teach/examples/lesson"), &folder("src/teach/examples/lesson-mended"));
     insta::assert_snapshot!("the-lesson-mended", both.told());
     assert_eq!(both.compare().trend, Trend::Better);
 }
 
 #[test]
 fn the_texts_tell_which_is_older_whatever_the_order() {
-    let (before, after) = (folder("src/examples/lesson"), folder("src/examples/lesson-mended"));
+    let (before, after) = (folder("src/teach/examples/lesson"), folder("src/teach/examples/lesson-mended"));
     let (right, wrong) = (read(&before, &after).compare(), read(&after, &before).compare());
     assert_eq!((right.swapped, wrong.swapped, right.known_by), (false, true, KnownBy::Ages));
     assert_eq!((right.headline, right.trend), (wrong.headline, wrong.trend));
@@ -108,13 +108,13 @@ fn the_texts_tell_which_is_older_whatever_the_order() {
 #[test]
 fn a_desk_shows_either_side_and_quotes_both() {
     let mut desk = WorkerState::default();
-    for (name, bytes) in folder("src/examples/lesson") {
+    for (name, bytes) in folder("src/teach/examples/lesson") {
         desk.add(&name, Box::new(bytes));
     }
     let missing = |brief: &ReportSummary<'_>| brief.diagnosis.findings.iter().any(|it| it.rule == "etcd-member-missing");
     let alone = desk.analyze(AnalysisOptions::default()).0.sources.len();
     desk.aside();
-    for (name, bytes) in folder("src/examples/lesson-mended") {
+    for (name, bytes) in folder("src/teach/examples/lesson-mended") {
         desk.add(&name, Box::new(bytes));
     }
     let (brief, _): (ReportSummary<'static>, Scene) = crossed(&desk.analyze(AnalysisOptions::default()));
@@ -152,7 +152,8 @@ fn crossed<T: Wire>(value: &impl Wire) -> T {
 #[test]
 fn a_text_does_not_differ_from_itself() {
     let mut files = Vec::new();
-    let mut folders = vec![Path::new("tests/corpus").to_owned(), "tests/incidents".into(), "tests/rules".into(), "src/examples".into()];
+    let mut folders =
+        vec![Path::new("tests/corpus").to_owned(), "tests/incidents".into(), "tests/rules".into(), "src/teach/examples".into()];
     while let Some(folder) = folders.pop() {
         for path in fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()) {
             if path.is_dir() { folders.push(path) } else { files.push(path) }

@@ -8,10 +8,10 @@ use porthole::layout::diagram::{DiagramRequest, draw};
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
 use porthole::layout::scene::Scene;
-use porthole::lesson::{Question, questions};
 use porthole::parse::correction::{CorrectedFields, Correction};
-use porthole::report_summary::ReportSummary;
+use porthole::teach::lesson::{Question, questions};
 use porthole::ui::route::part_word;
+use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState, sample};
 use porthole::wire::{Wire, decode, encode};
 

@@ -2,15 +2,15 @@
 
 use std::path::PathBuf;
 
-use porthole::i18n::Lang;
+use porthole::base::i18n::Lang;
+use porthole::base::span::Span;
+use porthole::export::compose::compose;
+use porthole::export::json::json;
+use porthole::export::line::Line;
+use porthole::export::markdown::markdown;
+use porthole::export::text::text;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::share::compose::compose;
-use porthole::share::json::json;
-use porthole::share::line::Line;
-use porthole::share::markdown::markdown;
-use porthole::share::text::text;
-use porthole::span::Span;
 use serde_json::json as value;
 
 use crate::support::fixture::fixture;

@@ -3,17 +3,17 @@
 #[path = "drawings/well_formed.rs"]
 mod well_formed;
 
-use porthole::i18n::Lang;
+use porthole::base::i18n::Lang;
+use porthole::export::captions::caption_text;
+use porthole::export::drawio::drawio;
+use porthole::export::mermaid::mermaid;
+use porthole::export::xml::xml;
 use porthole::layout::geometry::{Point, Rect, Size};
 use porthole::layout::layout;
 use porthole::layout::request::LayoutRequest;
 use porthole::layout::scene::{Caption, Cells, Drawn, Edge, Health, Part, Scene, Shape};
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
-use porthole::share::drawio::drawio;
-use porthole::share::mermaid::mermaid;
-use porthole::share::xml::xml;
-use porthole::ui::diagram::captions::caption_text;
 use well_formed::{Element, read};
 
 use crate::support::seed::report;

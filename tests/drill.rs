@@ -5,15 +5,15 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use porthole::diagnose::rules::RULES;
-use porthole::drill::Drill;
-use porthole::drill::answer::Answer;
-use porthole::drill::exercise::{Exercise, Judgement, OTHERS};
-use porthole::drill::kubectl::Kubectl;
-use porthole::drill::make::make;
-use porthole::drill::player::Player;
-use porthole::drill::sheet::Sheet;
-use porthole::link_codec::Payload;
-use porthole::link_codec::flaw::Flaw;
+use porthole::ingest::link_format::Payload;
+use porthole::ingest::link_format::flaw::Flaw;
+use porthole::teach::drill::Drill;
+use porthole::teach::drill::answer::Answer;
+use porthole::teach::drill::exercise::{Exercise, Judgement, OTHERS};
+use porthole::teach::drill::kubectl::Kubectl;
+use porthole::teach::drill::make::make;
+use porthole::teach::drill::player::Player;
+use porthole::teach::drill::sheet::Sheet;
 
 /// Between the paste and the commands.
 const COMMANDS: &str = "\n======== commands\n";

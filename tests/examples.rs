@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use porthole::examples::{EXAMPLES, Example};
+use porthole::teach::examples::{EXAMPLES, Example};
 
 /// Words of the cluster that the lesson was recorded on; none may be shown to a visitor.
 const VENDOR_WORDS: [&str; 9] = ["sangfor", "xos", "platos", "po1", "paas", "novalocal", "10.107.", "hnbk692u", "92530656e308a8"];

@@ -3,11 +3,11 @@
 use crate::support::prose;
 use crate::support::seed::{SEED, report};
 
+use porthole::base::kind::Kind;
 use porthole::explain::explanation::Explanation;
 use porthole::explain::explanation::Verdict::{Good, Notable, Plain};
 use porthole::explain::inspection::Inspection;
 use porthole::explain::panel::explain;
-use porthole::kind::Kind;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::{PartId, Section};
 use porthole::report::Report;

@@ -1,8 +1,8 @@
 //! What the view of a fault shows of texts that the tests of the rules have: each step, link and pod with its state.
 
+use porthole::explain::incident::selection::groups_about;
+use porthole::explain::incident::{Form, Group, Item, State, picture};
 use porthole::explain::panel::explain;
-use porthole::fault::selection::groups_about;
-use porthole::fault::{Form, Group, Item, State, picture};
 use porthole::model::part::PartId;
 use porthole::session::Session;
 

@@ -1,10 +1,10 @@
 //! Finding objects by what is known of them, and explanations by the words of the documentation.
 
+use porthole::base::i18n::Lang;
 use porthole::explain::find::find;
-use porthole::i18n::Lang;
+use porthole::export::document::Block;
+use porthole::export::handbook::explain;
 use porthole::session::Session;
-use porthole::share::document::Block;
-use porthole::share::handbook::explain;
 
 const TEXT: &str = "$ kubectl get nodes\n\
     NAME   STATUS     ROLES           AGE   VERSION\n\

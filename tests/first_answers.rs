@@ -5,12 +5,12 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use porthole::i18n::Lang;
-use porthole::meanings::anchor;
+use porthole::base::i18n::Lang;
+use porthole::catalogue::anchor;
+use porthole::export::compose::summary::summary;
+use porthole::export::document::Block;
+use porthole::export::line::Line;
 use porthole::session::Session;
-use porthole::share::compose::summary::summary;
-use porthole::share::document::Block;
-use porthole::share::line::Line;
 
 use crate::support::catalogue::areas;
 use crate::support::fixture::fixture;

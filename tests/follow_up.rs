@@ -1,16 +1,16 @@
 //! Guided paths to their last paste: the answer to a suggested command closes the case, or the search widens.
 
+use porthole::base::i18n::Lang;
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::finding::Confidence;
 use porthole::diagnose::follow_up::Outcome;
 use porthole::diagnose::glance::next_steps;
-use porthole::i18n::Lang;
+use porthole::export::compose::compose;
+use porthole::export::compose::summary::summary;
+use porthole::export::document::Block;
+use porthole::export::json::json;
+use porthole::export::line::Line;
 use porthole::report::answered;
-use porthole::share::compose::compose;
-use porthole::share::compose::summary::summary;
-use porthole::share::document::Block;
-use porthole::share::json::json;
-use porthole::share::line::Line;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 
 use crate::support::session;

@@ -7,12 +7,12 @@ use std::path::Path;
 
 use proptest::prelude::*;
 
+use porthole::base::span::{SourceId, Span};
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, MatchCertainty, Sink};
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::Record;
 use porthole::parse::table::kinds::printed;
-use porthole::span::{SourceId, Span};
 
 #[allow(dead_code, reason = "each test file uses a part of it")]
 use crate::support::prose;

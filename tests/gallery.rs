@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use porthole::diagnose::finding::{Finding, Severity};
-use porthole::drill::Drill;
-use porthole::drill::exercise::{Exercise, Judgement};
-use porthole::gallery::{Story, lesson, stories};
 use porthole::report::Report;
+use porthole::teach::drill::Drill;
+use porthole::teach::drill::exercise::{Exercise, Judgement};
+use porthole::teach::gallery::{Story, lesson, stories};
 
 use crate::support::{self, prose};
 

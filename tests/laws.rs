@@ -1,9 +1,9 @@
 //! The five laws of a diagnosis, as properties over the rule inputs and the catalogue's samples, through the whole pipeline.
 //! Every input is tried; a seeded generator chooses the variation for each.
 
+use porthole::base::kind::Kind;
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::verdict::Verdict;
-use porthole::kind::Kind;
 use porthole::session::Session;
 use proptest::prelude::*;
 use proptest::sample::select;

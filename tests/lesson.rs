@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use porthole::base::i18n::{Lang, Phrase};
 use porthole::explain::panel::explain;
 use porthole::explain::reference::entry::entry;
-use porthole::i18n::{Lang, Phrase};
+use porthole::export::handbook;
 use porthole::layout::diagram::{DiagramRequest, draw};
-use porthole::lesson::{Question, Step, every_question, questions, steps};
 use porthole::model::part::PartId;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::share::handbook;
+use porthole::teach::lesson::{Question, Step, every_question, questions, steps};
 use serde_json::Value;
 
 use crate::support::prose;

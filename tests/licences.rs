@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use porthole::licences::{Line, PAGE, PROGRAM, lines};
+use porthole::base::licences::{Line, PAGE, PROGRAM, lines};
 
 /// The crates of other people that a feature links, as `name version`. Nothing is downloaded that a build would not download.
 fn linked(feature: &str, target: &[&str]) -> BTreeSet<String> {

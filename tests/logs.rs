@@ -8,15 +8,15 @@ use std::fmt::Write as _;
 
 use proptest::prelude::*;
 
+use porthole::base::span::{SourceId, Span};
+use porthole::catalogue::PEOPLE;
+use porthole::catalogue::entries::entries;
 use porthole::ingest::window::Window;
-use porthole::meanings::PEOPLE;
-use porthole::meanings::catalogue::entries;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::log::line::line;
 use porthole::parse::log::said::time_of_line;
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::{LogLine, Record};
-use porthole::span::{SourceId, Span};
 
 const SHAPES: &str = include_str!("logs/shapes.txt");
 const BLOCKS: &str = include_str!("logs/blocks.txt");

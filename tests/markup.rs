@@ -1,14 +1,14 @@
 //! A paste whose every name and message tries to become more than text: for a reader of Markdown, and for a shell.
 
+use porthole::base::i18n::Lang;
+use porthole::base::visible::{hides, reveal_hidden};
 use porthole::explain::panel::explain;
-use porthole::i18n::Lang;
+use porthole::export::compose::compose;
+use porthole::export::line::Line;
+use porthole::export::markdown::markdown;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::session::Session;
-use porthole::share::compose::compose;
-use porthole::share::line::Line;
-use porthole::share::markdown::markdown;
-use porthole::share::visible::{hides, reveal_hidden};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use porthole::catalogue::entries::{entries, entry};
+use porthole::catalogue::entry::{Command, Entry, EntryText, Harm, slots};
+use porthole::catalogue::{Circumstances, find, slot_names};
 use porthole::diagnose::rules::RULES;
-use porthole::meanings::catalogue::{entries, entry};
-use porthole::meanings::entry::{Command, Entry, EntryText, Harm, slots};
-use porthole::meanings::{Circumstances, find, slot_names};
 
 use crate::support::catalogue::{FOLDER, areas, definitions, parse};
 
@@ -79,7 +79,7 @@ fn the_schema_accepts_the_keys_of_earlier_releases() {
 #[expect(deprecated, reason = "the released reader has to keep working")]
 fn the_released_reader_agrees_with_the_embedded_catalogue() {
     let files = areas().into_iter().map(|(area, _)| std::fs::read_to_string(format!("{FOLDER}/{area}.yaml")).unwrap());
-    let read: Vec<Entry> = files.flat_map(|text| porthole::meanings::catalogue::read(&text)).collect();
+    let read: Vec<Entry> = files.flat_map(|text| porthole::catalogue::entries::read(&text)).collect();
     assert_eq!(read.len(), entries().len());
     for (read, embedded) in read.into_iter().zip(entries()) {
         assert_eq!(&Entry { sample: Vec::new(), ..read }, embedded);
@@ -150,7 +150,7 @@ fn samples_find_their_own_entry() {
 #[test]
 fn wordings_are_telling() {
     each(|entry| {
-        let short = entry.says.iter().filter(|says| porthole::meanings::anchor(says).len() < 6);
+        let short = entry.says.iter().filter(|says| porthole::catalogue::anchor(says).len() < 6);
         short.map(|says| format!("`{says}` has no six signs in a row to be looked for")).collect()
     });
 }

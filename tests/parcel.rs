@@ -1,8 +1,8 @@
 //! Texts that are packed come out as they were; what was cut or changed on the way is said to be so.
 
-use porthole::link_codec::Payload;
-use porthole::link_codec::flaw::Flaw;
-use porthole::link_codec::named::Named;
+use porthole::ingest::link_format::Payload;
+use porthole::ingest::link_format::flaw::Flaw;
+use porthole::ingest::link_format::named::Named;
 use proptest::prelude::*;
 
 fn parcel(texts: &[String]) -> Payload {

@@ -2,24 +2,24 @@
 
 use std::path::Path;
 
+use porthole::base::i18n::Lang;
+use porthole::base::kind::Kind;
 use porthole::diagnose::dismissal::Dismissal;
-use porthole::drill::Drill;
-use porthole::i18n::Lang;
-use porthole::kind::Kind;
+use porthole::export::captions::caption_text;
+use porthole::export::compose::compose;
+use porthole::export::drawio::drawio;
+use porthole::export::line::Line;
+use porthole::export::mermaid::mermaid;
+use porthole::export::text::text;
+use porthole::ingest::link_format::Payload;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
-use porthole::link_codec::Payload;
+use porthole::layout::table::RowsRequest;
 use porthole::redact;
 use porthole::redact::aliases::{Aliases, HideOptions, Names};
 use porthole::redact::masks::Masks;
 use porthole::session::Session;
-use porthole::share::compose::compose;
-use porthole::share::drawio::drawio;
-use porthole::share::line::Line;
-use porthole::share::mermaid::mermaid;
-use porthole::share::text::text;
-use porthole::table::RowsRequest;
-use porthole::ui::diagram::captions::caption_text;
+use porthole::teach::drill::Drill;
 use porthole::ui::route::part_word;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 use porthole::wire::encode;

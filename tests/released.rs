@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::catalogue::entries::{entries, entry};
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::rules::RULES;
-use porthole::drill::Drill;
-use porthole::i18n::{Lang, Phrase};
-use porthole::link_codec::Payload;
-use porthole::meanings::catalogue::{entries, entry};
+use porthole::ingest::link_format::Payload;
+use porthole::link::contents::NAME;
+use porthole::link::notes::Notes;
 use porthole::parse::correction::Correction;
 use porthole::session::Session;
-use porthole::share::link::NAME;
-use porthole::share::notes::Notes;
-use porthole::ui::state::session_file;
+use porthole::teach::drill::Drill;
+use porthole::ui::saved::session_file;
 use serde_json::{Map, Value, json};
 
 #[cfg(feature = "cli")]

@@ -1,16 +1,16 @@
 //! The rows of the table: sorted, filtered, by ranges, and fast where there are many.
 
 use crate::support::seed::{SEED, report};
+use porthole::base::kind::Kind;
+use porthole::base::span::{Seen, Span};
 use porthole::explain::panel::explain;
-use porthole::kind::Kind;
 use porthole::layout::scene::Health;
+use porthole::layout::table::{Rows, RowsRequest, TableData};
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::model::pod::{Pod, Ratio, Restarts};
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::span::{Seen, Span};
-use porthole::table::{Rows, RowsRequest, TableData};
 use porthole::wire::{decode, encode};
 
 fn all() -> RowsRequest {

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::support::fixture::{fixture, record, verdict};
+use porthole::catalogue::entries::{entries, entry};
 use porthole::diagnose::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
-use porthole::meanings::catalogue::{entries, entry};
 use porthole::session::Session;
 
 fn cases(rule: &str, prefix: &str) -> Vec<PathBuf> {

@@ -10,7 +10,7 @@ use crate::support::seed::{SEED, report};
 use clusters::{cluster, lesson};
 use print::print;
 
-use porthole::kind::Kind;
+use porthole::base::kind::Kind;
 use porthole::layout::architecture::gather::PARTS_CAP;
 use porthole::layout::edge_purpose::EdgePurpose;
 use porthole::layout::request::LayoutRequest;

@@ -182,7 +182,7 @@ fn what_waits_and_what_has_no_known_node_stands_apart() {
         let pod = report.cluster.pods.get_mut(id).expect("a pod");
         pod.node = None;
         if i > 0 {
-            pod.status = pod.status.take().map(|it| porthole::span::Seen::new("Pending".to_owned(), it.span));
+            pod.status = pod.status.take().map(|it| porthole::base::span::Seen::new("Pending".to_owned(), it.span));
         }
     }
     report.cluster.index();

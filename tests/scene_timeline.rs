@@ -6,8 +6,10 @@ use crate::support::read;
 use print::print;
 use proptest::prelude::*;
 
+use porthole::base::kind::Kind;
+use porthole::base::span::{Seen, Span};
+use porthole::base::time::Stamp;
 use porthole::explain::panel::explain;
-use porthole::kind::Kind;
 use porthole::layout::geometry::Rect;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};
@@ -17,8 +19,6 @@ use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::PartId;
 use porthole::model::pod::{Pod, Restarts};
 use porthole::report::Report;
-use porthole::span::{Seen, Span};
-use porthole::time::Stamp;
 use porthole::ui::route::{parse_part, part_word};
 
 fn drawn(report: &Report) -> Scene {
@@ -186,7 +186,7 @@ fn many_lanes_are_counted_of_a_large_cluster() {
 fn the_summary_says_whether_there_is_a_timeline() {
     for (row, has_timeline) in [("0/1     Pending   0         ", false), ("1/1     Running   1 (5m ago)", true)] {
         let report = read(format!("$ kubectl get pods -n shop\nNAME    READY   STATUS    RESTARTS     AGE\nweb-1   {row}   9d\n"));
-        let summary = porthole::report_summary::ReportSummary::new(&report);
+        let summary = porthole::ui::worker::report_summary::ReportSummary::new(&report);
         assert_eq!(!drawn(&report).parts.is_empty(), has_timeline, "{row}");
         assert_eq!(!summary.timeline_namespaces.is_empty(), has_timeline, "{row}");
     }

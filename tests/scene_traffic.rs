@@ -7,7 +7,7 @@ use crate::support::read;
 
 use holds::check;
 use pasted::cluster;
-use porthole::kind::Kind;
+use porthole::base::kind::Kind;
 use porthole::layout::architecture::gather::PARTS_CAP;
 use porthole::layout::layout;
 use porthole::layout::request::{LayoutRequest, Picture};

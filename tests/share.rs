@@ -1,23 +1,23 @@
 //! What is handed on, from reports built by hand: a hostile paste stays text, what is not known stays null.
 
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::kind::Kind;
+use porthole::base::order::Map;
+use porthole::base::span::{Seen, Span};
 use porthole::diagnose::diagnosis::{Diagnosis, Gap};
 use porthole::diagnose::dismissal::{Dismissal, Dismissed};
 use porthole::diagnose::finding::{Confidence, Finding, Place, Proof, Severity, Step};
 use porthole::diagnose::incident::{Effect, Incident};
-use porthole::i18n::{Lang, Phrase};
-use porthole::kind::Kind;
+use porthole::export::compose::compose;
+use porthole::export::json::json;
+use porthole::export::line::Line;
+use porthole::export::markdown::markdown;
+use porthole::export::text::text;
 use porthole::model::cluster::Cluster;
 use porthole::model::node::Node;
 use porthole::model::object_ref::ObjectRef;
 use porthole::model::pod::Pod;
-use porthole::order::Map;
 use porthole::report::{BlockReport, IssueReport, Report, SourceReport};
-use porthole::share::compose::compose;
-use porthole::share::json::json;
-use porthole::share::line::Line;
-use porthole::share::markdown::markdown;
-use porthole::share::text::text;
-use porthole::span::{Seen, Span};
 use serde_json::{Value, json as value};
 
 /// A name that tries every way out: a fence, a tag, a table cell, a link, a mention, a line break, a terminal command.

@@ -2,14 +2,14 @@
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Finding;
+use porthole::link::contents::NAME;
+use porthole::link::notes::Notes;
+use porthole::link::{COMFORTABLE, ShareInput, for_file, for_link};
 use porthole::model::object_ref::ObjectRef;
 use porthole::parse::correction::{CorrectedFields, Correction};
 use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::share::link::NAME;
-use porthole::share::notes::Notes;
-use porthole::sharing::{COMFORTABLE, ShareInput, for_file, for_link};
 
 pub type Inputs = Vec<(String, Vec<u8>)>;
 

@@ -1,16 +1,16 @@
 //! A cluster too large for a link gets one with its incidents.
 
-use porthole::i18n::Phrase;
-use porthole::kind::Kind;
+use porthole::base::i18n::Phrase;
+use porthole::base::kind::Kind;
+use porthole::link::excerpt::Detail;
+use porthole::link::excerpt::cut::cut_lines;
+use porthole::link::notes::Notes;
+use porthole::link::{COMFORTABLE, for_link};
 use porthole::redact::aliases::HideOptions;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::share::excerpt::Detail;
-use porthole::share::excerpt::cut::cut_lines;
-use porthole::share::notes::Notes;
-use porthole::sharing::{COMFORTABLE, for_link};
 
-use crate::sharing::{Inputs, Names, aligned, opened, read};
+use crate::link::{Inputs, Names, aligned, opened, read};
 
 fn headlines(report: &Report) -> Vec<Phrase> {
     report.diagnosis.incidents.iter().map(|it| it.headline.clone()).collect()

@@ -1,7 +1,7 @@
 //! What is told first: a few lines for the incident channel, whom an incident hits, and what is called a cause.
 
+use porthole::base::i18n::Lang;
 use porthole::diagnose::glance::{impact, next_steps};
-use porthole::i18n::Lang;
 use porthole::redact::aliases::HideOptions;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 

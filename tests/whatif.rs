@@ -22,8 +22,8 @@
 
 use std::path::Path;
 
-use porthole::examples::{EXAMPLES, PREVIEW};
 use porthole::model::cluster::Cluster;
+use porthole::teach::examples::{EXAMPLES, PREVIEW};
 use porthole::whatif::failure::{Failure, read};
 use porthole::whatif::ranking::{Point, single_points};
 use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
@@ -110,7 +110,8 @@ fn ranked(cluster: &Cluster) -> Vec<String> {
 
 fn told(course: &Course) -> String {
     let moments = course.moments.iter().map(|it| format!("  {}-{} {} > {}\n", it.from, it.to, it.what.en, it.act.en));
-    let said = |word: &'static str, of: &[porthole::i18n::Phrase]| of.iter().map(|it| format!("  {word} {}\n", it.en)).collect::<String>();
+    let said =
+        |word: &'static str, of: &[porthole::base::i18n::Phrase]| of.iter().map(|it| format!("  {word} {}\n", it.en)).collect::<String>();
     let asks = course.ask.iter().map(|it| format!("  asks {}\n", it.command));
     format!("  outcome {}\n", course.outcome.en)
         + &moments.collect::<String>()

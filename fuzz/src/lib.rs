@@ -2,13 +2,13 @@
 
 use std::io::Read;
 
+use porthole::base::span::{SourceId, Span};
 use porthole::ingest::sources::Source;
 use porthole::ingest::window::Window;
 use porthole::parse::format::{Context, Sink};
 use porthole::parse::reader::{Read as Block, read};
 use porthole::parse::record::Record;
 use porthole::session::Session;
-use porthole::span::{SourceId, Span};
 
 /// Counts records, and notes how far their spans reach.
 #[derive(Default)]

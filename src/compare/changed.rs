@@ -2,17 +2,17 @@
 
 use std::cmp::Ordering;
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::{Seen, Span};
 use crate::compare::comparison::{Difference, Field, ObjectChange, Trend};
 use crate::compare::side::AnyObject;
 use crate::compare::words;
 use crate::diagnose::finding::Evidence;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::span::{Seen, Span};
 
 /// How many lines are quoted for each side.
 const MOST_LINES: usize = 3;
@@ -126,7 +126,7 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
         let all = it.taints.as_ref()?;
         let place = all.first().map_or_else(|| AnyObject::Node(it).line(), |it| it.span);
         let mut names: Vec<&str> = all.iter().map(|it| it.value.as_str()).collect();
-        crate::order::sort(&mut names);
+        crate::base::order::sort(&mut names);
         Some(Seen::new(if names.is_empty() { "<none>".to_owned() } else { names.join(",") }, place))
     };
     if let Some((was, is)) = taints(old).zip(taints(new)) {
@@ -160,7 +160,7 @@ fn other(old: &Other, new: &Other) -> Vec<Change> {
             && (!addresses || empty(&it.from.value) != empty(&it.to.value))
     };
     let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(told).collect();
-    crate::order::sort_by_key(&mut changes, |it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
+    crate::base::order::sort_by_key(&mut changes, |it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
     changes
 }
 

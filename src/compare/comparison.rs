@@ -1,8 +1,8 @@
 //! The result of a comparison: plain values, with evidence from both texts.
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
 use crate::diagnose::finding::{Evidence, Severity};
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::text;
 use crate::wire;

@@ -1,9 +1,9 @@
 //! Whether two texts are from one cluster, and which of their clusters to compare.
 
+use crate::base::order::Set;
 use crate::compare::comparison::SameCluster;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
-use crate::order::Set;
 use crate::report::Report;
 
 /// A cluster with its diagnosis.

@@ -1,17 +1,17 @@
 //! Pairs the objects of two texts and finds the changes. Pods have new names after a rollout, so they are paired by workload.
 
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
 use crate::compare::side::{AnyObject, Key, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Severity};
-use crate::diagnose::workload::replica_set;
-use crate::kind::Kind;
 use crate::model::change::Change;
 use crate::model::object_ref::ObjectRef;
-use crate::order;
-use crate::order::Map;
-use crate::span::Seen;
+use crate::model::query::workload::replica_set;
 
 /// Objects of one family that only one text has.
 #[derive(Default)]

@@ -1,21 +1,21 @@
 //! One of two texts: its objects by name, and what it could have shown.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::span::{SourceId, Span};
 use crate::compare::kin::Judged;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Evidence;
-use crate::diagnose::queries;
-use crate::diagnose::workload::strip_generated_suffix;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods as queries;
+use crate::model::query::workload::strip_generated_suffix;
 use crate::model::scope::{Listing, Reach};
-use crate::order;
-use crate::order::Map;
 use crate::report::{BlockReport, SourceReport};
-use crate::span::{SourceId, Span};
 
 /// Kind, namespace and name of an object or a family.
 pub(super) type Key<'a> = (&'a Kind, Option<&'a str>, String);

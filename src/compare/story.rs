@@ -2,15 +2,15 @@
 
 use std::cmp::{Ordering, Reverse};
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
+use crate::base::order::Set;
 use crate::compare::comparison::{Chapter, Point, Trend, Turn};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::Incident;
-use crate::i18n::Phrase;
-use crate::order;
-use crate::order::Set;
 
 /// How many objects the headline of a resolved incident names.
 const NAMED: usize = 3;

@@ -1,12 +1,12 @@
 //! Matches the findings of two texts, and checks whether a text could have shown a finding that it lacks.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
 use crate::compare::side::{AnyObject, Key, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding, Severity};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
-use crate::order::Map;
 use crate::report::BlockReport;
 
 /// The findings of a text, by rule and object.

@@ -1,10 +1,10 @@
 //! The texts of a comparison.
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
 use crate::compare::comparison::{ObjectChange, OnlyInOne};
 use crate::compare::side::AnyObject;
 use crate::diagnose::finding::Finding;
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
 use crate::model::change::Change;
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};

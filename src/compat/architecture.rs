@@ -12,6 +12,7 @@ pub mod pools;
 #[deprecated(note = "use `layout::diagram::draw`")]
 pub mod routes;
 
+use crate::base::order::{self, Map, Set};
 use crate::layout::architecture::flow::two_line_width;
 use crate::layout::architecture::gather::{PARTS_CAP, entry, etcd_address, notes, quorum};
 use crate::layout::architecture::placement::{self, Placed};
@@ -25,7 +26,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
 use crate::model::topology::EtcdLayout;
-use crate::order::{self, Map, Set};
 use crate::report::Report;
 
 const COLUMNS_CAP: usize = 12;

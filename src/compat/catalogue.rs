@@ -1,7 +1,7 @@
 //! Reads catalogue entries at run time.
 
-use crate::meanings::entry::{Command, Entry, EntryText, Harm};
-use crate::tree::{Tree, Value, yaml};
+use crate::base::tree::{Tree, Value, yaml};
+use crate::catalogue::entry::{Command, Entry, EntryText, Harm};
 
 /// The entries of one file, with the keys of this or an earlier release. Unknown keys are ignored.
 #[deprecated(note = "the catalogue is read at build time: use `entries`")]

@@ -1,14 +1,14 @@
 //! Single steps of the diagnosis as earlier releases offered them. Each runs the current pipeline and selects from its result.
 #![expect(deprecated, reason = "these items refer to each other")]
 
+use crate::catalogue::Meaning;
+use crate::catalogue::entries::entry;
 use crate::diagnose::candidate::Depth;
 use crate::diagnose::diagnose;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::read::Messages;
 use crate::diagnose::rules::{DEPTHS, RULES};
 use crate::diagnose::unexplained::Unexplained;
-use crate::meanings::Meaning;
-use crate::meanings::catalogue::entry;
 use crate::model::cluster::Cluster;
 use crate::model::statement::Statement;
 

@@ -1,14 +1,14 @@
 //! A possible finding. Rules, catalogue entries and self-reported states all produce this one type.
 
+use crate::base::kind::Kind;
+use crate::base::strings::without_generated;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::schema::{Role, Tag};
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::rule::Rule;
-use crate::diagnose::workload::workload_name;
-use crate::kind::Kind;
-use crate::meanings::chain::Chain;
-use crate::meanings::schema::{Role, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::strings::without_generated;
+use crate::model::query::workload::workload_name;
 
 /// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::model::object_ref::ObjectRef;
-use crate::span::{SourceId, Span};
 
 /// Cells of one table row are at most this many bytes apart. A whole list of objects can be one line of JSON.
 const ROW_BYTES: u32 = 400;

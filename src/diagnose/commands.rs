@@ -1,6 +1,8 @@
 //! Completes the commands of a diagnosis, in steps and in sentences: fits them to the cluster, and marks those that make changes. Rules
 //! write commands as if there were one cluster, set up by kubeadm.
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::commands::complete;
@@ -8,9 +10,8 @@ use crate::diagnose::command::{Command, fit};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Place};
 use crate::diagnose::render::shell_quote::quote_name;
-use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, is_plain};
-use crate::{order, text};
+use crate::text;
 
 /// What the commands in sentences need from the text.
 struct Pasted<'a> {

@@ -1,12 +1,13 @@
 //! The result of all rules for one cluster.
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::unexplained::Unexplained;
-use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
-use crate::{order, wire};
+use crate::wire;
 
 /// Findings, the incidents they form, and what was checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

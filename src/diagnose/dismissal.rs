@@ -1,7 +1,7 @@
 //! Findings that the user has set aside, so that a known oddity does not hide the next fault.
 
+use crate::catalogue::entries::entry;
 use crate::diagnose::finding::Finding;
-use crate::meanings::catalogue::entry;
 use crate::model::object_ref::ObjectRef;
 use crate::wire;
 

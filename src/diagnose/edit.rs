@@ -3,9 +3,9 @@
 mod rewrite;
 mod scalars;
 
+use crate::base::span::Span;
 use crate::diagnose::edit::rewrite::only;
 use crate::model::spec::{Node, Spec};
-use crate::span::Span;
 use crate::wire;
 
 /// The longest line that a diff shows, in bytes.

@@ -1,9 +1,5 @@
 //! What several rules share, one file for each family of faults.
 
-pub(crate) mod group_proof;
-pub(crate) mod storage_links;
-pub(crate) mod service_links;
-pub(crate) mod flags_step;
 pub(crate) mod broken_names;
 pub(crate) mod causal_links;
 pub(crate) mod container_start;
@@ -11,6 +7,8 @@ pub(crate) mod dns;
 pub(crate) mod duplicate_values;
 pub(crate) mod etcd_members;
 pub(crate) mod evictions;
+pub(crate) mod flags_step;
+pub(crate) mod group_proof;
 pub(crate) mod image_pull;
 pub(crate) mod init_wait;
 pub(crate) mod jobs;
@@ -29,8 +27,10 @@ pub(crate) mod refused_pods;
 pub(crate) mod scheduler;
 pub(crate) mod selection;
 pub(crate) mod service_lb;
+pub(crate) mod service_links;
 pub(crate) mod service_log;
 pub(crate) mod static_pod;
+pub(crate) mod storage_links;
 pub(crate) mod termination;
 pub(crate) mod version_skew;
 pub(crate) mod volume_mounts;

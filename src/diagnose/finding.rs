@@ -1,9 +1,9 @@
 //! What a rule found, with its evidence.
 
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::diagnose::edit::Edit;
-use crate::i18n::Phrase;
 use crate::model::object_ref::{NODE, ObjectRef};
-use crate::span::Span;
 use crate::wire;
 
 /// The severity of a finding.

@@ -1,17 +1,18 @@
 //! How new output changes earlier findings.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::Span;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity};
 use crate::diagnose::incident::Incident;
-use crate::diagnose::queries::on_lost_node;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::span::Span;
-use crate::{order, phrase, wire};
+use crate::model::query::pods::on_lost_node;
+use crate::{phrase, wire};
 
 /// How many objects of an earlier finding are looked up in the new findings.
 const MAX_COMPARED_OBJECTS: usize = 16;

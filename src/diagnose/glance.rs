@@ -1,5 +1,10 @@
 //! What is told of an incident before anything else: who is hit, since when, and what to run next.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::time::{Stamp, age};
+use crate::catalogue::entries::entry;
+use crate::catalogue::schema::Tag;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::statements::is_cause;
@@ -8,18 +13,13 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Place, Severity, Step};
 use crate::diagnose::hanging;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::queries::{on_lost_node, pod_status};
 use crate::diagnose::typed_command::is_same_host;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::catalogue::entry;
-use crate::meanings::schema::Tag;
 use crate::model::cluster::Cluster;
 use crate::model::moment::{self, Grade, MomentKind};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
-use crate::time::{Stamp, age};
 
 /// Objects that are named one by one.
 const NAMED: usize = 2;

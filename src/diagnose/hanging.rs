@@ -1,16 +1,16 @@
 //! Pods that are being deleted and do not go: since when, and whether they hang together.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map, Set};
+use crate::base::span::Span;
+use crate::base::time::parse_age;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::{on_lost_node, pod_line, pod_names, pod_status};
-use crate::diagnose::workload::{workload_name, youngest_sibling};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
-use crate::order::{self, Map, Set};
+use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pod_status};
+use crate::model::query::workload::{workload_name, youngest_sibling};
 use crate::phrase;
-use crate::span::Span;
-use crate::time::parse_age;
 
 /// Well above the usual grace period (30 s); longer ones are rare.
 const LONG_SECS: i64 = 300;

@@ -1,9 +1,9 @@
 //! The first line of the answer. The page, the terminal, the summary and the JSON report all take it from here.
 
+use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::{Diagnosis, Limit};
 use crate::diagnose::finding::Severity;
 use crate::diagnose::verdict::Verdict;
-use crate::i18n::{Phrase, Text};
 use crate::text;
 
 /// Said where checks apply and none finds a fault.

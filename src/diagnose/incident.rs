@@ -1,7 +1,7 @@
 //! An incident: findings joined by cause and effect.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Confidence, Severity, Step};
-use crate::i18n::Phrase;
 use crate::wire;
 
 /// A root cause with its effects.

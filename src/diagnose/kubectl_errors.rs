@@ -1,13 +1,13 @@
 //! Errors of kubectl about the connection to the API server.
 
+use crate::base::i18n::Phrase;
+use crate::catalogue::server_answer::is_answer;
+use crate::catalogue::{Circumstances, look_up};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::commands::{host_and_port, on_control_plane};
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::finding::{Confidence, Draft, Finding, Place, Proof, Severity, Step};
-use crate::i18n::Phrase;
-use crate::meanings::server_answer::is_answer;
-use crate::meanings::{Circumstances, look_up};
 use crate::model::cluster::{Cluster, KubectlMessage, MessageClass};
 use crate::phrase;
 

@@ -8,14 +8,14 @@ mod related;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::link::related::Related;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::Messages;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

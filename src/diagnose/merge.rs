@@ -7,17 +7,17 @@ pub(super) mod index;
 
 use std::cmp::Reverse;
 
+use crate::base::kind::Kind;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Depth, Reading};
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
-use crate::kind::Kind;
-use crate::meanings::chain::Chain;
-use crate::meanings::entry::Harm;
-use crate::meanings::level::Level;
-use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 

@@ -1,11 +1,11 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
+use crate::base::order;
+use crate::base::order::{Map, Set};
 use crate::diagnose::families::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::order::{Map, Set};
 
 /// All nodes that the text shows, and the pods without a node in their row.
 #[derive(Debug)]

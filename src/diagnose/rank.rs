@@ -2,17 +2,17 @@
 
 use std::cmp::Reverse;
 
+use crate::base::kind::Kind;
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::render::impact;
-use crate::diagnose::replicas::Replicas;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::replicas::Replicas;
 use crate::model::topology::Presence;
 
 /// An object that has been like this for a week is not what the user is asking about.

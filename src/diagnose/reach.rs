@@ -4,10 +4,10 @@ mod path;
 mod target;
 pub(crate) mod wording;
 
-use crate::i18n::{Phrase, Text};
+use crate::base::i18n::{Phrase, Text};
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::model::cluster::Cluster;
-use crate::span::Span;
-use crate::strings::truncate;
 use crate::{phrase, text};
 
 /// Whether one workload can connect to another.

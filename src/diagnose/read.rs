@@ -4,20 +4,20 @@ pub(crate) mod innermost_error;
 pub(crate) mod speaker;
 pub(crate) mod standing;
 
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::catalogue::Circumstances;
+use crate::catalogue::chain::{self, Chain};
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::standing::{Standing, Timeline};
-use crate::kind::Kind;
-use crate::meanings::Circumstances;
-use crate::meanings::chain::{self, Chain};
-use crate::meanings::level::Level;
-use crate::meanings::schema::Speaker;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Origin;
 use crate::model::statement::{Carrier, Statement, statements};
-use crate::span::Span;
 
 /// Cells of one table row are at most this many bytes apart.
 const ROW_BYTES: u32 = 400;

@@ -17,6 +17,9 @@ mod reasoning;
 pub(crate) mod shell_quote;
 pub(crate) mod title;
 
+use crate::base::i18n::Phrase;
+use crate::base::strings::truncate;
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::RULES;
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::commands;
@@ -30,13 +33,10 @@ use crate::diagnose::rank::Rank;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::standing::Standing;
-use crate::diagnose::replicas::Replicas;
 use crate::diagnose::trace::Trace;
 use crate::diagnose::unexplained::Unexplained;
-use crate::i18n::Phrase;
-use crate::meanings::schema::{Speaker, Tag};
+use crate::model::query::replicas::Replicas;
 use crate::phrase;
-use crate::strings::truncate;
 
 /// Longest answer to a probe in a title.
 const MAX_ANSWER_CHARS: usize = 120;

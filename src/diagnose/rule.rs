@@ -1,11 +1,13 @@
 //! The type of a rule, with the findings that it explains.
 
+use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Finding, Step};
-use crate::i18n::{Phrase, Text};
 use crate::model::cluster::Cluster;
 
 /// Imports for nearly every rule.
 pub mod prelude {
+    pub use crate::base::i18n::Phrase;
+    pub use crate::base::kind::Kind;
     #[doc(hidden)]
     #[expect(deprecated, reason = "the released paths")]
     pub use crate::compat::commands::{in_namespace, kubectl, on_node};
@@ -14,8 +16,6 @@ pub mod prelude {
     pub(crate) use crate::diagnose::edit::Edit;
     pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
     pub use crate::diagnose::rule::{Because, Link, Rule, Story};
-    pub use crate::i18n::Phrase;
-    pub use crate::kind::Kind;
     pub use crate::model::cluster::{Cluster, Other};
     pub use crate::model::object_ref::ObjectRef;
     pub use crate::model::pod::Pod;

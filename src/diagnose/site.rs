@@ -2,18 +2,18 @@
 
 mod families;
 
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::catalogue::entries::entry;
+use crate::catalogue::schema::Tag;
+use crate::catalogue::target::Target;
+use crate::catalogue::{Circumstances, find};
 use crate::diagnose::families::service_log::{Duty, duty, node_of, units_down};
 use crate::diagnose::finding::Finding;
-use crate::kind::Kind;
-use crate::meanings::catalogue::entry;
-use crate::meanings::schema::Tag;
-use crate::meanings::target::Target;
-use crate::meanings::{Circumstances, find};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
-use crate::span::Span;
 
 /// A part that every cluster has, or talks to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -293,7 +293,7 @@ mod tests {
         assert!(belongs("kube-server-refused", "kube") && !belongs("kubelet-ended", "kube"));
         let mut names: Vec<&str> = FAMILIES.iter().flat_map(|it| it.2.split(' ')).collect();
         let all = names.len();
-        crate::order::sort(&mut names);
+        crate::base::order::sort(&mut names);
         names.dedup();
         assert_eq!(names.len(), all);
     }

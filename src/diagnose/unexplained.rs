@@ -1,11 +1,11 @@
 //! Errors in the text that nothing explains. They are always shown.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::statements::{is_over, unexplained};
 use crate::diagnose::finding::{Evidence, Step};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, wire};
 

@@ -1,7 +1,7 @@
 //! The verdict that sums up a diagnosis.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::i18n::Phrase;
 
 /// The overall result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! An article: general information about a component, a kind or a state.
 
+use crate::base::i18n::Text;
 use crate::explain::articles::article;
-use crate::i18n::Text;
 use crate::wire::{Reader, Wire};
 
 /// A short article.

@@ -1,7 +1,7 @@
 //! The articles, one file each, and which one belongs to a product.
 
+use crate::base::kind::Kind;
 use crate::explain::article::Article;
-use crate::kind::Kind;
 use crate::model::component::Role;
 use crate::model::products::product;
 

@@ -1,9 +1,9 @@
 //! The answer to "Can it reach …?", as the inspector shows it.
 
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::diagnose::reach::{Hop, Outcome, reach};
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
-use crate::span::Span;
 use crate::wire;
 
 /// Whether one workload can connect to another.

@@ -1,9 +1,9 @@
 //! The explanation of a selected part, as the page shows it.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;
-use crate::i18n::Phrase;
 use crate::model::part::PartId;
 use crate::wire;
 

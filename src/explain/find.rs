@@ -1,13 +1,13 @@
 //! Searches the objects of a report.
 
+use crate::base::order::Set;
+use crate::base::strings::contains_word;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::Presence;
-use crate::order::Set;
 use crate::report::Report;
-use crate::strings::contains_word;
 
 /// The objects that match every word of a query, in order.
 ///

@@ -16,15 +16,15 @@ mod kube_proxy;
 mod kube_scheduler;
 mod kubelet;
 
+use crate::base::i18n::Text;
+use crate::base::order;
+use crate::base::span::Seen;
 use crate::diagnose::facts::removals::flag_removed;
 use crate::diagnose::finding::Evidence;
 use crate::explain::explanation::{FlagNote, Verdict};
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::{Flag, Opinion};
 use crate::explain::flags::table::Table;
-use crate::i18n::Text;
-use crate::order;
-use crate::span::Seen;
 use crate::{phrase, text};
 
 /// Shown for a flag that is in no catalogue.

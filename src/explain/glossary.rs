@@ -9,8 +9,8 @@
 //! - the release since which a kind is deprecated: the warning that the API server sends with it;
 //! - terms: kubernetes/website content/en/docs/reference/glossary, and content/zh-cn for their Chinese names.
 
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
 use crate::text;
 
 const TABLE: &str = include_str!("glossary.txt");

@@ -1,9 +1,9 @@
 //! The facts, events, logs and source lines of a selected part, as the inspector lists them.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::span::Span;
 use crate::wire;
 
 /// What the text shows of a part, field by field.

@@ -1,10 +1,10 @@
 //! Facts about the whole cluster, each with its place in the text; shown while no part is selected.
 
-use crate::i18n::{Phrase, Text};
+use crate::base::i18n::{Phrase, Text};
+use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::Certainty;
 use crate::model::products;
-use crate::span::{Seen, Span};
 use crate::text;
 use crate::wire;
 

@@ -16,9 +16,9 @@ mod quorum;
 mod section;
 mod tell;
 
+use crate::base::kind::Kind;
 use crate::explain::explanation::Explanation;
 use crate::explain::panel::draft::Draft;
-use crate::kind::Kind;
 use crate::model::part::PartId;
 use crate::report::Report;
 use crate::text;
@@ -48,7 +48,7 @@ pub fn explain(report: &Report, part: &PartId) -> Explanation {
 
 /// Explains a part that the text does not show.
 fn unknown(draft: &mut Draft<'_>, name: &str) {
-    draft.title(crate::i18n::Phrase::untranslated(name), text!("not in this text", "不在这段文本中"));
+    draft.title(crate::base::i18n::Phrase::untranslated(name), text!("not in this text", "不在这段文本中"));
     draft.inspection().is_down = true;
     draft.add_sentence(text!("This object does not appear in the pasted text.", "粘贴的文本中没有它的信息。"));
 }

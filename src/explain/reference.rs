@@ -5,18 +5,18 @@ pub mod terms;
 
 use std::sync::OnceLock;
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::base::order::{Set, sort_by_key};
+use crate::base::strings::contains_word;
+use crate::catalogue::{Circumstances, find};
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rules::RULES;
 use crate::explain::article::Article;
 use crate::explain::articles::{ARTICLES, article, other_names, plain};
 use crate::explain::flags::every_flag;
 use crate::explain::glossary::{TermKind, entries};
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
-use crate::meanings::{Circumstances, find};
 use crate::model::graph::edit_distance;
-use crate::order::{Set, sort_by_key};
-use crate::strings::contains_word;
 use crate::{phrase, text};
 
 /// Number of words of a query that are looked up one by one.

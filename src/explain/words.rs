@@ -1,8 +1,8 @@
 //! Display words for the enums of the core, and durations in words.
 
+use crate::base::i18n::{Phrase, Text, thousands};
 use crate::diagnose::finding::{Confidence, Place, Severity};
 use crate::explain::explanation::Verdict;
-use crate::i18n::{Phrase, Text, thousands};
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::moment::MomentKind;
 use crate::model::part::Section;

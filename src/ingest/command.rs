@@ -1,6 +1,6 @@
 //! A command line as typed: its words, and the commands that its output was piped through.
 
-use crate::span::Span;
+use crate::base::span::Span;
 
 /// Programs whose output Porthole may read.
 const TOOLS: &[&str] = &["kubectl", "Kubectl", "oc", "k", "microk8s", "k3s", "k0s", "minikube", "kubecolor", "microk8s.kubectl"];

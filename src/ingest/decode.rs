@@ -4,7 +4,7 @@
 mod narrow;
 mod wide;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::ingest::magic::magic;
 use crate::phrase;
 use narrow::Narrow;

@@ -1,6 +1,6 @@
 //! Detects files that are not text by their first bytes.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::phrase;
 
 /// What a file is and what to do instead, if it is an image, an archive or a document.

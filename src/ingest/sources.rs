@@ -2,9 +2,9 @@
 
 use std::cell::OnceCell;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::tree::bytes::Digest;
 use crate::redact::hit::Found;
-use crate::tree::bytes::Digest;
 
 /// The position of every `STEP`th line is stored; others are found from there.
 pub const STEP: u32 = 64;

@@ -7,7 +7,8 @@ use std::io::Read;
 
 use memchr::memchr;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::{SourceId, Span};
 use crate::ingest::clean::clean;
 use crate::ingest::decode::{Decoder, HEAD, MakeGb18030, sniff};
 use crate::ingest::repair::{FILLER, repair};
@@ -19,7 +20,6 @@ use crate::ingest::window::lookahead::Queued;
 use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::redact::scan::Scan;
-use crate::span::{SourceId, Span};
 
 /// Minimum number of lines ahead, unless the text ends before: enough to recognise a wrapped table.
 pub(crate) const AHEAD: usize = 32;

@@ -4,6 +4,7 @@ mod states;
 
 use std::sync::OnceLock;
 
+use crate::base::order::Set;
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::{Trouble, node_trouble};
@@ -14,7 +15,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::Presence;
-use crate::order::Set;
 use crate::phrase;
 use crate::report::Report;
 

@@ -2,11 +2,11 @@
 //! Estimates are generous, so that the text fits in any common sans-serif font. For captions whose words are chosen by the painter, it
 //! reserves a fixed width; a test compares that with the words.
 
+use crate::base::strings::truncate;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::scene::{Caption, Fineness};
 use crate::model::moment::MomentKind;
 use crate::model::products;
-use crate::strings::truncate;
 
 /// Maximum characters of a name; longer ones are cut and shown in full on request.
 pub const SHOWN_CHARS: usize = 34;

@@ -1,8 +1,8 @@
 //! What pictures show of objects other than pods: ready pods, controllers, images.
 //! Knows their fields in each output format; knows no geometry.
 
+use crate::base::kind::Kind;
 use crate::diagnose::fields;
-use crate::kind::Kind;
 use crate::layout::scene::Health;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;

@@ -3,7 +3,7 @@
 mod caption;
 
 pub use self::caption::{Caption, Fineness};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;

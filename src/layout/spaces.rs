@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order;
 use crate::layout::architecture::cards::cap_cards;
 use crate::layout::architecture::gather::PARTS_CAP;
 use crate::layout::canvas::{Canvas, MARGIN};
@@ -12,7 +13,6 @@ use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Health, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
-use crate::order;
 
 /// Space inside a namespace's border.
 pub const PAD: f32 = 14.0;

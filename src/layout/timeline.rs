@@ -6,6 +6,7 @@ mod lanes;
 mod marks;
 mod signs;
 
+use crate::base::time::Stamp;
 use crate::layout::canvas::{Canvas, MARGIN};
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;
@@ -16,7 +17,6 @@ use crate::layout::timeline::lanes::Lane;
 use crate::model::moment::newest_time;
 use crate::model::part::PartId;
 use crate::report::Report;
-use crate::time::Stamp;
 
 /// Room for the names.
 const NAMES: f32 = 262.0;

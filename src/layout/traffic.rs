@@ -8,7 +8,8 @@ pub mod routes;
 
 use std::cmp::Reverse;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving};
 use crate::layout::request::LayoutRequest;
@@ -17,7 +18,6 @@ use crate::layout::spaces::{self, Space};
 use crate::layout::traffic::draw::Widths;
 use crate::layout::traffic::gather::{Paths, Row};
 use crate::model::part::{PartId, Section};
-use crate::order;
 use crate::report::Report;
 
 /// Draws the picture.

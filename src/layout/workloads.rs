@@ -9,7 +9,9 @@ pub mod tree;
 
 use std::cmp::Reverse;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::request::LayoutRequest;
@@ -20,8 +22,6 @@ use crate::layout::workloads::draw::Widths;
 use crate::layout::workloads::gather::{Draft, Drafts};
 use crate::layout::workloads::tree::Tree;
 use crate::model::part::{PartId, Section};
-use crate::order;
-use crate::order::Map;
 use crate::report::Report;
 
 /// Kinds between an owner and its pods that are drawn.

@@ -1,8 +1,8 @@
 //! Detects autoscalers that are held back by their maximum.
 
+use crate::base::span::Span;
 use crate::model::cluster::Other;
 use crate::model::quantity::milli;
-use crate::span::Span;
 
 /// An autoscaler that is at its maximum and wants more.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -43,8 +43,11 @@ mod topology;
 
 use std::rc::Rc;
 
-use crate::i18n::Phrase;
-use crate::kind::{Kind, is_foreign};
+use crate::base::i18n::Phrase;
+use crate::base::kind::{Kind, is_foreign};
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
+use crate::base::time::Clock;
 use crate::model::build::budget::{Budget, Resource};
 use crate::model::build::logs::Logs;
 use crate::model::build::observed::{Observation, Observed};
@@ -54,14 +57,11 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::SyntaxError;
-use crate::order::Map;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Sink};
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Record, Row};
 use crate::parse::unit::UnitReport;
-use crate::span::{Seen, Span};
-use crate::time::Clock;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
 #[derive(Default)]

@@ -1,11 +1,11 @@
 //! Differences between two observations of an object.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Seen;
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Pod, Ratio, Restarts};
-use crate::span::Seen;
 
 /// A field whose value changed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,7 +1,10 @@
 //! Everything that the text says about one cluster. Knows Kubernetes, not text.
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map};
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
 use crate::model::change::Change;
 use crate::model::component::{Certainty, Role};
 use crate::model::event::Event;
@@ -15,11 +18,8 @@ use crate::model::pods::Pods;
 use crate::model::provenance::Provenance;
 use crate::model::scope::Scope;
 use crate::model::topology::Topology;
-use crate::order::{self, Map};
 pub use crate::parse::record::MessageClass;
 use crate::phrase;
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
 
 /// A cluster as the text shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

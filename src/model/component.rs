@@ -1,6 +1,6 @@
 //! The role of a pod in its cluster, and how certain that is.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::wire;
 
 /// What a component does.

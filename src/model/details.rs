@@ -9,12 +9,12 @@ use std::sync::Arc;
 
 use memchr::{memchr, memmem};
 
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
+use crate::base::tree::{Place, Tree, Value, json};
 use crate::model::build::hide;
-use crate::order::Map;
 use crate::parse::objects::json_text::{FILTER, Straight};
 use crate::parse::record::Places;
-use crate::span::{Seen, Span};
-use crate::tree::{Place, Tree, Value, json};
 
 /// Extracts the fields of a value.
 pub type Make = fn(Value<'_>, &dyn Places) -> Map<String, Seen<String>>;

@@ -1,8 +1,8 @@
 //! An event. Fields that the text does not show are empty.
 
+use crate::base::span::Span;
+use crate::base::time::Stamp;
 use crate::model::object_ref::ObjectRef;
-use crate::span::Span;
-use crate::time::Stamp;
 
 /// An event from a list, a description or an API object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,9 +1,9 @@
 //! Fields of objects without a type of their own, from any output.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::span::{Seen, Span};
+use crate::base::time::{Stamp, parse_age};
 use crate::model::cluster::{Cluster, Other};
-use crate::span::{Seen, Span};
-use crate::time::{Stamp, parse_age};
 
 /// A condition of an object.
 #[derive(Clone, Copy, Debug)]

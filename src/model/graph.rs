@@ -19,7 +19,7 @@ pub(crate) use self::address::Address;
 pub(crate) use self::link::{Break, Link, Relation, State};
 pub(crate) use self::policy::{Block, Direction, Doubt, End, Miss, Policies, Port, Verdict};
 pub(crate) use self::similar::{closest, edit_distance, is_similar};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::lookups::Lookups;
 use crate::model::object_ref::ObjectRef;

@@ -1,6 +1,6 @@
 //! Whether an object is healthy now, from its own state and in whatever form it was pasted.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

@@ -1,11 +1,11 @@
 //! Log lines grouped by their meaning: a message repeated a thousand times is one fact.
 
-use crate::meanings::{Circumstances, Meaning};
+use crate::base::span::Span;
+use crate::base::time::Stamp;
+use crate::catalogue::{Circumstances, Meaning};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 pub use crate::parse::record::Level;
-use crate::span::Span;
-use crate::time::Stamp;
 
 /// Services of a node, whose journal names the host.
 const OF_NODE: &[&str] = &[
@@ -112,6 +112,6 @@ impl LogFact {
 
     /// The meaning of its last line, if the catalogue has it.
     pub fn meaning(&self) -> Option<Meaning> {
-        crate::meanings::find(&self.message, Circumstances { program: self.program.as_deref(), reason: None, level: self.level })
+        crate::catalogue::find(&self.message, Circumstances { program: self.program.as_deref(), reason: None, level: self.level })
     }
 }

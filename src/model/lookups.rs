@@ -4,7 +4,9 @@
 use std::cmp::Ordering;
 use std::sync::OnceLock;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::SourceId;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::event::Event;
@@ -12,8 +14,6 @@ use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::statement::subject_of_log;
-use crate::order;
-use crate::span::SourceId;
 
 /// Positions in the lists of a cluster, sorted by a key. Equal keys keep the order of the list.
 #[derive(Default)]

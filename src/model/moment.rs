@@ -5,13 +5,13 @@ mod events;
 mod nodes;
 mod pods;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::Span;
+use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;
-use crate::order;
-use crate::span::Span;
-use crate::time::Stamp;
 use crate::wire;
 
 /// What happened.

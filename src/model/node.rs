@@ -1,10 +1,10 @@
 //! A node. Fields that the text does not show are empty.
 
+use crate::base::order::{Map, Set};
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Condition;
-use crate::order::{Map, Set};
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
 
 /// A node. A field is `None` or empty if no text shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::kind::Kind;
-use crate::strings::without_generated;
+use crate::base::kind::Kind;
+use crate::base::strings::without_generated;
 use crate::wire;
 
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.

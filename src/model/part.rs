@@ -1,7 +1,7 @@
 //! The parts of a cluster that pictures draw, the panel explains and links select.
 
+use crate::base::time::Stamp;
 use crate::model::object_ref::ObjectRef;
-use crate::time::Stamp;
 use crate::wire;
 
 /// A selectable part. In a link it is written as `node/worker-1`, `pod/kube-system/etcd-a`, `ghost/etcd/cp-3`, `quorum`.

@@ -1,12 +1,12 @@
 //! A pod. Fields that the text does not show are empty.
 
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
 use crate::model::component::Recognised;
 use crate::model::details::Fields;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
-use crate::order::Map;
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
 
 /// A pod. A field is `None` or empty if no text shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Finds the pod named in a message, as written by the kubelet, the runtimes and the controllers.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 
 /// The first pod that a text names with its namespace.

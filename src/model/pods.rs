@@ -1,9 +1,9 @@
 //! The pods of a cluster, sorted. They are boxed, because there may be hundreds of thousands of nearly a kilobyte each, and inserting would
 //! move them.
 
+use crate::base::order::{Entries, Entry};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{Entries, Entry};
 
 /// Pods sorted by their ids, which are the keys.
 pub type Pods = Entries<Box<Pod>>;

@@ -5,9 +5,9 @@
 
 use std::sync::OnceLock;
 
+use crate::base::order::{self, Map, Set};
 use crate::model::component::{Placement, Role};
 use crate::model::product::Product;
-use crate::order::{self, Map, Set};
 
 const TABLE: &str = include_str!("products.txt");
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();

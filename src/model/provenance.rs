@@ -1,8 +1,8 @@
 //! Where the lines of a text came from: the command above them, the file around them, and their place in their log.
 
+use crate::base::span::Span;
+use crate::base::time::Clock;
 use crate::model::unit::Unit;
-use crate::span::Span;
-use crate::time::Clock;
 
 /// The circumstances of everything that was read about a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

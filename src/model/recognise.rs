@@ -1,6 +1,6 @@
 //! Recognises the product of a pod by its namespace, name and images. Looks at no other pod.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::model::component::{Certainty, Placement, Recognised};
 use crate::model::product::Product;
 use crate::model::products;

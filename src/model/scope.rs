@@ -1,7 +1,7 @@
 //! The lists in the text, and which objects they can prove to be missing.
 
-use crate::kind::Kind;
-use crate::span::Span;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 
 /// Which namespaces a list covers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

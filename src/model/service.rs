@@ -1,9 +1,9 @@
 //! Whether a Service has endpoints, from its description, its Endpoints and its `EndpointSlices`.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
-use crate::span::{Seen, Span};
 
 /// The label with which a slice refers to its Service.
 const OWNER: &[&str] = &["metadata.labels.kubernetes.io/service-name"];

@@ -10,9 +10,9 @@ pub(crate) use self::node::{Content, Node};
 pub(crate) use self::pod::ContainerPort;
 pub(crate) use self::selector::Selector;
 pub(crate) use self::service::ServicePort;
+use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 pub(crate) use crate::redact::NOT_BASE64;
-use crate::span::Span;
 
 /// The declared fields of one object, with secrets masked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub(crate) enum Form {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct SyntaxError {
     pub span: Span,
-    pub reason: crate::i18n::Phrase,
+    pub reason: crate::base::i18n::Phrase,
 }
 
 /// What the reader noticed about the manifests as a whole.

@@ -3,8 +3,10 @@
 
 mod reported_state;
 
-use crate::kind::Kind;
-use crate::meanings::{Circumstances, Meaning, level::Level};
+use crate::base::kind::Kind;
+use crate::base::span::{Seen, Span};
+use crate::catalogue::level::Level;
+use crate::catalogue::{Circumstances, Meaning};
 use crate::model::cluster::{Cluster, MessageClass};
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
@@ -12,7 +14,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Pod};
 use crate::model::pod_in::pod_in;
-use crate::span::{Seen, Span};
 
 /// Where a message comes from. It decides which command would reveal more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,7 +60,7 @@ impl Statement<'_> {
     pub fn meaning(&self) -> Option<Meaning> {
         // Normal events may well matter, but log lines at level info seldom do.
         let level = if self.carrier == Carrier::Log { self.level } else { Level::Unknown };
-        crate::meanings::find(self.text, Circumstances { program: self.program, reason: self.reason, level })
+        crate::catalogue::find(self.text, Circumstances { program: self.program, reason: self.reason, level })
     }
 
     /// Whether it is reported as a problem.

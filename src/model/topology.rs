@@ -1,8 +1,8 @@
 //! The control plane: which component runs on which node, and how etcd runs.
 
+use crate::base::span::Span;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
-use crate::span::Span;
 
 /// How etcd runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,9 +1,9 @@
 //! The systemd units of each host, and what their reports add up to.
 
+use crate::base::span::Span;
 use crate::model::log_fact::LogFact;
 use crate::parse::unit::UnitReport;
 pub(crate) use crate::parse::unit::UnitState;
-use crate::span::Span;
 
 /// From this many restarts on, a unit keeps crashing.
 const MIN_RESTARTS: u32 = 3;

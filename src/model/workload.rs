@@ -1,7 +1,7 @@
 //! Wanted and existing pods of a workload, and the result of a Job.
 
+use crate::base::span::Span;
 use crate::model::cluster::Other;
-use crate::span::Span;
 
 /// The number of pods of a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

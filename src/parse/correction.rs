@@ -1,6 +1,6 @@
 //! Corrections by the user. They take precedence over the text.
 
-use crate::time::Stamp;
+use crate::base::time::Stamp;
 use crate::wire;
 
 /// A correction. Empty fields are read from the text.

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
+use crate::base::time::Clock;
 use crate::ingest::window::{Lookahead, Window};
 use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
 use crate::parse::unit::UnitReport;
-use crate::span::Span;
-use crate::time::Clock;
 use crate::wire;
 
 /// What is known before a block is read.

@@ -1,11 +1,11 @@
 //! Tables inside descriptions: conditions, events, the pods of a node.
 
+use crate::base::span::Span;
 use crate::parse::outline::Field;
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::cut::Cell;
 use crate::parse::table::header::words_apart;
-use crate::span::Span;
 
 /// A table whose header and rows are the children of a field.
 #[derive(Clone, Debug)]
@@ -102,8 +102,8 @@ impl<'a> InnerTable<'a> {
 
 #[cfg(test)]
 mod tests {
+    use crate::base::span::Span;
     use crate::parse::outline::outline;
-    use crate::span::Span;
 
     #[test]
     fn a_message_of_several_lines_is_one_and_shifts_what_follows() {

@@ -2,8 +2,8 @@
 
 pub(crate) mod damage;
 
-use crate::i18n::Phrase;
-use crate::span::Span;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 
 /// What was expected at a line, and what to do.
 #[derive(Clone, Debug, PartialEq, Eq)]

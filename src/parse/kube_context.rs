@@ -5,8 +5,8 @@
 //! $ kubectl config set-context --current --namespace=shop
 //! ```
 
+use crate::base::kind::Kind;
 use crate::ingest::command::{Command, program};
-use crate::kind::Kind;
 use crate::parse::cell::is_name;
 use crate::parse::kubectl_command::KubectlCommand;
 
@@ -96,7 +96,7 @@ pub fn command_of_k9s_screen(line: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::span::Span;
+    use crate::base::span::Span;
 
     #[test]
     fn titles_of_screens() {

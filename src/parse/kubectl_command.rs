@@ -1,7 +1,7 @@
 //! The parsed command line of kubectl: verb, resources, namespace, filters.
 
+use crate::base::kind::Kind;
 use crate::ingest::command::{Command, is_wrapper, program, takes_value};
-use crate::kind::Kind;
 use crate::parse::cell::is_name;
 
 /// A parsed kubectl command.
@@ -268,7 +268,7 @@ impl KubectlCommand {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::span::Span;
+    use crate::base::span::Span;
 
     fn asked(typed: &str) -> KubectlCommand {
         KubectlCommand::parse(&Command::parse(typed, Span::default()))

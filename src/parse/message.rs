@@ -1,6 +1,6 @@
 //! The meaning of kubectl messages, from fixed words of kubectl, client-go and Go's network library.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::parse::record::MessageClass;
 use crate::phrase;
 

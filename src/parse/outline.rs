@@ -1,7 +1,7 @@
 //! The outline that `kubectl describe` prints: keys with values, nested by indentation. Unknown keys are kept.
 
+use crate::base::span::Span;
 use crate::parse::inner_table::InnerTable;
-use crate::span::Span;
 
 /// A line of an outline with its children.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
+use crate::catalogue::complaint::speaks_of_trouble;
 use crate::ingest::clean::indent;
 use crate::ingest::command::Command;
 use crate::ingest::prompt::{host_of_prompt, prompted};
 use crate::ingest::window::{AHEAD, Lookahead, Window};
-use crate::meanings::complaint::speaks_of_trouble;
 use crate::parse::boundary::Boundaries;
 use crate::parse::correction::Correction;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink, TextReading, Typed};
@@ -22,7 +23,6 @@ use crate::parse::table::header::header;
 use crate::parse::table::kinds::identify;
 use crate::parse::unrecognised::Unrecognised;
 use crate::phrase;
-use crate::span::Span;
 
 /// Longest command that someone would type.
 const MOST_TYPED: usize = 250;

@@ -1,13 +1,13 @@
 //! The records that formats yield: rows, described objects, API objects, messages. They use the words of kubectl and borrow from the
 //! text, so the receiver copies what it needs.
 
-use crate::tree::{Place, Value};
+use crate::base::tree::{Place, Value};
 
-pub use crate::meanings::level::Level;
+use crate::base::span::Span;
+pub use crate::catalogue::level::Level;
 use crate::parse::outline::Field;
 use crate::parse::table::cut::Cell;
 use crate::parse::table::header::Column;
-use crate::span::Span;
 
 /// The conditions of a node, besides Ready, that a row may have as columns of the same name.
 pub(crate) const NODE_CONDITIONS: [&str; 4] = ["DiskPressure", "MemoryPressure", "PIDPressure", "NetworkUnavailable"];
@@ -286,7 +286,7 @@ pub struct LogLine<'a> {
     /// Its level.
     pub level: Level,
     /// Its time, if the line has one.
-    pub at: Option<crate::time::Stamp>,
+    pub at: Option<crate::base::time::Stamp>,
     /// The message, without time and level.
     pub message: &'a str,
     /// The line.

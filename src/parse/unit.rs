@@ -1,9 +1,9 @@
 //! What systemd reports about its units, in `systemctl` and in the journal. The vocabulary is closed.
 //! Source: systemd, `src/basic/unit-def.c`, `src/core/service.c` and `src/core/job.c`.
 
+use crate::base::span::Span;
 use crate::parse::format::{Context, Sink};
 use crate::parse::log::line::Line;
-use crate::span::Span;
 
 /// A state of a unit, or an event in its life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,7 @@
 //! Lines that no format recognises. They are always shown, with what was expected.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part};
 use crate::parse::issue::Issue;
@@ -8,7 +9,6 @@ use crate::parse::issue::damage::{shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::reader::empty_part;
 use crate::phrase;
-use crate::span::Span;
 
 /// How many lines of a part are reported one by one.
 const MOST_ISSUES: usize = 5;

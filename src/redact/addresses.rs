@@ -7,7 +7,7 @@
 // The types alone: `core` has no sockets.
 use core::net::{Ipv4Addr, Ipv6Addr};
 
-use crate::order::Map;
+use crate::base::order::Map;
 
 /// Networks that tell nothing, by their first two bytes.
 const COMMON: [[u8; 2]; 6] = [[10, 96], [10, 244], [10, 42], [10, 43], [10, 233], [172, 17]];

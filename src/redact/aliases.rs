@@ -1,8 +1,8 @@
 //! Names and addresses → pseudonyms that keep their relations: the same name is the same one everywhere, `etcd-cp-1` still belongs to `cp-1`.
 
-use crate::i18n::Text;
-use crate::order;
-use crate::order::Map;
+use crate::base::i18n::Text;
+use crate::base::order;
+use crate::base::order::Map;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 use crate::{text, wire};

@@ -1,8 +1,9 @@
 //! The kinds of secrets, with their words, and where one was found.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::redact::MASK;
-use crate::{order, phrase, wire};
+use crate::{phrase, wire};
 
 /// What kind of secret it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,6 +1,6 @@
 //! Secrets in JSON, whether a line holds one pair or a whole list, also in JSON that is a string of other JSON.
 
-use crate::tree::bytes::pass_strings;
+use crate::base::tree::bytes::pass_strings;
 use memchr::memchr_iter;
 
 use crate::redact::endpoints;

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::order;
+use crate::base::order;
 
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
 /// the parser and different objects keep different names.

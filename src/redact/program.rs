@@ -1,6 +1,6 @@
 //! Programs that take a password in a short flag, and what their arguments hold where a command is printed as a list.
 
-use crate::tree::needles::Needles;
+use crate::base::tree::needles::Needles;
 
 /// A program and its flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

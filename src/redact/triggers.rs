@@ -1,6 +1,6 @@
 //! Where a text may hold a secret at all. Nearly every line has none of these words and is passed over at the speed of a search.
 
-use crate::tree::needles::Needles;
+use crate::base::tree::needles::Needles;
 use memchr::{memchr, memchr2_iter};
 
 /// Every rule of this layer needs one of these, an `@` or `pw` on its line, or stands below a line that has one. Four bytes at least, in any

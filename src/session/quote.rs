@@ -1,12 +1,12 @@
 //! The text that a span points at, masked and short enough to quote.
 
+use crate::base::span::Span;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::ingest::sources::Source;
 use crate::parse::outline::of_mount;
 use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::session::Session;
-use crate::span::Span;
 
 /// A line longer than this is shown around the place that matters: a whole JSON file can be one line.
 const LONG_LINE: usize = 400;

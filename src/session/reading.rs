@@ -3,7 +3,8 @@
 use std::mem::discriminant;
 use std::ops::ControlFlow;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::SourceId;
 use crate::ingest::sources::{Source, offset};
 use crate::ingest::unpack::{Limits, Refused, unpack_with};
 use crate::model::build::Builder;
@@ -13,7 +14,6 @@ use crate::session::progress::Progress;
 use crate::session::stop::{Stop, cancelled};
 use crate::session::text::{Content, File, Outcome, Settings, read_text};
 use crate::session::{Input, source_report};
-use crate::span::SourceId;
 
 /// This many bytes of text are kept for quoting. Other texts are read again when one of their lines is needed.
 pub(super) const KEPT: usize = 64 * 1024 * 1024;

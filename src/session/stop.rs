@@ -1,6 +1,6 @@
 //! Why reading stopped before the end, and which command gives a smaller input. `docs/limits.md` lists the limits.
 
-use crate::i18n::{Phrase, thousands};
+use crate::base::i18n::{Phrase, thousands};
 use crate::ingest::unpack::Refusal;
 use crate::model::build::budget::Resource;
 use crate::phrase;

@@ -141,7 +141,7 @@ fn short_lines_stop_reading() {
 #[test]
 fn the_documented_limits_are_the_real_ones() {
     let limits = Limits::default();
-    let count = |resource: Resource| crate::i18n::thousands(resource.limit() as u64);
+    let count = |resource: Resource| crate::base::i18n::thousands(resource.limit() as u64);
     for expected in [
         format!("| {} objects", count(Resource::Objects)),
         format!("| {} fields", count(Resource::Fields)),
@@ -149,7 +149,7 @@ fn the_documented_limits_are_the_real_ones() {
         format!("| {} separate outputs", count(Resource::Blocks)),
         format!("| {} notices", count(Resource::Issues)),
         format!("| {} very short lines (under {} bytes", count(Resource::ShortLines), text::SHORT_LINE),
-        format!("| {} entries", crate::i18n::thousands(u64::from(limits.entries))),
+        format!("| {} entries", crate::base::i18n::thousands(u64::from(limits.entries))),
         format!("| {} GiB extracted", limits.total >> 30),
         format!("| {} times", limits.ratio),
         format!("| {} levels", limits.depth),

@@ -3,6 +3,7 @@
 use std::io::{self, Read};
 use std::rc::Rc;
 
+use crate::base::span::SourceId;
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::sources::Source;
 use crate::ingest::window::Window;
@@ -13,7 +14,6 @@ use crate::parse::reader::read;
 use crate::report::SourceReport;
 use crate::session::source_report;
 use crate::session::stop::Stop;
-use crate::span::SourceId;
 
 /// Lines count as short where their average length in bytes is below this. YAML, the narrowest output of kubectl, has about 30.
 pub(super) const SHORT_LINE: usize = 12;

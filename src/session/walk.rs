@@ -3,11 +3,11 @@
 use std::io::Read;
 use std::ops::ControlFlow;
 
+use crate::base::span::SourceId;
 use crate::ingest::sources::offset;
 use crate::ingest::unpack::{Limits, unpack_with};
 use crate::ingest::window::Window;
 use crate::session::Session;
-use crate::span::SourceId;
 
 impl Session {
     /// Shows every line of every text in order, as it was read: number of the text, number of the line, the line as a terminal would show it, with every secret

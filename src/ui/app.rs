@@ -4,25 +4,25 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::components::page::page;
 use crate::ui::context::{App, Services, Store};
-use crate::ui::effects::analyse::use_analysis;
-use crate::ui::effects::class::{use_class, use_class_in_view};
-use crate::ui::effects::document::{preferred_lang, use_document_theme, use_document_title};
-use crate::ui::effects::drill::use_drill;
-use crate::ui::effects::drop::use_drop;
-use crate::ui::effects::fetch_details::{use_answers, use_prepared_views, use_secrets};
-use crate::ui::effects::focus::{use_entry_focus, use_layer_focus};
-use crate::ui::effects::fragment::{self, use_fragment};
-use crate::ui::effects::keep::{restored_session, use_keep};
-use crate::ui::effects::keys::use_keys;
-use crate::ui::effects::paste::use_paste;
-use crate::ui::effects::print::use_print;
-use crate::ui::effects::scroll::use_incident_in_view;
-use crate::ui::effects::shared::use_shared;
-use crate::ui::effects::whatif::{use_clock, use_moment_in_view};
+use crate::ui::drill::effects::use_drill;
+use crate::ui::lesson::effects::{use_class, use_class_in_view};
+use crate::ui::saved::effects::{restored_session, use_keep};
+use crate::ui::share::open::use_shared;
+use crate::ui::shell::document::{preferred_lang, use_document_theme, use_document_title};
+use crate::ui::shell::fragment::{self, use_fragment};
+use crate::ui::shell::keys::use_keys;
+use crate::ui::shell::page::page;
+use crate::ui::shell::print::use_print;
+use crate::ui::start::drop::use_drop;
+use crate::ui::start::paste::use_paste;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, update};
+use crate::ui::whatif::effects::{use_clock, use_moment_in_view};
+use crate::ui::widgets::focus::{use_entry_focus, use_layer_focus};
+use crate::ui::widgets::scroll::use_incident_in_view;
+use crate::ui::worker::analyse::use_analysis;
+use crate::ui::worker::fetch_details::{use_answers, use_prepared_views, use_secrets};
 
 /// The whole page.
 #[component]

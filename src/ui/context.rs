@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::i18n::{Lang, Phrase, Text};
-use crate::share::visible::reveal_for_page;
-use crate::ui::effects::fetch_lines::LineFetcher;
-use crate::ui::effects::input_store::Vault;
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::base::visible::reveal_for_page;
+use crate::ui::sources::fetch_lines::LineFetcher;
+use crate::ui::start::input_store::Vault;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Run, update};
 use crate::ui::worker::client::Client;

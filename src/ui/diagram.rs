@@ -3,11 +3,9 @@
 
 pub mod beyond;
 pub mod camera;
-pub mod captions;
 pub mod chain;
 pub mod changes;
 pub mod decimal;
-pub mod edge_purposes;
 pub mod emphasis;
 pub mod entrance;
 pub mod fates;
@@ -50,6 +48,9 @@ pub mod view;
 
 #[cfg(test)]
 mod tests;
+
+#[doc(hidden)]
+pub use crate::compat::paths::ui_diagram::*;
 
 #[cfg(feature = "web")]
 use {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::order;
-use crate::order::Map;
+use crate::base::order;
+use crate::base::order::Map;
 
 /// Lines by source and 1-based number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,14 +4,14 @@
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use crate::i18n::Lang;
-use crate::kind::Kind;
+use crate::base::i18n::Lang;
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
 use crate::layout::request::Grouping;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
-use crate::time::Stamp;
-use crate::ui::state::table::TableState;
 use crate::ui::state::view::View;
+use crate::ui::table::state::TableState;
 use crate::whatif::failure::Failure;
 
 /// What an address says. `None` where it says nothing or nothing that is understood.

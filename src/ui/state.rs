@@ -2,46 +2,42 @@
 
 mod address;
 pub mod analysis;
-pub mod class;
 mod diagram;
-pub mod drill;
 pub mod headline;
 mod highlighted;
-pub mod homework;
 mod inputs;
 pub mod msg;
 pub mod on_demand;
-pub mod session_file;
-pub mod storage;
-pub mod table;
 pub mod view;
 mod walk;
-pub mod whatif;
 
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use crate::compat::paths::ui_state::*;
+
 use std::rc::Rc;
 
-use crate::i18n::{Lang, Phrase};
+use crate::base::i18n::{Lang, Phrase};
 use crate::layout::request::Grouping;
 use crate::model::part::PartId;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
+use crate::ui::drill::state::{Drilling, Question};
 use crate::ui::input::Input;
+use crate::ui::lesson::class_state::Class;
+use crate::ui::lesson::homework::Homework;
 use crate::ui::lines::Lines;
 use crate::ui::route::Look;
+use crate::ui::saved::state::Keeping;
 use crate::ui::state::analysis::Analysis;
-use crate::ui::state::class::Class;
-use crate::ui::state::drill::{Drilling, Question};
-use crate::ui::state::homework::Homework;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::on_demand::Answers;
-use crate::ui::state::storage::Keeping;
-use crate::ui::state::table::TableState;
 use crate::ui::state::view::View;
-use crate::ui::state::whatif::WhatIf;
+use crate::ui::table::state::TableState;
 use crate::ui::theme::Theme;
+use crate::ui::whatif::state::WhatIf;
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::state::AnalysisOptions;
 
@@ -345,7 +341,7 @@ impl AppState {
     }
 
     /// A part outside of the traced incident ends the tracing: the reader has turned to something else.
-    fn select(&mut self, part: Option<PartId>) {
+    pub(crate) fn select(&mut self, part: Option<PartId>) {
         if part.as_ref().is_none_or(|part| !self.highlighted().contains(part)) {
             self.tracing = false;
         }

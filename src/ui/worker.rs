@@ -1,8 +1,13 @@
 //! The other thread: what it exports, how the page calls it, and what can go wrong there.
 
+#[cfg(feature = "web")]
+pub mod analyse;
 mod comparison;
 pub mod fault;
+#[cfg(feature = "web")]
+pub mod fetch_details;
 mod pictures;
+pub mod report_summary;
 pub mod state;
 pub mod storable;
 

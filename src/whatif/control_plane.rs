@@ -1,12 +1,12 @@
 //! What is left of the control plane: etcd's majority, the API servers, and the address by which others reach them.
 
+use crate::base::order::Set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::{EtcdLayout, Presence, Quorum};
-use crate::order::Set;
 use crate::whatif::Course;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::situation::{Known, Situation};
@@ -97,7 +97,7 @@ fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
         return Some(all.map(|it| (it.node.as_str(), (only || answers(&it.node)) && it.etcd.pod().is_some_and(ready))).collect());
     }
     // k3s and RKE2 run it inside their own process, and name its nodes by a role.
-    let listed = cluster.scope.covers_all(&crate::kind::Kind::Node) && topology.etcd != EtcdLayout::External;
+    let listed = cluster.scope.covers_all(&crate::base::kind::Kind::Node) && topology.etcd != EtcdLayout::External;
     let own: Vec<(&str, bool)> = cluster
         .nodes
         .values()

@@ -1,13 +1,13 @@
 //! Who replaces a pod.
 
+use crate::base::kind::Kind;
+use crate::base::strings::is_generated;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::workload::{pods_of_workload, replica_set, workload_name};
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::strings::is_generated;
+use crate::model::query::workload::{pods_of_workload, replica_set, workload_name};
 use crate::whatif::listed::is_listed;
 
 /// What replaces a lost pod.
@@ -92,7 +92,7 @@ fn one_a_node(cluster: &Cluster, pod: &Pod) -> bool {
         .filter_map(|it| it.node.as_ref().map(|it| it.value.as_str()))
         .collect();
     let all = nodes.len();
-    crate::order::sort(&mut nodes);
+    crate::base::order::sort(&mut nodes);
     nodes.dedup();
     all > 1 && nodes.len() == all && cluster.nodes.values().filter(|it| !it.is_control_plane()).nth(all).is_none()
 }

@@ -1,10 +1,10 @@
 //! What is said of pods whose node is lost, by what becomes of them.
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
-use crate::order;
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::left::{End, Left, names};
 use crate::whatif::room::Why;

@@ -1,11 +1,11 @@
 //! The brakes of the node controller: where many nodes fail at once, the fault is more likely in the network than in the nodes, and pods
 //! stay where they are. Source: `ComputeZoneState` and `handleDisruption` of the node lifecycle controller.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::node_group;
-use crate::order::{Map, Set};
 
 /// A zone with more nodes is slowed down, not stopped. Source: `--large-cluster-size-threshold`.
 const LARGE: usize = 50;

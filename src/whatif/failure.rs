@@ -1,13 +1,13 @@
 //! What can fail, and the words for it: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
 
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::model::cluster::Cluster;
 use crate::model::node_group;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::{self, Set};
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::wire;
 

@@ -1,10 +1,10 @@
 //! The pods of lost nodes, and what becomes of each.
 
-use crate::diagnose::workload::workload_name;
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order;
+use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::controller::{Controller, controller, job_waits};
 use crate::whatif::room::{Room, Why};

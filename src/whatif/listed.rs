@@ -1,6 +1,6 @@
 //! Whether the paste lists all objects of a kind, so that an absent object does not exist.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 
 /// Whether all objects of a kind in a namespace are listed; `None` means all namespaces.

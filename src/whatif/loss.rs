@@ -2,18 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::diagnose::command::command;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::replicas::Serving;
-use crate::diagnose::workload::workload_name;
 use crate::explain::words::span_of;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{self, Set};
+use crate::model::query::replicas::Serving;
+use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};

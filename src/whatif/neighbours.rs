@@ -1,13 +1,13 @@
 //! Scheduling rules that depend on other pods: pod affinity, anti-affinity, topology spread and host ports.
 //! Source: the scheduler's plugins `interpodaffinity`, `podtopologyspread` and `nodeports`.
 
-use crate::diagnose::node_fit::{selected, untolerated};
+use crate::base::order::Map;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::node_fit::{selected, untolerated};
 use crate::model::spec::{Node as Field, Selector};
-use crate::order::Map;
 
 const ANTI_AFFINITY: &str = "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.*";
 const AFFINITY: &str = "affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution.*";
@@ -124,7 +124,7 @@ fn within_skew<'a>(cluster: &'a Cluster, pod: &Pod, term: &Field, taken: &[&str]
             && (term.text_at("nodeTaintsPolicy") != Some("Honor") || is_open(&node.id.name) && untolerated(pod, node).is_empty())
     };
     let nodes = cluster.nodes.values().filter(|it| counts(it));
-    let all = crate::order::set(nodes.filter_map(|it| domain(cluster, &it.id.name, topology_key(term))));
+    let all = crate::base::order::set(nodes.filter_map(|it| domain(cluster, &it.id.name, topology_key(term))));
     let number = |key: &str| term.text_at(key).and_then(|it| it.parse::<usize>().ok()).unwrap_or(1);
     let pods_in = |value: &str| taken.iter().filter(|it| **it == value).count();
     let fewest = if all.len() < number("minDomains") { 0 } else { all.iter().copied().map(pods_in).min().unwrap_or(0) };

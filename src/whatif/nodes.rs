@@ -1,11 +1,11 @@
 //! What happens to nodes that nobody hears of any more, and to their pods.
 
+use crate::base::order::Map;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::list_names;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::controller::job_waits;
 use crate::whatif::ends::told;

@@ -1,12 +1,12 @@
 //! What happens if the containers of one pod stop: whether others do its work, and who needs it.
 
-use crate::diagnose::replicas::Serving;
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::explain::articles::article_for;
-use crate::i18n::Phrase;
 use crate::model::component::{Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order;
+use crate::model::query::replicas::Serving;
 use crate::phrase;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::loss::beside;

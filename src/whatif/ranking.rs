@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::order;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
-use crate::order;
 use crate::whatif::Loss;
 use crate::whatif::control_plane::address;
 use crate::whatif::failure::{Failure, What, zone_names};

@@ -1,12 +1,12 @@
 //! The resources that a pod requests and that a node has free, in thousandths.
 
-use crate::diagnose::node_fit::{allocatable, request};
+use crate::base::order::Set;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::quantity::milli;
-use crate::order::Set;
+use crate::model::query::node_fit::{allocatable, request};
 
 /// The resources that every node has.
 pub const RESOURCES: [&str; 3] = ["cpu", "memory", "pods"];

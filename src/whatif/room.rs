@@ -1,12 +1,12 @@
 //! A small scheduler: which node can take the replacement of a pod, as far as the paste shows.
 
+use crate::base::i18n::Phrase;
+use crate::base::order::Set;
 use crate::diagnose::command::command;
-use crate::diagnose::node_fit::{selected, takes_pods, untolerated};
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::order::Set;
+use crate::model::query::node_fit::{selected, takes_pods, untolerated};
 use crate::phrase;
 use crate::whatif::Course;
 use crate::whatif::controller::{Controller, controller};

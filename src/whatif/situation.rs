@@ -1,10 +1,10 @@
 //! What fails, and what is left of the cluster then.
 
-use crate::diagnose::replicas::Replicas;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Set;
 use crate::model::cluster::Cluster;
 use crate::model::node_group;
-use crate::order::Set;
+use crate::model::query::replicas::Replicas;
 use crate::whatif::control_plane::ControlPlane;
 use crate::whatif::evictions::Zones;
 use crate::whatif::failure::{Failure, What, node_names};

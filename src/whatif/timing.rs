@@ -1,10 +1,10 @@
 //! When things happen, for the version and the flags of this cluster.
 
+use crate::base::time::parse_age;
 use crate::diagnose::facts::releases::minor;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
-use crate::time::parse_age;
 
 /// The node controller looks this often. Source: `--node-monitor-period`.
 const LOOKS: u32 = 5;

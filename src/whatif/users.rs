@@ -1,15 +1,15 @@
 //! What users lose when workloads go down: the sites, name resolution, and the applications that call those workloads.
 
-use crate::diagnose::replicas::Serving;
-use crate::diagnose::workload::workload_name;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::graph::{Link, Relation};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{self, Set};
+use crate::model::query::replicas::Serving;
+use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::left::some;
 

@@ -1,13 +1,13 @@
 //! Whether the volumes of a pod can follow it to another node.
 
-use crate::diagnose::storage::{claims_of, storage_class, storage_field};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::node_group;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::storage::{claims_of, storage_class, storage_field};
 use crate::model::spec::{Node as Field, Selector};
 
 /// What holds a pod's data; the later, the tighter it ties the pod to its node.

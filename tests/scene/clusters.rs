@@ -1,8 +1,9 @@
 //! Reports built by hand.
 
+use porthole::base::i18n::Phrase;
+use porthole::base::kind::Kind;
+use porthole::base::span::{Seen, Span};
 use porthole::diagnose::finding::{Confidence, Finding, Proof, Severity};
-use porthole::i18n::Phrase;
-use porthole::kind::Kind;
 use porthole::model::cluster::{Endpoint, Inference};
 use porthole::model::component::{Certainty, Placement, Recognised, Role};
 use porthole::model::node::Node;
@@ -11,7 +12,6 @@ use porthole::model::pod::{Container, Pod, Ratio, Restarts};
 use porthole::model::scope::{Listing, Reach};
 use porthole::model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
 use porthole::report::Report;
-use porthole::span::{Seen, Span};
 
 fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())

@@ -1,14 +1,14 @@
 //! The catalogue as it is written, samples included, through the reader that the build uses.
 
-#[path = "../../src/meanings/schema.rs"]
+#[path = "../../src/catalogue/schema.rs"]
 mod schema;
-#[path = "../../src/meanings/source.rs"]
+#[path = "../../src/catalogue/source.rs"]
 mod source;
 
 pub(crate) use schema::{Definition, Role, Severity};
 pub(crate) use source::parse;
 
-pub const FOLDER: &str = "src/meanings/catalogue";
+pub const FOLDER: &str = "src/catalogue/entries";
 
 /// The entries of each file, with the file's name without its extension.
 pub(crate) fn areas() -> Vec<(String, Vec<Definition>)> {

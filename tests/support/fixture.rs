@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use porthole::base::kind::Kind;
 use porthole::diagnose::finding::{Finding, Severity};
-use porthole::kind::Kind;
 
 /// How a line begins that says what is to be found.
 const MARK: &str = "#= ";

@@ -1,6 +1,6 @@
 //! Faults of wording that only show once the values are filled in.
 
-use porthole::share::document::Block;
+use porthole::export::document::Block;
 
 const PLACEHOLDERS: [&str; 4] = ["NODE", "POD", "CONTAINER", "NAMESPACE"];
 const COUNTED: &str = "pods nodes lines times restarts replicas containers members claims volumes workloads events objects outputs \

@@ -1,8 +1,8 @@
 //! Nothing before a cut is lost, every place holds its value, and time grows with the length alone.
 
 use super::support::*;
-use porthole::tree::yaml::Outcome;
-use porthole::tree::{Sort, Value};
+use porthole::base::tree::yaml::Outcome;
+use porthole::base::tree::{Sort, Value};
 
 /// Every value with its path: the keys and positions that lead to it.
 fn leaves<'t>(value: Value<'t>, path: &str, out: &mut Vec<(String, Value<'t>)>) {

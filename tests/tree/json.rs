@@ -1,8 +1,8 @@
 //! JSON against `serde_json`, the judge: the same values, the same ends, in one piece or many.
 
-use porthole::tree::json::documents::{Documents, Step};
-use porthole::tree::json::{Filter, read, skip};
-use porthole::tree::{Sort, Tree, Value};
+use porthole::base::tree::json::documents::{Documents, Step};
+use porthole::base::tree::json::{Filter, read, skip};
+use porthole::base::tree::{Sort, Tree, Value};
 use proptest::prelude::*;
 use serde_json::{Map, Value as Judge, json};
 

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use super::support::*;
-use porthole::tree::yaml::Outcome;
-use porthole::tree::{Sort, Value};
+use porthole::base::tree::yaml::Outcome;
+use porthole::base::tree::{Sort, Value};
 use proptest::prelude::*;
 use serde_json::Value as Json;
 

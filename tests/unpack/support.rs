@@ -8,7 +8,7 @@ use flate2::write::GzEncoder;
 use zip::CompressionMethod::Deflated;
 use zip::write::{SimpleFileOptions, StreamWriter};
 
-use porthole::i18n::Lang;
+use porthole::base::i18n::Lang;
 use porthole::ingest::origin::Origin;
 use porthole::ingest::unpack::{Limits, Packed, Refusal, Refused, unpack};
 /// A file as it was shown.

@@ -3,18 +3,18 @@
 use std::path::{Path, PathBuf};
 
 use anstream::ColorChoice;
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::base::span::Span;
 use porthole::compare::compare;
 use porthole::compare::comparison::{Comparison, Turn};
 use porthole::diagnose::finding::Severity;
-use porthole::i18n::{Lang, Phrase};
+use porthole::export::compared::compose_comparison;
+use porthole::export::json::compared::compared_json;
+use porthole::export::line::Line;
+use porthole::export::markdown::markdown;
+use porthole::export::text::text;
 use porthole::report::Report;
 use porthole::session::Session;
-use porthole::share::compared::compose_comparison;
-use porthole::share::json::compared::compared_json;
-use porthole::share::line::Line;
-use porthole::share::markdown::markdown;
-use porthole::share::text::text;
-use porthole::span::Span;
 
 use crate::options::{Diagnose, Format};
 use crate::{

@@ -4,13 +4,13 @@ use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
 
 use anstream::ColorChoice;
-use porthole::drill::Drill;
-use porthole::drill::exercise::Exercise;
-use porthole::drill::make::make;
-use porthole::drill::parcel::is_drill;
-use porthole::i18n::{Lang, Phrase};
-use porthole::link_codec::wrapped::drill_of_file;
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::ingest::link_format::wrapped::drill_of_file;
 use porthole::redact::masks::Masks;
+use porthole::teach::drill::Drill;
+use porthole::teach::drill::exercise::Exercise;
+use porthole::teach::drill::make::make;
+use porthole::teach::drill::parcel::is_drill;
 use porthole::{phrase, text};
 
 use crate::{NOT_KUBECTL, analyze, fail, payload, print, session};

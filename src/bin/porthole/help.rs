@@ -3,7 +3,7 @@
 mod link;
 mod reach;
 
-use porthole::i18n::Text;
+use porthole::base::i18n::Text;
 use porthole::text;
 
 pub use link::LINK;

@@ -5,7 +5,7 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use porthole::i18n::Phrase;
+use porthole::base::i18n::Phrase;
 use porthole::ingest::origin::Origin;
 use porthole::phrase;
 

@@ -1,10 +1,10 @@
 //! `porthole lesson`: the guided lesson and the work sheet.
 
-use porthole::i18n::Lang;
-use porthole::lesson::{questions, steps};
-use porthole::share::lesson;
-use porthole::share::line::Line;
-use porthole::span::Span;
+use porthole::base::i18n::Lang;
+use porthole::base::span::Span;
+use porthole::export::lesson;
+use porthole::export::line::Line;
+use porthole::teach::lesson::{questions, steps};
 
 use crate::options::Diagnose;
 use crate::{analyzed, look_up};

@@ -1,11 +1,11 @@
 //! `porthole link`: the fragment of a link, or the text that the link would carry.
 
 use anstream::ColorChoice;
-use porthole::i18n::Lang;
+use porthole::base::i18n::Lang;
+use porthole::link::for_link;
+use porthole::link::notes::Notes;
+use porthole::link::review::review_text;
 use porthole::phrase;
-use porthole::share::notes::Notes;
-use porthole::sharing::for_link;
-use porthole::sharing::review::review_text;
 
 use crate::options::Link;
 use crate::{analyzed, notice, print};

@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use anstream::ColorChoice;
+use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
-use porthole::i18n::{Lang, Phrase};
 use porthole::layout::request::Picture;
 use porthole::redact::aliases::HideOptions;
 use porthole::redact::masks::Masks;

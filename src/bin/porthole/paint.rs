@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use anstyle::{AnsiColor, Style};
 use porthole::diagnose::finding::Severity;
-use porthole::share::text::{Piece, Tone};
+use porthole::export::text::{Piece, Tone};
 
 /// Joins pieces into one text with ANSI codes.
 pub fn paint(pieces: &[Piece]) -> String {

@@ -7,10 +7,10 @@ use std::io::{self, IsTerminal, Write};
 use std::ops::ControlFlow;
 use std::time::{Duration, Instant};
 
-use porthole::i18n::{Lang, Phrase, thousands};
+use porthole::base::i18n::{Lang, Phrase, thousands};
+use porthole::export::wrap::columns;
 use porthole::phrase;
 use porthole::session::Session;
-use porthole::share::wrap::columns;
 
 /// A shorter read shows nothing.
 const DELAY: Duration = Duration::from_millis(500);

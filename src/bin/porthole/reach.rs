@@ -1,14 +1,14 @@
 //! `porthole reach`: whether one workload can connect to another, hop by hop.
 
 use anstream::ColorChoice;
+use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::reach::{self, Hop, Outcome, Reach};
-use porthole::i18n::{Lang, Phrase};
+use porthole::export::clean::printable;
+use porthole::export::document::{Block, Quotation};
+use porthole::export::markdown::markdown;
+use porthole::export::text::text;
 use porthole::phrase;
 use porthole::session::Session;
-use porthole::share::clean::printable;
-use porthole::share::document::{Block, Quotation};
-use porthole::share::markdown::markdown;
-use porthole::share::text::text;
 use serde_json::{Value, json};
 
 use crate::options::{Diagnose, Format};

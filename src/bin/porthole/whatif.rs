@@ -1,8 +1,8 @@
 //! `porthole whatif`: the single points of failure, or what follows from one failure.
 
 use anstream::ColorChoice;
-use porthole::i18n::{Lang, Phrase};
-use porthole::share::whatif;
+use porthole::base::i18n::{Lang, Phrase};
+use porthole::export::whatif;
 use porthole::whatif::course;
 use porthole::whatif::failure::read;
 use porthole::whatif::ranking::single_points;

@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order;
+use crate::base::order::{Map, Set};
 use crate::layout::architecture::cards;
 use crate::layout::architecture::plan::Pool;
 use crate::layout::card::Card;
@@ -14,8 +16,6 @@ use crate::model::cluster::Cluster;
 use crate::model::node_group;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
-use crate::order;
-use crate::order::{Map, Set};
 
 /// Maximum number of groups.
 const MOST: usize = 24;

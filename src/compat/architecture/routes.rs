@@ -1,10 +1,10 @@
 //! Routes edges horizontally and vertically through the gaps between columns, from border to border.
 
+use crate::base::order;
 use crate::layout::architecture::columns::{BETWEEN, Drawn};
 use crate::layout::canvas::Canvas;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{self, Caption, Edge, Health, Part};
-use crate::order;
 
 /// A straight line between two parts that are side by side or above each other.
 pub fn straight(from: &Part, to: &Part, health: Health, label: Option<Caption>) -> Edge {

@@ -1,16 +1,16 @@
 //! An open message with a meaning → a candidate, with the severity and confidence that the text supports.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::{Role, Speaker};
 use crate::diagnose::candidate::{Candidate, Depth, Reading};
 use crate::diagnose::collect::self_reported;
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity};
 use crate::diagnose::read::standing::{RECENT_SECS, Standing, is_leftover_task};
 use crate::diagnose::read::{Message, Messages};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::chain::Chain;
-use crate::meanings::entry::Harm;
-use crate::meanings::level::Level;
-use crate::meanings::schema::{Role, Speaker};
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;
 use crate::phrase;

@@ -1,16 +1,16 @@
 //! An unknown error with which a typed command ends. The user pasted it to ask about it, so it is an incident if nothing else is.
 
+use crate::base::strings::truncate;
+use crate::catalogue::Meaning;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entries::entry;
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::collect::from_messages;
 use crate::diagnose::read::innermost_error::headline;
 use crate::diagnose::read::{Message, Messages};
-use crate::meanings::Meaning;
-use crate::meanings::catalogue::entry;
-use crate::meanings::chain::Chain;
-use crate::meanings::level::Level;
-use crate::meanings::schema::Speaker;
 use crate::model::provenance::Provenance;
-use crate::strings::truncate;
 
 /// Longest error in a title.
 const MAX_TITLE_CHARS: usize = 160;

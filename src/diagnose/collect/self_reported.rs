@@ -1,17 +1,17 @@
 //! Faults whose words no entry knows, but whose form shows them: a bad state, a fatal line, a message that does not stop.
 //! Their entries in the catalogue have no pattern.
 
+use crate::base::kind::Kind;
+use crate::base::strings::truncate;
+use crate::base::time::age;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entries::entry;
+use crate::catalogue::level::Level;
+use crate::catalogue::{Circumstances, Meaning, find};
 use crate::diagnose::read::standing::{RECENT_SECS, Standing};
 use crate::diagnose::read::{Message, Record};
-use crate::kind::Kind;
-use crate::meanings::catalogue::entry;
-use crate::meanings::chain::Chain;
-use crate::meanings::level::Level;
-use crate::meanings::{Circumstances, Meaning, find};
 use crate::model::cluster::Cluster;
 use crate::model::statement::{Carrier, Statement};
-use crate::strings::truncate;
-use crate::time::age;
 
 /// A younger object may still be starting.
 const YOUNG_SECS: i64 = 300;

@@ -1,7 +1,7 @@
 //! Compares a suggested command with one that was typed in the text.
 
+use crate::base::kind::Kind;
 use crate::diagnose::command::{Call, Command};
-use crate::kind::Kind;
 
 /// Short and long forms of the same word.
 const SYNONYMS: &[(&str, &str)] = &[

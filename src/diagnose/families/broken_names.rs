@@ -2,9 +2,9 @@
 
 use crate::diagnose::families::selection::namespace_line;
 use crate::diagnose::families::wiring::described;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::{Break, Link as Reference, Relation};
+use crate::model::query::pods::list_names;
 use crate::model::spec::ServicePort;
 
 /// How a broken name differs from its target.

@@ -1,5 +1,10 @@
 //! Causal links that several rules share. Each function says why an effect follows from a cause; `None` if it does not.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::catalogue::eviction::{Pressure, pressures};
+use crate::catalogue::said::Said;
+use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::families::refused_pods::refused;
 use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, refusal};
@@ -7,20 +12,15 @@ use crate::diagnose::families::termination::share_object;
 use crate::diagnose::families::webhook::{any_pod_behind, called_service, is_pod_behind, selector_of};
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::{on_lost_node, pods_of};
-use crate::diagnose::replicas::selects;
-use crate::diagnose::workload::workload_of;
-use crate::diagnose::{pdb, storage};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::eviction::{Pressure, pressures};
-use crate::meanings::said::Said;
-use crate::meanings::webhook_call::FailedCall;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pods_of};
+use crate::model::query::replicas::selects;
+use crate::model::query::workload::workload_of;
+use crate::model::query::{pdb, storage};
 use crate::phrase;
 
 /// The links of a rule about pods that do not run: its own, then those to what depends on such pods.

@@ -1,12 +1,12 @@
 //! Why the runtime could not start a container, from its error.
 
+use crate::base::i18n::Phrase;
+use crate::base::span::Seen;
 use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::read::innermost_error::innermost;
-use crate::i18n::Phrase;
 use crate::model::pod::Pod;
 use crate::phrase;
-use crate::span::Seen;
 
 /// Errors of runc and crun, as containerd, CRI-O and Docker pass them on.
 const RUNTIME: &[&str] =

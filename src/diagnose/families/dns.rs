@@ -1,17 +1,17 @@
 //! The DNS pods of the cluster, and how to see that a program fails without them.
 
+use crate::base::i18n::Phrase;
+use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::pod_status;
-use crate::diagnose::workload::workload_of;
-use crate::i18n::Phrase;
-use crate::meanings::probe::{Answer, Probe, answer};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
 use crate::phrase;
 
@@ -33,7 +33,7 @@ const SERVERS: [&str; 3] = ["coredns", "kube-dns", "openshift-dns"];
 pub fn all_down(cluster: &Cluster) -> Vec<&Pod> {
     let pods = servers(cluster);
     let shown = pods.first().is_some_and(|pod| {
-        let kind = crate::kind::Kind::Pod;
+        let kind = crate::base::kind::Kind::Pod;
         // A list of these pods alone was selected by their label or name.
         let named = |word: &String| pods.iter().all(|pod| workload_of(pod).contains(word.as_str()));
         let alone = |it: &Listing| it.kind == kind && it.by.as_ref().is_some_and(named) && it.objects as usize == pods.len();
@@ -47,7 +47,7 @@ pub fn all_down(cluster: &Cluster) -> Vec<&Pod> {
 
 /// Whether a complete list shows that there are no nodes.
 pub fn no_nodes(cluster: &Cluster) -> bool {
-    cluster.nodes.is_empty() && cluster.scope.covers_all(&crate::kind::Kind::Node)
+    cluster.nodes.is_empty() && cluster.scope.covers_all(&crate::base::kind::Kind::Node)
 }
 
 /// A line of a pod's log that says that a name could not be resolved.

@@ -1,13 +1,13 @@
 //! Values that must be unique for each node, but are not.
 
+use crate::base::i18n::Phrase;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::diagnose::finding::Proof;
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
-use crate::order::Map;
 use crate::phrase;
-use crate::span::Seen;
 
 /// Nodes with the same value.
 pub struct DuplicateValue<'a> {

@@ -1,11 +1,11 @@
 //! The members of etcd as proof.
 
+use crate::base::span::Span;
 use crate::diagnose::finding::Proof;
-use crate::diagnose::queries::pod_line;
 use crate::model::cluster::Cluster;
+use crate::model::query::pods::pod_line;
 use crate::model::topology::Presence;
 use crate::phrase;
-use crate::span::Span;
 
 /// One line for every member.
 pub fn members(cluster: &Cluster) -> Option<Proof> {

@@ -1,12 +1,12 @@
 //! Pods that a node evicted together.
 
+use crate::base::order::{Map, Set};
+use crate::base::span::Span;
 use crate::diagnose::families::termination::{RECENT_SECS, newest_event};
-use crate::diagnose::queries::{pod_line, pod_status};
-use crate::diagnose::workload::{workload_of, youngest_sibling};
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
-use crate::order::{Map, Set};
-use crate::span::Span;
+use crate::model::query::pods::{pod_line, pod_status};
+use crate::model::query::workload::{workload_of, youngest_sibling};
 
 /// Evictions within this time have the same cause: the kubelet evicts one pod at a time and checks again.
 const WAVE_SECS: i64 = 600;

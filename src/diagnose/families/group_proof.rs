@@ -1,9 +1,9 @@
 //! The lines that prove a finding about a group of pods.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::diagnose::finding::Proof;
-use crate::diagnose::queries::pod_line;
-use crate::diagnose::workload::{Group, status_line};
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::{Group, status_line};
 use crate::phrase;
 
 impl Group<'_> {

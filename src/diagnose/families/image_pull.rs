@@ -1,14 +1,14 @@
 //! Why an image was not pulled, by the catalogue entry that explains the error.
 
+use crate::base::span::Seen;
+use crate::catalogue::Circumstances;
+use crate::catalogue::chain::{self, Context};
+use crate::catalogue::container_start::{self, Setback, setback};
+pub(crate) use crate::catalogue::schema::PullFailure as Refusal;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::termination::newest_event;
-use crate::meanings::Circumstances;
-use crate::meanings::chain::{self, Context};
-use crate::meanings::container_start::{self, Setback, setback};
-pub(crate) use crate::meanings::schema::PullFailure as Refusal;
-use crate::meanings::schema::Speaker;
 use crate::model::pod::Pod;
-use crate::span::Seen;
 
 /// The newest pull error of a pod, from its events or its waiting container.
 pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {

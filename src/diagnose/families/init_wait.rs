@@ -1,16 +1,16 @@
 //! The Service that an init container waits for.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Seen;
 use crate::diagnose::families::webhook::{is_pod_behind, selector_of};
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::pod_status;
-use crate::diagnose::workload::workload_of;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::workload_of;
 use crate::phrase;
-use crate::span::Seen;
 
 /// `Init:0/2` → completed init containers and their total.
 pub fn init_progress(pod: &Pod) -> Option<(u32, u32)> {

@@ -1,13 +1,13 @@
 //! Jobs and their pods.
 
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::diagnose::families::termination::newest_event;
-use crate::diagnose::workload::workload_of;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::workload::workload_of;
 use crate::model::workload::Outcome;
-use crate::span::Span;
 
 /// Why a Job failed, and the line that says so. Source: the Job controller's reasons `BackoffLimitExceeded` and `DeadlineExceeded`.
 pub fn job_failure(cluster: &Cluster, job: &ObjectRef, shown: Option<&Other>) -> Option<(String, Span)> {

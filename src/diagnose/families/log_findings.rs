@@ -1,17 +1,17 @@
 //! Log lines for the rules: lines with the same meaning become one finding.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Set;
+use crate::base::strings::truncate;
+use crate::catalogue::entry::Harm;
 use crate::diagnose::finding::{Draft, Finding, Proof};
-use crate::diagnose::queries::list_names;
 use crate::diagnose::read::standing::{self, Resolution, Standing};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::entry::Harm;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;
-use crate::order::Set;
+use crate::model::query::pods::list_names;
 use crate::phrase;
-use crate::strings::truncate;
 
 /// The log facts with one meaning that are still current.
 pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFact> {

@@ -1,9 +1,9 @@
 //! Autoscalers that wait for a metrics API.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::catalogue::said::Said;
 use crate::diagnose::finding::Finding;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::said::Said;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

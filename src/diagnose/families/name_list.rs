@@ -1,6 +1,6 @@
 //! A list of names for use in a title, which must not break off.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::phrase;
 
 /// Number of names shown before the rest is counted.

@@ -1,15 +1,15 @@
 //! Why a node is not Ready. Several rules share the cases, so that each node has one finding.
 
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::diagnose::families::service_log::is_up;
-use crate::diagnose::queries::{pod_line, pod_reason};
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{pod_line, pod_reason};
 use crate::phrase;
-use crate::span::Span;
 
 /// Why a node is not Ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

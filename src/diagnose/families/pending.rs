@@ -1,17 +1,17 @@
 //! Pods that wait for a node, by workload, and why. Each has one verdict, so that one rule reports it.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
 use crate::diagnose::command::Command;
 use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity, Step};
-use crate::diagnose::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
-use crate::diagnose::queries::pod_status;
-use crate::diagnose::workload::{Group, groups, workload_of};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::node_fit::{affinity, allocatable, request, selected, selector, untolerated};
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, groups, workload_of};
 use crate::phrase;
 
 /// What has to change for the pod to get a node.

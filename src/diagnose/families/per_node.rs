@@ -1,17 +1,17 @@
 //! Pods that every node should have, and the nodes that lack them.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::finding::{Finding, Proof};
-use crate::diagnose::queries::{pod_line, pods_of};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
+use crate::model::query::pods::{pod_line, pods_of};
 use crate::phrase;
 
 /// The Ready nodes without a pod of that role, the product, and the proof. Only if all nodes and pods are listed, and most nodes have the
@@ -27,7 +27,7 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     if !(same && told && listed) {
         return None;
     }
-    let with = crate::order::set(all.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()));
+    let with = crate::base::order::set(all.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()));
     let has = |node: &Node| with.contains(node.id.name.as_str());
     let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| node.is_ready() == Some(true) && usual(node) && !has(node)).collect();
     let few = nodes.len() * 2 < cluster.nodes.len();

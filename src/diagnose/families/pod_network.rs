@@ -1,12 +1,12 @@
 //! Whether the cluster has a pod network, and whether DNS waits for one.
 
+use crate::base::kind::Kind;
 use crate::diagnose::families::dns::no_nodes;
-use crate::diagnose::queries::pod_reason;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
+use crate::model::query::pods::pod_reason;
 
 /// Whether all pods are listed and none belongs to a network plugin.
 pub fn is_absent(cluster: &Cluster) -> bool {

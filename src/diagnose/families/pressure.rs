@@ -1,14 +1,14 @@
 //! Nodes under pressure: disk, memory and process IDs differ only in their texts.
 
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::kubelet_facts;
 use crate::diagnose::finding::{Confidence, Finding, Proof, Step};
-use crate::diagnose::queries::{pod_line, pod_status};
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::{pod_line, pod_status};
 use crate::phrase;
-use crate::span::Span;
 
 /// The texts for one kind of pressure.
 pub struct Words {
@@ -57,7 +57,7 @@ fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, 
 fn finding(subject: ObjectRef, confidence: Confidence, evidence: Proof, also: Vec<ObjectRef>, words: &Words) -> Finding {
     let name = subject.name.clone();
     let does = (words.does)();
-    let who_is_named = subject.kind == crate::kind::Kind::Node;
+    let who_is_named = subject.kind == crate::base::kind::Kind::Node;
     let who = if who_is_named {
         phrase!("Node {name} ", "节点 {name} ", name = name)
     } else {

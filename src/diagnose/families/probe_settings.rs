@@ -1,12 +1,12 @@
 //! Probes that fail because of their own settings: the wrong port, the wrong protocol, or too little time to start.
 
+use crate::base::span::Seen;
+use crate::catalogue::probe::{Answer, Probe, answer};
+use crate::catalogue::said::Said;
 use crate::diagnose::families::probes::{budget_of, failed_probe};
 use crate::diagnose::families::termination::{newest_event, out_of_memory};
-use crate::meanings::probe::{Answer, Probe, answer};
-use crate::meanings::said::Said;
 use crate::model::event::Event;
 use crate::model::pod::{Container, Pod};
-use crate::span::Seen;
 
 /// Few programs are listening sooner than this. With its default settings, a probe allows 30 s.
 const SHORT_SECS: u64 = 10;

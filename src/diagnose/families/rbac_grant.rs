@@ -1,10 +1,10 @@
 //! A permission that the API server refused, and the Role that grants exactly this.
 
+use crate::base::i18n::Phrase;
+use crate::base::strings::is_generated;
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::families::refused_pods::between;
-use crate::i18n::Phrase;
 use crate::phrase;
-use crate::strings::is_generated;
 
 /// A missing permission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

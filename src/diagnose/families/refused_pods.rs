@@ -1,17 +1,17 @@
 //! Pods that a controller could not create: `FailedCreate` events by workload.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
 use crate::diagnose::families::causal_links::rollout;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::rule::Link;
-use crate::diagnose::services::{selector, selects_workload};
-use crate::diagnose::workload::workload_of;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::services::{selector, selects_workload};
+use crate::model::query::workload::workload_of;
 use crate::phrase;
 
 /// The links from rejected pods to the workload, its rollout and the Services that lack them.

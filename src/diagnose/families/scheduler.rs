@@ -1,10 +1,10 @@
 //! Why the scheduler found no node for a pod: its newest message about it.
 
-use crate::meanings::scheduler::{self, Summary};
-pub(crate) use crate::meanings::scheduler::{Reason, RefusalReason};
+use crate::base::span::Span;
+use crate::catalogue::scheduler::{self, Summary};
+pub(crate) use crate::catalogue::scheduler::{Reason, RefusalReason};
 use crate::model::event::Event;
 use crate::model::pod::Pod;
-use crate::span::Span;
 
 /// The scheduler's last reason for a pod.
 #[derive(Clone, Debug)]

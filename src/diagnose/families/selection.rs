@@ -1,10 +1,10 @@
 //! A selector that matches nothing, in words: what it asks for, what the evident target has, and the edit that joins them.
 
+use crate::base::span::Span;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::spec::{Node, Selector};
-use crate::span::Span;
 
 /// How a broken selector differs from its target.
 pub(crate) struct Mismatch {

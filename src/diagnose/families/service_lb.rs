@@ -1,9 +1,9 @@
 //! `ServiceLB`, the load balancer of k3s. It runs a pod on each node for every Service of type `LoadBalancer`, and that pod uses the ports
 //! of the Service as host ports. Source: docs.k3s.io, "Networking Services".
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::Finding;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;

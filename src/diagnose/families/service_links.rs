@@ -1,6 +1,6 @@
 //! Links between findings about Services and Ingresses.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::diagnose::finding::Finding;
 use crate::model::cluster::Cluster;
 use crate::phrase;

@@ -1,11 +1,11 @@
 //! The services of a node: what each is for, whether it has recovered, and what follows if not.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::diagnose::families::causal_links::kubeadm_waits;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::Link;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::health::Health;
@@ -13,9 +13,9 @@ use crate::model::log_fact::LogFact;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::pod_status;
 use crate::model::unit::{Activity, Unit};
 use crate::phrase;
-use crate::span::Span;
 
 /// What a service does for the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -216,7 +216,7 @@ fn serves_api(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Ph
 
 /// The effect is about the pod with this log, or about its workload.
 pub fn same_pod(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let workload = |id: &ObjectRef| cluster.pods.get(id).map(crate::diagnose::workload::workload_of);
+    let workload = |id: &ObjectRef| cluster.pods.get(id).map(crate::model::query::workload::workload_of);
     let own = workload(&cause.subject)?;
     (workload(&effect.subject)? == own).then(|| phrase!("its log shows the reason", "它的日志说明了原因"))
 }

@@ -1,17 +1,17 @@
 //! Shared by the rules about static pods of the control plane.
 
+use crate::base::i18n::{Phrase, thousands};
+use crate::base::kind::Kind;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::queries::{pod_line, pod_reason, pod_status, pods_of};
-use crate::diagnose::workload::replica_set;
-use crate::i18n::{Phrase, thousands};
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::log_fact::Level;
 use crate::model::pod::{BACK_OFF_CAP_SECS, Pod};
+use crate::model::query::pods::{pod_line, pod_reason, pod_status, pods_of};
+use crate::model::query::workload::replica_set;
 use crate::phrase;
 
 /// A pod younger than this may still be starting.

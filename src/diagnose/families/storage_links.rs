@@ -2,16 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::i18n::Phrase;
-use crate::model::object_ref::ObjectRef;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::rule::Link;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
+use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::diagnose::storage::{claims_of, driver_name_parts, event_driver, storage_class, storage_field};
-use crate::diagnose::workload::workload_name;
+use crate::model::query::storage::{claims_of, driver_name_parts, event_driver, storage_class, storage_field};
+use crate::model::query::workload::workload_name;
 use crate::phrase;
 
 /// The links from a claim without a volume to the pods that wait for it.

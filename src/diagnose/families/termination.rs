@@ -1,16 +1,16 @@
 //! How containers exited: the meaning of an exit code, how long ago it was, and the last log lines.
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::strings::truncate;
+use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::render::entry::fix;
-use crate::i18n::{Phrase, Text};
-use crate::meanings::container_start::{Setback, setback};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogFact;
 use crate::model::pod::{Container, Pod};
-use crate::strings::truncate;
+use crate::model::query::pods::pod_reason;
 use crate::{phrase, text};
 
 /// An exit longer ago than this is not a current fault.
@@ -139,7 +139,7 @@ pub fn exit_code_meaning(code: i64) -> Meaning {
 
 /// Whether a container was last killed for memory.
 pub fn out_of_memory(it: &Container) -> bool {
-    let is = |reason: &Option<crate::span::Seen<String>>| reason.as_ref().is_some_and(|it| it.value == "OOMKilled");
+    let is = |reason: &Option<crate::base::span::Seen<String>>| reason.as_ref().is_some_and(|it| it.value == "OOMKilled");
     is(&it.reason) || is(&it.last_reason)
 }
 

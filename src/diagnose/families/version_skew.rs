@@ -1,11 +1,11 @@
 //! Kubelet versions compared with the API server.
 
+use crate::base::span::Seen;
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::finding::Proof;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::phrase;
-use crate::span::Seen;
 
 /// Version and minor number of the API server; `None` if it was only inferred from the kubelets.
 pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {

@@ -1,17 +1,17 @@
 //! Volumes that pods wait for: unresolved events of attaching and mounting.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::catalogue::mention::mention;
+use crate::catalogue::said::Said;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::pod_status;
-use crate::diagnose::workload::workload_of;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::mention::mention;
-use crate::meanings::said::Said;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::workload_of;
 use crate::phrase;
 
 /// Pods of one workload that wait for a volume.

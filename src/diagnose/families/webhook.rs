@@ -1,19 +1,19 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Span;
+use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::command::command;
 use crate::diagnose::families::log_findings::is_past;
 use crate::diagnose::finding::{Finding, Proof, Severity};
-use crate::diagnose::replicas::{selects, shown_selector};
-use crate::diagnose::workload::workload_of;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::webhook_call::FailedCall;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::replicas::{selects, shown_selector};
+use crate::model::query::workload::workload_of;
 use crate::phrase;
-use crate::span::Span;
 
 /// An older event is over.
 const PAST_SECS: i64 = 3600;

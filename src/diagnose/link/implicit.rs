@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Seen;
+use crate::catalogue::level::Level;
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::link::Edge;
 use crate::diagnose::merge::index::Index;
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::read::Messages;
-use crate::diagnose::families::storage_links::same_claim;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::level::Level;
-use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::pod_status;
 use crate::phrase;
-use crate::span::Seen;
 
 pub(super) fn edges(messages: &Messages<'_>, index: &Index, candidates: &[Candidate]) -> Vec<Edge> {
     let cluster = messages.cluster;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::kind::Kind;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::link::Edge;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::node_group;
 use crate::phrase;

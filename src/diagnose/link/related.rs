@@ -6,15 +6,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::families::causal_links::{ends_there, guarded, rollout};
 use crate::diagnose::families::init_wait::link_awaited_pods;
+use crate::diagnose::families::storage_links::{ClaimUsers, same_claim, uses_claim};
 use crate::diagnose::finding::Finding;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::rule::{Because, Link};
-use crate::diagnose::families::storage_links::{ClaimUsers, same_claim, uses_claim};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 
 /// What a cause and its effect must share.

@@ -2,9 +2,9 @@
 
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::merge::index::Index;
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::read::Messages;
 use crate::diagnose::trace::{Decision, Trace};
+use crate::model::query::pods::pod_reason;
 
 /// Drops an entry that only repeats the status of pods, if the rule about that status also quotes a message with the cause.
 pub(super) fn yield_to_causes(

@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::kind::Kind;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::Messages;
 use crate::diagnose::render::title::without_subject;
-use crate::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 
 /// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::catalogue::entry::Harm;
 use crate::diagnose::candidate::{Candidate, Depth};
 use crate::diagnose::merge::duplicates::{Objects, absorb};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
-use crate::meanings::entry::Harm;
 
 /// The headers and the telling part of a body end within this many lines.
 const MAX_ANSWER_LINES: u32 = 40;

@@ -1,19 +1,19 @@
 //! Follows a connection and records each hop.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::described;
-use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::reach::target::Target;
 use crate::diagnose::reach::{Hop, Outcome, Stage, wording};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Direction, End, Policies, Port, State, Verdict};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{list_names, pod_line};
 use crate::model::spec::{Form, Selector, Spec};
 use crate::phrase;
-use crate::span::Span;
-use crate::strings::truncate;
 
 struct Path<'a> {
     cluster: &'a Cluster,

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::strings::truncate;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Address, edit_distance};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
-use crate::strings::truncate;
 
 /// Number of candidates that a message lists.
 const MAX_LISTED: usize = 8;

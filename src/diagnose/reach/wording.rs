@@ -1,12 +1,12 @@
 //! Sentences about what `NetworkPolicies` decide, for the hops of a connection and for the rules.
 
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::model::graph::{Block, Direction, Doubt, Miss};
+use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector};
 use crate::phrase;
-use crate::span::Span;
-use crate::strings::truncate;
 
 /// The line of the field that comes nearest to allowing the connection.
 pub(crate) fn nearest_line(block: &Block<'_>) -> Span {

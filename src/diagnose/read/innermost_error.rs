@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use crate::meanings::complaint::tells_of_failure;
+use crate::catalogue::complaint::tells_of_failure;
 
 /// Shortest reason: `not found` alone says nothing.
 const SHORTEST: usize = 24;

@@ -1,10 +1,10 @@
 //! Who wrote a message, inferred from its carrier.
 
+use crate::base::kind::Kind;
+use crate::catalogue::PEOPLE;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::read::Record;
 use crate::diagnose::read::standing::object_of_log;
-use crate::kind::Kind;
-use crate::meanings::PEOPLE;
-use crate::meanings::schema::Speaker;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::LogFact;
 use crate::model::provenance::Origin;

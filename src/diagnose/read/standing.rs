@@ -10,22 +10,22 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(crate) use events::{is_recent, lasted_secs};
 pub(crate) use logs::{ends_log, object_of_log, of_log};
 
+use crate::base::kind::Kind;
+use crate::base::span::{SourceId, Span};
+use crate::base::strings::same_but_for_digits;
+use crate::base::time::Stamp;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::schema::{Role, Speaker};
 use crate::diagnose::families::termination::ended_ago;
 use crate::diagnose::read::{Message, Record};
-use crate::diagnose::workload::workload_name;
-use crate::kind::Kind;
-use crate::meanings::chain::Chain;
-use crate::meanings::entry::Harm;
-use crate::meanings::schema::{Role, Speaker};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::provenance::Origin;
+use crate::model::query::workload::workload_name;
 use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
-use crate::span::{SourceId, Span};
-use crate::strings::same_but_for_digits;
-use crate::time::Stamp;
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
 pub(crate) const RECENT_SECS: i64 = 600;

@@ -1,13 +1,13 @@
 //! The commands of a finding from the catalogue, fitted to its speaker: none that cannot work for it, or cannot work now.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entry::{Command as Template, Entry, fill_slots, slots};
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::command::{Call, Command, Program, command, namespace_flag};
 use crate::diagnose::finding::{Place, Step};
 use crate::diagnose::read::Message;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::chain::Chain;
-use crate::meanings::entry::{Command as Template, Entry, fill_slots, slots};
-use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;

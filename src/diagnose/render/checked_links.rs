@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
 use crate::diagnose::families::wiring::{described, manifests};
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, is_plain};
 use crate::model::graph::{Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::list_names;
 use crate::phrase;
 
 /// How many links are named, and how many kinds of absent objects are asked for.

@@ -1,16 +1,16 @@
 //! What was checked, and what keeps the checks from proving that nothing is wrong.
 
+use crate::base::i18n::{Phrase, thousands};
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::catalogue::PEOPLE;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::wiring::manifests;
 use crate::diagnose::read::Messages;
 use crate::diagnose::read::standing::{Resolution, Standing};
 use crate::diagnose::render::checked_links;
-use crate::i18n::{Phrase, thousands};
-use crate::kind::Kind;
-use crate::meanings::PEOPLE;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::health::Health;
-use crate::order::Map;
 use crate::phrase;
 
 /// How many kinds are counted by name; the others are counted together.

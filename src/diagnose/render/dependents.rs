@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::finding::{Finding, Severity};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Link, Relation};
 use crate::model::object_ref::ObjectRef;

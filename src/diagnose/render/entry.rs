@@ -1,25 +1,25 @@
 //! The words of a finding that the catalogue explains.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::time::age;
+use crate::catalogue::Meaning;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::entries::entry;
+use crate::catalogue::entry::{EntryText, fill_slots};
+use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Reading, workload_key};
 use crate::diagnose::commands::quote_in;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::read::innermost_error::outermost;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::render::advice::Advice;
 use crate::diagnose::render::{mentioned, title};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::Meaning;
-use crate::meanings::catalogue::entry;
-use crate::meanings::chain::Chain;
-use crate::meanings::entry::{EntryText, fill_slots};
-use crate::meanings::schema::{Speaker, Tag};
 use crate::model::cluster::is_plain;
+use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 use crate::phrase;
-use crate::time::age;
 
 /// The finding of a candidate with the words of its reading.
 pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &Reading, message: &Message<'_>) -> Finding {

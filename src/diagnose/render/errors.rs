@@ -3,6 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::strings::truncate;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::diagnosis::Resolved;
 use crate::diagnose::finding::Evidence;
 use crate::diagnose::read::Message;
@@ -12,13 +16,9 @@ use crate::diagnose::render::Reasoned;
 use crate::diagnose::render::advice::ask_speaker;
 use crate::diagnose::render::reasoning::why_resolved;
 use crate::diagnose::unexplained::Unexplained;
-use crate::meanings::complaint::tells_of_failure;
-use crate::meanings::entry::Harm;
-use crate::meanings::schema::Speaker;
 use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;
 use crate::phrase;
-use crate::strings::truncate;
 
 const MAX_UNEXPLAINED: usize = 12;
 /// Longer messages do not fit a line.

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::kind::Kind;
 use crate::diagnose::command::{command, fit};
 use crate::diagnose::finding::Step;
 use crate::diagnose::typed_command::node_of_host;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::phrase;
 

@@ -1,22 +1,22 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::hanging::unreplaced;
 use crate::diagnose::incident::Incident;
-use crate::diagnose::queries::on_lost_node;
 use crate::diagnose::render::dependents;
-use crate::diagnose::replicas::{Replicas, Serving};
 use crate::diagnose::rule::Story;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{Map, Set};
+use crate::model::query::pods::on_lost_node;
+use crate::model::query::replicas::{Replicas, Serving};
 use crate::phrase;
 
 /// How many workloads and Services are named.

@@ -1,12 +1,12 @@
 //! A cascade of findings → an incident with its impact and its other possible causes.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::candidate::Depth;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;
 use crate::diagnose::rank::Rank;
 use crate::diagnose::render::{Reasoned, impact};
-use crate::i18n::Phrase;
 use crate::phrase;
 
 pub(super) fn incident(reasoned: &Reasoned<'_>, findings: &[Finding], cascade: &Cascade, rank: &Rank) -> Option<Incident> {

@@ -1,13 +1,13 @@
 //! Objects in the text that a message refers to by address or name.
 
-use crate::diagnose::queries;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
-use crate::meanings::Meaning;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::catalogue::Meaning;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods as queries;
 use crate::phrase;
-use crate::span::Span;
 
 /// Ports that are assigned to one server, or that nearly all of its installations use.
 const PORTS: [(&str, &str); 12] = [

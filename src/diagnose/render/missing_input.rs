@@ -1,12 +1,12 @@
 //! What the text does not cover, and the command that would show it.
 
+use crate::base::kind::Kind;
 use crate::diagnose::command::{Command, command, namespace_flag};
 use crate::diagnose::diagnosis::Gap;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::render::checked_links;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 use crate::phrase;
 
 /// The gaps, most useful first.

@@ -1,9 +1,9 @@
 //! Replaces placeholders in sentences about an object without a name: `POD cannot start` → `The pod cannot start`. Commands keep the
 //! placeholder, for the user to fill in.
 
+use crate::base::i18n::{Lang, Phrase};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Finding;
-use crate::i18n::{Lang, Phrase};
 use crate::model::object_ref::{NAME, NODE, POD};
 
 /// Replaces the placeholders in all texts of a diagnosis.

@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use crate::base::strings::contains_word;
+use crate::catalogue::fixed_words;
+use crate::catalogue::schema::Role;
 use crate::diagnose::read::innermost_error::innermost;
-use crate::meanings::fixed_words;
-use crate::meanings::schema::Role;
-use crate::strings::contains_word;
 
 const GAP: &str = " … ";
 /// A longer clause is split between words.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::rank::{Loss, Rank};
 use crate::diagnose::read::standing::Resolution;
 use crate::diagnose::render::Reasoned;
 use crate::diagnose::trace::Decision;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::phrase;
 
 /// How many decisions are listed.

@@ -1,15 +1,15 @@
 //! The title of a finding from the catalogue: who, what failed, and why.
 
+use crate::base::i18n::Phrase;
+use crate::base::strings::truncate;
+use crate::catalogue::Meaning;
+use crate::catalogue::chain::Chain;
+use crate::catalogue::complaint::is_of_people;
+use crate::catalogue::entry::{Harm, slots};
+use crate::catalogue::schema::Speaker;
 use crate::diagnose::read::innermost_error::{innermost, with_short_paths};
 use crate::diagnose::read::{Message, Messages, fact_about};
-use crate::i18n::Phrase;
-use crate::meanings::Meaning;
-use crate::meanings::chain::Chain;
-use crate::meanings::complaint::is_of_people;
-use crate::meanings::entry::{Harm, slots};
-use crate::meanings::schema::Speaker;
 use crate::phrase;
-use crate::strings::truncate;
 
 /// Longest quote in a title.
 const MAX_QUOTE_CHARS: usize = 140;
@@ -130,7 +130,7 @@ fn capital(text: String) -> String {
 #[cfg(test)]
 mod tests {
     use super::trim_end;
-    use crate::i18n::Phrase;
+    use crate::base::i18n::Phrase;
 
     #[test]
     fn no_title_ends_in_a_colon() {

@@ -1,10 +1,10 @@
 //! Two API servers advertise the same address.
 
-use crate::diagnose::queries::pods_of;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
-use crate::order::Map;
-use crate::span::Seen;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

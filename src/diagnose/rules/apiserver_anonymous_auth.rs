@@ -1,8 +1,8 @@
 //! Requests without credentials are accepted as system:anonymous.
 
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

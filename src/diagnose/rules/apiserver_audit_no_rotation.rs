@@ -2,9 +2,9 @@
 
 use crate::diagnose::facts::releases::minor;
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! An audit log path without a policy: nothing is written.
 
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

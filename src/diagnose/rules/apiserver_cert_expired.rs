@@ -1,16 +1,16 @@
 //! kubectl refuses the certificate of the API server: it has expired or is not valid yet. `kubeadm certs check-expiration` lists those of
 //! the whole control plane, with `<invalid>` as the residual time of expired ones.
 
+use crate::base::time::Stamp;
+use crate::catalogue::validity::Validity;
 use crate::diagnose::commands::is_managed_host;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::node_trouble::{lost_together, ready_changed};
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::validity::Validity;
 use crate::model::cluster::MessageClass;
 use crate::model::log_fact::LogFact;
-use crate::time::Stamp;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

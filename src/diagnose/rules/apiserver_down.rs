@@ -1,8 +1,8 @@
 //! kubectl cannot reach the API server: the connection is refused or times out, or the name is unknown.
 
+use crate::catalogue::connection::Failure;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::connection::Failure;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::State;

@@ -1,9 +1,9 @@
 //! No encryption at rest: Secrets are stored in etcd as they are.
 
-use crate::diagnose::queries::{command_line, pods_of};
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::{command_line, pods_of};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,8 +1,8 @@
 //! An API server fails because it uses only the etcd on its own node, and that node has none.
 
-use crate::diagnose::queries::{pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::{pod_line, pods_of};
 use crate::model::topology::Presence;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,9 +1,9 @@
 //! More mutating requests may be in flight than requests that only read, where each of the two has a limit of its own.
 
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

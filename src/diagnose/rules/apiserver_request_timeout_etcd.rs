@@ -1,9 +1,9 @@
 //! etcd does not answer the API server in time.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::kubectl_errors::has_signal;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::cluster::{KubectlMessage, MessageClass};
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,8 +1,8 @@
 //! The API server, or the load balancer in front of it, answers 503.
 
+use crate::catalogue::server_answer::Request;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::server_answer::Request;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::State;

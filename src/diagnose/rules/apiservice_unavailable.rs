@@ -1,11 +1,11 @@
 //! An aggregated API is not available.
 
+use crate::base::span::Span;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::fields::condition;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::catalogue::argo::{SyncEvent, sync_event};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::argo::{SyncEvent, sync_event};
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

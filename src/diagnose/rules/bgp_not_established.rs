@@ -1,9 +1,9 @@
 //! Calico nodes do not exchange routes, because their BGP sessions are down.
 
+use crate::base::span::Span;
+use crate::catalogue::said::Said;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::event::Event;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! Without the largest node, the others have no room for the requests of all pods.
 
-use crate::diagnose::node_fit::{allocatable, requested_on_node, takes_pods};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::model::quantity::format_quantity;
+use crate::model::query::node_fit::{allocatable, requested_on_node, takes_pods};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A Certificate of cert-manager is not issued, or an ACME check for one fails.
 
+use crate::base::i18n::Text;
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::i18n::Text;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

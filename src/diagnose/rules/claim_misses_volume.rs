@@ -5,11 +5,11 @@ mod pairs;
 
 use self::difference::{Difference, Field};
 use self::pairs::Pair;
+use crate::base::strings::truncate;
+use crate::diagnose::families::storage_links::same_claim;
 use crate::diagnose::families::wiring::describe;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::families::storage_links::same_claim;
 use crate::model::spec::Node;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

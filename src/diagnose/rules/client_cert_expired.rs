@@ -1,9 +1,9 @@
 //! API servers reject a client whose certificate has expired, often a kubelet.
 
+use crate::base::time::Stamp;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
-use crate::time::Stamp;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

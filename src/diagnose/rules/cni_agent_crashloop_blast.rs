@@ -1,9 +1,9 @@
 //! The network agent of a node fails, and pods on that node wait for their network.
 
 use crate::diagnose::families::node_trouble::{failing_agent, node_trouble};
-use crate::diagnose::queries::{list_names, pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::model::query::pods::{list_names, pod_line, pod_reason};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -2,8 +2,8 @@
 
 use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::families::pod_network::is_absent;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

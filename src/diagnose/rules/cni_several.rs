@@ -1,9 +1,9 @@
 //! Agents of two network plugins run side by side.
 
-use crate::diagnose::queries::{pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::products;
+use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

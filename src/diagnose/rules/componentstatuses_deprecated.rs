@@ -1,7 +1,7 @@
 //! `kubectl get cs` shows scheduler and controller manager as unhealthy although they run.
 
+use crate::catalogue::connection::{Failure, host_on_port};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::connection::{Failure, host_on_port};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

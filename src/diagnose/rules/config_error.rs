@@ -1,12 +1,12 @@
 //! A container cannot be created from its configuration: a ConfigMap, Secret or key is missing.
 
+use crate::base::span::Seen;
+use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::termination::{newest_event, share_object, shorten_message};
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups};
-use crate::meanings::container_start::{Setback, setback};
 use crate::model::event::Event;
-use crate::span::Seen;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{Group, groups};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 

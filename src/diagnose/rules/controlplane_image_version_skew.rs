@@ -1,10 +1,10 @@
 //! Control-plane components run versions that do not work together.
 
+use crate::base::span::Span;
 use crate::diagnose::facts::releases::minor;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
-use crate::span::Span;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,7 +1,7 @@
 //! Every node is a control-plane node, and pods without a toleration run there: the nodes have no taint.
 
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! CoreDNS exits because it forwards queries to itself, as its log says.
 
 use crate::diagnose::families::dns::{is_server, servers};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -2,9 +2,9 @@
 
 use crate::diagnose::families::dns::{all_down, is_server, may_miss_it, misses_it, no_nodes};
 use crate::diagnose::families::pod_network::dns_waits;
-use crate::diagnose::queries::{pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::products;
+use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -51,7 +51,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
     let endpoints = cluster
         .others
         .values()
-        .find(|it| it.id.kind == crate::kind::Kind::Endpoints && it.id.name == "kube-dns" && it.id.namespace == first.id.namespace);
+        .find(|it| it.id.kind == crate::base::kind::Kind::Endpoints && it.id.name == "kube-dns" && it.id.namespace == first.id.namespace);
     if let Some(cell) = endpoints.and_then(|it| it.fields.get("ENDPOINTS")).filter(|it| matches!(it.value.as_str(), "" | "<none>")) {
         evidence = evidence.and(cell.span, phrase!("so the DNS Service has no endpoints", "因此 DNS 的 Service 没有端点"));
     }

@@ -1,11 +1,11 @@
 //! DNS cannot start, and the list of all pods shows no network plugin.
 
+use crate::catalogue::scheduler;
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::pod_network::dns_waits;
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::scheduler;
 use crate::model::event::Event;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

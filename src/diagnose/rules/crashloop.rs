@@ -1,5 +1,7 @@
 //! A container exits again and again.
 
+use crate::base::i18n::thousands;
+use crate::base::span::Seen;
 use crate::diagnose::families::container_start::{explain_start_error, start_error};
 use crate::diagnose::families::jobs::{is_job_finished, job_family};
 use crate::diagnose::families::log_findings::worst_line;
@@ -7,14 +9,12 @@ use crate::diagnose::families::refused_pods::between;
 use crate::diagnose::families::termination::{
     RECENT_SECS, ended_ago, exit_code_meaning, fix_for_log, join_sentences, out_of_memory, share_object, shorten_message,
 };
-use crate::diagnose::queries::{pod_reason, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups_by, replica_set};
-use crate::i18n::thousands;
 use crate::model::component::Role;
 use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::pod::Container;
-use crate::span::Seen;
+use crate::model::query::pods::{pod_reason, pod_status};
+use crate::model::query::workload::{Group, groups_by, replica_set};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -20,7 +20,7 @@ fn missed(event: &Event) -> bool {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let crons = crate::order::set(cluster.events.iter().filter(|it| missed(it)).filter_map(|it| it.object.clone()));
+    let crons = crate::base::order::set(cluster.events.iter().filter(|it| missed(it)).filter_map(|it| it.object.clone()));
     crons.iter().filter_map(|cron| finding(cluster, cron)).collect()
 }
 

@@ -1,12 +1,12 @@
 //! The runs of a `CronJob` do not finish: they pile up, or one of them blocks all later ones.
 
+use crate::base::order::Map;
+use crate::base::span::Span;
+use crate::base::time::{age, parse_age};
 use crate::diagnose::families::jobs::scheduled_run;
-use crate::diagnose::queries::{pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::workload::Outcome;
-use crate::order::Map;
-use crate::span::Span;
-use crate::time::{age, parse_age};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -1,9 +1,9 @@
 //! Certificate requests wait for approval.
 
-use crate::diagnose::queries::list_names;
+use crate::base::order::Set;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::list_names;
 use crate::model::signing::Signing;
-use crate::order::Set;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -115,6 +115,6 @@ fn waits(cluster: &Cluster, it: &Other) -> bool {
     it.signing() == Signing::Pending && cluster.age_of(it).is_none_or(|age| age >= GRACE_SECS)
 }
 
-fn line(it: &Other) -> crate::span::Span {
+fn line(it: &Other) -> crate::base::span::Span {
     it.sightings.first().copied().unwrap_or_default()
 }

@@ -1,7 +1,7 @@
 //! An object is marked for deletion, and one of its finalizers keeps it.
 
+use crate::base::time::Stamp;
 use crate::diagnose::rule::prelude::*;
-use crate::time::Stamp;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -3,10 +3,10 @@
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::{condition, field_text};
-use crate::diagnose::queries::{on_lost_node, pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::is_zero;
-use crate::diagnose::workload::{Group, any_status, groups_by, replica_set, workload_of};
+use crate::model::query::pods::{on_lost_node, pod_line, pod_status};
+use crate::model::query::services::is_zero;
+use crate::model::query::workload::{Group, any_status, groups_by, replica_set, workload_of};
 
 pub(super) const DEPTH: Depth = Depth::Outcome;
 
@@ -51,7 +51,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     }
     // A stuck rollout has a running pod that is not ready, so only namespaces with such a pod are searched.
     let slow = cluster.noteworthy_pods().filter(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(false));
-    let namespaces = crate::order::set(slow.map(|pod| pod.id.namespace.as_deref()));
+    let namespaces = crate::base::order::set(slow.map(|pod| pod.id.namespace.as_deref()));
     let pods = namespaces.iter().flat_map(|it| cluster.pods_in(*it)).filter(|pod| replica_set(pod).is_some()).collect();
     for group in groups_by(pods, any_status) {
         let id = ObjectRef { kind: Kind::Deployment, namespace: group.first.id.namespace.clone(), name: workload_of(group.first) };

@@ -1,8 +1,8 @@
 //! etcd, or a client or peer of it, rejects a certificate.
 
+use crate::catalogue::stated::states;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::stated::states;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! An etcd pod is not ready.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::families::{log_findings, static_pod};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::component::Role;
 use crate::model::topology::Quorum;
 

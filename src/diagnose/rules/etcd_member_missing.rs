@@ -1,10 +1,10 @@
 //! A control-plane node has no etcd pod, while the others have one.
 
-use crate::diagnose::queries::{list_names, pod_line};
+use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::model::query::pods::{list_names, pod_line};
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence};
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -236,7 +236,7 @@ fn steps(cluster: &Cluster, node: &str) -> Vec<Step> {
 }
 
 /// Why kubectl still works: the remaining API servers, each with its own member.
-fn still_works(cluster: &Cluster) -> Vec<crate::i18n::Phrase> {
+fn still_works(cluster: &Cluster) -> Vec<crate::base::i18n::Phrase> {
     let ready = cluster
         .topology
         .control_plane

@@ -1,9 +1,9 @@
 //! etcd serves its clients without TLS, or without requiring a certificate.
 
 use crate::diagnose::families::flags_step::describe;
-use crate::diagnose::queries::pods_of;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pods_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,11 +1,11 @@
 //! A program was built for another CPU than that of its node.
 
+use crate::base::span::Span;
 use crate::diagnose::families::log_findings::is_from_pod;
 use crate::diagnose::families::termination::{join_sentences, share_object};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
-use crate::span::Span;
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

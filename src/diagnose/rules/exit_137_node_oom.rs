@@ -1,10 +1,10 @@
 //! A container was killed because its node ran out of memory.
 
+use crate::base::span::Span;
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, newest_event, out_of_memory, share_object};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::pod::Container;
-use crate::span::Span;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -44,7 +44,7 @@ fn killed<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let nodes = crate::order::set(
+    let nodes = crate::base::order::set(
         cluster
             .noteworthy_pods()
             .filter(|pod| killed(cluster, pod).is_some())

@@ -1,10 +1,10 @@
 //! A container was killed because it ran out of memory.
 
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, out_of_memory, share_object};
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::object_ref::CONTAINER_NAME;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

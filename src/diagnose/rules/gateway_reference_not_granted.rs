@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::{Node, is_placeholder};
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,13 +1,13 @@
 //! No listener of its Gateway accepts a route of the Gateway API.
 //! Source: kubernetes-sigs/gateway-api, `apis/v1`: `ParentReference`, `Listener` and `AllowedRoutes`.
 
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::closest;
+use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, Selector, is_placeholder};
-use crate::span::Span;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,11 +1,11 @@
 //! A pod needs a host port that is in use on every node where it could run.
 
+use crate::base::order::{self, Set};
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::service_lb::service_of;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
-use crate::order::{self, Set};
+use crate::model::query::pods::list_names;
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

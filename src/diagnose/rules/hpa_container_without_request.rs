@@ -1,12 +1,12 @@
 //! An autoscaler has a utilization target for a resource that a container of its workload does not request.
 
+use crate::base::span::Span;
+use crate::base::strings::truncate;
+use crate::catalogue::said::Said;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
-use crate::span::Span;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

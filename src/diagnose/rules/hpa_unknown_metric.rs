@@ -1,9 +1,9 @@
 //! A `HorizontalPodAutoscaler` cannot read a metric, or its target does not exist.
 
+use crate::base::span::Span;
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -108,7 +108,7 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
     let mut found = Vec::new();
     for hpa in cluster.others_of(&Kind::HorizontalPodAutoscaler) {
         let field = |name: &str| hpa.fields.get(name);
-        let young = field("AGE").and_then(|it| crate::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
+        let young = field("AGE").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
         let off = field("REPLICAS").or(field("status.currentReplicas")).is_some_and(|it| it.value == "0")
             || condition(hpa, "ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");

@@ -1,9 +1,9 @@
 //! A Windows image in a pod that selects no Windows node.
 
 use crate::diagnose::families::image_pull::image_to_pull;
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups};
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{Group, groups};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,12 +1,12 @@
 //! An image cannot be pulled.
 
+use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::families::image_pull::{image_to_pull, pull_error};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups_by};
-use crate::meanings::container_start::{Setback, setback};
 use crate::model::event::Event;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 

@@ -1,11 +1,11 @@
 //! Images cannot be pulled on one node, while the same images run on others.
 
+use crate::base::order;
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::queries::{list_names, pod_line, pod_reason, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::replica_set;
-use crate::order;
+use crate::model::query::pods::{list_names, pod_line, pod_reason, pod_status};
+use crate::model::query::workload::replica_set;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

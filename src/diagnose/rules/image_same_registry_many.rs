@@ -1,13 +1,13 @@
 //! Pulls from one registry fail for several images: the cause is the registry or the path to it, not the pods.
 
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::span::Span;
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::queries::{list_names, pod_reason};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::status_line;
-use crate::order;
-use crate::order::Map;
-use crate::span::Span;
+use crate::model::query::pods::{list_names, pod_reason};
+use crate::model::query::workload::status_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

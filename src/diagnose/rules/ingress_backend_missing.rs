@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::span::Span;
 use crate::diagnose::families::broken_names::misnamed;
 use crate::diagnose::families::wiring::described;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::{Break, Link as Reference, Relation};
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

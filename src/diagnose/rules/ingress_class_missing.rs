@@ -1,7 +1,7 @@
 //! An Ingress names a class that the cluster does not have, and no controller has given it an address.
 
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

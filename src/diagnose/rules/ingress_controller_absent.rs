@@ -1,9 +1,9 @@
 //! Ingresses wait for an address, and the list of all pods shows no ingress controller.
 
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
+use crate::model::query::pods::list_names;
+use crate::model::query::services::on_cloud;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

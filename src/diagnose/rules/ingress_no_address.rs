@@ -1,10 +1,10 @@
 //! An Ingress has no address: no controller serves it, or its controller fails.
 
+use crate::base::span::Seen;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
-use crate::span::Seen;
+use crate::model::query::services::on_cloud;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,11 +1,11 @@
 //! A pod waits for an init container that does not finish.
 
+use crate::base::span::Seen;
 use crate::diagnose::families::init_wait::{awaited_service, init_progress, running_init_container};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
 use crate::model::pod::Container;
-use crate::span::Seen;
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -3,12 +3,12 @@
 
 mod credential;
 
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::is_unchosen;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::Relation;
+use crate::model::query::pods::list_names;
 use crate::model::spec::{Node, may_be_same_namespace};
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A Job has failed and is not retried.
 
+use crate::base::span::Span;
 use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::span::Span;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Outcome;
 
@@ -14,7 +14,7 @@ pub(super) const RULE: Rule =
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let jobs = cluster.others.keys().chain(cluster.events.iter().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
-    let found = crate::order::set(jobs.cloned());
+    let found = crate::base::order::set(jobs.cloned());
     found
         .iter()
         .filter_map(|job| {

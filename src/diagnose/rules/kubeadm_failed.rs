@@ -1,9 +1,9 @@
 //! kubeadm stopped: a preflight check failed, the token has expired, or the control plane does not start.
 //! Source: kubernetes/kubernetes, `cmd/kubeadm/app/preflight/checks.go`, `cmd/kubeadm/app/discovery/token`.
 
+use crate::catalogue::stated::{slot, states};
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::stated::{slot, states};
 use crate::model::log_fact::LogFact;
 
 pub(super) const DEPTH: Depth = Depth::Outcome;

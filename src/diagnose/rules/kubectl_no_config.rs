@@ -1,10 +1,10 @@
 //! kubectl is not set up on this machine: it has no kubeconfig, cannot use it, or a proxy fails.
 
+use crate::catalogue::stated::states;
 use crate::diagnose::command::FilePath;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::stated::states;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

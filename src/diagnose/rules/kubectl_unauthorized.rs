@@ -1,9 +1,9 @@
 //! The API server rejects kubectl's credentials, or kubectl got none.
 
+use crate::catalogue::server_answer::Request;
+use crate::catalogue::stated::{slot, states};
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::server_answer::Request;
-use crate::meanings::stated::{slot, states};
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,10 +1,10 @@
 //! `kubectl logs`, `exec` and `port-forward` fail because the API server cannot reach the node's kubelet.
 
+use crate::catalogue::connection::{Failure, host_on_port};
+use crate::catalogue::server_answer::is_answer;
+use crate::catalogue::stated::states;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::connection::{Failure, host_on_port};
-use crate::meanings::server_answer::is_answer;
-use crate::meanings::stated::states;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,11 +1,11 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
+use crate::base::order;
 use crate::diagnose::families::log_findings;
-use crate::diagnose::queries::{member_of, pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::log_fact::LogFact;
-use crate::order;
+use crate::model::query::pods::{member_of, pod_line, pods_of};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

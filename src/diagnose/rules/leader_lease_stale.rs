@@ -1,9 +1,9 @@
 //! The lease of the scheduler or the controller manager is no longer renewed.
 
+use crate::base::order;
+use crate::base::span::Span;
+use crate::base::time::Stamp;
 use crate::diagnose::rule::prelude::*;
-use crate::order;
-use crate::span::Span;
-use crate::time::Stamp;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

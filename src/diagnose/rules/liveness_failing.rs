@@ -1,15 +1,15 @@
 //! The kubelet kills a container because its liveness or startup probe fails.
 
+use crate::catalogue::container_start::{Setback, setback};
+use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{budget, explain_probe_answer, failed_probe, probe_fix};
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, join_sentences, newest_event, out_of_memory, share_object};
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
-use crate::meanings::container_start::{Setback, setback};
-use crate::meanings::probe::{Answer, Probe, answer};
 use crate::model::event::Event;
 use crate::model::pod::Container;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -68,7 +68,7 @@ fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
     let (name, of) = (pod.id.name.as_str(), namespace_flag(&pod.id));
     let (code, probe) = (it.exit_code.as_ref()?, it.probes.get("Liveness")?);
     let evidence = Proof::new(code.span, phrase!("stopped by a signal", "被信号终止"))
-        .and(crate::diagnose::queries::pod_line(pod), phrase!("the restart count", "它的重启次数"))
+        .and(crate::model::query::pods::pod_line(pod), phrase!("the restart count", "它的重启次数"))
         .and(probe.span, phrase!("the probe", "探针定义"));
     Some(
         Finding::warning(phrase!(
@@ -139,7 +139,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     };
     let mut evidence = crate::diagnose::finding::Proof::new(failure.span, phrase!("the probe failure", "失败的检查"))
         .and(kill.span, phrase!("the kubelet kills the container", "kubelet 终止容器"))
-        .and(crate::diagnose::queries::pod_line(pod), phrase!("the restart count", "它的重启次数"));
+        .and(crate::model::query::pods::pod_line(pod), phrase!("the restart count", "它的重启次数"));
     if let Some(shown) = pod.containers.iter().find_map(|it| it.probes.get(probe(pod))) {
         evidence = evidence.and(shown.span, phrase!("the probe", "探针定义"));
     }

@@ -2,12 +2,12 @@
 
 use crate::diagnose::families::log_findings::{current_facts, is_about, log_note, log_object};
 use crate::diagnose::families::wiring::describe;
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::selector;
-use crate::diagnose::workload::workload_of;
 use crate::model::graph::Address;
 use crate::model::log_fact::LogFact;
+use crate::model::query::pods::pod_line;
+use crate::model::query::services::selector;
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -83,7 +83,7 @@ fn finding(cluster: &Cluster, fact: &LogFact) -> Option<Finding> {
     let by_labels = selected.iter().filter_map(|id| cluster.pods.get(*id)).filter(|pod| pod.id.namespace.as_deref() == namespace);
     let mut pods: Vec<&Pod> =
         cluster.pods_related(namespace, name).chain(by_labels).filter(|pod| !pod.has_finished()).filter(behind).collect();
-    crate::order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+    crate::base::order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
     pods.dedup_by(|a, b| a.id == b.id);
     let selects_nothing = || cluster.graph.selection(target).filter(|it| it.broken().is_some()).map(|it| it.field.span);
     let empty = cluster.no_endpoints(service).or_else(selects_nothing);

@@ -1,5 +1,6 @@
 //! The API server does not serve the `apiVersion` and `kind` of a manifest: the version was removed, or one of the two is wrong.
 
+use crate::base::strings::truncate;
 use crate::diagnose::facts::api_fields::{ServedKind, newest, root_type, served_kinds};
 use crate::diagnose::facts::api_versions::{Removal, removal};
 use crate::diagnose::facts::releases::minor;
@@ -7,7 +8,6 @@ use crate::diagnose::families::wiring::{described, manifests};
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::edit_distance;
 use crate::model::spec::Node;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -5,11 +5,11 @@ mod mismatch;
 
 use self::explanation::{Explanation, explain};
 use self::mismatch::{Mismatch, mismatches};
+use crate::base::strings::truncate;
 use crate::diagnose::facts::api_fields::{Shape, newest, release, root_type};
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::{Content, Node};
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::kind::is_foreign;
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::rule::prelude::*;
-use crate::kind::is_foreign;
 use crate::model::spec::{Node, is_placeholder};
-use crate::span::Span;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

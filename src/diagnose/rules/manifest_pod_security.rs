@@ -4,10 +4,10 @@ mod controls;
 
 use std::collections::BTreeSet;
 
+use crate::base::strings::truncate;
 use crate::diagnose::families::refused_pods::{LACKING_PODS, refused};
 use crate::diagnose::families::wiring::{described, dry_run, is_unchosen, is_working};
 use crate::diagnose::rule::prelude::*;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -18,9 +18,9 @@ mod workloads;
 use std::collections::BTreeSet;
 
 use self::fault::Fault;
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{described, dry_run, manifests};
 use crate::diagnose::rule::prelude::*;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::span::Span;
 use crate::diagnose::families::wiring::dry_run;
 use crate::diagnose::rule::prelude::*;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

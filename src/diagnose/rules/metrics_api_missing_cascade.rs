@@ -1,9 +1,9 @@
 //! The metrics API does not answer.
 
-use crate::diagnose::queries::{pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
 use crate::model::component::Role;
+use crate::model::query::pods::{pod_line, pods_of};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

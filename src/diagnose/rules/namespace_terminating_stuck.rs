@@ -1,9 +1,9 @@
 //! The deletion of a namespace does not finish.
 
+use crate::base::time::Stamp;
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::time::Stamp;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

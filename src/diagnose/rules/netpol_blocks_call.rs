@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::strings::truncate;
 use crate::diagnose::candidate::workload_key;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::wiring::{is_unchosen, is_working};
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::reach::wording::{allows_instead, nearest_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::{self, Block, Direction, End, Miss, Policies, Port, Relation, State, Verdict, is_similar};
+use crate::model::query::pods::pod_reason;
 use crate::model::spec::{Node, Selector};
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

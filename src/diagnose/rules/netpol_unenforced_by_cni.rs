@@ -1,8 +1,8 @@
 //! `NetworkPolicies` exist, but the pod network does not enforce them.
 
-use crate::diagnose::queries::{list_names, pod_line, pods_of};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::{list_names, pod_line, pods_of};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

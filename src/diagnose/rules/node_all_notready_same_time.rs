@@ -1,9 +1,9 @@
 //! Most nodes stopped reporting at the same time: the cause is something they share, not each node.
 
 use crate::diagnose::families::node_trouble::{lost_together, node_trouble};
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -56,7 +56,7 @@ fn finding(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
         rest.iter().fold(Proof::new(span(first), phrase!("{name}: Unknown", "{name}：Unknown", name = first.id.name)), |proof, node| {
             proof.and(span(node), phrase!("{name}: at the same time", "{name}：同一时间", name = node.id.name))
         });
-    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map(crate::time::Stamp::utc).unwrap_or_default();
+    let at = first.conditions.get("Ready").and_then(|it| it.value.since).map(crate::base::time::Stamp::utc).unwrap_or_default();
     Some(
         Finding::critical(phrase!(
             "{n} of {all} nodes stopped reporting at the same time",

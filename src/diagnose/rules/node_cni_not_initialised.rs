@@ -1,11 +1,11 @@
 //! A node is not Ready because it has no pod network, with the network agent that fails there.
 
+use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::{Trouble, agents_on, failing_agent, kubelet_facts, node_trouble, nodes_from_logs};
-use crate::diagnose::queries::{pod_line, pod_reason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
 use crate::model::node::Node;
-use crate::span::Span;
+use crate::model::query::pods::{pod_line, pod_reason};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! The release of containerd on some nodes gets no more fixes, or is too old for their kubelet.
 
 use crate::diagnose::facts::releases::{containerd_end_of_life, day, minor};
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -21,7 +21,7 @@ fn finding(cluster: &Cluster) -> Option<Finding> {
     let day = day(cluster.now.as_ref().map(|it| it.value));
     let end = |node: &Node| containerd_end_of_life(&node.runtime.as_ref()?.value).filter(|end| *end < day.as_str());
     let mut nodes: Vec<(&Node, &str)> = cluster.nodes.values().filter_map(|node| Some((node, end(node)?))).collect();
-    crate::order::sort_by_key(&mut nodes, |(node, end)| (*end, node.runtime.as_ref().map(|it| it.value.clone())));
+    crate::base::order::sort_by_key(&mut nodes, |(node, end)| (*end, node.runtime.as_ref().map(|it| it.value.clone())));
     // One entry and one line for each release.
     let release = |node: &Node| node.runtime.as_ref().map(|it| it.value.replace("://", " "));
     let mut releases: Vec<String> = Vec::new();

@@ -1,12 +1,12 @@
 //! Nodes that were marked as unschedulable.
 
+use crate::base::order::Set;
 use crate::diagnose::families::causal_links::cordoned;
 use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::families::scheduler::refusal;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
-use crate::order::Set;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

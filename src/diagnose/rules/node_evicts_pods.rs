@@ -1,8 +1,8 @@
 //! A node evicted pods of several workloads at once, and the text does not show which resource is short.
 
 use crate::diagnose::families::evictions::{Wave, waves};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::pod_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A node cannot free disk space by removing images; disk pressure comes next.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::families::termination::{newest_event, shorten_message};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -26,7 +26,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let nodes = crate::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
+    let nodes = crate::base::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
     nodes.iter().filter_map(|node| finding(cluster, node)).collect()
 }
 

@@ -1,8 +1,8 @@
 //! A node registered with the address of the NAT interface of `VirtualBox`, which is the same in every virtual machine.
 
 use crate::diagnose::families::duplicate_values::addresses;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

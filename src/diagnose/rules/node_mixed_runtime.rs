@@ -1,8 +1,8 @@
 //! Nodes of one cluster run different container runtimes.
 
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,12 +1,12 @@
 //! A node's STATUS is not Ready, and the text does not show why.
 
+use crate::base::span::Seen;
 use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::families::pending::node_taint;
 use crate::diagnose::families::volume_mounts::held_there;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
-use crate::span::Seen;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -44,7 +44,7 @@ fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {
     let mut evidence = Proof::new(status.span, phrase!("STATUS is {status}", "STATUS 为 {status}", status = status.value));
     for pod in running.iter().take(2) {
         evidence = evidence.and(
-            crate::diagnose::queries::pod_line(pod),
+            crate::model::query::pods::pod_line(pod),
             phrase!(
                 "still shown as Running, possibly a stale status from before the node stopped reporting",
                 "仍显示 Running：可能是节点失联前的最后状态"

@@ -2,9 +2,9 @@
 
 use crate::diagnose::families::node_trouble::failing_agent;
 use crate::diagnose::kubectl_errors::control_plane;
-use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
+use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

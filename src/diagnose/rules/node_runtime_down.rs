@@ -1,10 +1,10 @@
 //! A node is not Ready because its container runtime does not answer the kubelet.
 
+use crate::base::span::Span;
+use crate::catalogue::said::Said;
 use crate::diagnose::families::node_trouble::{Trouble, kubelet_facts, node_trouble, nodes_from_logs};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::node::Node;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

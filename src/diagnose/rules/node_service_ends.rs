@@ -1,12 +1,12 @@
 //! The kubelet, the container runtime or another service of a node exits, is killed or does not finish starting.
 
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::families::log_findings::{excerpt, is_past};
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, is_up, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::rule::prelude::*;
 use crate::model::log_fact::LogFact;
 use crate::model::unit::{Activity, Unit, UnitState};
-use crate::span::Span;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::State;
 

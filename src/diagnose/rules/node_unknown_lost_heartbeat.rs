@@ -1,10 +1,10 @@
 //! A node's kubelet has stopped reporting: the condition Ready is Unknown.
 
+use crate::base::span::Span;
 use crate::diagnose::families::node_trouble::{Trouble, lost_together, node_trouble};
-use crate::diagnose::queries::{list_names, pod_line};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
-use crate::span::Span;
+use crate::model::query::pods::{list_names, pod_line};
 
 pub(super) const DEPTH: Depth = Depth::State;
 
@@ -69,7 +69,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span) -> Option<Finding> {
     let mut evidence = Proof::new(span, phrase!("the kubelet has stopped reporting", "kubelet 已停止上报"))
         .and(status.span, phrase!("STATUS is {status}", "STATUS 为 {status}", status = status.value));
     let on_it: Vec<_> = cluster.pods_on(name).collect();
-    let stale: Vec<_> = on_it.iter().filter(|pod| crate::diagnose::queries::pod_status(pod) == "Running").collect();
+    let stale: Vec<_> = on_it.iter().filter(|pod| crate::model::query::pods::pod_status(pod) == "Running").collect();
     for pod in stale.iter().take(2) {
         evidence = evidence
             .and(pod_line(pod), phrase!("a stale status from before the node stopped reporting", "这是失联前的最后状态，不是当前状态"));

@@ -1,8 +1,8 @@
 //! OLM has a new version of an operator ready, and waits for someone to approve it.
 
+use crate::base::span::Span;
 use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

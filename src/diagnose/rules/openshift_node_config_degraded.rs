@@ -28,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 const OPERATOR: Because = |_, _, effect| {
-    let own = effect.subject.name == "machine-config" || crate::diagnose::queries::is_machine_config_pool(&effect.subject);
+    let own = effect.subject.name == "machine-config" || crate::model::query::pods::is_machine_config_pool(&effect.subject);
     own.then(|| phrase!("the operator is waiting for this node's pool", "operator 在等待该节点所属的配置池"))
 };
 

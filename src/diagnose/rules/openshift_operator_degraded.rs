@@ -1,9 +1,9 @@
 //! An operator or a machine config pool of `OpenShift` reports that it is unavailable or degraded.
 
+use crate::base::span::Span;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::rule::prelude::*;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             found.extend(finding(it));
         }
     }
-    found.extend(cluster.others.values().filter(|it| crate::diagnose::queries::is_machine_config_pool(&it.id)).filter_map(pool));
+    found.extend(cluster.others.values().filter(|it| crate::model::query::pods::is_machine_config_pool(&it.id)).filter_map(pool));
     found
 }
 
@@ -38,8 +38,8 @@ const ROUTE: Because = |cluster, cause, effect| {
     // Both are checked through their public route only.
     let public =
         matches!(it.id.name.as_str(), "authentication" | "console") && state(router, "Available").is_some_and(|it| it.0 == "False");
-    let routes = ingress(router) && !ingress(it) && !crate::diagnose::queries::is_machine_config_pool(&it.id) && (told || public);
-    if crate::diagnose::queries::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
+    let routes = ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (told || public);
+    if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
         return Some(phrase!("the operator is waiting for this pool", "operator 在等待这个配置池"));
     }
     routes.then(|| {

@@ -1,10 +1,10 @@
 //! The manifest of a `PodDisruptionBudget` requires all the replicas that its workloads declare.
 
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,11 +1,11 @@
 //! A `PodDisruptionBudget` allows no disruption, so a drain cannot finish.
 
+use crate::catalogue::eviction::drained_namespaces;
+use crate::catalogue::said::Said;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::storage_field;
-use crate::meanings::eviction::drained_namespaces;
-use crate::meanings::said::Said;
 use crate::model::cluster::KubectlMessage;
+use crate::model::query::storage::storage_field;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -22,7 +22,7 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Finding> {
     if allowed.value != "0" {
         return None;
     }
-    let (current, desired, total) = crate::diagnose::pdb::pod_counts(pdb);
+    let (current, desired, total) = crate::model::query::pdb::pod_counts(pdb);
     if total == Some(0) {
         return None;
     }

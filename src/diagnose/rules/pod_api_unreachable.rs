@@ -1,11 +1,11 @@
 //! A program in a pod cannot reach the API server through Service `kubernetes`.
 
+use crate::catalogue::connection::Failure;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::families::service_log::same_pod;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
-use crate::meanings::connection::Failure;
 use crate::model::log_fact::LogFact;
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,14 +1,14 @@
 //! Pods were evicted by the kubelet.
 
+use crate::base::span::Seen;
+use crate::catalogue::eviction::{Pressure, pressures};
+use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;
 use crate::diagnose::families::termination::{RECENT_SECS, newest_event, shorten_message};
-use crate::diagnose::queries::pod_reason;
 use crate::diagnose::render::title::with_reason;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
-use crate::meanings::eviction::{Pressure, pressures};
-use crate::meanings::stated::states;
-use crate::span::Seen;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

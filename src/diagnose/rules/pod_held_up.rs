@@ -1,11 +1,11 @@
 //! A pod is stuck in a state that is neither running nor finished, and nothing else in the text explains it.
 
+use crate::base::i18n::Text;
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
-use crate::diagnose::queries::{is_row_without_age, on_lost_node, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups_by, youngest_sibling};
-use crate::i18n::Text;
 use crate::model::component::Role;
+use crate::model::query::pods::{is_row_without_age, on_lost_node, pod_status};
+use crate::model::query::workload::{Group, groups_by, youngest_sibling};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,12 +1,12 @@
 //! The network or the pause container of a pod cannot be set up.
 
-use crate::diagnose::queries::{pod_line, pod_reason};
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::catalogue::{Circumstances, find};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
-use crate::meanings::{Circumstances, find};
 use crate::model::event::Event;
-use crate::order::Map;
-use crate::span::Seen;
+use crate::model::query::pods::{pod_line, pod_reason};
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 

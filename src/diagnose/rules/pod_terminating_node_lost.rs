@@ -3,9 +3,9 @@
 use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::queries::{on_lost_node, pod_names, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::status_line;
+use crate::model::query::pods::{on_lost_node, pod_names, pod_status};
+use crate::model::query::workload::status_line;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A pod is being deleted, but does not disappear.
 
+use crate::base::span::Span;
 use crate::diagnose::hanging::{holds, leaving, since, together};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
-use crate::span::Span;
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

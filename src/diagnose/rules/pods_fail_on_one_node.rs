@@ -1,13 +1,13 @@
 //! Pods of several workloads fail on one node, and hardly any elsewhere: what they share is the node.
 
+use crate::base::order;
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::hanging::of_stateful_set;
-use crate::diagnose::queries::{on_lost_node, pod_reason};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{replica_set, status_line, workload_name};
 use crate::model::component::Role;
-use crate::order;
+use crate::model::query::pods::{on_lost_node, pod_reason};
+use crate::model::query::workload::{replica_set, status_line, workload_name};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -2,7 +2,7 @@
 
 use crate::diagnose::hanging::{holds, together};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{status_line, youngest_sibling};
+use crate::model::query::workload::{status_line, youngest_sibling};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -1,8 +1,8 @@
 //! The API server rejects requests because there are too many.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::said::Said;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -3,9 +3,9 @@
 use crate::diagnose::families::causal_links::{of_pods, rollout};
 use crate::diagnose::families::probe_settings::{Misconfigured, Mistake, misconfigured};
 use crate::diagnose::families::termination::{failing, join_sentences, share_object};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups_by};
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,8 +1,8 @@
 //! A probe in a manifest calls a port that its container does not declare. Once pods run, their failed probes show it.
 
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, has_hidden_settings, is_unchosen, is_working, mentions_port};
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
+use crate::model::query::pods::list_names;
 use crate::model::spec::{ContainerPort, Node};
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,8 +1,8 @@
 //! Released volumes: their claims are gone, and the reclaim policy decides whether their data is kept or deleted.
 
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{state_line, storage_field, volume_status};
+use crate::model::query::pods::list_names;
+use crate::model::query::storage::{state_line, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,7 +1,7 @@
 //! A claim whose volume is gone, or a volume that could not be reclaimed.
 
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{state_line, storage_field, volume_status};
+use crate::model::query::storage::{state_line, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A claim waits for a volume, and no event explains it: its class binds at once, or it names one volume.
 
+use crate::diagnose::families::storage_links::WAITING_PODS;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::families::storage_links::WAITING_PODS;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -1,8 +1,8 @@
 //! A claim waits for a `StorageClass` that does not exist.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class};
-use crate::meanings::said::Said;
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -24,8 +24,9 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         None => {
             // A volume created by hand may name a class that has no object.
             let list = cluster.scope.covering(&Kind::StorageClass, None)?;
-            let made =
-                |kind| cluster.others_of(kind).any(|it| it.id.name == class || crate::diagnose::storage::storage_class(it) == Some(class));
+            let made = |kind| {
+                cluster.others_of(kind).any(|it| it.id.name == class || crate::model::query::storage::storage_class(it) == Some(class))
+            };
             if made(&Kind::StorageClass) || made(&Kind::PersistentVolume) {
                 return None;
             }
@@ -42,7 +43,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             Existing classes: {near}.",
             "只有 PVC 指定的存储类才能为它创建卷，而 {class} 不存在。现有：{near}。",
             class = class,
-            near = crate::diagnose::queries::list_names(near.into_iter())
+            near = crate::model::query::pods::list_names(near.into_iter())
         )
     };
     Some(

@@ -1,9 +1,9 @@
 //! A claim without a `StorageClass` needs a volume created by hand, and there is none.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
-use crate::meanings::said::Said;
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,7 +1,7 @@
 //! A claim waits for an external provisioner that does not create its volume.
 
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line};
+use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 
@@ -17,10 +17,10 @@ pub(super) const RULE: Rule = Rule {
 const GRACE_SECS: i64 = 180;
 
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
-    let name = crate::diagnose::storage::claim_name(claim);
+    let name = crate::model::query::storage::claim_name(claim);
     let event = pending_event(cluster, claim).filter(|it| it.reason == "ExternalProvisioning")?;
-    let driver = crate::diagnose::storage::event_driver(event)?;
-    let age = crate::diagnose::storage::storage_field(claim, ["AGE", "", ""]).and_then(|it| crate::time::parse_age(&it.value));
+    let driver = crate::model::query::storage::event_driver(event)?;
+    let age = crate::model::query::storage::storage_field(claim, ["AGE", "", ""]).and_then(|it| crate::base::time::parse_age(&it.value));
     if age.or(event.first_age_secs).is_some_and(|it| it < GRACE_SECS) {
         return None;
     }
@@ -29,7 +29,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     // Other provisioners have no such object: rancher.io/local-path. Source: kubernetes-csi.github.io, "CSIDriver Object".
     let drivers = cluster.scope.covering(&Kind::CSIDriver, None).filter(|_| driver.contains("csi"));
     let drivers = drivers.filter(|_| cluster.others_of(&Kind::CSIDriver).all(|it| it.id.name != driver));
-    let words = crate::diagnose::storage::driver_name_parts(driver);
+    let words = crate::model::query::storage::driver_name_parts(driver);
     let there = cluster.pods.values().find(|pod| words.iter().any(|word| pod.id.name.contains(word)));
     let why = if let Some(list) = drivers {
         evidence = evidence.and(list.span, phrase!("no such CSI driver is registered", "没有注册这个 CSI 驱动"));

@@ -1,9 +1,9 @@
 //! The provisioner of a claim's class tried to create the volume and failed.
 
+use crate::catalogue::said::Said;
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line};
-use crate::meanings::said::Said;
+use crate::model::query::storage::{pending_claims, pending_event, state_line};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 
@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
-    let name = crate::diagnose::storage::claim_name(claim);
+    let name = crate::model::query::storage::claim_name(claim);
     // Source: sig-storage-lib-external-provisioner controller/controller.go.
     let event = pending_event(cluster, claim).filter(|it| it.reason == "ProvisioningFailed" && !Said::ClassMissing.is_in(&it.message))?;
     Some(

@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let claims = crate::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
+    let claims = crate::base::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
     let failed = claims.iter().filter_map(|claim| finding(cluster, claim));
     failed.chain(cluster.others_of(&Kind::PersistentVolumeClaim).filter_map(half_way)).collect()
 }

@@ -1,8 +1,8 @@
 //! Claims of several workloads wait for volumes of one class, and no event says why: what they share is the provisioner.
 
+use crate::base::order::{self, Map};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
-use crate::order::{self, Map};
+use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

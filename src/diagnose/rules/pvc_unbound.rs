@@ -1,9 +1,9 @@
 //! A pod cannot be scheduled because its claim has no volume, or does not exist.
 
+use crate::catalogue::mention::mention;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, pending_by_verdict};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{claims_of, pending_claims};
-use crate::meanings::mention::mention;
+use crate::model::query::storage::{claims_of, pending_claims};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,10 +1,10 @@
 //! A `ResourceQuota` has less than a tenth left.
 
+use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{selector, selects_workload};
 use crate::model::graph::{Break, Link as Reference};
 use crate::model::quantity::milli;
-use crate::span::Span;
+use crate::model::query::services::{selector, selects_workload};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -6,11 +6,11 @@ mod script;
 use std::collections::BTreeMap;
 
 use self::request::{Request, Scope};
+use crate::base::strings::truncate;
 use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::families::wiring::{SAME_WORKLOAD, described, is_unchosen, is_working};
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::{Node, may_be_same_namespace};
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,12 +1,12 @@
 //! An event reports that a readiness probe failed.
 
+use crate::catalogue::probe::{Answer, answer};
 use crate::diagnose::families::probe_settings::misconfigured;
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::join_sentences;
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups_by};
-use crate::meanings::probe::{Answer, answer};
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Failure;
 

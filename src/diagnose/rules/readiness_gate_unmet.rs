@@ -3,7 +3,7 @@
 use crate::diagnose::families::causal_links::rollout;
 use crate::diagnose::families::termination::{join_sentences, share_object, shorten_message};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by};
+use crate::model::query::workload::{Group, any_status, groups_by};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

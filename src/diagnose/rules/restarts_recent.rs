@@ -1,11 +1,11 @@
 //! Pods are ready now, but keep restarting.
 
+use crate::base::order;
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, exit_code_meaning, out_of_memory};
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, any_status, groups_by, workload_of};
 use crate::model::pod::Container;
-use crate::order;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

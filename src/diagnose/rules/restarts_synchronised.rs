@@ -1,10 +1,10 @@
 //! Pods of several workloads on one node restarted together: the node or its runtime was restarted.
 
-use crate::diagnose::queries::{pod_line, pod_status};
+use crate::base::order;
+use crate::base::time::age;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
-use crate::order;
-use crate::time::age;
+use crate::model::query::pods::{pod_line, pod_status};
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -3,9 +3,9 @@
 use crate::diagnose::families::dns::all_down;
 use crate::diagnose::families::probes::failed_probe;
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::queries::{is_row_without_age, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups};
+use crate::model::query::pods::{is_row_without_age, pod_status};
+use crate::model::query::workload::{Group, groups};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -1,13 +1,13 @@
 //! The sandboxes of a node's pods are recreated again and again although their programs do not fail: runtime and kubelet use different
 //! cgroup drivers.
 
+use crate::base::order::{self, Map};
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::termination::{RECENT_SECS, ended_ago};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
 use crate::model::event::Event;
-use crate::order::{self, Map};
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::State;
 

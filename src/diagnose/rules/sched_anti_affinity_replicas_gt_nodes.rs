@@ -2,7 +2,7 @@
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

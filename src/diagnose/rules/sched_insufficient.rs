@@ -3,9 +3,9 @@
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts, in_chinese};
 use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::families::termination::join_sentences;
-use crate::diagnose::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
+use crate::model::query::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,13 +1,13 @@
 //! Pods have been Pending for minutes, and no event or condition in the text says why.
 
+use crate::base::order::{Map, Set};
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::pending_groups;
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage;
-use crate::diagnose::workload::workload_of;
+use crate::model::query::pods::pod_line;
+use crate::model::query::storage;
+use crate::model::query::workload::workload_of;
 use crate::model::scope::Listing;
-use crate::order::{Map, Set};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

@@ -1,10 +1,10 @@
 //! No node has the labels that a pod's node selector or required node affinity asks for.
 
+use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::scheduler::RefusalReason;
-use crate::diagnose::node_fit::{affinity, selected, selector};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::scheduler::Detail;
+use crate::model::query::node_fit::{affinity, selected, selector};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -2,9 +2,9 @@
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::scheduler::{Reason, RefusalReason};
-use crate::diagnose::node_fit::{allocatable, request};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
+use crate::model::query::node_fit::{allocatable, request};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! Topology spread constraints or affinity to other pods cannot be met.
 
+use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::scheduler::RefusalReason;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::scheduler::Detail;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

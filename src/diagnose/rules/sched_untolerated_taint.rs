@@ -1,12 +1,12 @@
 //! The nodes that a pod may use have a taint that it does not tolerate, or are cordoned.
 
+use crate::base::i18n::Text;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, counts};
 use crate::diagnose::families::scheduler::{Reason, RefusalReason};
-use crate::diagnose::node_fit::{selected, selector, untolerated};
 use crate::diagnose::rule::prelude::*;
-use crate::i18n::Text;
 use crate::model::node::Node;
+use crate::model::query::node_fit::{selected, selector, untolerated};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,10 +1,10 @@
 //! A pod's volume is bound to a node or zone, and no node there can take the pod.
 
+use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::queries::list_names;
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::scheduler::Detail;
+use crate::model::query::pods::list_names;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,8 +1,8 @@
 //! Pods are Pending, and no scheduler has handled them.
 
-use crate::diagnose::queries::pod_status;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::{Group, groups};
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{Group, groups};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

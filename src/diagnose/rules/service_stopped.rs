@@ -1,11 +1,11 @@
 //! A systemd unit that the cluster needs is stopped, disabled or masked. Nothing restarts it.
 
+use crate::base::span::Span;
 use crate::diagnose::families::log_findings::excerpt;
 use crate::diagnose::families::service_log::{Duty, OF_UNIT, duty, host_name, last_word, node_of, pods_hit, service_on, units_down};
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::rule::prelude::*;
 use crate::model::unit::{Activity, Unit, UnitState};
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,8 +1,8 @@
 //! A snapshot waits for a CSI driver that does not create it.
 
+use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -8,10 +8,10 @@ mod services;
 mod trap;
 
 use self::trap::{Context, POD, Site, Trap};
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{STOPS_PODS, describe, described, is_unchosen, is_working};
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::is_placeholder;
-use crate::strings::truncate;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,9 +1,9 @@
 //! A control-plane node lacks the pod of one component, although the list shows the pods of the others.
 
 use crate::diagnose::families::causal_links::{nobody_controls, nobody_schedules};
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
+use crate::model::query::pods::pod_line;
 use crate::model::topology::ControlPlaneNode;
 
 pub(super) const DEPTH: Depth = Depth::State;

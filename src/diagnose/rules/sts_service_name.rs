@@ -2,7 +2,7 @@
 
 use crate::diagnose::families::log_findings::current_facts;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{selector, selects_workload};
+use crate::model::query::services::{selector, selects_workload};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,10 +1,10 @@
 //! A Service of type `LoadBalancer` still has no address.
 
+use crate::base::span::Span;
 use crate::diagnose::families::service_lb::{link_own_pods, port_holder};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::on_cloud;
 use crate::model::component::Role;
-use crate::span::Span;
+use crate::model::query::services::on_cloud;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

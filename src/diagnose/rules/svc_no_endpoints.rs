@@ -1,11 +1,11 @@
 //! A Service has no endpoints, and no broken pod explains it.
 
+use crate::base::order::Map;
+use crate::base::span::Span;
 use crate::diagnose::families::log_findings::{current_facts, log_proof};
-use crate::diagnose::queries::{on_lost_node, pod_line};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
-use crate::order::Map;
-use crate::span::Span;
+use crate::model::query::pods::{on_lost_node, pod_line};
+use crate::model::query::services::{is_external_name, is_zero, may_select_any, pods_beside, selector, workloads_beside};
 
 pub(super) const DEPTH: Depth = Depth::State;
 

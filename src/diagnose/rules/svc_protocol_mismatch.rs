@@ -1,8 +1,8 @@
 //! A Service and its pods declare different protocols for a port.
 
+use crate::diagnose::families::service_links::link_called_service;
 use crate::diagnose::families::wiring::{describe, described, is_unchosen};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::families::service_links::link_called_service;
 use crate::model::spec::ServicePort;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -1,8 +1,8 @@
 //! The workload that a Service selects is scaled to zero.
 
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::{is_external_name, is_zero, matches, pods_beside, selector, selects_workload, workloads_beside};
-use crate::diagnose::workload::workload_of;
+use crate::model::query::services::{is_external_name, is_zero, matches, pods_beside, selector, selects_workload, workloads_beside};
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

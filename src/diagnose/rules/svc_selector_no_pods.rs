@@ -3,8 +3,8 @@
 use crate::diagnose::families::selection::mismatch;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::services::scaled_to_zero;
 use crate::model::health::Health;
+use crate::model::query::services::scaled_to_zero;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

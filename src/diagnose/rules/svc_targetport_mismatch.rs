@@ -1,10 +1,10 @@
 //! A Service targets a port that its pods do not have.
 
+use crate::base::span::Seen;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::wiring::{described, has_hidden_settings, is_unchosen, is_working, mentions_port};
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::{ContainerPort, Node, ServicePort};
-use crate::span::Seen;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -3,9 +3,9 @@
 use crate::diagnose::families::node_trouble::out_of_service;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::families::volume_mounts::{MountProblem, Trouble, mount_problems, volume};
-use crate::diagnose::queries::{pod_line, pod_status};
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_of;
+use crate::model::query::pods::{pod_line, pod_status};
+use crate::model::query::workload::workload_of;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -1,8 +1,8 @@
 //! A claim or volume is being deleted, but stays because something still uses it.
 
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{claims_of, state_line, storage_field, volume_status};
+use crate::model::query::pods::pod_line;
+use crate::model::query::storage::{claims_of, state_line, storage_field, volume_status};
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

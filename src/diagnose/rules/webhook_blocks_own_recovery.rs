@@ -1,8 +1,8 @@
 //! A webhook blocks the creation of its own pods.
 
+use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
-use crate::meanings::webhook_call::FailedCall;
 use crate::model::event::Event;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

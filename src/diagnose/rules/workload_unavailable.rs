@@ -1,14 +1,14 @@
 //! A Deployment, `StatefulSet` or `DaemonSet` lacks ready pods, and nothing else in the text explains it: its pods are not shown, or were
 //! never created.
 
+use crate::base::order::Map;
+use crate::base::span::Span;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
-use crate::diagnose::queries::pod_line;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::workload::workload_name;
+use crate::model::query::pods::pod_line;
+use crate::model::query::workload::workload_name;
 use crate::model::workload::Replicas;
-use crate::order::Map;
-use crate::span::Span;
 
 pub(super) const DEPTH: Depth = Depth::Outcome;
 

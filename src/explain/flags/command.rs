@@ -1,6 +1,6 @@
 //! Splits a container's command into flags and values, by Go's flag syntax.
 
-use crate::span::{Seen, Span};
+use crate::base::span::{Seen, Span};
 
 /// A flag in a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,7 +82,7 @@ fn unquoted(value: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::span::SourceId;
+    use crate::base::span::SourceId;
 
     fn entries(words: &[&str]) -> Vec<Seen<String>> {
         let mut start = 0;

@@ -1,11 +1,11 @@
 //! Settings in the `ConfigMaps` of kubeadm: `kubelet-config` for every kubelet, `kube-proxy` for every kube-proxy.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::Evidence;
 use crate::explain::explanation::FlagNote;
 use crate::explain::flags::command::{Command, Given};
 use crate::explain::flags::{find, in_file, noted, risks_first};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 
 /// Explains the known fields that the cluster's `ConfigMaps` set for a component; risks first.
@@ -87,8 +87,8 @@ fn plain(value: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::span::Span;
     use crate::explain::explanation::Verdict;
-    use crate::span::Span;
 
     #[test]
     fn a_file_by_paths() {

@@ -1,8 +1,8 @@
 //! An entry in a catalogue of flags.
 
+use crate::base::i18n::{Phrase, Text};
 use crate::explain::explanation::Verdict;
 use crate::explain::flags::command::Command;
-use crate::i18n::{Phrase, Text};
 use crate::phrase;
 
 /// The judgement of a value, with a reason if that adds to the flag's meaning.

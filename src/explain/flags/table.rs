@@ -1,7 +1,7 @@
 //! A catalogue of flags as one text. A table of structures would mostly hold addresses and lengths, which compress badly.
 
+use crate::base::i18n::Text;
 use crate::explain::flags::flag::{Flag, Judge, JudgeAbsence};
-use crate::i18n::Text;
 
 /// Ends a flag's name, and its default.
 const MARK: char = '\u{1f}';

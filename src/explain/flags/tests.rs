@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::*;
+use crate::base::span::{SourceId, Span};
 use crate::explain::prose;
-use crate::span::{SourceId, Span};
 
 fn command(flags: &[&str]) -> Vec<Seen<String>> {
     let mut entries = Vec::new();

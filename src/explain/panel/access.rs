@@ -1,14 +1,14 @@
 //! Explains kubectl, the API endpoint and what the text does not cover.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::{pod_line, pods_of};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::tell;
-use crate::i18n::Phrase;
 use crate::model::cluster::{Cluster, Endpoint};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{pod_line, pods_of};
 use crate::model::scope::Reach;
 use crate::phrase;
 

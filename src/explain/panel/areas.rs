@@ -1,16 +1,16 @@
 //! Explains the folded areas of the diagram by listing what is in them.
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::base::order::Map;
 use crate::diagnose::command::command;
-use crate::diagnose::workload::workload_name;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list, namespace_link, node_link, pod_list, pod_tone};
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::order::Map;
+use crate::model::query::workload::workload_name;
 use crate::{phrase, text};
 
 /// The most objects whose findings are collected.

@@ -1,21 +1,21 @@
 //! Explains a component that belongs on a node but has no pod there in the text: the kubelet, a missing one, or one that was not listed.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::{pod_line, pod_status};
 use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, pod, quorum, tell, unknown};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::products;
+use crate::model::query::pods::{pod_line, pod_status};
 use crate::model::topology::{ControlPlaneNode, Presence};
 use crate::phrase;
-use crate::span::Span;
 
 /// Explains a component, by product id, on a node.
 pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {

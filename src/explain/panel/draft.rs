@@ -1,5 +1,9 @@
 //! Builds an explanation: collects findings, evidence and steps without duplicates.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Set;
+use crate::base::span::Span;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_for};
@@ -7,14 +11,10 @@ use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};
 use crate::explain::panel::facts::pod_tone;
 use crate::explain::panel::tell;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Set;
 use crate::report::Report;
-use crate::span::Span;
 
 /// The most lines of evidence that are shown.
 const LINES: usize = 12;

@@ -7,18 +7,18 @@ pub mod pod;
 mod records;
 mod relations;
 
-use crate::diagnose::queries::{on_lost_node, pod_status};
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map};
+use crate::base::span::Seen;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::tell;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::{Condition, Pod};
-use crate::order::{self, Map};
-use crate::span::Seen;
+use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::{phrase, text};
 
 /// The most items of one list.

@@ -1,17 +1,17 @@
 //! Explains a group of objects: a namespace, the nodes of a zone.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::diagnose::pod_placement::place_pods;
-use crate::diagnose::queries::{list_names, on_lost_node};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{list, node_link, pod_list};
 use crate::explain::panel::{areas, unknown};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::node::Node;
 use crate::model::node_group::value;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{list_names, on_lost_node};
 use crate::{phrase, text};
 
 /// Explains the group of objects that share the value `name` of the property `by`.

@@ -1,16 +1,16 @@
 //! Explains what happened to an object at one time.
 
+use crate::base::i18n::{Phrase, thousands};
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{tell, unknown};
 use crate::explain::words::{ago, happened};
-use crate::i18n::{Phrase, thousands};
-use crate::kind::Kind;
 use crate::model::moment::{Moment, MomentKind, moments_of, newest_time};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
-use crate::time::Stamp;
 
 /// Of more things than this at one time, the rest are only counted.
 const TOLD: usize = 8;
@@ -20,7 +20,7 @@ pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp),
     let cluster = draft.cluster();
     let within = |it: &Moment| from <= it.from && it.to <= to && (!lasting || it.from < it.to);
     let mut moments: Vec<Moment> = moments_of(cluster, id).into_iter().filter(within).collect();
-    crate::order::sort_by(&mut moments, |a, b| b.grade.cmp(&a.grade));
+    crate::base::order::sort_by(&mut moments, |a, b| b.grade.cmp(&a.grade));
     let Some(first) = moments.first() else { return unknown(draft, &id.name) };
     let what = happened(&first.what);
     let name = id.name.as_str();

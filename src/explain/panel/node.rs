@@ -1,19 +1,19 @@
 //! Explains a node.
 
+use crate::base::i18n::Phrase;
+use crate::base::order::Map;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::pod_status;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, tell, unknown};
 use crate::explain::words::span_of;
-use crate::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::pod_status;
 use crate::model::topology::{ControlPlaneNode, Presence};
-use crate::order::Map;
 use crate::phrase;
 
 const CONTROL_PLANE: [(Role, &str); 4] = [

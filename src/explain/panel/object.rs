@@ -1,17 +1,17 @@
 //! Explains an object that is neither pod nor node: what its kind is for, its fields, and what its conditions mean.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, pod, tell};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
-use crate::span::Span;
 
 /// The most fields that are shown.
 const FIELDS: usize = 8;

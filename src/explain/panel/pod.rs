@@ -1,19 +1,19 @@
 //! Explains a pod.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::diagnose::command::{command, namespace_flag};
-use crate::diagnose::queries::{member_of, pod_line, pod_reason, pod_status, pods_of};
 use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, object, quorum, tell};
 use crate::explain::words::{ago, role};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
 use crate::model::products;
+use crate::model::query::pods::{member_of, pod_line, pod_reason, pod_status, pods_of};
 use crate::model::topology::Presence;
 use crate::phrase;
 

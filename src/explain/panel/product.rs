@@ -1,14 +1,14 @@
 //! Explains all pods of one product, which the picture shows as one card.
 
+use crate::base::i18n::thousands;
 use crate::diagnose::command::{command, namespace_flag};
-use crate::diagnose::queries::pod_line;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{pod, tell, unknown};
 use crate::explain::words::role;
-use crate::i18n::thousands;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
 use crate::model::products;
+use crate::model::query::pods::pod_line;
 use crate::phrase;
 
 /// Explains a product by its id.

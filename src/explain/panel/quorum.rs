@@ -1,11 +1,11 @@
 //! Explains the etcd quorum: which members are alive, how many are needed, and what one more failure or a repair would change.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::pod_line;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::tell;
-use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::pod_line;
 use crate::model::topology::{EtcdLayout, Presence, Quorum};
 use crate::phrase;
 

@@ -1,10 +1,10 @@
 //! Explains a section: a row of parts inside another part.
 
+use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{node, tell};
 use crate::explain::words;
-use crate::kind::Kind;
 use crate::model::component::Placement;
 use crate::model::part::Section;
 use crate::model::pod::Pod;

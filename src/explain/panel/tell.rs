@@ -1,12 +1,12 @@
 //! Sentences that explain several kinds of parts.
 
-use crate::diagnose::queries::{pod_status, pods_of};
+use crate::base::i18n::Phrase;
+use crate::base::i18n::thousands;
 use crate::explain::words::{ago, span_of};
-use crate::i18n::Phrase;
-use crate::i18n::thousands;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
+use crate::model::query::pods::{pod_status, pods_of};
 use crate::model::topology::{EtcdLayout, Quorum};
 use crate::phrase;
 

@@ -1,5 +1,7 @@
 //! All that is said of one name; the page and the terminal show the same.
 
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
 use crate::diagnose::render::entry::texts;
 use crate::diagnose::rule::Rule;
 use crate::diagnose::rules::RULES;
@@ -8,8 +10,6 @@ use crate::explain::articles::{article_for, named, plain};
 use crate::explain::flags::{NO_DEFAULT, knows, look_up};
 use crate::explain::glossary::{TermKind, meanings, term_meaning};
 use crate::explain::reference::{Group, topic};
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
 use crate::model::products;
 use crate::{phrase, text};
 

@@ -2,8 +2,8 @@
 
 use std::sync::OnceLock;
 
+use crate::base::order::sort_by_key;
 use crate::explain::reference::{Group, topics};
-use crate::order::sort_by_key;
 
 /// Entries whose names are everyday words: most sentences with them speak of something else.
 const EVERYDAY: [&str; 10] =

@@ -1,7 +1,7 @@
 //! Identifies a file by its first bytes, because names can be wrong.
 
 use super::tar_header;
-use crate::link_codec::wrapped::is_parcel;
+use crate::ingest::link_format::wrapped::is_parcel;
 
 /// The types of file that unpacking distinguishes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

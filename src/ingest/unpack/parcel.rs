@@ -3,7 +3,7 @@
 use super::refusal::Refusal;
 use super::stream::{Stream, read_all};
 use super::{Packed, Walk};
-use crate::link_codec::Payload;
+use crate::ingest::link_format::Payload;
 
 impl Walk<'_> {
     /// Opens a shared file, which is completely in memory.

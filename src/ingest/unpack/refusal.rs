@@ -1,7 +1,7 @@
 //! What was not opened, why, and what to do instead.
 
-use crate::i18n::{Phrase, thousands};
-use crate::link_codec::flaw::Flaw;
+use crate::base::i18n::{Phrase, thousands};
+use crate::ingest::link_format::flaw::Flaw;
 use crate::phrase;
 
 /// Something in an input that was not opened, or only in part.

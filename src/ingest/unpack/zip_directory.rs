@@ -4,8 +4,8 @@ use super::guard::Meter;
 use super::stream::little_endian;
 use super::tap::{Tap, read_at};
 use super::zip_record::{CENTRAL, LOCAL, Record};
+use crate::base::order::sort_by_key;
 use crate::ingest::origin::Origin;
-use crate::order::sort_by_key;
 
 /// The position of the central directory.
 pub struct Directory {

@@ -1,7 +1,7 @@
 //! The lines that a format can see.
 
+use crate::base::span::{SourceId, Span};
 use crate::ingest::sources::offset;
-use crate::span::{SourceId, Span};
 
 /// Longer lines are data, not part of a text that continues below.
 const DATA: usize = 8 * 1024;

@@ -2,13 +2,13 @@
 
 use std::cmp::Reverse;
 
+use crate::base::order;
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving, pod_health, pods_ready};
 use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::part::PartId;
 use crate::model::pod::{Pod, Restarts};
-use crate::order;
 use crate::text;
 
 /// What the card of a healthy pod shows.

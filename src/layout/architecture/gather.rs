@@ -1,9 +1,10 @@
 //! The cards of kubectl, the endpoint, the quorum, and the note on what was not pasted.
 
+use crate::base::kind::Kind;
+use crate::base::order::Set;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::architecture::plan;
-use crate::kind::Kind;
 use crate::layout::architecture::plan::Entry;
 use crate::layout::card::Card;
 use crate::layout::scene::{Caption, Drawn, Health};
@@ -11,7 +12,6 @@ use crate::model::node::Node;
 use crate::model::part::PartId;
 use crate::model::scope::Reach;
 use crate::model::topology::Presence;
-use crate::order::Set;
 use crate::report::Report;
 
 /// Number of parts up to which the SVG stays responsive.

@@ -1,7 +1,8 @@
 //! Nodes → columns and tiles. Knows what runs on a node; knows no coordinates.
 
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
 use crate::diagnose::{Trouble, node_trouble};
-use crate::kind::Kind;
 use crate::layout::architecture::cards::{self, Detail};
 use crate::layout::architecture::placement::Placed;
 use crate::layout::architecture::plan::Column;
@@ -15,7 +16,6 @@ use crate::model::part::{PartId, Section};
 use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::topology::{ControlPlaneNode, Presence};
-use crate::order::{Map, Set};
 use crate::report::Report;
 use crate::text;
 

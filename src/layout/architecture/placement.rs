@@ -1,7 +1,7 @@
 //! Assigns pods to nodes: by their row, by their name, or by counting. Never claims more than the text shows.
 
-use crate::diagnose::queries::pod_status;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
 use crate::layout::architecture::cards::{self, Detail};
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
@@ -11,7 +11,7 @@ use crate::model::component::{Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::order::{Map, Set};
+use crate::model::query::pods::pod_status;
 
 /// Pods grouped by role (unrecognised ones last), product or namespace, and workload.
 type PodsByWorkload<'a> = Map<Key<'a>, Vec<&'a Pod>>;

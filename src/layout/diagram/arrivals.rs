@@ -1,6 +1,7 @@
 //! The pods that could start on a node after a failure, as chips inside that node. The scheduler chooses the real node, so the chips have
 //! no state.
 
+use crate::base::order;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::{GAP, LOW, grid, group, limited, merged, per_row, words};
@@ -9,7 +10,7 @@ use crate::layout::geometry::Rect;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::{order, phrase};
+use crate::phrase;
 
 /// The group of the chips and their heading.
 const ARRIVAL: &str = "arrival";

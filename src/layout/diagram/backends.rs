@@ -1,6 +1,6 @@
 //! A Service with a line to each of its pods, where a request names them with [`PartId::backends`].
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::architecture::cards::{Detail, pod_card};
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;

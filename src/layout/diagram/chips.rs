@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::{Point, Rect};

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::i18n::Text;
+use crate::base::i18n::Text;
 use crate::layout::architecture::gather::{entry, etcd_address, quorum};
 use crate::layout::architecture::plan::Entry;
 use crate::layout::architecture::talks::set_edge_purposes;

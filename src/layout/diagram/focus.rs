@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::kind::Kind;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::Incident;
-use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::site::{Site, Whereabouts, whereabouts};

@@ -1,9 +1,9 @@
 //! For a text that shows no objects, such as a single error: the parts of any cluster, with the place where that error happens.
 //! The objects that the open incident names, as in a list of events, give their names to the parts that stand for them.
 
+use crate::base::i18n::Text;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::Finding;
-use crate::i18n::Text;
-use crate::kind::Kind;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::short_kind;

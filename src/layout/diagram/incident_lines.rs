@@ -1,8 +1,8 @@
 //! The lines that only an incident shows, such as a lost heartbeat, a failed lookup, or the way from an effect to its cause.
 
+use crate::base::i18n::Text;
+use crate::base::kind::Kind;
 use crate::diagnose::finding::{Finding, Severity};
-use crate::i18n::Text;
-use crate::kind::Kind;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};

@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::i18n::thousands;
-use crate::kind::Kind;
+use crate::base::i18n::thousands;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::layout::architecture::nodes::{column, heading};
 use crate::layout::architecture::placement::{Placed, node_of, place_some};
 use crate::layout::architecture::plan::Column;
@@ -26,7 +27,6 @@ use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
 use crate::model::pod::Pod;
-use crate::order::{self, Set};
 use crate::phrase;
 
 const MIN_PANEL: f32 = 225.0;

@@ -1,12 +1,12 @@
 //! Requested resources against the node's capacity, as bars. Needs a text that shows both.
 
-use crate::diagnose::node_fit::{allocatable, requested_on_node};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::health::Ranked;
 use crate::layout::nodes::tile::count_pods;
 use crate::layout::scene::{Caption, Health};
 use crate::model::node::Node;
 use crate::model::quantity::milli;
+use crate::model::query::node_fit::{allocatable, requested_on_node};
 
 /// A bar before layout.
 #[derive(Clone, Debug)]

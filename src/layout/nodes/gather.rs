@@ -1,5 +1,7 @@
 //! Report → [`Plan`]: groups, their tiles, and pods without a node. Knows no coordinates.
 
+use crate::base::order;
+use crate::base::order::Map;
 use crate::diagnose::pod_placement::{Placing, place_pods};
 use crate::layout::card::Card;
 use crate::layout::health::Ranked;
@@ -12,8 +14,6 @@ use crate::layout::spaces::is_wanted;
 use crate::model::node_group;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::order::Map;
 use crate::report::Report;
 
 /// If there are more groups than this, they start folded.

@@ -1,11 +1,11 @@
 //! Chooses the width of the tiles, and shortens names and lines that do not fit.
 
+use crate::base::strings::truncate;
 use crate::layout::measure::{DETAIL, caption_ems, ems, mono_ems, truncate_to_width};
 use crate::layout::nodes::gather::Plan;
 use crate::layout::nodes::level::Level;
 use crate::layout::nodes::tile::{Tile, is_line};
 use crate::layout::scene::{Caption, Cells};
-use crate::strings::truncate;
 
 /// The width of all tiles, and how names are cut.
 #[derive(Clone, Debug)]

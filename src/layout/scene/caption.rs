@@ -1,13 +1,13 @@
 //! The texts of a picture, as values.
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::request::Grouping;
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::Section;
-use crate::time::Stamp;
 use crate::wire;
 
 /// The content of a caption. The painter puts it into words in the user's language.

@@ -1,7 +1,7 @@
 //! Maps seconds ago to positions from left to right: with a single scale if that keeps everything apart, else in sections with different
 //! scales, so that a picture can show both last week and the last hour.
 
-use crate::order;
+use crate::base::order;
 
 /// Length of the axis.
 pub const WIDTH: f32 = 920.0;

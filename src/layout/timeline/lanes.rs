@@ -1,7 +1,10 @@
 //! Chooses and sorts the objects that get a lane.
 
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::time::Stamp;
 use crate::diagnose::finding::Finding;
-use crate::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::measure::mono_ems;
 use crate::layout::request::LayoutRequest;
@@ -12,10 +15,7 @@ use crate::layout::timeline::marks;
 use crate::model::moment::{Grade, Moment, all_moments};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order;
-use crate::order::Map;
 use crate::report::Report;
-use crate::time::Stamp;
 
 /// Maximum number of lanes.
 const CAP: usize = 60;

@@ -1,13 +1,13 @@
 //! The marks in an object's lane. Points that are too close together are merged; time spans are drawn below them.
 
+use crate::base::order;
+use crate::base::time::Stamp;
 use crate::layout::card::Card;
 use crate::layout::scene::Caption;
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::lanes::{Lane, health};
 use crate::model::moment::Moment;
 use crate::model::part::PartId;
-use crate::order;
-use crate::time::Stamp;
 
 /// Size of a point.
 pub const SIZE: f32 = 16.0;

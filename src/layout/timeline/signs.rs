@@ -1,7 +1,9 @@
 //! The first sign of each incident: the earliest warning or failure of any object that its findings are about.
 
+use crate::base::i18n::Phrase;
+use crate::base::order;
+use crate::base::time::Stamp;
 use crate::diagnose::finding::Severity;
-use crate::i18n::Phrase;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;
@@ -12,9 +14,7 @@ use crate::layout::timeline::axis::{Axis, WIDTH};
 use crate::layout::timeline::lanes::{Lane, findings};
 use crate::model::moment::Grade;
 use crate::model::part::PartId;
-use crate::order;
 use crate::report::Report;
-use crate::time::Stamp;
 
 /// Maximum number of lines. More would hide the marks.
 const CAP: usize = 4;

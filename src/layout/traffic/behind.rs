@@ -3,14 +3,14 @@
 
 use std::sync::OnceLock;
 
-use crate::diagnose::replicas::pods_behind;
-use crate::diagnose::services::is_external_name;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::order::Map;
+use crate::model::query::replicas::pods_behind;
+use crate::model::query::services::is_external_name;
 use crate::report::Report;
 
 /// The target of a Service.

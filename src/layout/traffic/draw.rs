@@ -1,5 +1,6 @@
 //! Draws a namespace in three columns: access from outside, Services, the pods behind them.
 
+use crate::base::strings::truncate;
 use crate::layout::architecture::flow::{HIGH, title_width, two_line_width};
 use crate::layout::canvas::Canvas;
 use crate::layout::edge_purpose::EdgePurpose;
@@ -7,7 +8,6 @@ use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Caption, Edge, Health, Part, Shape};
 use crate::layout::spaces::{Area, HEAD, PAD, Space, open_namespace};
 use crate::layout::traffic::gather::{Paths, Row, Way};
-use crate::strings::truncate;
 
 const GAP: f32 = 12.0;
 /// Distance between columns, for the lines and their ports.

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, is_serving, object_health, pod_health};
@@ -16,8 +18,6 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::order::Map;
 
 /// A Service with its pods.
 #[derive(Debug)]

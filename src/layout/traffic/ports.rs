@@ -1,6 +1,6 @@
 //! The ports of a Service, from any output format.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::objects::find_object;
 use crate::model::cluster::Other;
 use crate::report::Report;

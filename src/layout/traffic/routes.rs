@@ -1,6 +1,6 @@
 //! Access from outside: Ingresses and routes with the Services that they refer to. Knows no coordinates.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Other;
 
 /// A Service that an Ingress refers to.

@@ -1,6 +1,8 @@
 //! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods. Knows no shapes.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
 use crate::layout::scene::Drawn;
@@ -8,8 +10,6 @@ use crate::layout::workloads::owner::{Place, Set, find_workload, of_object, owne
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::order::Map;
 
 /// A workload before layout.
 #[derive(Debug)]

@@ -2,7 +2,8 @@
 
 use std::cmp::Reverse;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
 use crate::layout::objects::{object_ref, pod_image, ready_health, template_image};
@@ -15,7 +16,6 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
-use crate::order;
 
 type Squares<'a> = Vec<(&'a ObjectRef, Health)>;
 

@@ -1,8 +1,6 @@
 //! Autoscalers and disruption budgets → the workloads that they apply to. Knows no coordinates.
 
-use crate::diagnose::pdb;
-use crate::diagnose::services::matches;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, object_health};
 use crate::layout::objects::object_ref;
@@ -11,6 +9,8 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
+use crate::model::query::pdb;
+use crate::model::query::services::matches;
 
 /// An autoscaler's card and its target.
 pub fn scaler(report: &Ranked<'_>, it: &Other) -> (Card, Option<ObjectRef>) {

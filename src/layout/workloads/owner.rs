@@ -1,14 +1,14 @@
 //! Finds the workload of a pod: from its owner if the text shows it, else from the listed objects and its name.
 //! Knows how Kubernetes generates names; knows no shapes.
 
-use crate::diagnose::workload::replica_set;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::strings::is_generated;
 use crate::layout::objects::{controller_of, find_object};
 use crate::layout::scene::Drawn;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
+use crate::model::query::workload::replica_set;
 use crate::report::Report;
-use crate::strings::is_generated;
 
 /// What identifies pods of the same set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

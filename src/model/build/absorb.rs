@@ -1,11 +1,11 @@
 //! Merges a newer observation of a pod, a node or another object into an older one.
 
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
 use crate::model::change::{Change, node_changes, object_changes, pod_changes};
 use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::{Condition, Container, Pod};
-use crate::order::Map;
-use crate::span::{Seen, Span};
 
 /// Uses the newer value of a field, if there is one.
 fn take<T>(have: &mut Option<Seen<T>>, new: Option<Seen<T>>) {

@@ -1,13 +1,13 @@
 //! Pods whose STATUS is not in any table: derives it from the kubelet's last events.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::model::change::Change;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::Map;
-use crate::span::Seen;
 
 /// The kubelet repeats events of an ongoing problem at least every five minutes, its longest back-off.
 const NOW_SECS: i64 = 600;

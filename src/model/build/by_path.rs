@@ -1,13 +1,13 @@
 //! Finds the pod of a log file by a pod name in the file's path. Collectors and people add namespace, container and date in any
 //! order.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::strings::{is_generated, without_generated};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::object_ref::ObjectRef;
-use crate::order;
-use crate::order::Map;
-use crate::strings::{is_generated, without_generated};
 
 /// How many of the last parts of a path may contain the pod's name.
 const PARTS: usize = 4;

@@ -3,9 +3,9 @@
 //! `Last Transition Time` is `lastTransitionTime`. Items of a list follow each other without a separator, each with its fields in
 //! alphabetical order: a name that breaks this order starts the next item. Source: kubectl's describe.go, `printUnstructuredContent`.
 
-use crate::order::Map;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::parse::outline::{Field, find};
-use crate::span::Seen;
 
 /// Adds the fields of such a description under their API paths.
 pub(super) fn read(described: &[Field], fields: &mut Map<String, Seen<String>>) {
@@ -56,8 +56,8 @@ fn name(label: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::span::Span;
     use crate::parse::outline::outline;
-    use crate::span::Span;
 
     #[test]
     fn fields_get_their_paths_back() {

@@ -1,13 +1,13 @@
 //! The distribution that installed the cluster, by the traces each one leaves.
 
-use crate::i18n::{Phrase, Text};
+use crate::base::i18n::{Phrase, Text};
+use crate::base::order;
+use crate::base::span::Span;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::order;
 use crate::phrase;
-use crate::span::Span;
 use crate::text;
 
 /// A trace on a node: where to look, and for what.

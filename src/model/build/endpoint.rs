@@ -1,9 +1,9 @@
 //! Lines of `kubectl cluster-info` → endpoints.
 
+use crate::base::span::Seen;
 use crate::model::cluster::Endpoint;
 use crate::parse::cell::url;
 use crate::parse::record::Address;
-use crate::span::Seen;
 
 /// Parses an address; `None` if it is invalid.
 pub(super) fn endpoint_address(address: Address<'_>) -> Option<Seen<Endpoint>> {

@@ -1,6 +1,7 @@
 //! Events, from lists, descriptions and objects.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::tree::Value;
 use crate::model::build::part::Part;
 use crate::model::event::Event;
 use crate::model::object_ref::ObjectRef;
@@ -8,9 +9,8 @@ use crate::parse::format::Context;
 use crate::parse::inner_table::InnerRow;
 use crate::parse::outline::find;
 use crate::parse::record::{Described, EventLine, Object, Row};
-use crate::tree::Value;
 
-use crate::time::{Stamp, parse_age, parse_ago};
+use crate::base::time::{Stamp, parse_age, parse_ago};
 
 /// A row of `kubectl get events`, of any release.
 pub(super) fn event_row(row: Row<'_>, part: &mut Part) -> Event {

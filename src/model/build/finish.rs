@@ -1,6 +1,10 @@
 //! Observations → clusters.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::{Map, Set};
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
 use crate::model::build::Builder;
 use crate::model::build::hide::hide;
 use crate::model::build::namespace::{Namespaces, fill_namespace};
@@ -16,10 +20,6 @@ use crate::model::pod::Pod;
 use crate::model::provenance::{Provenance, Series};
 use crate::model::recognise::recognise;
 use crate::model::unit::{Unit, units};
-use crate::order;
-use crate::order::{Map, Set};
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {

@@ -1,10 +1,10 @@
 //! An API object → its fields by path: `spec.replicas`, `spec.template.spec.containers.0.image`.
 
-use crate::kind::Kind;
-use crate::order::Map;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::base::tree::{Sort, Value};
 use crate::parse::record::{Object, Places};
-use crate::span::Seen;
-use crate::tree::{Sort, Value};
 
 /// Maximum number of fields of an object; the rest is left out.
 const MOST: usize = 600;

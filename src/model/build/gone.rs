@@ -2,13 +2,13 @@
 
 use std::cmp::Ordering;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::{Listing, Reach};
-use crate::order::{Map, Set};
 
 /// A complete list of pods, and their ages.
 struct List<'a> {

@@ -1,12 +1,12 @@
 //! Masks secrets before they enter the model, so that nothing made from it (findings, pictures, files, links) can contain them.
 
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::model::build::observed::Observation;
 use crate::model::pod::{Condition, Container};
-use crate::order;
-use crate::order::Map;
 use crate::redact;
 use crate::redact::arguments::Arguments;
-use crate::span::Seen;
 
 /// Masks all strings of an observation that may contain a secret.
 pub(super) fn hide(what: &mut Observation) {

@@ -1,14 +1,14 @@
 //! Groups log lines: lines with the same meaning in one log become one fact.
 
-use crate::meanings::complaint::tells_of_failure;
+use crate::base::strings::{contains_word, same_but_for_digits};
+use crate::base::time::Clock;
+use crate::catalogue::complaint::tells_of_failure;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::Series;
 use crate::parse::record::{Level, LogLine, LogRead};
-use crate::strings::{contains_word, same_but_for_digits};
-use crate::time::Clock;
 
 /// Maximum number of facts in a text; further meanings are dropped.
 const MOST: usize = 5_000;

@@ -1,13 +1,13 @@
 //! Conditions that were copied without the head of their object. They mean the same in every kind.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::model::build::other::CUSTOM;
 use crate::model::cluster::Other;
 use crate::model::object_ref::{NAME, ObjectRef};
-use crate::order::Map;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
-use crate::span::Seen;
 
 /// The object that a part of a description with such conditions belongs to; `None` for a whole object or a built-in kind.
 pub(super) fn object(it: &Described) -> Option<Other> {

@@ -1,9 +1,9 @@
 //! Conditions of a node copied without its name. People who ask about a node often leave out the beginning of its description.
 
+use crate::base::order::Set;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::node::Node;
 use crate::model::object_ref::{NODE, ObjectRef};
-use crate::order::Set;
 use crate::parse::outline::find;
 use crate::parse::record::Described;
 

@@ -1,11 +1,11 @@
 //! Finds namespaces that a table does not print: from the same object in another output, or because some pods exist only in kube-system.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::{Map, Set};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::object_ref::ObjectRef;
 use crate::model::scope::Reach;
-use crate::order;
-use crate::order::{Map, Set};
 
 /// Static pods of the control plane. They are named `<component>-<node>` and run in kube-system.
 const STATIC: &[&str] = &["kube-apiserver-", "kube-controller-manager-", "kube-scheduler-"];

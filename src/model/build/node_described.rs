@@ -1,5 +1,7 @@
 //! `kubectl describe node` → node.
 
+use crate::base::span::Seen;
+use crate::base::time::Stamp;
 use crate::model::build::node_object::{OLD_ROLE_LABEL, ROLE_LABEL, status};
 use crate::model::build::part::Part;
 use crate::model::node::Node;
@@ -8,8 +10,6 @@ use crate::model::pod::Condition;
 use crate::parse::inner_table::{InnerRow, InnerTable};
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
-use crate::span::Seen;
-use crate::time::Stamp;
 
 /// Reads the fields of a description.
 pub(super) fn read(node: &mut Node, it: &Described, part: &mut Part) {

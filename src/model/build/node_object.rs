@@ -1,14 +1,14 @@
 //! A Node object → node, with STATUS and ROLES as `kubectl get` would print them.
 
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
+use crate::base::tree::Value;
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
 use crate::model::node::Node;
 use crate::model::pod::Condition;
-use crate::order::Map;
 use crate::parse::record::Object;
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
-use crate::tree::Value;
 
 /// Label prefix from which `kubectl get nodes` derives ROLES. Source: kubectl's printers, `findNodeRoles`.
 pub(super) const ROLE_LABEL: &str = "node-role.kubernetes.io/";

@@ -1,11 +1,11 @@
 //! A row of `kubectl get nodes` → node.
 
+use crate::base::order;
+use crate::base::span::Seen;
+use crate::base::time::parse_age;
 use crate::model::node::Node;
 use crate::model::pod::Condition;
-use crate::order;
 use crate::parse::record::{NODE_CONDITIONS, Row};
-use crate::span::Seen;
-use crate::time::parse_age;
 
 /// Reads the cells of a row; later rows win.
 pub(super) fn read(node: &mut Node, row: Row<'_>) {

@@ -4,6 +4,10 @@
 
 use std::cmp::Ordering;
 
+use crate::base::order;
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::base::time::{Stamp, parse_age};
 use crate::model::build::part::Parts;
 use crate::model::change::Change;
 use crate::model::cluster::{Check, Endpoint, KubectlMessage, Other};
@@ -13,10 +17,6 @@ use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::Listing;
-use crate::order;
-use crate::order::Map;
-use crate::span::Seen;
-use crate::time::{Stamp, parse_age};
 
 /// One observation.
 #[derive(Debug)]

@@ -1,16 +1,16 @@
 //! Objects without a type of their own: keeps their fields as printed, or by API path.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::base::time::Stamp;
 use crate::model::build::custom;
 use crate::model::build::flatten::flatten;
 use crate::model::build::part::Part;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
-use crate::order::Map;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Row};
-use crate::span::Seen;
-use crate::time::Stamp;
 
 mod endpoints;
 

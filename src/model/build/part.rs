@@ -2,14 +2,14 @@
 
 use std::cmp::Ordering;
 
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
+use crate::base::tree::Value;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::parse::format::Context;
 use crate::parse::objects::of_path::is_of_dump;
 use crate::parse::record::Object;
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
-use crate::tree::Value;
 
 /// A part.
 #[derive(Clone, Debug)]

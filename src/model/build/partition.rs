@@ -1,9 +1,9 @@
 //! Assigns each part of the text to a cluster. Clusters are distinguished by the user's corrections, by the contexts in commands, and by
 //! complete node lists without common nodes. A part without such evidence belongs to the same cluster as the text before it.
 
+use crate::base::order;
+use crate::base::order::Set;
 use crate::model::build::part::{Part, Parts};
-use crate::order;
-use crate::order::Set;
 
 /// Evidence that identifies a cluster.
 #[derive(Default)]

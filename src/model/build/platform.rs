@@ -2,13 +2,13 @@
 
 use std::borrow::Cow;
 
+use crate::base::order::Map;
+use crate::base::span::{Seen, Span};
 use crate::model::build::distribution::distribution;
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::{Certainty, Role};
 use crate::model::products::product;
-use crate::order::Map;
 use crate::phrase;
-use crate::span::{Seen, Span};
 
 /// Fills in the platform.
 pub(super) fn platform(cluster: &mut Cluster) {
@@ -86,7 +86,7 @@ fn by_annotations(cluster: &Cluster) -> Option<Inference> {
 /// k3s runs flannel in its own process by default, so no pod shows it.
 fn cni_of_distribution(cluster: &Cluster) -> Option<Inference> {
     let distribution = cluster.distribution.as_ref().filter(|it| it.value == "k3s" && it.certainty == Certainty::Certain)?;
-    if !cluster.scope.covers_all(&crate::kind::Kind::Pod) {
+    if !cluster.scope.covers_all(&crate::base::kind::Kind::Pod) {
         return None;
     }
     let sign = phrase!(

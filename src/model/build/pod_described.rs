@@ -1,16 +1,16 @@
 //! `kubectl describe pod` → pod.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::base::time::Stamp;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, GATES_MET, Mount, Pod};
-use crate::order::Map;
 use crate::parse::cell::is_name;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;
-use crate::span::Seen;
-use crate::time::Stamp;
 
 /// Reads the fields of a description.
 pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {

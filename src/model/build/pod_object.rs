@@ -2,18 +2,18 @@
 
 use std::rc::Rc;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Seen;
+use crate::base::time::Stamp;
+use crate::base::tree::{Sort, Value};
 use crate::model::build::flatten::flatten_at;
 use crate::model::build::part::Part;
 use crate::model::build::pod_printed;
 use crate::model::details::{Fields, Kept};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Condition, Container, Mount, Pod};
-use crate::order::Map;
 use crate::parse::record::{Object, Places};
-use crate::span::Seen;
-use crate::time::Stamp;
-use crate::tree::{Sort, Value};
 
 /// Fields of the specification that have a field of their own in the model.
 const TYPED: &[&str] = &["containers", "initContainers", "ephemeralContainers", "nodeName"];

@@ -1,9 +1,9 @@
 //! READY, STATUS and RESTARTS as `kubectl get` prints them, derived from the containers in a description or an object.
 //! Source: the API server's printers, `printPod` in pkg/printers/internalversion/printers.go.
 
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
 use crate::model::pod::{Condition, Container, Pod, Ratio, Restarts};
-use crate::span::{Seen, Span};
-use crate::time::Stamp;
 
 fn state(it: &Container) -> &str {
     it.state.as_ref().map_or("", |it| it.value.as_str())

@@ -1,10 +1,10 @@
 //! A row of `kubectl get pods` → pod.
 
+use crate::base::span::Seen;
+use crate::base::time::parse_age;
 use crate::model::pod::{GATES_MET, Pod, Ratio, Restarts};
 use crate::parse::cell::{is_name, ratio, restarts};
 use crate::parse::record::Row;
-use crate::span::Seen;
-use crate::time::parse_age;
 
 /// Reads the cells of a row; later rows win.
 pub(super) fn read(pod: &mut Pod, row: Row<'_>) {

@@ -1,6 +1,6 @@
 //! Which objects can be called missing, from the lists in the text.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::scope::{Listing, Reach, Scope};
 use crate::parse::format::Context;
 use crate::parse::record::{Listed, Message, MessageClass};

@@ -7,14 +7,14 @@ mod row;
 
 use std::collections::BTreeMap;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{Form, ManifestNotes, Spec};
 use crate::parse::outline::find;
 use crate::parse::record::{Described, Object};
-use crate::span::Span;
 
 /// The specs of all clusters in the text.
 #[derive(Default)]

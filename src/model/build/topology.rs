@@ -1,14 +1,14 @@
 //! The control plane from nodes and static pods: which component runs on which node, what is missing, and the etcd quorum.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::Set;
+use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::topology::{ControlPlaneNode, EtcdLayout, Presence, Quorum, Topology};
-use crate::order;
-use crate::order::Set;
-use crate::span::{Seen, Span};
 
 const NAMESPACE: &str = "kube-system";
 /// The static pods of a self-managed control plane.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::address::{Address, words};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::graph::Graph;
 use crate::model::graph::link::{Link, Relation};
 use crate::model::object_ref::ObjectRef;

@@ -1,8 +1,8 @@
 //! An edge of the dependency graph.
 
+use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::Node;
-use crate::span::Span;
 
 /// One reference from an object to others.
 #[derive(Clone, Debug, PartialEq, Eq)]

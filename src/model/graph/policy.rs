@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub(crate) use self::end::{End, Port};
 use self::labels::is_added_label;
 pub(crate) use self::rule::Miss;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::spec::{Form, Node, Selector, Spec, is_placeholder};
 
@@ -113,7 +113,7 @@ impl<'a> Policies<'a> {
             let label = labels.min_by_key(|it| by_label.get(&Some(*it)).map_or(0, Vec::len));
             by_label.entry(label).or_default().push(policy);
         }
-        let is_other = |it: &Spec| it.id.kind != Kind::NetworkPolicy && crate::strings::contains_word(it.kind(), "networkpolic");
+        let is_other = |it: &Spec| it.id.kind != Kind::NetworkPolicy && crate::base::strings::contains_word(it.kind(), "networkpolic");
         Self { cluster, has_other_kinds: !index.is_empty() && cluster.graph.specs().iter().any(is_other), index }
     }
 

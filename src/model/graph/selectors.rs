@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::Graph;
 use crate::model::graph::link::{Break, Link, Relation, State};

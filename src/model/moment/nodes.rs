@@ -1,10 +1,10 @@
 //! The history of nodes: conditions, creation, and the leases by which they prove to be alive.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
 use crate::model::moment::{Gathered, Grade, Moment, MomentKind, newest_time};
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
-use crate::time::Stamp;
 
 /// Leases are renewed every ten seconds. After this long without a renewal, the node is lost. Source: twice the node controller's grace
 /// period.

@@ -1,7 +1,7 @@
 //! A value in an object, with its key and its line.
 
+use crate::base::span::Span;
 use crate::model::spec::is_placeholder;
-use crate::span::Span;
 
 /// A value in an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

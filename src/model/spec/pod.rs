@@ -1,6 +1,6 @@
 //! The pods that an object declares: a Pod, a workload's template, or that of a custom resource such as a Rollout.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::spec::{Node, Spec};
 
 /// A port that a container declares.

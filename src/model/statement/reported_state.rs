@@ -1,10 +1,10 @@
 //! What objects without a type of their own report about themselves, in conditions, columns and status fields.
 
-use crate::kind::Kind;
-use crate::meanings::level::Level;
+use crate::base::kind::Kind;
+use crate::base::span::Seen;
+use crate::catalogue::level::Level;
 use crate::model::cluster::Other;
 use crate::model::statement::{Statement, is_bad, of_state};
-use crate::span::Seen;
 
 mod polarity;
 

@@ -1,11 +1,11 @@
 //! Finds the damage in a description that could not be repaired, so that a lost state is never taken for a healthy one.
 
+use crate::base::span::Span;
 use crate::ingest::clean::indent;
 use crate::parse::describe::keys::{CONTAINER, STATE, split_key};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::{shows_failure, stray_line, unused_failure};
 use crate::parse::outline::Field;
-use crate::span::Span;
 
 /// The indentation of a container's fields.
 const CONTAINER_DEPTH: usize = 4;

@@ -1,6 +1,7 @@
 //! Descriptions line by line: where one object ends and the next begins.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
@@ -18,7 +19,6 @@ use crate::parse::outline::{Field, find, of_mount, outline};
 use crate::parse::record::{Described, Record};
 use crate::parse::table::header::{header, words_apart};
 use crate::phrase;
-use crate::span::Span;
 
 /// Longer blocks are not treated as objects.
 const MOST_LINES: usize = 200_000;

@@ -6,7 +6,7 @@
 //! pods        []                  []               [get list]
 //! ```
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::sign::matches_sign;

@@ -6,6 +6,7 @@
 //! web-1   true,false
 //! ```
 
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Listed, Record, Row};
@@ -14,7 +15,6 @@ use crate::parse::table::custom::Layout;
 use crate::parse::table::custom::meaning::Meaning;
 use crate::parse::table::custom::translate::translate;
 use crate::parse::table::header::Column;
-use crate::span::Span;
 
 /// Custom columns.
 pub(crate) const FORMAT: CustomColumns = CustomColumns;

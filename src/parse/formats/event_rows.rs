@@ -7,6 +7,7 @@
 //! Web consoles copy as tabs, with their own column order and ages in words. Often only the message is copied: messages of the scheduler
 //! and the kubelet are recognised by how they begin.
 
+use crate::base::time::{parse_age, parse_ago};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::outline::of_mount;
@@ -14,7 +15,6 @@ use crate::parse::record::{EventLine, Record};
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
-use crate::time::{parse_age, parse_ago};
 
 /// Events without their object.
 pub const FORMAT: EventRows = EventRows;

@@ -6,8 +6,9 @@
 //! 0a1b2c3d4e5f   web:1.2   "/web"    5 minutes ago   Up 4 minutes           web
 //! ```
 
+use crate::base::span::Span;
+use crate::catalogue::{Circumstances, find, look_up};
 use crate::ingest::window::Lookahead;
-use crate::meanings::{Circumstances, find, look_up};
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::formats::{
     any_matches, can_i, cluster_info, describe, health, inert, installer, json, log, rollout, server_message, table, unfinished, version,
@@ -22,7 +23,6 @@ use crate::parse::table::header::header;
 use crate::parse::table::kinds::{identify, printed};
 use crate::parse::unit::UnitReader;
 use crate::phrase;
-use crate::span::Span;
 
 pub mod crictl;
 pub(crate) mod etcdctl;

@@ -6,11 +6,11 @@
 //! readyz check failed
 //! ```
 
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Check, Record};
 use crate::phrase;
-use crate::span::Span;
 
 /// Health checks.
 pub const FORMAT: Health = Health;

@@ -6,7 +6,8 @@
 //! kubernetes_feature_enabled{name="UnauthenticatedHTTP2DOSMitigation",stage="BETA"} 1
 //! ```
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::foreign::helm::is_dry_run;
@@ -15,7 +16,6 @@ use crate::parse::issue::Issue;
 use crate::parse::log::of_path::of_path;
 use crate::parse::message::classify;
 use crate::phrase;
-use crate::span::Span;
 
 pub(crate) const FORMAT: Inert = Inert;
 

@@ -7,6 +7,7 @@
 
 mod failed_command;
 
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::sentence::sentence_meaning;
@@ -17,7 +18,6 @@ use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::parse::unit::{UnitReader, active_state};
 use crate::phrase;
-use crate::span::Span;
 
 use failed_command::{FailedCommand, failed_command, whole_line};
 

@@ -12,6 +12,8 @@
 //! }
 //! ```
 
+use crate::base::span::Span;
+use crate::base::tree::{Place, Tree, yaml};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::issue::Issue;
@@ -20,8 +22,6 @@ use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::record::Places;
 use crate::phrase;
-use crate::span::Span;
-use crate::tree::{Place, Tree, yaml};
 
 /// KYAML.
 pub(crate) const FORMAT: Kyaml = Kyaml;

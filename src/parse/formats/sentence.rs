@@ -6,11 +6,12 @@
 
 use std::rc::Rc;
 
+use crate::base::span::Span;
+use crate::catalogue::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
+use crate::catalogue::entry::Harm;
+use crate::catalogue::{Circumstances, PEOPLE, find};
 use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
-use crate::meanings::complaint::{complains, is_of_people, is_sentence, is_talk, quoted, reported};
-use crate::meanings::entry::Harm;
-use crate::meanings::{Circumstances, PEOPLE, find};
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::level::reports_failure;
@@ -18,7 +19,6 @@ use crate::parse::log::line::line;
 use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::phrase;
-use crate::span::Span;
 
 /// Messages of programs. Not in `formats!`: it is tried only for lines that no format recognises.
 pub const FORMAT: Sentence = Sentence;

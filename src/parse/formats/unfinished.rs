@@ -5,8 +5,8 @@
 //! ^C
 //! ```
 
+use crate::base::kind::Kind;
 use crate::ingest::window::{AHEAD, Lookahead};
-use crate::kind::Kind;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::formats::rollout::deleted;
 use crate::parse::formats::sentence::sentence_meaning;

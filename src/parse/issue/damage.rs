@@ -1,6 +1,6 @@
 //! Signs that a damaged copy hides a fault from the readers, and the messages that name the damage.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::phrase;
 
 /// States of a container that mean a failure.

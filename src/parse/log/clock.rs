@@ -1,6 +1,6 @@
 //! Time formats in logs. Only those with a year and a time zone give an exact time.
 
-use crate::time::Stamp;
+use crate::base::time::Stamp;
 
 /// Whether a text begins with a pattern: `9` is a digit, `_` a digit or space, `A` a letter, `*` a `T` or space, anything else itself.
 pub fn matches_pattern(text: &str, pattern: &str) -> bool {

@@ -1,6 +1,6 @@
 //! The owner of a log file, from its path: dumps, support bundles, must-gather, Insights, log folders of nodes.
 
-use crate::strings::is_generated;
+use crate::base::strings::is_generated;
 
 /// What a path tells about a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

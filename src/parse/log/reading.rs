@@ -1,9 +1,10 @@
 //! Reads logs line by line: finds where they end and which lines have a meaning.
 
+use crate::base::span::Span;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::{Circumstances, look_up};
 use crate::ingest::window::Lookahead;
-use crate::meanings::complaint::tells_of_failure;
-use crate::meanings::entry::Harm;
-use crate::meanings::{Circumstances, look_up};
 use crate::parse::format::{Context, Format, MatchCertainty, Part, Reading, Sink};
 use crate::parse::formats;
 use crate::parse::formats::health::ENDS;
@@ -20,7 +21,6 @@ use crate::parse::log::words::describe_log;
 use crate::parse::log::wrapped::{Edge, GOES_ON, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::UnitReader;
-use crate::span::Span;
 
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
 const AHEAD: usize = 8;

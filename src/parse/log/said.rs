@@ -1,12 +1,12 @@
 //! The message and time of a log line. For structured logs, message and error are joined.
 
+use crate::base::time::Stamp;
 use crate::parse::log::clock::stamp;
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 use crate::parse::log::shapes::logfmt::Fields;
 use crate::parse::record::Level;
-use crate::time::Stamp;
 
 /// Keys that hold the time.
 pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];

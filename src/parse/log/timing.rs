@@ -1,11 +1,11 @@
 //! The clock of a log line, and the message that a log keeps repeating at its end.
 
+use crate::base::span::Span;
+use crate::base::strings::same_but_for_digits;
+use crate::base::time::Clock;
 use crate::parse::log::clock::matches_pattern;
 use crate::parse::log::line::{Body, Line, line};
 use crate::parse::log::said::time_of_line;
-use crate::span::Span;
-use crate::strings::same_but_for_digits;
-use crate::time::Clock;
 
 /// The time of a line, as far as the line shows it. `text` is the whole line.
 pub(crate) fn clock_of(text: &str, line: &Line<'_>) -> Option<Clock> {

@@ -1,6 +1,6 @@
 //! Describes a log in words.
 
-use crate::i18n::{Phrase, thousands};
+use crate::base::i18n::{Phrase, thousands};
 use crate::phrase;
 
 /// "the log of etcd (kube-system/etcd-cp-1), 1,204 lines".

@@ -1,15 +1,15 @@
 //! Data that is not an API object: the Status of a refused request, the answer of a program, the state of a container without its pod,
 //! conditions without their object.
 
-use crate::meanings::entry::Harm;
-use crate::meanings::{Circumstances, find};
+use crate::base::tree::{Sort, Value};
+use crate::catalogue::entry::Harm;
+use crate::catalogue::{Circumstances, find};
 use crate::parse::format::{Context, Sink};
 use crate::parse::log::level::{level_of_field, reports_failure};
 use crate::parse::log::said::{truncate, unescape};
 use crate::parse::message::classify;
 use crate::parse::outline::Field;
 use crate::parse::record::{Described, Level, LogLine, LogOf, Message, Places, Record};
-use crate::tree::{Sort, Value};
 
 /// Maximum depth of nested values.
 const DEEPEST: usize = 12;

@@ -1,7 +1,9 @@
 //! Objects in a tree → records, whatever they were wrapped in.
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::base::tree::{Sort, Value};
 use crate::parse::common::Common;
 use crate::parse::format::{Context, MatchCertainty, Part, Sink};
 use crate::parse::formats::inert::is_raw;
@@ -13,8 +15,6 @@ use crate::parse::objects::{answer, etcdctl, of_path};
 use crate::parse::record::{Listed, Object, Places, Record, Version, name_field};
 use crate::parse::table::counted::count_phrase;
 use crate::phrase;
-use crate::span::Span;
-use crate::tree::{Sort, Value};
 
 /// Maximum depth of nested lists.
 const DEEPEST: usize = 4;

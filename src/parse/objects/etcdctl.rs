@@ -1,12 +1,12 @@
 //! The answers of etcdctl with `-w json`: `endpoint status`, `endpoint health`, `member list` and `alarm list`.
 //! Source: etcd-io/etcd `api/etcdserverpb/rpc.proto`. Fields with the value zero are left out.
 
-use crate::meanings::{Circumstances, look_up};
+use crate::base::tree::{Sort, Value};
+use crate::catalogue::{Circumstances, look_up};
 use crate::parse::format::Sink;
 use crate::parse::formats::foreign::etcdctl::{NO_LEADER, unhealthy, unstarted};
 use crate::parse::log::said::truncate;
 use crate::parse::record::{Level, LogLine, LogOf, Places, Record};
-use crate::tree::{Sort, Value};
 
 /// Emits the faults in an answer, and returns whether the value is one.
 pub(super) fn emit(value: Value<'_>, places: &dyn Places, sink: &mut dyn Sink) -> bool {

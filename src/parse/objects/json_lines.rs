@@ -1,5 +1,9 @@
 //! JSON that someone quoted, numbered or coloured: read from its cleaned lines.
 
+use crate::base::span::Span;
+use crate::base::tree::json::documents::{Documents, Step};
+use crate::base::tree::json::read;
+use crate::base::tree::{Place, Tree};
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
 use crate::parse::issue::Issue;
@@ -7,10 +11,6 @@ use crate::parse::objects::emit::Objects;
 use crate::parse::objects::json_text::{FILTER, broken, cut_off};
 use crate::parse::objects::lines::Lines;
 use crate::parse::record::Places as _;
-use crate::span::Span;
-use crate::tree::json::documents::{Documents, Step};
-use crate::tree::json::read;
-use crate::tree::{Place, Tree};
 
 /// JSON line by line.
 pub struct JsonLines {

@@ -1,6 +1,10 @@
 //! Reads JSON documents object by object, so that a list of any length needs the memory of one object.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::span::Span;
+use crate::base::tree::json::documents::{Documents, Step};
+use crate::base::tree::json::{Filter, read};
+use crate::base::tree::{Place, Tree};
 use crate::ingest::window::Window;
 use crate::parse::format::{Context, Part, Sink, TextReading};
 use crate::parse::formats::sentence::emit_sentence;
@@ -8,10 +12,6 @@ use crate::parse::issue::Issue;
 use crate::parse::objects::emit::Objects;
 use crate::parse::record::Places;
 use crate::phrase;
-use crate::span::Span;
-use crate::tree::json::documents::{Documents, Step};
-use crate::tree::json::{Filter, read};
-use crate::tree::{Place, Tree};
 
 /// Fields that no rule reads: schemas, and metadata of the API server, which is half of `-o json`.
 pub const FILTER: Filter = Filter { skip: &["managedFields", "kubectl.kubernetes.io/last-applied-configuration", "openAPIV3Schema"] };

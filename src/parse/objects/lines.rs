@@ -1,9 +1,9 @@
 //! Joins lines into one text and remembers their positions.
 
+use crate::base::span::Span;
+use crate::base::tree::Place;
 use crate::ingest::window::Lookahead;
 use crate::parse::record::Places;
-use crate::span::Span;
-use crate::tree::Place;
 
 /// Cleaned lines as one text.
 #[derive(Debug, Default)]

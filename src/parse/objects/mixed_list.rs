@@ -1,11 +1,11 @@
 //! A List with objects of several kinds, as `kubectl get pvc,sc -o yaml` prints it. It is a whole list of each of them.
 
-use crate::order::Map;
+use crate::base::order::Map;
+use crate::base::span::Span;
 use crate::parse::common::Common;
 use crate::parse::format::{Context, Sink};
 use crate::parse::kubectl_command::plural;
 use crate::parse::record::{Listed, Record};
-use crate::span::Span;
 
 /// The kinds in a list, each with the number and the namespace of its objects.
 #[derive(Debug, Default)]

@@ -6,11 +6,11 @@
 //! apiVersion: v1
 //! ```
 
+use crate::base::span::Span;
 use crate::ingest::command::Command;
 use crate::ingest::prompt::prompted;
 use crate::ingest::window::Lookahead;
 use crate::parse::kubectl_command::KubectlCommand;
-use crate::span::Span;
 
 /// Whether a line is blank, a comment or the start marker of a document.
 pub(crate) fn is_filler(text: &str) -> bool {

@@ -1,5 +1,7 @@
 //! YAML line by line: documents, and of a list each item by itself.
 
+use crate::base::span::Span;
+use crate::base::tree::{Place, Tree, yaml};
 use crate::ingest::clean::indent;
 use crate::ingest::repair::GUESSED;
 use crate::ingest::window::Lookahead;
@@ -12,8 +14,6 @@ use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
 use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission};
 use crate::phrase;
-use crate::span::Span;
-use crate::tree::{Place, Tree, yaml};
 
 /// How many invalid lines are reported one by one.
 const MOST_ISSUES: usize = 5;
@@ -308,6 +308,6 @@ fn begins_block(text: &str) -> bool {
 }
 
 /// The message for a line that is not valid YAML.
-fn not_yaml() -> crate::i18n::Phrase {
+fn not_yaml() -> crate::base::i18n::Phrase {
     phrase!("Skipped: this line is not valid YAML.", "这一行在此处不是合法的 YAML，已略过。")
 }

@@ -1,12 +1,12 @@
 //! What limits the check of a YAML document: syntax errors, omissions, template actions and Kustomize.
 
+use crate::base::tree::Value;
 use crate::ingest::clean::indent;
 use crate::parse::format::Sink;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::objects::yaml_lines::split_yaml_key;
 use crate::parse::objects::yaml_syntax::{Stop, check, has_helm_action};
-use crate::tree::Value;
 
 /// Keys at the top level of manifests.
 const TOP_KEYS: [&str; 10] = ["apiVersion", "kind", "metadata", "spec", "data", "stringData", "type", "rules", "subjects", "roleRef"];

@@ -3,6 +3,7 @@
 pub(crate) mod meaning;
 pub(crate) mod translate;
 
+use crate::base::span::Span;
 use crate::ingest::command::{Command, split_outside_quotes};
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::{has_random_end, is_name};
@@ -11,7 +12,6 @@ use crate::parse::table::cell::CellKind;
 use crate::parse::table::cut::Cutter;
 use crate::parse::table::header::{Apart, Column, header, words_apart};
 use crate::parse::table::kinds::identify;
-use crate::span::Span;
 use meaning::{Meaning, normalised};
 use translate::node_readiness;
 

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::i18n::{Phrase, Text};
+use crate::base::i18n::{Phrase, Text};
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::cell::is_name;
 use crate::parse::format::{Context, MatchCertainty, Part, Reading, Sink};
@@ -16,7 +17,6 @@ use crate::parse::table::header::{Header, header, is_rule};
 use crate::parse::table::resource::{Resource, is_custom, resource};
 use crate::parse::table::signature::kind_prefix;
 use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_go_on, unwrap_lines, with_output};
-use crate::span::Span;
 use crate::{phrase, text};
 
 /// Columns that name the object; `top pods --containers` has NAME for the container.

@@ -1,7 +1,7 @@
 //! The resource of a table and how certain it is: from corrections, columns, the command and the file name.
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::parse::format::{Context, MatchCertainty};
 use crate::parse::table::header::Header;
 use crate::parse::table::kinds::{identify, printed};

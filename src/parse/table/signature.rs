@@ -1,8 +1,8 @@
 //! Values that identify the kind of a row without a header, where the shape of its columns alone does not.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::time::parse_age;
 use crate::parse::table::header::words_apart;
-use crate::time::parse_age;
 
 /// The kind in front of the name in a row of `kubectl get all`: `deployment.apps`.
 pub(crate) fn kind_prefix(line: &str) -> Option<&str> {

@@ -1,11 +1,11 @@
 //! The causal chain of an incident on a picture: where each of its steps stands, in order, cause first. Pure; knows no DOM.
 
+use crate::base::order::Map;
 use crate::layout::diagram::chips::heading_rect;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Drawn, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Map;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::locate::Located;
 

@@ -1,10 +1,10 @@
 //! What a comparison marks in a picture: on each part, what became of its objects. Pure; knows no DOM.
 
+use crate::base::i18n::{Lang, Phrase};
+use crate::base::order;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
-use crate::i18n::{Lang, Phrase};
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
-use crate::order;
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::fates::Fates;

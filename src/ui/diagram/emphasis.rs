@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::base::order::Set;
 use crate::layout::scene::{Edge, Health, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Set;
 use crate::ui::diagram::chain::Step;
 use crate::ui::diagram::changes::Marks;
 

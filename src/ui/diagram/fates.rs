@@ -1,13 +1,13 @@
 //! What a failure that is played through marks in a picture: on each part, what becomes of its objects. Pure; knows no DOM.
 
+use crate::base::i18n::Text;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map};
 use crate::compare::comparison::Trend;
-use crate::i18n::Text;
-use crate::kind::Kind;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::{self, Map};
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::changes::Mark;

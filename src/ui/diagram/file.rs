@@ -4,9 +4,9 @@
 use yew::virtual_dom::VNode;
 use yew::{Html, classes, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::xml::xml;
 use crate::layout::scene::Scene;
-use crate::share::xml::xml;
 use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::labels::label;
 use crate::ui::diagram::paint;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::ui::diagram::camera::Camera;

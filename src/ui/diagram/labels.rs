@@ -1,14 +1,14 @@
 //! What a screen reader says of a part, and the words of its state. Pure; knows no DOM.
 
-use crate::i18n::{Lang, Text};
+use crate::base::i18n::{Lang, Text};
+use crate::base::strings::truncate;
+use crate::base::visible::reveal_for_page;
+use crate::export::captions::{caption_text, quorum};
 use crate::layout::measure::SHOWN_CHARS;
 use crate::layout::nodes::tile::is_line;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
-use crate::share::visible::reveal_for_page;
-use crate::strings::truncate;
 use crate::text;
-use crate::ui::diagram::captions::{caption_text, quorum};
 
 /// What is written on it, in that order, then its node and its state. One who speaks to the page says what is seen, which the
 /// window's edge may cut: what stands at the right end comes after the lines on the left.

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::i18n::{Lang, Text};
-use crate::kind::Kind;
+use crate::base::i18n::{Lang, Text};
+use crate::base::kind::Kind;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::text;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Health, Scene};
 use crate::text;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::scene::{Health, Scene, Shape};
 use crate::text;
 use crate::ui::diagram::labels::label;

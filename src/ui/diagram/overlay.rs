@@ -2,19 +2,19 @@
 
 use yew::prelude::*;
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::base::visible::reveal_for_page;
+use crate::export::captions::caption_text;
+use crate::export::edge_purposes::line;
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::phrase;
-use crate::share::visible::reveal_for_page;
 use crate::ui::diagram::beyond::{Beyond, beyond, is_fault};
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::chain::{RADIUS, Step, arrows, numbers};
 use crate::ui::diagram::decimal::tenths;
-use crate::ui::diagram::edge_purposes::line;
 use crate::ui::diagram::labels::{health, label};
 use crate::ui::diagram::locate::Located;
 use crate::ui::diagram::paint::svg::{circle, n, path, text_at};

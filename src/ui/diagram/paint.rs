@@ -16,7 +16,7 @@ pub(crate) mod wrapped;
 
 use yew::Html;
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 
 /// What is inside a part's element.

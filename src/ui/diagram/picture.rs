@@ -3,7 +3,7 @@
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::geometry::Rect;
 use crate::layout::scene::{Edge, Part, Shape};

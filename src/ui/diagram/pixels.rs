@@ -5,14 +5,14 @@ use std::cell::RefCell;
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::base::strings::truncate;
+use crate::export::captions::caption_text;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::nodes::level::Level;
 use crate::layout::scene::{Part, Scene, Shape};
-use crate::strings::truncate;
 use crate::ui::diagram::camera::Camera;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};

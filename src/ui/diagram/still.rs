@@ -2,7 +2,7 @@
 
 use yew::{Html, classes, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::scene::{Edge, Part, Scene};
 use crate::model::part::PartId;
 use crate::text;

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::i18n::{Lang, Phrase};
-use crate::kind::Kind;
+use crate::base::i18n::{Lang, Phrase};
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
+use crate::export::captions::{caption_text, quorum};
 use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::{caption_ems, ems, quorum_ems, wrap};
@@ -12,8 +14,6 @@ use crate::layout::scene::{Caption, Drawn, Fineness, Health, Part, Scene, Shape}
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::{PartId, Section};
-use crate::time::Stamp;
-use crate::ui::diagram::captions::{caption_text, quorum};
 use crate::ui::diagram::labels::label;
 use crate::ui::diagram::steer::{self, Direction};
 

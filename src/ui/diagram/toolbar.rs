@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::i18n::{Lang, Text};
+use crate::base::i18n::{Lang, Text};
 use crate::text;
 
 /// What a button or key asks of the camera.

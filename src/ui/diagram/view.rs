@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
+use crate::export::edge_purposes::line_at;
 use crate::layout::geometry::{Point, Size};
 use crate::layout::scene::Shape;
 use crate::model::part::PartId;
@@ -15,7 +16,6 @@ use crate::ui::diagram::ViewProps;
 use crate::ui::diagram::camera::{Camera, clamp};
 use crate::ui::diagram::chain::places;
 use crate::ui::diagram::decimal::tenths;
-use crate::ui::diagram::edge_purposes::line_at;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
 use crate::ui::diagram::focus::{element, focus, focus_element, selected_group};
 use crate::ui::diagram::follow::{use_failed_in_view, use_located_in_view};
@@ -33,8 +33,8 @@ use crate::ui::diagram::pointer::Pointers;
 use crate::ui::diagram::raster::part_at;
 use crate::ui::diagram::steer::{self, Direction};
 use crate::ui::diagram::toolbar::{Move, toolbar};
-use crate::ui::effects::focus::is_focus_lost;
-use crate::ui::effects::scroll::page_scrolls;
+use crate::ui::widgets::focus::is_focus_lost;
+use crate::ui::widgets::scroll::page_scrolls;
 
 const STEP: f32 = 1.25;
 /// A camera that has not moved for so many milliseconds is at rest.

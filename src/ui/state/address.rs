@@ -1,12 +1,12 @@
 //! The address of what is shown, and what is shown for an address.
 
-use crate::drill::parcel::is_drill;
 use crate::layout::request::Grouping;
-use crate::sharing::MOST;
+use crate::link::MOST;
+use crate::teach::drill::parcel::is_drill;
 use crate::ui::route::Route;
 use crate::ui::state::AppState;
-use crate::ui::state::table::TableState;
 use crate::ui::state::view::View;
+use crate::ui::table::state::TableState;
 
 impl AppState {
     /// The address of what is shown.
@@ -34,7 +34,7 @@ impl AppState {
     }
 
     /// Shows what an address says, as Back and Forward do. The language stays: an older entry still names the one before a switch.
-    pub(super) fn follow(&mut self, route: Route) {
+    pub(crate) fn follow(&mut self, route: Route) {
         let alone = route.only_refers();
         self.reference = route.reference;
         if alone {

@@ -3,20 +3,20 @@
 use std::cell::OnceCell;
 use std::rc::Rc;
 
+use crate::base::kind::Kind;
+use crate::base::order::Set;
+use crate::base::span::Span;
 use crate::diagnose::chain_steps::is_restatement;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::incident::{Effect, Incident};
-use crate::kind::Kind;
 use crate::layout::scene::Scene;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Set;
-use crate::report_summary::ReportSummary;
-use crate::span::Span;
 use crate::ui::diagram::chain::Step;
 use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::locate::locate;
-use crate::ui::state::homework::without_states;
+use crate::ui::lesson::homework::without_states;
+use crate::ui::worker::report_summary::ReportSummary;
 
 /// A brief with its picture.
 #[derive(Clone, Debug)]

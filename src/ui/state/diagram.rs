@@ -1,10 +1,10 @@
 //! What the architecture is drawn for: its room, the open incident, the namespace filter and the chips that were opened.
 
+use crate::base::order;
 use crate::layout::diagram::{DiagramRequest, close_chip};
 use crate::layout::request::{ONLY, Picture, only_namespace};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 

@@ -1,11 +1,11 @@
 //! What the page says before anything else, and what stands in the title of its tab.
 
+use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::finding::{Severity, Step};
 use crate::diagnose::glance;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
-use crate::i18n::{Phrase, Text};
 use crate::report::{ANSWER, SourceReport, answered};
 use crate::ui::state::AppState;
 use crate::ui::state::analysis::Analysis;

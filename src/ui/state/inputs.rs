@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use crate::diagnose::dismissal::Dismissal;
+use crate::link::notes::Notes;
 use crate::parse;
 use crate::parse::correction::Correction;
-use crate::share::notes::Notes;
 use crate::ui::input::{Input, Origin, TOO_LARGE};
 use crate::ui::lines::Lines;
 use crate::ui::state::msg::Opened;
@@ -114,7 +114,7 @@ impl AppState {
     }
 
     /// `name`, with a number where another input has it.
-    pub(super) fn free_name(&self, name: &str) -> String {
+    pub(crate) fn free_name(&self, name: &str) -> String {
         let taken = |name: &str| self.inputs.iter().chain(&self.beside).any(|input| input.name == name);
         let mut free = name.to_owned();
         let mut number = 2;
@@ -165,7 +165,7 @@ impl AppState {
     }
 
     /// Asks for an analysis of what there is.
-    pub(super) fn start(&mut self) {
+    pub(crate) fn start(&mut self) {
         self.run_no += 1;
         self.payload = None;
         if !self.inputs.iter().any(|it| it.origin == Origin::Shared) {

@@ -2,28 +2,28 @@
 
 use std::rc::Rc;
 
+use crate::base::i18n::{Lang, Phrase};
+use crate::base::span::Span;
 use crate::diagnose::dismissal::Dismissal;
-use crate::i18n::{Lang, Phrase};
 use crate::layout::request::Grouping;
+use crate::link::notes::Notes;
 use crate::model::part::PartId;
 use crate::parse::correction::Correction;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
-use crate::share::notes::Notes;
-use crate::span::Span;
+use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Input;
+use crate::ui::lesson::class_state::ClassMsg;
+use crate::ui::lesson::homework::HomeworkMsg;
 use crate::ui::route::{Look, Route};
+use crate::ui::saved::state::KeepMsg;
 use crate::ui::state::analysis::Analysis;
-use crate::ui::state::class::ClassMsg;
-use crate::ui::state::drill::DrillMsg;
-use crate::ui::state::homework::HomeworkMsg;
 use crate::ui::state::on_demand::Answers;
-use crate::ui::state::storage::KeepMsg;
-use crate::ui::state::table::TableMsg;
 use crate::ui::state::view::View;
-use crate::ui::state::whatif::WhatIfMsg;
 use crate::ui::state::{Column, Overlay};
+use crate::ui::table::state::TableMsg;
 use crate::ui::theme::Theme;
+use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::worker::fault::Fault;
 
 /// One thing that happened.

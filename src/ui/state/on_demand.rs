@@ -2,20 +2,20 @@
 
 use std::rc::Rc;
 
-use crate::drill::sheet::Made;
+use crate::base::order::Set;
 use crate::explain::explanation::Explanation;
-use crate::fault::Group;
+use crate::explain::incident::Group;
 use crate::layout::diagram::DiagramRequest;
 use crate::layout::request::{LayoutRequest, Picture};
-use crate::lesson::{Question, Step};
+use crate::layout::table::{Rows, RowsRequest};
+use crate::link::Handover;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::order::Set;
 use crate::redact::aliases::HideOptions;
-use crate::sharing::Handover;
-use crate::table::{Rows, RowsRequest};
+use crate::teach::drill::sheet::Made;
+use crate::teach::lesson::{Question, Step};
 use crate::ui::diagram::sheet::Sheet;
-use crate::ui::state::homework::without_states;
+use crate::ui::lesson::homework::without_states;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
 use crate::whatif::Course;

@@ -3,22 +3,22 @@
 use std::borrow::Cow;
 
 use super::*;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity};
 use crate::diagnose::incident::Incident;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::parse;
 use crate::parse::correction::Correction;
 use crate::report::SourceReport;
-use crate::report_summary::ReportSummary;
-use crate::span::{SourceId, Span};
 use crate::ui::input::{Origin, TOO_LARGE};
 use crate::ui::route::Route;
 use crate::ui::state::msg::Turn;
 use crate::ui::worker::fault::FaultKind;
+use crate::ui::worker::report_summary::ReportSummary;
 
 pub fn input(id: u32, name: &str, bytes: u64) -> Input {
     Input { id, name: name.to_owned(), bytes, origin: Origin::Paste }
@@ -273,7 +273,7 @@ fn the_architecture_opens_for_its_room_and_the_open_incident() {
 fn with_incidents() -> AppState {
     let state = with_inputs();
     let plain = analysis(state.run_no);
-    let phrase = crate::i18n::Phrase::default;
+    let phrase = crate::base::i18n::Phrase::default;
     let finding = Finding {
         rule: "node-not-ready".to_owned(),
         severity: Severity::Critical,

@@ -1,6 +1,6 @@
 //! From incident to incident, and to the lines that prove one.
 
-use crate::span::Span;
+use crate::base::span::Span;
 use crate::ui::state::msg::Turn;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Place};

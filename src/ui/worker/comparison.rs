@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use crate::compare::compare;
 use crate::compare::comparison::Comparison;
 use crate::report::{Report, SourceReport};
-use crate::report_summary::ReportSummary;
 use crate::session::Session;
+use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::state::AnalysisOptions;
 
 /// The other side of a comparison.

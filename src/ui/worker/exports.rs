@@ -6,10 +6,10 @@ use std::cell::RefCell;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::File;
 
-use crate::drill::player::Player;
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::redact::masks::Masks;
 use crate::session::Session;
+use crate::teach::drill::player::Player;
 use crate::ui::worker::browser_file::BrowserFile;
 use crate::ui::worker::gb18030::decoder;
 use crate::ui::worker::progress::report_progress;

@@ -1,12 +1,12 @@
 //! The address by which kubectl and the kubelets reach the API servers: that of one node, or something before all of them.
 
+use crate::base::i18n::{Phrase, thousands};
+use crate::base::order::Set;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::list_names;
 use crate::explain::words::span_of;
-use crate::i18n::{Phrase, thousands};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
-use crate::order::Set;
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::evictions::Brake;
 use crate::whatif::situation::{Known, Situation};

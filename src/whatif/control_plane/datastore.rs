@@ -1,6 +1,6 @@
 //! Where the API servers store the cluster's state, and how to restore it.
 
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::model::topology::EtcdLayout;
 use crate::phrase;
 use crate::whatif::situation::Situation;

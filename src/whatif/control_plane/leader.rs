@@ -1,7 +1,7 @@
 //! Who takes over when the active scheduler or controller manager is lost.
 
+use crate::base::kind::Kind;
 use crate::diagnose::command::command;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -90,7 +90,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
     }
 }
 
-fn rule() -> crate::i18n::Phrase {
+fn rule() -> crate::base::i18n::Phrase {
     phrase!(
         "The leader's Lease lasts 15 s, and standbys retry every 2 to 4.4 s. After a clean shutdown, failover can take only a few seconds.",
         "领导者的 Lease 有效期为 15 秒，备用实例每 2 到 4.4 秒重试一次。正常退出时，切换可能只需几秒。"

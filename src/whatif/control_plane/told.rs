@@ -1,9 +1,9 @@
 //! What happens to etcd and to the API servers.
 
+use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
+use crate::model::query::pods::list_names;
 use crate::model::topology::{EtcdLayout, Quorum};
 use crate::phrase;
 use crate::whatif::control_plane::datastore::Datastore;

@@ -1,10 +1,10 @@
 //! Disruption budgets, from a table, a description or an API object.
 
-use crate::diagnose::workload::workload_name;
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::workload::workload_name;
 use crate::model::spec::{Form, Selector};
 
 /// Parts of the keys of labels that pods have and their template does not.

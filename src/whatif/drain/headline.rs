@@ -1,9 +1,9 @@
 //! The outcome of a drain: what users lose, then the verdict.
 
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
+use crate::base::order::{self, Set};
 use crate::model::object_ref::ObjectRef;
-use crate::order::{self, Set};
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::Course;
 use crate::whatif::controller::Controller;

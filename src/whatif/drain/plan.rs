@@ -1,12 +1,12 @@
 //! The verdict on a drain. It hangs if it does so in the best case, and completes only if it does so in the worst.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
-use crate::order::{self, Set};
 use crate::phrase;
 use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::budgets::{Budget, budgets};

@@ -1,10 +1,10 @@
 //! The pods that a drain evicts. Source: k8s.io/kubectl, `pkg/drain/filters.go`.
 
-use crate::diagnose::workload::{replica_set, workload_name};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::workload::{replica_set, workload_name};
 use crate::whatif::controller::{Controller, controller};
 use crate::whatif::drain::budgets::Budget;
 use crate::whatif::listed::is_listed;

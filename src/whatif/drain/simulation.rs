@@ -1,12 +1,12 @@
 //! Plays the evictions against the budgets. A budget regains an eviction only when a replacement is scheduled and becomes ready.
 //! Source: pkg/registry/core/pod/storage/eviction.go, pkg/controller/disruption.
 
-use crate::diagnose::node_fit::untolerated;
+use crate::base::order;
+use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::order;
-use crate::span::{Seen, Span};
+use crate::model::query::node_fit::untolerated;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::budgets::Budget;
 use crate::whatif::drain::pods::{Evictee, failing_sibling, is_healthy};

@@ -1,11 +1,11 @@
 //! The moments and assumptions of a drain.
 
+use crate::base::i18n::Phrase;
+use crate::base::order::{self, Map};
 use crate::diagnose::command::command;
-use crate::diagnose::queries::list_names;
-use crate::i18n::Phrase;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::order::{self, Map};
+use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::controller::Controller;
 use crate::whatif::drain::plan::{Obstacle, Plan};

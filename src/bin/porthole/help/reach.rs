@@ -1,6 +1,6 @@
 //! The help text of `reach`.
 
-use porthole::i18n::Text;
+use porthole::base::i18n::Text;
 use porthole::text;
 
 /// `porthole help reach`.

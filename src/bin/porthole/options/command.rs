@@ -3,7 +3,7 @@
 use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;
 
-use porthole::i18n::Phrase;
+use porthole::base::i18n::Phrase;
 use porthole::phrase;
 
 use super::given::Given;

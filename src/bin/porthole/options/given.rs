@@ -4,9 +4,9 @@ use std::ffi::{OsStr, OsString};
 
 use anstream::ColorChoice;
 use lexopt::Arg::{Long, Short, Value};
+use porthole::base::i18n::{Lang, Phrase};
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Severity;
-use porthole::i18n::{Lang, Phrase};
 use porthole::layout::request::Picture;
 use porthole::phrase;
 use porthole::redact::aliases::HideOptions;

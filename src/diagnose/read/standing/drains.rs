@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::model::statement::Statement;
-use crate::span::Span;
 
 /// The successes that drains have reported.
 pub(super) struct Drains<'a> {

@@ -1,12 +1,12 @@
 //! Whether an event is still true, by later events of its object and by the object's state.
 
-use crate::diagnose::queries::pod_reason;
+use crate::base::kind::Kind;
+use crate::catalogue::container_start::{Setback, setback};
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, Timeline, state_of};
-use crate::kind::Kind;
-use crate::meanings::container_start::{Setback, setback};
 use crate::model::cluster::{Cluster, Other};
 use crate::model::event::Event;
 use crate::model::health::Health;
+use crate::model::query::pods::pod_reason;
 
 /// Failures on the way to a first success, each with the events that show that the object got past them.
 /// Source: kubernetes/kubernetes, `pkg/kubelet/events/event.go` and `pkg/controller/volume/events/event.go`.

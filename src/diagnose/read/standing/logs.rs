@@ -1,17 +1,17 @@
 //! Whether the lines of a log fact are still true, by what follows them in the log and by the state of their object.
 
-use crate::diagnose::queries::pod_reason;
+use crate::base::kind::Kind;
+use crate::base::time::Clock;
+use crate::catalogue::entries::entry;
+use crate::catalogue::level::Level;
 use crate::diagnose::read::standing::{MIN_REPEATS, OLD_SECS, RECENT_SECS, Resolution, Standing, State, state_of};
-use crate::diagnose::workload::{pods_of_workload, workload_name};
-use crate::kind::Kind;
-use crate::meanings::catalogue::entry;
-use crate::meanings::level::Level;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{LogFact, LogText};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod_in::{pod_in, reconciled_in};
 use crate::model::provenance::{Origin, Series};
-use crate::time::Clock;
+use crate::model::query::pods::pod_reason;
+use crate::model::query::workload::{pods_of_workload, workload_name};
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
 const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];

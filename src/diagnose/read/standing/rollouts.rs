@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::diagnose::families::scheduler::{RefusalReason, refusal};
-use crate::diagnose::queries::on_lost_node;
 use crate::diagnose::read::standing::RECENT_SECS;
-use crate::diagnose::workload::workload_name;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::pods::on_lost_node;
+use crate::model::query::workload::workload_name;
 use crate::model::statement::Statement;
 
 /// The pods that take part in a replacement.

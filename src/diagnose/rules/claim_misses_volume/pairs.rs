@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::difference::{Difference, class_field, differences, volume_name};
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::rule::prelude::*;
-use crate::diagnose::storage::{storage_field, volume_status};
 use crate::model::graph::is_similar;
+use crate::model::query::storage::{storage_field, volume_status};
 use crate::model::spec::{Node, may_be_same_namespace};
 
 /// With more pairs than this, only those that name each other are compared.

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{is_istio, show};
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::is_unchosen;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::is_similar;
 use crate::model::spec::{Node, Selector, may_be_same_namespace};
-use crate::strings::truncate;
 
 const FIELD: &str = "spec.servers.*.tls.credentialName";
 /// Among more Secrets than this, none is an evident counterpart.

@@ -1,11 +1,11 @@
 //! A workload against a `LimitRange`. Source: kubernetes/kubernetes plugin/pkg/admission/limitranger.
 
 use super::resources::{Workload, items, quantity};
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 use crate::model::spec::Node;
-use crate::strings::truncate;
 
 /// A value of the workload and the bound that it violates.
 struct Violation<'a> {

@@ -1,12 +1,12 @@
 //! Workloads against a `ResourceQuota`. Source: kubernetes/kubernetes pkg/quota/v1/evaluator/core/pods.go.
 
 use super::resources::{Workload, quantity};
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::families::wiring::{describe, described};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 use crate::model::spec::Node;
-use crate::span::Span;
-use crate::strings::truncate;
 
 /// The fault of one workload, whatever else runs in the namespace.
 pub(super) fn alone(cluster: &Cluster, quota: &Spec, workload: &Workload<'_>) -> Option<Finding> {

@@ -1,8 +1,8 @@
 //! Compares a manifest with the schema of its kind.
 
+use crate::base::strings::truncate;
 use crate::diagnose::facts::api_fields::{Shape, Type};
 use crate::model::spec::{Content, Node, is_placeholder};
-use crate::strings::truncate;
 
 /// Maximum number of mismatches that are collected in one object.
 const MAX_MISMATCHES: usize = 8;

@@ -1,9 +1,9 @@
 //! The controls of the Pod Security Standards. Source: k8s.io/pod-security-admission, policy/check_*.go.
 
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::Node;
-use crate::span::Span;
-use crate::strings::truncate;
 
 const CAPABILITIES: &str =
     "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT";

@@ -1,9 +1,9 @@
 //! One reason to refuse an object, and the wordings that several checks share.
 
+use crate::base::strings::truncate;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::edit_distance;
 use crate::model::spec::{Content, Node, is_placeholder};
-use crate::strings::truncate;
 
 /// One reason to refuse an object.
 pub(super) struct Fault {

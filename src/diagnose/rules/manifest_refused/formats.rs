@@ -3,7 +3,7 @@
 use core::net::IpAddr;
 
 use super::schedule;
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::phrase;
 
 /// The format of a string.

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::Scope::{Container, LabelSelector, NodeTerm, PodSpec, Probe};
+use crate::base::strings::truncate;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::closest;
 use crate::model::quantity::milli;
 use crate::model::spec::{Content, Node};
-use crate::strings::truncate;
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
     let mut faults = Vec::new();

@@ -4,11 +4,11 @@ use self::Allowed::{Base64, Between, Keys, NodePort, OneOf, Written};
 use super::fault::{Fault, shown};
 use super::formats::Format::{self, Cidr, DataKey, DnsLabel, DnsName, Host, LabelKey, LabelValue, PortName, Quantity, Schedule};
 use super::scope::Scope::{self, Claim, Container, LabelSelector, Metadata, NodeTerm, Of, Peer, PodSpec, Probe};
+use crate::base::strings::truncate;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::closest;
 use crate::model::spec::NOT_BASE64;
 use crate::model::spec::{Content, Node, is_placeholder};
-use crate::strings::truncate;
 
 #[derive(Clone, Copy)]
 enum Allowed {

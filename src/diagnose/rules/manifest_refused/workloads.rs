@@ -2,9 +2,9 @@
 
 use super::fault::{Fault, given, lacks, shown};
 use super::scope::{CONTROLLERS, Scope, is_among};
+use crate::base::strings::truncate;
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::{Content, Node, Selector};
-use crate::strings::truncate;
 
 pub(super) fn faults(spec: &Spec) -> Vec<Fault> {
     let checks: [fn(&Spec) -> Option<Fault>; 5] =

@@ -2,10 +2,10 @@
 //! Sources: kubernetes.io, "Resource Management for Pods and Containers", "DNS for Services and Pods" and "Volumes".
 
 use super::trap::{Site, Trap};
+use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
 use crate::model::graph::Relation;
 use crate::model::spec::Node;
-use crate::span::Span;
 
 const MOUNTS: &str = "initContainers|containers.*.volumeMounts.*";
 const SYSTEM_DIRECTORIES: [&str; 6] = ["/etc", "/bin", "/lib", "/usr", "/usr/bin", "/usr/lib"];

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::i18n::Text;
+use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
-use crate::i18n::Text;
 use crate::model::spec::Node;
-use crate::span::Span;
 
 /// Stands for every object with a pod template. Its paths begin at the pod's `spec`.
 pub(super) const POD: &str = "*";

@@ -1,8 +1,8 @@
 //! The containers of a pod or of a workload's template.
 
+use crate::base::i18n::{Phrase, Text, thousands};
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::facts::{below, pair, seen};
-use crate::i18n::{Phrase, Text, thousands};
 use crate::model::pod::Container;
 use crate::model::spec::{ContainerPort, Node, Spec};
 use crate::{phrase, text};

@@ -1,15 +1,15 @@
 //! The facts of a workload, a Service or any other object, whether live or from a manifest.
 
-use crate::diagnose::replicas::{pods_behind, shown_selector};
-use crate::diagnose::workload::{replica_set, workload_name};
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{containers, list, namespace_link, pair, pod_list, readiness, records, relations, seen};
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::replicas::{pods_behind, shown_selector};
+use crate::model::query::workload::{replica_set, workload_name};
 use crate::model::spec::{Node, Selector, ServicePort, Spec};
 use crate::{phrase, text};
 

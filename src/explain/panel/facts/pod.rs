@@ -1,6 +1,7 @@
 //! The facts of a pod.
 
-use crate::diagnose::workload::workload_name;
+use crate::base::i18n::thousands;
+use crate::base::kind::Kind;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{
@@ -8,11 +9,10 @@ use crate::explain::panel::facts::{
     seen,
 };
 use crate::explain::words::span_of;
-use crate::i18n::thousands;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
+use crate::model::query::workload::workload_name;
 use crate::text;
 
 /// Adds the facts, events, logs and sources of a pod. `node` is the name of its node, if known.

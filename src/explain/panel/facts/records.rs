@@ -1,19 +1,19 @@
 //! The events, logs and source lines of an object.
 
+use crate::base::i18n::{Phrase, thousands};
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
+use crate::base::span::Span;
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::tell;
 use crate::explain::words::ago;
-use crate::i18n::{Phrase, thousands};
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
 use crate::model::log_fact::LogText;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::Node;
-use crate::order::{self, Set};
-use crate::span::Span;
 
 const MAX_EVENTS: usize = 50;
 const MAX_EXCERPTS: usize = 4;

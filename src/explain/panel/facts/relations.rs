@@ -1,15 +1,15 @@
 //! What an object refers to and what refers to it, from the dependency graph.
 
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
 use crate::explain::panel::tell;
-use crate::i18n::Phrase;
-use crate::kind::Kind;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
-use crate::order::{self, Set};
 use crate::{phrase, text};
 
 /// The most Services that the field of "Can it reach …?" offers.

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::layout::architecture::cards::{Detail, group_card_without_objects};
 use crate::layout::card::Card;
 use crate::layout::diagram::chips::words;

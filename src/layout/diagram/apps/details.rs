@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::i18n::{Phrase, Text};
-use crate::kind::Kind;
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::base::strings::truncate;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::cards::target;
 use crate::layout::diagram::apps::links::is_given;
@@ -15,7 +16,6 @@ use crate::layout::scene::{Caption, Drawn, Health};
 use crate::model::graph::{Link, Relation, State};
 use crate::model::part::PartId;
 use crate::model::spec::{ContainerPort, Form, Node, Selector, ServicePort, Spec};
-use crate::strings::truncate;
 use crate::{phrase, text};
 
 const MAX_CONTAINERS: usize = 3;

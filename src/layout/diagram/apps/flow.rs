@@ -1,6 +1,6 @@
 //! Draws an open namespace: its flows in lanes, and below them the single workloads and the folded rest.
 
-use crate::i18n::Text;
+use crate::base::i18n::Text;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::rows::{Namespace, Row};

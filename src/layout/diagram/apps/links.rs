@@ -1,7 +1,7 @@
 //! The links of the dependency graph as lines, and both ends of a broken link in words.
 
-use crate::i18n::Text;
-use crate::kind::Kind;
+use crate::base::i18n::Text;
+use crate::base::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::apps::cards::ends;
 use crate::layout::diagram::apps::details::{selects_unseen_pods, unseen_pods};

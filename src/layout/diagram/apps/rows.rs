@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::i18n::Phrase;
-use crate::kind::Kind;
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::addons::is_infrastructure;
 use crate::layout::diagram::apps::cards::{ends, object, pods_of, target, workload};

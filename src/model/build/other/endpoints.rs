@@ -1,9 +1,9 @@
 //! The addresses in the description of Endpoints or an `EndpointSlice`, by API path. Source: kubectl's `describeEndpoints` and
 //! `describeEndpointSliceV1`.
 
-use crate::order::Map;
+use crate::base::order::Map;
+use crate::base::span::Seen;
 use crate::parse::outline::{Field, find};
-use crate::span::Seen;
 
 /// The label with which a slice names its Service.
 const OWNER: &str = "kubernetes.io/service-name";

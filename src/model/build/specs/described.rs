@@ -15,7 +15,7 @@ mod tests;
 
 pub(super) use self::labels::{pairs, selector};
 use self::nodes::{copied, group, known, list, map, text};
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::spec::Node;
 use crate::parse::outline::{Field, find};
 use crate::parse::record::Described;

@@ -1,6 +1,6 @@
 //! Masks the secrets in a [`Spec`] by the same rules as in every other part of the model.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
 use crate::model::spec::{Content, Node, Spec};
 use crate::redact;
 use crate::redact::arguments::Arguments;

@@ -1,11 +1,11 @@
 //! YAML or JSON → [`Spec`].
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::strings::truncate;
+use crate::base::tree::{Sort, Value};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Content, Form, Node, Spec};
 use crate::parse::record::{Object, Places};
-use crate::strings::truncate;
-use crate::tree::{Sort, Value};
 
 /// Maximum number of values in one object. The rest is left out, and the spec is partial.
 const MAX_NODES: usize = 5_000;

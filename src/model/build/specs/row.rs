@@ -1,12 +1,12 @@
 //! The row of a table → [`Spec`]. Columns print their values as descriptions do, so they are read as the fields of one.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::model::build::specs::described::nodes::{group, map};
 use crate::model::build::specs::described::{self, pairs, selector};
 use crate::model::cluster::Other;
 use crate::model::spec::{Form, Node, Spec};
 use crate::parse::outline::Field;
-use crate::span::Span;
 
 /// Each column with the label of the same value in a description.
 const LABELS: [(&str, &str); 16] = [

@@ -1,9 +1,9 @@
 //! Whether a condition of a custom resource reports a problem. Any controller can invent a condition, and for many of them False is the
 //! healthy value (`Dangling`, `Throttled`), so False alone proves nothing unless the name states something good.
 
-use crate::meanings::complaint::tells_of_failure;
-use crate::meanings::entry::Harm;
-use crate::meanings::{Circumstances, find};
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::entry::Harm;
+use crate::catalogue::{Circumstances, find};
 
 /// Last words of names that state something good.
 const GOOD: &str = "Ready Available Healthy Health Synced Sync Accepted Admitted Programmed Established Succeeded Success Successful Valid \

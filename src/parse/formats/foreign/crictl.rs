@@ -8,7 +8,7 @@
 //! a1b2c3d4e5f6  f6f496300a2a  "etcd --"  23 seconds ago  Exited (2) 22 seconds ago         k8s_etcd_etcd-cp-1_kube-system_0f1e_198
 //! ```
 
-use crate::span::Span;
+use crate::base::span::Span;
 
 /// The static pods of the control plane.
 const PARTS: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];

@@ -6,7 +6,7 @@
 //! | https://10.0.0.12:2379 |  false | 5.0s | context deadline exceeded |
 //! ```
 
-use crate::span::Span;
+use crate::base::span::Span;
 
 /// The words of the simple form for a failed health check.
 pub(crate) fn unhealthy(endpoint: &str, error: &str) -> String {

@@ -9,13 +9,13 @@
 
 use std::rc::Rc;
 
+use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Part, Reading, Sink};
 use crate::parse::kubectl_command::{KubectlCommand, plural};
 use crate::parse::record::Record;
 use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
-use crate::span::Span;
 
 /// The kind listed by such a table, if one starts at the first line ahead.
 pub fn helm_table_kind(look: Lookahead<'_>) -> Option<&str> {

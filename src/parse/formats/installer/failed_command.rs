@@ -1,13 +1,13 @@
 //! Installers all report the same three things in different frames: a command, its host and its output.
 
+use crate::base::strings::truncate;
+use crate::catalogue::complaint::tells_of_failure;
+use crate::catalogue::{Circumstances, find};
 use crate::ingest::window::Lookahead;
-use crate::meanings::complaint::tells_of_failure;
-use crate::meanings::{Circumstances, find};
 use crate::parse::log::line::line;
 use crate::parse::log::said::unescape;
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::message::classify;
-use crate::strings::truncate;
 
 /// A longer command does not fit a title.
 const MAX_COMMAND_CHARS: usize = 90;

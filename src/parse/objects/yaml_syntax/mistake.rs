@@ -1,7 +1,7 @@
 //! The mistakes that make YAML invalid, and their wording. It names keys but never values, which may be secret.
 
 use super::line::without_comment;
-use crate::i18n::Phrase;
+use crate::base::i18n::Phrase;
 use crate::phrase;
 
 /// Common fields. Without a colon, other words in lower case may be prose.

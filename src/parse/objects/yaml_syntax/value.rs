@@ -2,8 +2,8 @@
 
 use super::line::{is_dash, is_filler, split_key, without_comment};
 use super::{Checker, Mistake, Stop, has_helm_action};
+use crate::base::strings::truncate;
 use crate::ingest::clean::indent;
-use crate::strings::truncate;
 
 /// The characters that may follow a backslash in double quotes. Source: go-yaml, `yaml_parser_scan_flow_scalar`.
 const ESCAPES: &str = "0abtnvfre \t\"'/\\N_LPxuU";

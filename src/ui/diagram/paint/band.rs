@@ -2,12 +2,12 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::diagram::chips::{SMALL, heading_rect};
 use crate::layout::measure::{HEAVY, ems};
 use crate::layout::scene::Part;
 use crate::model::part::PartId;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::chip::{BOLD, fit, fit_name, fitting};
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{rect, text, text_at};

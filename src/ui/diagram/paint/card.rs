@@ -2,13 +2,13 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
-use crate::i18n::thousands;
+use crate::base::i18n::Lang;
+use crate::base::i18n::thousands;
+use crate::base::strings::truncate;
+use crate::export::captions::caption_text;
 use crate::layout::architecture::flow::LOW;
 use crate::layout::measure::{DETAIL, SHOWN_CHARS, caption_ems, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Part};
-use crate::strings::truncate;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{rect, text, text_to};
 use crate::ui::diagram::paint::tile::cells;

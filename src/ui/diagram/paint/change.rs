@@ -2,11 +2,11 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::scene::{Part, Shape};
-use crate::ui::components::compared::trend_class;
+use crate::ui::compare::view::trend_class;
 use crate::ui::diagram::changes::Mark;
 use crate::ui::diagram::paint::svg::{rect, text_at};
 

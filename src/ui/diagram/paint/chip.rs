@@ -2,12 +2,12 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::diagram::chips::{FIELD_LINE, HIGH, LOW, SMALL, split_fields};
 use crate::layout::measure::{HEAVY, ems, truncate_to_width};
 use crate::layout::scene::{Caption, Drawn, Part};
 use crate::model::part::PartId;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::tile::cells;

@@ -2,12 +2,12 @@
 
 use yew::{Html, classes, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{DETAIL, caption_ems};
 use crate::layout::scene::{Caption, Edge, Health, Scene};
 use crate::model::part::PartId;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::health_class;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 

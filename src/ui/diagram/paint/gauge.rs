@@ -2,14 +2,14 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::base::order;
+use crate::export::captions;
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::measure::{HEAVY, ems};
 use crate::layout::scene::{Health, Part, Scene};
 use crate::model::part::PartId;
-use crate::order;
-use crate::ui::diagram::captions;
 use crate::ui::diagram::paint::chip::{BOLD, fit};
 use crate::ui::diagram::paint::svg::{circle, n, path, rect, text};
 

@@ -2,13 +2,13 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::base::strings::truncate;
+use crate::export::captions::caption_text;
 use crate::layout::measure::{SHOWN_CHARS, ems, mono_ems};
 use crate::layout::nodes::level::heading_font;
 use crate::layout::nodes::place::{SIGN, heavy};
 use crate::layout::scene::{Caption, Cells, Part};
-use crate::strings::truncate;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::decimal::hundredths;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::{icon, tile};

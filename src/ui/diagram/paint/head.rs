@@ -2,11 +2,11 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::measure::{DETAIL, wrap};
 use crate::layout::scene::{Caption, Drawn, Part};
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::chip::{BOLD, fit, fit_name};
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{n, path, rect, text};

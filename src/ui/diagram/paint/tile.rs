@@ -4,13 +4,13 @@ use std::fmt::Write as _;
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::METER_WORDS;
 use crate::layout::nodes::level::Level;
 use crate::layout::nodes::tile::{is_line, is_of_meter};
 use crate::layout::scene::{Caption, Cells, Health, Part};
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::decimal::hundredths;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::{health_class, icon};

@@ -2,12 +2,12 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::base::strings::truncate;
+use crate::export::captions::caption_text;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::SHOWN_CHARS;
 use crate::layout::scene::{Caption, Drawn, Health, Part};
-use crate::strings::truncate;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{circle, n, path, rect, text, text_at, text_to};
 

@@ -3,13 +3,13 @@
 
 use yew::{Html, html};
 
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::export::captions::caption_text;
 use crate::layout::diagram::chips::{HIGH, SMALL, heading_rect};
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::scene::{Caption, Drawn, Part, Scene, Shape};
 use crate::model::part::PartId;
-use crate::ui::diagram::captions::caption_text;
 use crate::ui::diagram::paint;
 use crate::ui::diagram::paint::chip::{BOLD, INDENT, fit, fit_name, fitting};
 use crate::ui::diagram::paint::svg::text;

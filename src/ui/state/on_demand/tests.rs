@@ -1,7 +1,7 @@
 //! What is asked of the worker, when, and what becomes of its answers.
 
 use super::*;
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::tests::{analysed, analysis, state_after, with_inputs};
 use crate::ui::worker::fault::{Fault, FaultKind};
@@ -11,7 +11,7 @@ fn node() -> PartId {
 }
 
 fn explanation(part: PartId) -> Answers {
-    let nothing = crate::i18n::Phrase::default;
+    let nothing = crate::base::i18n::Phrase::default;
     let explanation = Explanation {
         inspection: crate::explain::inspection::Inspection::default(),
         part,

@@ -3,11 +3,11 @@
 use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 
-use crate::drill::sheet::Made;
-use crate::i18n::Lang;
+use crate::base::i18n::Lang;
+use crate::link::Handover;
 use crate::redact::aliases::HideOptions;
 use crate::redact::masks::Masks;
-use crate::sharing::Handover;
+use crate::teach::drill::sheet::Made;
 use crate::ui::worker::client::{Client, lost, read};
 use crate::ui::worker::fault::Fault;
 use crate::wire;

@@ -1,10 +1,10 @@
 //! Labels, annotations and selectors as kubectl prints them.
 
+use crate::base::span::Span;
 use crate::model::build::specs::described::nodes::{group, map, series, text, words};
 use crate::model::spec::{Content, Node};
 use crate::parse::describe::reading::indent;
 use crate::parse::outline::Field;
-use crate::span::Span;
 
 /// `app=web,tier=front`, or one pair on each line.
 pub(crate) fn pairs(key: &str, field: &Field) -> Option<Node> {

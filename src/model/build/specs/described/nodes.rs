@@ -1,9 +1,9 @@
 //! Builds nodes from the fields of an outline. Entries may be given as options; absent ones are left out.
 
+use crate::base::span::Span;
+use crate::base::strings::truncate;
 use crate::model::spec::{Content, Node};
 use crate::parse::outline::{Field, find};
-use crate::span::Span;
-use crate::strings::truncate;
 
 /// Longer values, such as scripts, are cut.
 const MAX_CHARS: usize = 4_000;

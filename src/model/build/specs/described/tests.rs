@@ -1,11 +1,11 @@
 //! Descriptions and the trees that they give.
 
-use crate::kind::Kind;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
 use crate::model::build::specs::described::root;
 use crate::model::spec::{Node, Selector};
 use crate::parse::outline::outline;
 use crate::parse::record::Described;
-use crate::span::Span;
 
 fn read(kind: &str, printed: &str) -> Node {
     let lines = printed.lines().zip(1..).map(|(text, line)| (text, Span { line, last: line, ..Span::default() }));

@@ -1,0 +1,11 @@
+//! Building blocks that every layer may use. They import nothing from the other layers.
+
+pub mod i18n;
+pub mod kind;
+pub mod licences;
+pub mod order;
+pub mod span;
+pub mod strings;
+pub mod time;
+pub mod tree;
+pub mod visible;

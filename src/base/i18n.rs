@@ -1,0 +1,255 @@
+//! The two languages of the product and the texts that exist in both.
+//! A leaf: knows nothing of Kubernetes. A text with one language missing does not compile.
+
+use std::fmt::{self, Display, Formatter};
+use std::str::Split;
+
+use crate::wire;
+/// A language the page speaks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Lang {
+    /// English.
+    #[default]
+    En,
+    /// Simplified Chinese (简体中文).
+    Zh,
+}
+
+impl Lang {
+    /// Both, in the order in which the page offers them.
+    pub const ALL: [Self; 2] = [Self::En, Self::Zh];
+
+    /// The BCP 47 tag, as for the `lang` attribute.
+    pub const fn tag(self) -> &'static str {
+        match self {
+            Self::En => "en",
+            Self::Zh => "zh-CN",
+        }
+    }
+
+    /// The language of a BCP 47 tag such as `zh-Hans-CN` or `en_US`; `None` if the page does not speak it.
+    pub fn from_tag(tag: &str) -> Option<Self> {
+        let primary = tag.split(['-', '_']).next().unwrap_or_default();
+        match primary.to_ascii_lowercase().as_str() {
+            "zh" => Some(Self::Zh),
+            "en" => Some(Self::En),
+            _ => None,
+        }
+    }
+}
+
+/// A fixed text in both languages; made by [`text!`](crate::text!). One string with a mark between them: with two, every text
+/// of the page would need a second address and length, which compress badly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Text(&'static str);
+
+impl Text {
+    /// Both languages, as the macro joins them.
+    pub const fn joined(both: &'static str) -> Self {
+        Self(both)
+    }
+
+    /// The text in one language.
+    pub fn get(self, lang: Lang) -> &'static str {
+        match lang {
+            Lang::En => self.en(),
+            Lang::Zh => self.zh(),
+        }
+    }
+
+    /// English.
+    pub fn en(self) -> &'static str {
+        parted(self.0).0
+    }
+
+    /// 简体中文.
+    pub fn zh(self) -> &'static str {
+        parted(self.0).1
+    }
+
+    /// The same as an owned phrase.
+    pub fn phrase(self) -> Phrase {
+        let (en, zh) = parted(self.0);
+        Phrase { en: en.to_owned(), zh: zh.to_owned() }
+    }
+}
+
+/// Between the parts that the macros join.
+const MARK: char = '\u{1f}';
+
+fn parted(both: &str) -> (&str, &str) {
+    both.split_once(MARK).unwrap_or_default()
+}
+
+/// A text with values filled in, in both languages; made by [`phrase!`](crate::phrase).
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Phrase {
+    /// English.
+    pub en: String,
+    /// 简体中文.
+    pub zh: String,
+}
+
+wire! { struct Phrase { en, zh } }
+
+impl Phrase {
+    /// The phrase in one language.
+    pub fn get(&self, lang: Lang) -> &str {
+        match lang {
+            Lang::En => &self.en,
+            Lang::Zh => &self.zh,
+        }
+    }
+
+    /// Two templates and the names of the values, joined, with `{name}` replaced by the value of that name; what
+    /// [`phrase!`](crate::phrase) expands to.
+    pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
+        let mut parts = joined.split(MARK);
+        let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+        let english = |value: &dyn Display| value.to_string();
+        let chinese = |value: &dyn Display| format!("{value:#}");
+        Self { en: filled(en, &parts, values, english), zh: filled(zh, &parts, values, chinese) }
+    }
+
+    /// A name that is the same in both languages.
+    pub fn untranslated(name: impl Into<String>) -> Self {
+        let en = name.into();
+        Self { zh: en.clone(), en }
+    }
+}
+
+/// Replaces each `{name}`; the macro has checked that there is a value for it.
+fn filled(template: &str, names: &Split<'_, char>, values: &[&dyn Display], shown: fn(&dyn Display) -> String) -> String {
+    let mut out = String::with_capacity(template.len() + 16);
+    let mut rest = template;
+    let mut is_singular = false;
+    while let Some((before, after)) = rest.split_once('{') {
+        let (name, after) = after.split_once('}').unwrap_or((after, ""));
+        push_inflected(&mut out, before, is_singular);
+        let value = names.clone().position(|have| have == name).and_then(|at| values.get(at));
+        debug_assert!(value.is_some(), "`{{{name}}}` takes no format options");
+        if let Some(value) = value {
+            let value = shown(*value);
+            if !value.is_empty() && value.bytes().all(|it| it.is_ascii_digit() || it == b',') {
+                is_singular = value == "1";
+            }
+            out += &value;
+        }
+        rest = after;
+    }
+    push_inflected(&mut out, rest, is_singular);
+    out
+}
+
+/// Appends `words` with each `‹singular|plural›` resolved.
+fn push_inflected(out: &mut String, mut words: &str, is_singular: bool) {
+    while let Some((before, after)) = words.split_once('‹')
+        && let Some((forms, after)) = after.split_once('›')
+        && let Some((singular, plural)) = forms.split_once('|')
+    {
+        out.push_str(before);
+        out.push_str(if is_singular { singular } else { plural });
+        words = after;
+    }
+    out.push_str(words);
+}
+
+/// A number as both languages write it: with commas between the thousands from five digits on, `8000`, `65,301`.
+pub fn thousands(number: u64) -> String {
+    let digits = number.to_string();
+    if digits.len() < 5 {
+        return digits;
+    }
+    let mut out = String::new();
+    for (at, digit) in digits.chars().enumerate() {
+        if at > 0 && (digits.len() - at).is_multiple_of(3) {
+            out.push(',');
+        }
+        out.push(digit);
+    }
+    out
+}
+
+/// So that a phrase can be a value of another one: `{}` is English, `{:#}` 中文.
+impl Display for Phrase {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        f.write_str(if f.alternate() { &self.zh } else { &self.en })
+    }
+}
+
+impl From<Text> for Phrase {
+    fn from(text: Text) -> Self {
+        text.phrase()
+    }
+}
+
+/// A [`Phrase`] from two format strings over the same named values, each of which must use all of them.
+///
+/// ```
+/// let p = porthole::phrase!("{n} ‹pod|pods›", "{n} 个 Pod", n = 3);
+/// assert_eq!((p.en.as_str(), p.zh.as_str()), ("3 pods", "3 个 Pod"));
+/// ```
+///
+/// `‹singular|plural›` agrees with the nearest number that was filled in before it.
+///
+/// The format strings are checked by the compiler but filled in at run time by one shared function: a `format!` for each
+/// language and text would make up a good part of the WebAssembly.
+#[macro_export]
+macro_rules! phrase {
+    ($en:literal, $zh:literal $(,)?) => {
+        $crate::base::i18n::Phrase::from_template($crate::both!($en, $zh), &[])
+    };
+    ($en:literal, $zh:literal $(, $name:ident = $value:expr)+ $(,)?) => {{
+        // Never called: the compiler rejects an unknown value, and one that a language leaves out.
+        $(let $name = &$value;)+
+        let _checked = || (::std::format_args!($en $(, $name = $name)+).as_str().is_some(), ::std::format_args!($zh $(, $name = $name)+).as_str().is_some());
+        $crate::base::i18n::Phrase::from_template($crate::both!($en, $zh $(, $name)+), &[$($name as &dyn ::std::fmt::Display),+])
+    }};
+}
+
+/// Two literals as one, and the names of their values, with the mark that parts them again.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! both {
+    ($en:literal, $zh:literal $(, $name:ident)*) => {
+        ::std::concat!($en, "\u{1f}", $zh $(, "\u{1f}", stringify!($name))*)
+    };
+}
+
+/// A [`Text`] from two literals.
+#[macro_export]
+macro_rules! text {
+    ($en:literal, $zh:literal $(,)?) => {
+        $crate::base::i18n::Text::joined($crate::both!($en, $zh))
+    };
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn words_agree_with_the_nearest_number_before_them() {
+        for (pods, node, nodes, expected) in [
+            (1, "a", 2, "1 pod on a is down; 2 nodes"),
+            (0, "a", 1, "0 pods on a are down; 1 node"),
+            (21, "‹x|y›", 1, "21 pods on ‹x|y› are down; 1 node"),
+        ] {
+            let phrase = phrase!(
+                "{pods} ‹pod|pods› on {node} ‹is|are› down; {nodes} ‹node|nodes›",
+                "{pods} {node} {nodes}",
+                pods = pods,
+                node = node,
+                nodes = nodes
+            );
+            assert_eq!(phrase.en, expected);
+        }
+    }
+
+    #[test]
+    fn thousands_are_set_apart() {
+        for (number, text) in [(0, "0"), (8000, "8000"), (65_301, "65,301"), (1_234_567, "1,234,567")] {
+            assert_eq!(thousands(number), text);
+        }
+    }
+}

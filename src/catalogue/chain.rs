@@ -1,0 +1,178 @@
+//! Reads an error as a chain: the outer words say what failed, and the innermost say why.
+
+use std::cmp::Reverse;
+
+use crate::base::strings::contains_word;
+use crate::catalogue::entry::{Entry, Harm};
+use crate::catalogue::finder::Match;
+use crate::catalogue::schema::{Role, Speaker, Tag, When};
+use crate::catalogue::target::Target;
+use crate::catalogue::{Circumstances, Meaning, finder};
+
+/// The meaning of a message.
+#[derive(Clone, Debug)]
+pub(crate) struct Chain {
+    /// The entry that speaks for the message: the wrapper if there is one, else the cause itself.
+    pub outer: Meaning,
+    /// The cause inside a wrapper.
+    pub inner: Option<Meaning>,
+    /// What the speaker tried to reach or open.
+    pub target: Target,
+    /// Whether the entry's texts were written for another speaker, and no other entry matches.
+    pub is_for_other_speaker: bool,
+}
+
+/// Who wrote a message, and what the rest of the text shows.
+#[derive(Clone, Copy)]
+pub(crate) struct Context<'a> {
+    pub circumstances: Circumstances<'a>,
+    pub speaker: Option<Speaker>,
+    /// Whether a fact of a variant's condition holds.
+    pub holds: &'a dyn Fn(&str) -> bool,
+}
+
+impl Chain {
+    /// The chain of a single entry.
+    pub(crate) fn of(meaning: Meaning) -> Self {
+        Self { outer: meaning, inner: None, target: Target::default(), is_for_other_speaker: false }
+    }
+
+    /// The innermost meaning.
+    pub(crate) fn cause(&self) -> &Meaning {
+        self.inner.as_ref().unwrap_or(&self.outer)
+    }
+
+    /// The wrapper knows what its failure costs, and a critical cause is critical anywhere.
+    pub(crate) fn harm(&self) -> Harm {
+        if self.cause().entry.harm == Harm::Critical && !self.cause().entry.general { Harm::Critical } else { self.outer.entry.harm }
+    }
+
+    /// Whether it rests only on words that many programs use in many senses.
+    pub(crate) fn is_vague(&self) -> bool {
+        self.outer.entry.general && self.cause().entry.general
+    }
+
+    pub(crate) fn has_tag(&self, tag: Tag) -> bool {
+        self.outer.entry.has_tag(tag) || self.cause().entry.has_tag(tag)
+    }
+}
+
+/// The chain in a message; `None` if no entry matches.
+pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
+    let (all, normalised) = finder().find_all(text, context.circumstances);
+    let fits = |it: &Match| it.meaning.entry.is_true_for(context.speaker);
+    let (mut excluded, all): (Vec<Match>, Vec<Match>) = all.into_iter().partition(|it| it.is_excluded);
+    // `unless` keeps a generic cause from speaking alone for the lines of known programs. It is still the cause inside their wrappers.
+    excluded.retain(|it| role(it) == Role::Generic && !it.meaning.entry.general && fits(it));
+    let (fitting, others): (Vec<Match>, Vec<Match>) = all.into_iter().partition(fits);
+    let is_for_other_speaker = fitting.is_empty();
+    let matches = if is_for_other_speaker { others } else { fitting };
+    let lead = worst_clause(heaviest(matches.iter())?, &matches, &normalised);
+    let (outer, inner) = match role(lead) {
+        Role::Generic => around_generic(lead, &matches),
+        Role::Wrapper | Role::Outcome | Role::State if is_alarm(lead.meaning.entry) => {
+            let causes = [cause_inside(lead, &matches), cause_inside(lead, &excluded)];
+            (lead, causes.into_iter().flatten().min_by_key(|it| it.meaning.entry.general))
+        }
+        _ => (lead, None),
+    };
+    let target = Target::in_message(normalised.get(..end(inner.unwrap_or(outer))).unwrap_or_default());
+    let meaning = |it: &Match| with_variant(it.meaning.clone(), text, context);
+    Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker })
+}
+
+/// A harmless clause never speaks for a line that has a fault in another clause of the same list.
+fn worst_clause<'a>(lead: &'a Match, matches: &'a [Match], text: &str) -> &'a Match {
+    if is_alarm(lead.meaning.entry) {
+        return lead;
+    }
+    let is_listed_apart = |it: &&Match| {
+        let between = text.get(end(lead)..start(it)).or_else(|| text.get(end(it)..start(lead)));
+        let in_list =
+            text.get(..start(lead).min(start(it))).is_some_and(|before| before.matches('[').count() > before.matches(']').count());
+        between.is_some_and(|words| words.contains("; ") || in_list && words.contains(", "))
+    };
+    heaviest(matches.iter().filter(|it| is_alarm(it.meaning.entry)).filter(is_listed_apart)).unwrap_or(lead)
+}
+
+/// The longest match is a generic cause: a specific cause beside it says more, and a wrapper before it says what failed.
+fn around_generic<'a>(lead: &'a Match, matches: &'a [Match]) -> (&'a Match, Option<&'a Match>) {
+    let beside = || matches.iter().filter(|it| is_alarm(it.meaning.entry) && !overlaps(it, lead));
+    if let Some(cause) = heaviest(beside().filter(|it| role(it) == Role::Cause && !it.meaning.entry.general)) {
+        return (cause, None);
+    }
+    let wrapper = heaviest(beside().filter(|it| role(it) == Role::Wrapper && !it.meaning.entry.general && start(it) < start(lead)));
+    let is_as_specific = |it: &Match| !it.meaning.entry.general || lead.meaning.entry.general;
+    let cause = innermost(beside().filter(|it| role(it) == Role::Generic && is_as_specific(it) && start(it) >= end(lead)));
+    match wrapper {
+        Some(wrapper) => (wrapper, Some(cause.unwrap_or(lead))),
+        None => (cause.unwrap_or(lead), None),
+    }
+}
+
+/// The cause that follows the words of a wrapper. One that the wrapper's own pattern includes is already explained by it.
+fn cause_inside<'a>(wrapper: &Match, matches: &'a [Match]) -> Option<&'a Match> {
+    let inside = || matches.iter().filter(|it| is_alarm(it.meaning.entry) && last_start(it) > start(wrapper) && !ends_within(it, wrapper));
+    heaviest(inside().filter(|it| role(it) == Role::Cause && !it.meaning.entry.general))
+        .or_else(|| innermost(inside().filter(|it| matches!(role(it), Role::Generic | Role::Cause))))
+}
+
+/// Of equally heavy matches, the first in the catalogue.
+fn heaviest<'a>(matches: impl Iterator<Item = &'a Match>) -> Option<&'a Match> {
+    matches.min_by_key(|it| Reverse(it.weight))
+}
+
+/// The match that ends last, or a more specific one of the same words. Fallback entries count only if there is no other.
+fn innermost<'a>(matches: impl Iterator<Item = &'a Match> + Clone) -> Option<&'a Match> {
+    let last = matches.clone().max_by_key(|it| (!it.meaning.entry.general, end(it)))?;
+    heaviest(matches.filter(|it| overlaps(it, last)))
+}
+
+fn with_variant(meaning: Meaning, text: &str, context: Context<'_>) -> Meaning {
+    let any = |list: &[String], test: &dyn Fn(&str) -> bool| list.is_empty() || list.iter().any(|it| test(it));
+    let applies = |when: &When| {
+        (when.speakers.is_empty() || context.speaker.is_some_and(|speaker| when.speakers.contains(&speaker)))
+            && any(&when.programs, &|prefix| context.circumstances.program.is_some_and(|program| program.starts_with(prefix)))
+            && any(&when.contains, &|words| contains_word(text, &words.to_lowercase()))
+            && any(&when.facts, context.holds)
+    };
+    let variant = meaning.entry.variants().iter().find(|(when, _)| applies(when));
+    Meaning { entry: variant.map_or(meaning.entry, |(_, entry)| entry), ..meaning }
+}
+
+fn role(it: &Match) -> Role {
+    it.meaning.entry.role()
+}
+
+fn is_alarm(entry: &Entry) -> bool {
+    matches!(entry.harm, Harm::Critical | Harm::Warning)
+}
+
+fn start(it: &Match) -> usize {
+    it.literals.first().map_or(0, |literal| literal.0)
+}
+
+fn last_start(it: &Match) -> usize {
+    it.literals.last().map_or(0, |literal| literal.0)
+}
+
+fn end(it: &Match) -> usize {
+    it.literals.last().map_or(0, |literal| literal.1)
+}
+
+/// Patterns share separators such as `: `, which is no overlap.
+const SEPARATOR_LEN: usize = 3;
+
+fn intersects(one: (usize, usize), other: (usize, usize)) -> bool {
+    one.1.min(other.1).saturating_sub(one.0.max(other.0)) > SEPARATOR_LEN
+}
+
+fn overlaps(one: &Match, other: &Match) -> bool {
+    one.literals.iter().any(|a| other.literals.iter().any(|b| intersects(*a, *b)))
+}
+
+/// Whether the last words of a match are among those of another.
+fn ends_within(it: &Match, other: &Match) -> bool {
+    let last = it.literals.iter().rfind(|(from, to)| to - from > SEPARATOR_LEN);
+    last.is_none_or(|last| other.literals.iter().any(|literal| intersects(*last, *literal)))
+}

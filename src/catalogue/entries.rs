@@ -1,0 +1,128 @@
+//! The catalogue: one YAML file for each area in the folder `catalogue`, checked and embedded by `build.rs`.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use crate::catalogue::entry::{Command, Entry, EntryText, Harm};
+use crate::catalogue::schema::{Definition, Next, PullFailure, Role, Severity, Speaker, Speakers, Tag, Texts, Variant, When};
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::compat::catalogue::read;
+
+/// `build.rs` wrote this JSON from the same type, so parsing cannot fail.
+static DEFINITIONS: LazyLock<Vec<Definition>> =
+    LazyLock::new(|| serde_json::from_str(include_str!(concat!(env!("OUT_DIR"), "/catalogue.json"))).unwrap_or_default());
+static ENTRIES: LazyLock<Vec<Entry>> = LazyLock::new(|| DEFINITIONS.iter().map(to_entry).collect());
+/// The index of each id and alias.
+static BY_ID: LazyLock<BTreeMap<&str, usize>> = LazyLock::new(|| {
+    let ids = |(at, it): (usize, &'static Definition)| std::iter::once(&it.id).chain(&it.aliases).map(move |id| (id.as_str(), at));
+    DEFINITIONS.iter().enumerate().rev().flat_map(ids).collect()
+});
+/// The variants of the entries that have some, each as an entry with the same id.
+static VARIANTS: LazyLock<BTreeMap<&str, Vec<(&When, Entry)>>> = LazyLock::new(|| {
+    let with_variants = DEFINITIONS.iter().filter(|it| !it.variants.is_empty());
+    with_variants.map(|it| (it.id.as_str(), it.variants.iter().map(|variant| (&variant.when, to_variant(it, variant))).collect())).collect()
+});
+
+/// Every entry, in the order of the files' names.
+pub fn entries() -> &'static [Entry] {
+    &ENTRIES
+}
+
+/// The entry of an id.
+pub fn entry(id: &str) -> Option<&'static Entry> {
+    ENTRIES.get(*BY_ID.get(id)?)
+}
+
+impl Entry {
+    fn definition(&self) -> Option<&'static Definition> {
+        DEFINITIONS.get(*BY_ID.get(self.id)?)
+    }
+
+    /// Its role. An entry that declares none is taken for a cause.
+    pub(crate) fn role(&self) -> Role {
+        self.definition().and_then(|it| it.role).unwrap_or(Role::Cause)
+    }
+
+    /// Whether it is a cause in words that many programs share.
+    pub(crate) fn is_generic(&self) -> bool {
+        self.role() == Role::Generic
+    }
+
+    /// Whether its texts are true for a speaker. They are if the speaker is unknown, or a person who quotes the message.
+    pub(crate) fn is_true_for(&self, speaker: Option<Speaker>) -> bool {
+        match (self.definition().and_then(|it| it.speakers.as_ref()), speaker) {
+            (Some(Speakers::Only(speakers)), Some(speaker)) => speaker == Speaker::Person || speakers.contains(&speaker),
+            _ => true,
+        }
+    }
+
+    pub(crate) fn has_tag(&self, tag: Tag) -> bool {
+        self.definition().is_some_and(|it| it.tags.contains(&tag))
+    }
+
+    /// Its class, if it is the cause of a failed image pull.
+    pub(crate) fn pull_failure(&self) -> Option<PullFailure> {
+        self.definition()?.pull_failure
+    }
+
+    /// Whether its own explanation and fix were written for this inner cause.
+    pub(crate) fn covers(&self, inner: &Self) -> bool {
+        self.definition().is_some_and(|it| it.covers.iter().any(|id| id == inner.id))
+    }
+
+    /// The ids of the entries that it has replaced.
+    pub(crate) fn aliases(&self) -> &'static [String] {
+        self.definition().map_or(&[], |it| &it.aliases)
+    }
+
+    /// Its variants with their conditions.
+    pub(crate) fn variants(&self) -> &'static [(&'static When, Self)] {
+        VARIANTS.get(self.id).map_or(&[], Vec::as_slice)
+    }
+}
+
+fn to_variant(definition: &'static Definition, variant: &'static Variant) -> Entry {
+    let entry = to_entry(definition);
+    let next = if variant.next.is_empty() { entry.next.clone() } else { variant.next.iter().map(to_command).collect() };
+    Entry { en: to_text(&variant.en), zh: to_text(&variant.zh), next, ..entry }
+}
+
+fn to_text(texts: &'static Texts) -> EntryText {
+    EntryText { title: &texts.title, why: &texts.why, fix: &texts.fix }
+}
+
+fn to_entry(definition: &'static Definition) -> Entry {
+    let list = |items: &'static [String]| items.iter().map(String::as_str).collect();
+    Entry {
+        id: &definition.id,
+        sign: &definition.signal,
+        rule: definition.superseded_by.join(" ").leak(),
+        harm: match definition.severity {
+            Some(Severity::Critical) => Harm::Critical,
+            Some(Severity::Warning) => Harm::Warning,
+            Some(Severity::Info) => Harm::Info,
+            Some(Severity::Harmless) | None => Harm::None,
+        },
+        fatal: definition.fatal,
+        by: list(&definition.programs),
+        known: definition.requires_program || definition.program.is_some(),
+        general: definition.fallback,
+        reason: list(&definition.event_reasons),
+        info: definition.matches_info || definition.level.is_some(),
+        says: list(&definition.patterns),
+        not: list(&definition.unless),
+        en: definition.en.as_ref().map(to_text).unwrap_or_default(),
+        zh: definition.zh.as_ref().map(to_text).unwrap_or_default(),
+        next: definition.next.iter().map(to_command).collect(),
+        sample: Vec::new(),
+    }
+}
+
+fn to_command(next: &'static Next) -> Command {
+    match next {
+        Next::Bare(run) => Command { run, ..Command::default() },
+        Next::Run { run, en, zh } => Command { run, en, zh, on_node: false },
+        Next::Node { node, en, zh } => Command { run: node, en, zh, on_node: true },
+    }
+}

@@ -1,0 +1,298 @@
+//! Looks for every wording of the catalogue in one pass over a text.
+
+use std::ops::Range;
+use std::sync::OnceLock;
+
+use aho_corasick::Input;
+use aho_corasick::automaton::{Automaton, OverlappingState};
+use aho_corasick::dfa::DFA;
+use aho_corasick::nfa::contiguous::NFA;
+use memchr::memmem;
+
+use crate::catalogue::entry::Entry;
+use crate::catalogue::level::Level;
+use crate::catalogue::wording::{Matched, Wording, folded};
+use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
+
+/// So many bytes of a wording are looked for first: more makes the automaton larger and hardly rarer in its hits.
+const ANCHOR: usize = 20;
+
+/// Shorter fixed words only join slots.
+const MIN_FIXED_BYTES: usize = 4;
+
+/// The weight of an entry whose program has to be known.
+const OF_ONE: usize = 1_000;
+
+/// The catalogue, ready to be looked for.
+pub struct Finder {
+    automaton: Option<NFA>,
+    /// By pattern of the automaton.
+    wordings: Vec<(&'static Entry, Wording)>,
+    /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, whose patterns are the
+    /// wordings with these indexes.
+    for_info: OnceLock<(Option<DFA>, Vec<usize>)>,
+}
+
+impl Finder {
+    /// Builds the automaton.
+    pub fn new(entries: &'static [Entry]) -> Self {
+        let wordings: Vec<_> = entries.iter().flat_map(|entry| entry.says.iter().map(move |says| (entry, Wording::new(says)))).collect();
+        let automaton = NFA::builder().ascii_case_insensitive(true).dense_depth(4).build(wordings.iter().map(|(_, it)| anchor(it)));
+        Self { automaton: automaton.ok(), wordings, for_info: OnceLock::new() }
+    }
+
+    /// What a text means: of several entries the one that fixes most of its words.
+    pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
+        let mut known = KnownSentence::default();
+        let wordings = self.candidates(text, circumstances.level);
+        if !wordings.iter().any(|(entry, _)| fits(entry, circumstances)) {
+            return known;
+        }
+        let search = Search::new(text, wordings);
+        let (mut most, mut most_of_sign) = (0, 0);
+        for (entry, wording) in &search.wordings {
+            let weight = weight_in(entry, wording, circumstances);
+            let means = !entry.id.is_empty() && weight > most;
+            let signs = !entry.sign.is_empty() && weight > most_of_sign;
+            if (means || signs)
+                && let Some(found) = search.matches(entry, wording, circumstances)
+                && !found.is_excluded
+            {
+                if signs {
+                    (most_of_sign, known.sign) = (weight, entry.sign);
+                }
+                if means {
+                    (most, known.meaning) = (weight, Some(found.meaning));
+                }
+            }
+        }
+        known
+    }
+
+    /// Every match of an entry with an id, in the order of the catalogue, and the normalised text that their ranges refer to.
+    pub fn find_all(&self, text: &str, circumstances: Circumstances<'_>) -> (Vec<Match>, String) {
+        let Some(search) = self.search(text) else { return Default::default() };
+        let with_id = search.wordings.iter().filter(|(entry, _)| !entry.id.is_empty());
+        (with_id.filter_map(|(entry, wording)| search.matches(entry, wording, circumstances)).collect(), search.text)
+    }
+
+    /// The fixed words of all specific wordings in a text, whoever wrote it, as byte ranges of that text.
+    pub fn fixed_words(&self, text: &str) -> Vec<(&'static Entry, Range<usize>)> {
+        let Some(search) = self.search(text) else { return Vec::new() };
+        let small = folded(text);
+        let mut found = Vec::new();
+        for (entry, wording) in search.wordings.iter().filter(|(entry, _)| !entry.general) {
+            let Some(matched) = wording.read(&search.text, &search.small) else { continue };
+            for (start, end) in matched.literals {
+                // Normalising changes quotation marks and shifts offsets, so the words between the marks are located again.
+                let pieces = search.small.get(start..end).unwrap_or_default().split('"').map(str::trim);
+                for piece in pieces.filter(|it| it.len() >= MIN_FIXED_BYTES) {
+                    let nearest = small.match_indices(piece).map(|(at, _)| at).min_by_key(|at| at.abs_diff(start));
+                    found.extend(nearest.map(|at| (*entry, at..at + piece.len())));
+                }
+            }
+        }
+        found
+    }
+
+    /// A text with the wordings whose anchor is in it; `None` if there are none.
+    fn search(&self, text: &str) -> Option<Search<'_>> {
+        let wordings = self.candidates(text, Level::Unknown);
+        (!wordings.is_empty()).then(|| Search::new(text, wordings))
+    }
+
+    /// The wordings that can apply at a level and whose anchor is in a text.
+    fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Wording)> {
+        match level {
+            Level::Debug => Vec::new(),
+            Level::Info => {
+                let (automaton, indexes) = self.for_info.get_or_init(|| self.build_for_info());
+                patterns_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(*indexes.get(at)?)).collect()
+            }
+            _ => patterns_in(text, self.automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(at)).collect(),
+        }
+    }
+
+    fn build_for_info(&self) -> (Option<DFA>, Vec<usize>) {
+        let for_info = self.wordings.iter().enumerate().filter(|(_, (entry, _))| entry.info);
+        let (indexes, anchors): (Vec<usize>, Vec<&str>) = for_info.map(|(at, (_, wording))| (at, anchor(wording))).unzip();
+        (DFA::builder().ascii_case_insensitive(true).build(anchors).ok(), indexes)
+    }
+}
+
+fn anchor(wording: &Wording) -> &str {
+    let anchor = wording.anchor();
+    anchor.get(..anchor.floor_char_boundary(ANCHOR)).unwrap_or(anchor)
+}
+
+/// The indexes of the patterns that occur in a text, in order.
+fn patterns_in(text: &str, automaton: Option<&impl Automaton>) -> Vec<usize> {
+    let Some(automaton) = automaton else { return Vec::new() };
+    let (input, mut state) = (Input::new(text), OverlappingState::start());
+    let mut found: Vec<usize> = Vec::new();
+    while automaton.try_find_overlapping(&input, &mut state).is_ok()
+        && let Some(hit) = state.get_match()
+    {
+        found.push(hit.pattern().as_usize());
+    }
+    found.sort_unstable();
+    found.dedup();
+    found
+}
+
+/// An entry that a text matches.
+#[derive(Clone, Debug)]
+pub struct Match {
+    pub meaning: Meaning,
+    /// Of several matches, the heaviest is the most specific.
+    pub weight: usize,
+    /// The byte range of each piece of fixed words.
+    pub literals: Vec<(usize, usize)>,
+    /// Whether the text has one of the entry's `unless` words.
+    pub is_excluded: bool,
+}
+
+/// A normalised text and the wordings that may match it.
+struct Search<'a> {
+    text: String,
+    /// The text, folded.
+    small: String,
+    wordings: Vec<&'a (&'static Entry, Wording)>,
+}
+
+impl<'a> Search<'a> {
+    fn new(text: &str, wordings: Vec<&'a (&'static Entry, Wording)>) -> Self {
+        let mut text = plain(text);
+        // A pager cuts a line at the edge of the terminal and marks it with `>`.
+        if let Some(kept) = text.strip_suffix(['>', '…']) {
+            let small = folded(kept);
+            if let Some(rest) = wordings.iter().filter_map(|(_, wording)| wording.completion(&small)).min_by_key(|rest| rest.len()) {
+                text = [kept, rest].concat();
+            }
+        }
+        // Where a post cuts off the reason, it cuts off the colon before it as well.
+        let text = with_quoted_urls(text + ": ");
+        Self { small: folded(&text), text, wordings }
+    }
+
+    fn excludes(&self, entry: &Entry) -> bool {
+        entry.not.iter().any(|word| self.small.contains(&folded(word)))
+    }
+
+    fn matches(&self, entry: &'static Entry, wording: &Wording, circumstances: Circumstances<'_>) -> Option<Match> {
+        if !fits(entry, circumstances) {
+            return None;
+        }
+        let Matched { mut slots, literals } = wording.read(&self.text, &self.small)?;
+        if slots.iter().any(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {
+            return None;
+        }
+        slots.retain(|(_, value)| !value.is_empty());
+        let weight = weight_in(entry, wording, circumstances);
+        Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry) })
+    }
+}
+
+/// Of two entries with the same pattern, the one that names the event's reason is the more specific.
+fn weight_in(entry: &Entry, wording: &Wording, circumstances: Circumstances<'_>) -> usize {
+    weight(entry, wording) + usize::from(!entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it)))
+}
+
+/// What one program says in its own sense counts before longer words of any.
+fn weight(entry: &Entry, wording: &Wording) -> usize {
+    match entry {
+        Entry { general: true, .. } => 1,
+        Entry { known: true, .. } => OF_ONE,
+        _ => wording.weight(),
+    }
+}
+
+/// Whether an entry can be meant where a sentence stood.
+fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
+    let Circumstances { program, reason, level } = circumstances;
+    // What runs all parts in one process says what they say.
+    let all = |it: &str| ["k3s", "rke2", "k0s", "kubelite", "microk8s"].iter().any(|name| it.starts_with(name));
+    let said_by = |it: &str| all(it) || it == PEOPLE && !entry.known || entry.by.iter().any(|by| it.starts_with(by));
+    level != Level::Debug
+        && (level != Level::Info || entry.info)
+        && (entry.by.is_empty() || program.map_or(!entry.known, said_by))
+        && (entry.reason.is_empty() || reason.is_none_or(|it| entry.reason.contains(&it)))
+}
+
+/// A text as its program meant it: without the quoting of its carrier, with single blanks between its words.
+fn plain(text: &str) -> String {
+    let mut out = String::with_capacity(text.len() + 2);
+    let mut chars = text.chars();
+    loop {
+        // Runs of ordinary characters are copied whole.
+        let rest = chars.as_str();
+        let is_special = |pair: &[u8]| matches!(pair, [b'\\' | ..b' ' | 0x7f.., _] | [b' ', b' ']);
+        let length = rest.as_bytes().windows(2).position(is_special).unwrap_or(rest.len().saturating_sub(1));
+        let (run, rest) = rest.split_at_checked(length).unwrap_or(("", rest));
+        out.push_str(if out.ends_with(' ') { run.trim_start_matches(' ') } else { run });
+        chars = rest.chars();
+        let Some(c) = chars.next() else { return out };
+        let c = match c {
+            '\\' => match chars.clone().next() {
+                Some('"' | '\'' | '\\' | '/') => continue,
+                Some('n' | 't') => {
+                    chars.next();
+                    ' '
+                }
+                _ => c,
+            },
+            '“' | '”' => '"',
+            '‘' | '’' => '\'',
+            c if c.is_whitespace() => ' ',
+            c => c,
+        };
+        if c != ' ' || !out.ends_with(' ') {
+            out.push(c);
+        }
+    }
+}
+
+/// Programs built with Go before 1.14 write the address of a request that failed without quotes: `Get https://a: EOF`. As the others do.
+fn with_quoted_urls(mut text: String) -> String {
+    let mut from = 0;
+    while let Some(at) = text.as_bytes().get(from..).and_then(|rest| memmem::find(rest, b" http")).map(|at| from + at + 1) {
+        from = at;
+        let asks =
+            ["Get ", "Post ", "Put ", "Patch ", "Delete ", "Head "].iter().any(|verb| text.get(..at).is_some_and(|it| it.ends_with(verb)));
+        let end = text.get(at..).and_then(|it| it.find(' ')).map_or(text.len(), |end| at + end);
+        if asks && text.get(..end).is_some_and(|it| it.ends_with(':')) {
+            text.insert(end - 1, '"');
+            text.insert(at, '"');
+        }
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{plain, with_quoted_urls};
+
+    #[test]
+    fn addresses_of_requests_are_quoted() {
+        for (text, words) in [
+            ("Get https://10.0.0.1:443/api: EOF", r#"Get "https://10.0.0.1:443/api": EOF"#),
+            (r#"Get "https://a": EOF"#, r#"Get "https://a": EOF"#),
+            ("see http://a: it is down", "see http://a: it is down"),
+            ("Post http://", "Post http://"),
+        ] {
+            assert_eq!(with_quoted_urls(text.to_owned()), words, "{text}");
+        }
+    }
+
+    #[test]
+    fn the_quoting_of_a_carrier_is_undone() {
+        for (text, words) in [
+            (r#"err="secret \"a\" not found""#, r#"err="secret "a" not found""#),
+            ("secret “a”  not\n\tfound", r#"secret "a" not found"#),
+            (r#"\\\"a\\\""#, r#""a""#),
+            (r"C:\Users", r"C:\Users"),
+        ] {
+            assert_eq!(plain(text), words, "{text}");
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! Diagnosis as a conversation: what the user pastes next answers what was open before.
+
+use crate::base::span::{SourceId, Span};
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::finding::Evidence;
+use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, follow_up};
+use crate::phrase;
+use crate::report::{ANSWER, Report, SourceReport, answered};
+
+/// What was said so far in a sitting.
+#[derive(Default)]
+pub struct Conversation {
+    /// The texts that were read: names and digests, in order.
+    texts: Vec<(String, u64)>,
+    said: Option<Diagnosis>,
+    rounds: Vec<Round>,
+}
+
+impl Conversation {
+    /// Takes the report on some texts. If they begin with those of before, the others answer what was open; else it begins anew.
+    pub fn add_report(&mut self, texts: Vec<(String, u64)>, report: &Report) {
+        let more = texts.len() > self.texts.len() && texts.starts_with(&self.texts);
+        match &self.said {
+            Some(said) if more && report.others.is_empty() => {
+                let first_new = u32::try_from(self.texts.len()).unwrap_or(u32::MAX);
+                let mut answers = follow_up(said, &report.cluster, &report.diagnosis, first_new);
+                answers.extend(by_hand(said, &report.sources, self.texts.len(), &self.rounds));
+                self.rounds.push(Round { source: first_new, answers });
+            }
+            Some(_) if texts == self.texts => {}
+            _ => self.rounds.clear(),
+        }
+        self.texts = texts;
+        self.said = Some(report.diagnosis.clone());
+    }
+
+    /// What each further paste made of what was said before it, in order.
+    pub fn rounds(&self) -> &[Round] {
+        &self.rounds
+    }
+}
+
+/// A text with its command on top, as a terminal shows it. The text stays as it is if it already starts with a command, or if the
+/// command has a placeholder, which would be read as a name.
+pub fn as_output_of(command: &str, text: &str) -> String {
+    let first_line = text.lines().map(str::trim).find(|line| !line.is_empty()).unwrap_or_default();
+    let program = command.split_whitespace().next().unwrap_or_default();
+    let after_prompt = ["$ ", "# ", "% ", "> "].into_iter().filter_map(|prompt| first_line.split_once(prompt)).map(|(_, typed)| typed);
+    let mut first_words = after_prompt.chain([first_line]).filter_map(|typed| typed.split_whitespace().next());
+    let has_command = first_words.any(|word| ["$", "kubectl", "sudo", program].contains(&word));
+    let is_placeholder =
+        |word: &str| word.starts_with('<') || (word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_'));
+    if has_command || command.split([' ', '=', '/', ':', ';']).any(is_placeholder) {
+        return text.to_owned();
+    }
+    format!("$ {command}\n{text}")
+}
+
+/// The answer in a word that one of the sources from `first_new` on holds.
+fn by_hand(said: &Diagnosis, sources: &[SourceReport], first_new: usize, rounds: &[Round]) -> Option<Answer> {
+    let new = sources.get(first_new..)?;
+    let (at, block) = new.iter().enumerate().find_map(|(at, it)| Some((at, it.blocks.iter().find(|it| it.format == ANSWER)?)))?;
+    let source = SourceId(u32::try_from(first_new + at).ok()?);
+    let (line, last) = block.lines;
+    let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("your answer", "你的回答") };
+    let denied = rounds.iter().flat_map(|it| &it.answers).filter(|it| it.outcome == Outcome::Unseen).count();
+    answered_by_hand(said, &|command| answered(new, command), block.rows > 0, line, denied)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::as_output_of;
+
+    #[test]
+    fn bare_output_gets_its_command() {
+        assert_eq!(as_output_of("kubectl logs cart-0", "starting\n"), "$ kubectl logs cart-0\nstarting\n");
+    }
+
+    #[test]
+    fn output_with_a_prompt_is_unchanged() {
+        for text in ["$ uptime\n", "\nroot@w-2:~# df -h\n/dev/sda1 44%\n", "kubectl get nodes\nNAME STATUS\n"] {
+            assert_eq!(as_output_of("df -h", text), text);
+        }
+    }
+
+    #[test]
+    fn a_placeholder_does_not_become_a_name() {
+        assert_eq!(as_output_of("kubectl logs POD", "starting\n"), "starting\n");
+    }
+}

@@ -1,0 +1,194 @@
+//! The paths of earlier releases. Each module here is glob-imported, hidden, by the module that had these names.
+
+pub mod root {
+    pub use crate::base::i18n as text;
+    pub use crate::base::i18n;
+    pub use crate::base::kind;
+    pub use crate::base::licences;
+    pub use crate::base::order;
+    pub use crate::base::span;
+    pub use crate::base::strings;
+    pub use crate::base::time;
+    pub use crate::base::tree;
+    pub use crate::compare::follow_up as conversation;
+    pub use crate::explain::incident as fault;
+    pub use crate::ingest::link_format as link_codec;
+    pub use crate::layout::table;
+    pub use crate::link as sharing;
+    pub use crate::teach::drill;
+    pub use crate::teach::examples;
+    pub use crate::teach::gallery;
+    pub use crate::teach::lesson;
+    pub use crate::ui::worker::report_summary;
+
+    pub mod meanings {
+        pub use crate::catalogue::entries as catalogue;
+        pub use crate::catalogue::*;
+    }
+
+    pub mod share {
+        pub use crate::base::visible;
+        pub use crate::export::*;
+        pub use crate::link::contents as link;
+        pub use crate::link::excerpt;
+        pub use crate::link::names;
+        pub use crate::link::notes;
+        pub use crate::link::qr;
+    }
+}
+
+pub mod diagnose {
+    pub use crate::model::query::node_fit;
+    pub use crate::model::query::pdb;
+    pub use crate::model::query::replicas;
+    pub use crate::model::query::workload;
+
+    pub mod queries {
+        pub use crate::diagnose::families::flags_step::describe;
+        pub use crate::model::query::pods::*;
+    }
+
+    pub mod services {
+        pub use crate::diagnose::families::service_links::{link_called_service, link_same_ingress};
+        pub use crate::model::query::services::*;
+    }
+
+    pub mod storage {
+        pub use crate::diagnose::families::storage_links::{link_node_plugin, link_provisioner, same_claim};
+        pub use crate::model::query::storage::*;
+    }
+}
+
+pub mod ui {
+    #[cfg(feature = "web")]
+    pub mod components {
+        pub use crate::ui::compare::view as compared;
+        pub use crate::ui::drill::answer as drill_answer;
+        pub use crate::ui::drill::make as drill_make;
+        pub use crate::ui::drill::view as drill;
+        pub use crate::ui::incidents::card as incident;
+        pub use crate::ui::incidents::dismissal;
+        pub use crate::ui::incidents::finding_note;
+        pub use crate::ui::incidents::gaps;
+        pub use crate::ui::incidents::overview;
+        pub use crate::ui::incidents::stages as fault;
+        pub use crate::ui::incidents::trail;
+        pub use crate::ui::incidents::verdict;
+        pub use crate::ui::incidents::view as findings;
+        pub use crate::ui::inspector::view as details;
+        pub use crate::ui::lesson::class;
+        pub use crate::ui::lesson::class_notes;
+        pub use crate::ui::lesson::class_rows;
+        pub use crate::ui::lesson::sheet as lesson_sheet;
+        pub use crate::ui::lesson::view as lesson;
+        pub use crate::ui::reference::search;
+        pub use crate::ui::reference::view as reference;
+        pub use crate::ui::saved::view as saved_overlay;
+        pub use crate::ui::share::export_menu;
+        pub use crate::ui::share::notice as shared_notice;
+        pub use crate::ui::share::view as share_overlay;
+        pub use crate::ui::shell::about_overlay;
+        pub use crate::ui::shell::busy;
+        pub use crate::ui::shell::clusters;
+        pub use crate::ui::shell::crash_notice as fault_notice;
+        pub use crate::ui::shell::handout;
+        pub use crate::ui::shell::keys_overlay;
+        pub use crate::ui::shell::page;
+        pub use crate::ui::shell::privacy;
+        pub use crate::ui::shell::result;
+        pub use crate::ui::shell::top_bar;
+        pub use crate::ui::shell::undo;
+        pub use crate::ui::sources::chips;
+        pub use crate::ui::sources::correction;
+        pub use crate::ui::sources::drawer;
+        pub use crate::ui::sources::secrets;
+        pub use crate::ui::sources::source_card;
+        pub use crate::ui::sources::text_viewer;
+        pub use crate::ui::start::add_overlay;
+        pub use crate::ui::start::gallery;
+        pub use crate::ui::start::input_area;
+        pub use crate::ui::start::refusal;
+        pub use crate::ui::start::unusable;
+        pub use crate::ui::start::view as start;
+        pub use crate::ui::table::view as table;
+        pub use crate::ui::whatif::view as whatif;
+        pub use crate::ui::widgets::command;
+        pub use crate::ui::widgets::evidence;
+        pub use crate::ui::widgets::flags;
+        pub use crate::ui::widgets::link_field;
+        pub use crate::ui::widgets::modal;
+        pub use crate::ui::widgets::prose;
+        pub use crate::ui::widgets::severity;
+    }
+
+    #[cfg(feature = "web")]
+    pub mod effects {
+        pub use crate::ui::drill::effects as drill;
+        pub use crate::ui::lesson::effects as class;
+        pub use crate::ui::lesson::pointer;
+        pub use crate::ui::lesson::second_window;
+        pub use crate::ui::saved::effects as keep;
+        pub use crate::ui::saved::storage;
+        pub use crate::ui::share::export;
+        pub use crate::ui::share::open as shared;
+        pub use crate::ui::shell::document;
+        pub use crate::ui::shell::fragment;
+        pub use crate::ui::shell::keys;
+        pub use crate::ui::shell::print;
+        pub use crate::ui::sources::fetch_lines;
+        pub use crate::ui::start::drop;
+        pub use crate::ui::start::input_store;
+        pub use crate::ui::start::paste;
+        pub use crate::ui::whatif::effects as whatif;
+        pub use crate::ui::widgets::clipboard;
+        pub use crate::ui::widgets::focus;
+        pub use crate::ui::widgets::scroll;
+        pub use crate::ui::worker::analyse;
+        pub use crate::ui::worker::fetch_details;
+    }
+
+    pub mod strings {
+        pub use crate::export::about;
+        pub use crate::ui::compare::strings as compared;
+        pub use crate::ui::drill::strings as drill;
+        pub use crate::ui::incidents::answer_strings as answers;
+        pub use crate::ui::incidents::dismissal_strings as dismissal;
+        pub use crate::ui::incidents::headline_strings as headline;
+        pub use crate::ui::incidents::stage_strings as fault;
+        pub use crate::ui::incidents::strings as incidents;
+        pub use crate::ui::incidents::verdict_strings as verdict;
+        pub use crate::ui::inspector::strings as details;
+        pub use crate::ui::lesson::class_strings as class;
+        pub use crate::ui::lesson::strings as lesson;
+        pub use crate::ui::reference::search_strings as search;
+        pub use crate::ui::reference::strings as reference;
+        pub use crate::ui::saved::strings as keep;
+        pub use crate::ui::share::export_strings as export;
+        pub use crate::ui::share::strings as share;
+        pub use crate::ui::shell::key_strings as keys;
+        pub use crate::ui::shell::notice_strings as notices;
+        pub use crate::ui::shell::strings as page;
+        pub use crate::ui::sources::correction_strings as correction;
+        pub use crate::ui::sources::secret_strings as secrets;
+        pub use crate::ui::sources::strings as sources;
+        pub use crate::ui::start::gallery_strings as gallery;
+        pub use crate::ui::start::strings as start;
+        pub use crate::ui::table::strings as table;
+        pub use crate::ui::whatif::strings as whatif;
+    }
+}
+
+pub mod ui_state {
+    pub use crate::ui::drill::state as drill;
+    pub use crate::ui::lesson::class_state as class;
+    pub use crate::ui::lesson::homework;
+    pub use crate::ui::saved::session_file;
+    pub use crate::ui::saved::state as storage;
+    pub use crate::ui::table::state as table;
+    pub use crate::ui::whatif::state as whatif;
+}
+
+pub mod ui_diagram {
+    pub use crate::export::captions;
+    pub use crate::export::edge_purposes;
+}

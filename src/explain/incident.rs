@@ -1,0 +1,183 @@
+//! What an incident looks like, as a picture made of words: how far the start of a pod got, what a lost node took with it, where the way
+//! from who asks to who should answer is broken. Each state is read from the model; knows neither geometry nor the DOM.
+
+mod made_of;
+mod node;
+mod parts;
+pub mod selection;
+mod start;
+mod way;
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::Span;
+use crate::diagnose::command::fit;
+use crate::diagnose::finding::{Finding, Severity, Step};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pod_status};
+use crate::report::Report;
+use crate::wire;
+
+/// Things that belong together, under a title.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Group {
+    /// What they are.
+    pub title: Phrase,
+    /// How they stand to each other.
+    pub form: Form,
+    /// They.
+    pub items: Vec<Item>,
+}
+
+wire! { struct Group { title, form, items } }
+
+/// How the items of a group stand to each other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Form {
+    /// Steps that follow each other; at most one of them has more to say than its notes.
+    Steps,
+    /// One leads to the next, and each has something to say.
+    Way,
+    /// Side by side, each with what it says.
+    Cards,
+    /// Side by side, hardly more than their names.
+    Tiles,
+}
+
+wire! { enum Form { Steps, Way, Cards, Tiles } }
+
+/// How something is, as far as the text shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum State {
+    /// Done, or well.
+    Done,
+    /// Broken: here it ends.
+    Failed,
+    /// Not as it should be, or not for long.
+    Look,
+    /// Not reached: something before it has not been done.
+    Waits,
+    /// The text does not show it.
+    NotShown,
+}
+
+wire! { enum State { Done, Failed, Look, Waits, NotShown } }
+
+/// A step, an object, or a number of objects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Item {
+    /// How it is.
+    pub state: State,
+    /// What it is called.
+    pub name: Phrase,
+    /// What the text tells of it, in a few words each.
+    pub notes: Vec<Phrase>,
+    /// What happens here, in a sentence; empty where that needs no words.
+    pub why: Phrase,
+    /// The line that shows why it is so.
+    pub line: Option<Span>,
+    /// What would show how it is.
+    pub run: Vec<Step>,
+    /// The object, where it is one.
+    pub about: Option<ObjectRef>,
+    /// What stands behind it, or took its place.
+    pub then: Vec<Self>,
+}
+
+wire! { struct Item { state, name, notes, why, line, run, about, then } }
+
+impl Item {
+    fn new(state: State, name: Phrase) -> Self {
+        let (notes, run, then) = (Vec::new(), Vec::new(), Vec::new());
+        Self { state, name, notes, why: Phrase::default(), line: None, run, about: None, then }
+    }
+
+    /// An object under its own name.
+    fn of(state: State, id: &ObjectRef) -> Self {
+        Self {
+            about: Some(id.clone()).filter(|id| !id.is_stand_in() && id.kind != Kind::Cluster),
+            ..Self::new(state, Phrase::untranslated(id.name.as_str()))
+        }
+    }
+
+    fn note(mut self, note: Phrase) -> Self {
+        self.notes.push(note);
+        self
+    }
+
+    /// A command that shows how it is.
+    fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
+        fit(cluster, &mut step);
+        self.run.push(step);
+        self
+    }
+}
+
+/// The picture of an incident, by its place in the report: what is broken first. Empty where there is no such incident.
+pub fn picture(report: &Report, incident: usize) -> Vec<Group> {
+    let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
+    let Some(incident) = diagnosis.incidents.get(incident) else { return Vec::new() };
+    let findings: Vec<&Finding> = incident.findings().filter_map(|at| diagnosis.findings.get(at)).collect();
+    let mut groups = groups_of(cluster, &findings);
+    for item in groups.iter_mut().flat_map(|it| &mut it.items) {
+        mark_faulty(item, &findings);
+    }
+    groups
+}
+
+/// An object that a finding is about is never shown as healthy, even if it exists and its own state looks good.
+fn mark_faulty(item: &mut Item, findings: &[&Finding]) {
+    if let Some(id) = item.about.as_ref().filter(|_| item.state == State::Done) {
+        let of_subject = findings.iter().filter(|it| it.subject == *id).map(|it| it.severity).max();
+        // Findings also name healthy pods and nodes, for comparison.
+        let is_involved = id.kind == Kind::Service && findings.iter().any(|it| it.also.contains(id));
+        if of_subject == Some(Severity::Critical) {
+            item.state = State::Failed;
+        } else if of_subject.is_some() || is_involved {
+            item.state = State::Look;
+        }
+    }
+    for next in &mut item.then {
+        mark_faulty(next, findings);
+    }
+}
+
+fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
+    let Some(root) = findings.first() else { return Vec::new() };
+    let nodes = node::tiles(cluster, findings.iter().flat_map(|it| it.objects()));
+    let lost = || cluster.pods.get(&root.subject).filter(|pod| on_lost_node(cluster, pod))?.node.as_ref().map(|it| it.value.as_str());
+    let node = if root.subject.kind == Kind::Node {
+        Some(root.subject.name.as_str())
+    } else {
+        lost().or_else(|| node::suspect(cluster, &root.subject))
+    };
+    if let Some(node) = node {
+        let about = findings.iter().find(|it| it.subject.kind == Kind::Node);
+        let named = order::set(findings.iter().flat_map(|it| it.objects()));
+        let pods = named.iter().filter_map(|id| cluster.pods.get(*id)).collect();
+        return nodes.into_iter().chain([node::group(cluster, node, about, pods)]).collect();
+    }
+    if let Some(group) = node::unnamed(cluster, root) {
+        return nodes.into_iter().chain([group]).collect();
+    }
+    let mut groups: Vec<Group> = way::group(cluster, root).into_iter().collect();
+    // Of a cause that is about no pod itself, a pod that it hits shows what it does.
+    let ends = |id: &ObjectRef| cluster.pods.get(id).is_some_and(|pod| pod_status(pod).starts_with("Terminating"));
+    let serves = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);
+    let pod = |it: &&Finding| it.objects().find(|id| id.kind == Kind::Pod && !ends(id) && (**id == it.subject || !serves(id))).cloned();
+    if let Some((id, finding)) = findings.iter().find_map(|it| Some((pod(it)?, it))) {
+        groups.extend(start::groups(cluster, &id, finding));
+    }
+    if groups.is_empty() && root.subject.kind != Kind::Cluster {
+        // A workload whose pods are refused.
+        groups.extend(start::groups(cluster, &root.subject, root));
+    }
+    if groups.is_empty() {
+        groups.extend(parts::group(cluster, findings));
+    }
+    groups.extend(nodes);
+    groups
+}

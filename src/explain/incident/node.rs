@@ -1,0 +1,186 @@
+//! The nodes in a row, and a broken one with its pods: which hang, which were replaced and where, which never will be.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::diagnose::command::command;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::hanging::of_stateful_set;
+use crate::explain::incident::{Form, Group, Item, State};
+use crate::explain::words::ago;
+use crate::model::cluster::Cluster;
+use crate::model::component::Placement;
+use crate::model::node::Node;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::pods::pod_status;
+use crate::model::query::workload::{replica_set, workload_name};
+use crate::phrase;
+
+/// So many nodes, or pods of one, are named.
+const MOST: usize = 12;
+
+/// The node whose pods hang, several workloads of it together: it may well be lost, whatever the text shows of nodes.
+pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
+    let node = cluster.pods.get(id).filter(|pod| hangs(pod))?.node.as_ref()?;
+    let together = order::set(cluster.pods_on(&node.value).filter(|pod| hangs(pod)).map(workload_name));
+    let answers = cluster.nodes.get(&node.value).is_some_and(|it| it.is_ready() == Some(true));
+    (together.len() > 1 && !answers).then_some(node.value.as_str())
+}
+
+/// It should be gone, or nobody knows what became of it.
+fn hangs(pod: &Pod) -> bool {
+    ["Terminating", "Unknown"].iter().any(|it| pod_status(pod).starts_with(it))
+}
+
+/// How a node does, by its STATUS.
+fn state(node: &Node) -> State {
+    match node.is_ready() {
+        Some(true) if status_of(node).contains(',') => State::Look,
+        Some(true) => State::Done,
+        Some(false) => State::Failed,
+        None => State::NotShown,
+    }
+}
+
+fn status_of(node: &Node) -> &str {
+    node.status.as_ref().map_or("", |it| it.value.as_str())
+}
+
+/// All nodes, those first that are not well; of many healthy ones only the number. `objects`: what the incident is about.
+pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectRef>) -> Option<Group> {
+    let at = |id: &'a ObjectRef| match id.kind {
+        Kind::Node => Some(id.name.as_str()),
+        _ => cluster.pods.get(id)?.node.as_ref().map(|it| it.value.as_str()),
+    };
+    let hit = order::set(objects.filter_map(at));
+    let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
+    let folds = nodes.len() > MOST;
+    if folds {
+        order::sort_by_key(&mut nodes, |node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
+    }
+    let rest = nodes.split_off(if folds { MOST - 1 } else { nodes.len() });
+    let mut items: Vec<Item> = nodes
+        .into_iter()
+        .map(|node| {
+            let item = Item::of(state(node), &node.id);
+            if hit.contains(&node.id.name.as_str()) { item.note(phrase!("affected", "受影响")) } else { item }
+        })
+        .collect();
+    if !rest.is_empty() {
+        let well = rest.iter().all(|node| state(node) == State::Done);
+        items.push(Item::new(
+            if well { State::Done } else { State::Look },
+            phrase!("{n} more ‹node|nodes›", "另有 {n} 个节点", n = rest.len()),
+        ));
+    }
+    (!items.is_empty()).then(|| Group { title: phrase!("Nodes", "节点"), form: Form::Tiles, items })
+}
+
+/// The node with its pods. `pods`: those of the incident; the ones that hang are most likely there where the text does not tell.
+pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Vec<&Pod>) -> Group {
+    let id = ObjectRef::node(name);
+    let node = cluster.nodes.get(name);
+    let mut item = Item::of(node.map_or(State::NotShown, state), &id);
+    if node.is_none() {
+        let step =
+            command!("kubectl describe node {name}", name).step(phrase!("whether the kubelet is still reporting", "kubelet 是否仍在上报"));
+        item = item.run(cluster, step);
+    }
+    if let Some(node) = node {
+        item.notes.extend(node.status.as_ref().map(|it| Phrase::untranslated(it.value.as_str())));
+        let since = node.conditions.get("Ready").and_then(|it| it.value.since).zip(cluster.now.as_ref());
+        item.notes.extend(since.map(|(since, now)| now.value.0 - since.0).filter(|it| *it > 0).map(ago));
+    }
+    item.line = finding.and_then(|it| it.evidence.iter().next()).map(|it| it.span);
+    let lost = pods.into_iter().filter(|pod| hangs(pod) && pod.node.is_none());
+    let pods = cluster.pods_on(name).filter(|pod| !pod.has_finished()).chain(lost);
+    let (own, pods): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| belongs(pod));
+    // What a silent kubelet said last of its pods is not how they are.
+    let silent = node.map_or_else(|| pods.iter().any(|pod| hangs(pod)), |it| !it.answers());
+    item.then = fates(cluster, &pods, silent);
+    if !own.is_empty() {
+        let words = phrase!("{n} per-node ‹pod|pods›", "{n} 个随节点运行的 Pod", n = own.len());
+        let well = !silent && own.iter().all(|pod| pod.is_well() == Some(true));
+        let state = if silent {
+            State::NotShown
+        } else if well {
+            State::Done
+        } else {
+            State::Look
+        };
+        item.then.push(Item::new(state, words));
+    }
+    Group { title: phrase!("Node and pods", "节点及其 Pod"), form: Form::Cards, items: vec![item] }
+}
+
+/// The pods that hang together on a node that the text does not name; `None` where they do not.
+pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
+    let pods: Vec<&Pod> = finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| hangs(pod) && pod.node.is_none()).collect();
+    if pods.len() < 3 {
+        return None;
+    }
+    let step = command!("kubectl get pods -A -o wide").step(phrase!("which node the pods are on", "这些 Pod 在哪个节点上"));
+    let name = phrase!("Unknown node", "未知节点");
+    let mut item = Item::new(State::NotShown, name).run(cluster, step);
+    item.then = fates(cluster, &pods, true);
+    Some(Group { title: phrase!("Node and pods", "节点及其 Pod"), form: Form::Cards, items: vec![item] })
+}
+
+/// Pods of a node, those that nothing replaces first. `silent`: nobody hears of them any more.
+fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
+    let mut taken: Vec<&ObjectRef> = Vec::new();
+    let one = |pod: &&Pod| if silent || hangs(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
+    let mut items: Vec<Item> = pods.iter().map(one).collect();
+    order::sort_by_key(&mut items, |it| (it.state != State::Failed, it.then.iter().any(|it| it.state == State::Done)));
+    let more = items.len().saturating_sub(MOST);
+    items.truncate(MOST);
+    if more > 0 {
+        items.push(Item::new(State::NotShown, phrase!("{n} more ‹pod|pods›", "另有 {n} 个 Pod", n = more)));
+    }
+    items
+}
+
+/// Whether a pod belongs to its node, so that none elsewhere could take its place.
+fn belongs(pod: &Pod) -> bool {
+    pod.owner.as_ref().is_some_and(|it| matches!(it.value.kind, Kind::DaemonSet | Kind::Node))
+        || pod.component.as_ref().is_some_and(|it| it.placement != Placement::Replicas)
+}
+
+/// A pod of which its kubelet still reports.
+fn reported(pod: &Pod) -> Item {
+    let state = pod.is_well().map_or(State::NotShown, |well| if well { State::Done } else { State::Failed });
+    Item::of(state, &pod.id).note(Phrase::untranslated(pod_status(pod)))
+}
+
+/// A pod that nobody hears of any more, and what took its place.
+fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> Item {
+    let hangs = hangs(pod);
+    let item = Item::of(if hangs { State::Failed } else { State::NotShown }, &pod.id);
+    let mut item = item.note(if hangs {
+        Phrase::untranslated(pod_status(pod))
+    } else {
+        phrase!("last status: {status}", "最后状态：{status}", status = pod_status(pod))
+    });
+    let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
+    if let Some(set) = replica_set(pod) {
+        let other = |it: &&'a Pod| {
+            let younger = age(it).zip(age(pod)).is_some_and(|(it, this)| it < this);
+            let elsewhere = it.node.is_none() || it.node != pod.node;
+            replica_set(it) == Some(set) && younger && elsewhere && !it.is_over() && !taken.contains(&&it.id)
+        };
+        let newest = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(other).min_by_key(|it| age(it));
+        if let Some(new) = newest {
+            taken.push(&new.id);
+            let state = if new.is_well() == Some(true) { State::Done } else { State::Look };
+            let mut then = Item::of(state, &new.id).note(Phrase::untranslated(pod_status(new)));
+            then.notes.extend(new.node.as_ref().map(|it| Phrase::untranslated(it.value.as_str())));
+            item.then.push(then);
+        }
+    } else if of_stateful_set(pod) && hangs {
+        // Source: kubernetes.io, "Force Delete StatefulSet Pods": the controller makes no second pod of that name while the first is there.
+        let words = phrase!("not replaced until the node recovers or is deleted", "节点恢复或被删除之前不会有替代 Pod");
+        item.then.push(Item::new(State::Failed, words));
+    }
+    item
+}

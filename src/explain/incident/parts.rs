@@ -1,0 +1,35 @@
+//! What an incident consists of, where it has no picture of its own: its findings, cause before effect.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::diagnose::finding::{Finding, Severity};
+use crate::explain::incident::{Form, Group, Item, State};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::phrase;
+
+/// So many are shown.
+const MOST: usize = 8;
+
+/// A step for each finding, named after what it is about, and for the objects of which it says the same.
+pub fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
+    let item = |finding: &&Finding| {
+        let state = if finding.severity == Severity::Critical { State::Failed } else { State::Look };
+        let mut item = Item::new(state, finding.title.clone());
+        if finding.subject.kind != Kind::Cluster {
+            item = Item::of(state, &finding.subject).note(Phrase::untranslated(finding.subject.kind.name()));
+            item.why = finding.title.clone();
+        }
+        item.line = finding.evidence.iter().next().map(|it| it.span);
+        item
+    };
+    let alike = |finding: &&Finding| {
+        let state = item(finding).state;
+        let line = |id: &ObjectRef| cluster.others.get(id)?.sightings.first().copied();
+        let others = finding.also.iter().filter(|id| id.kind == finding.subject.kind && **id != finding.subject);
+        others.filter_map(|id| Some(Item { line: Some(line(id)?), ..Item::of(state, id) })).collect::<Vec<_>>()
+    };
+    let mut items: Vec<Item> = findings.iter().flat_map(|it| std::iter::once(item(it)).chain(alike(it))).collect();
+    items.truncate(MOST);
+    (!items.is_empty()).then(|| Group { title: phrase!("What is broken", "哪里出了故障"), form: Form::Way, items })
+}

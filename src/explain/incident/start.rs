@@ -1,0 +1,379 @@
+//! How far the start of a pod got.
+//!
+//! The order of the steps is the kubelet's. Source: kubernetes, `pkg/kubelet/kubelet.go` (`SyncPod` waits for the volumes, then calls the
+//! runtime) and `pkg/kubelet/kuberuntime` (`SyncPod` makes the sandbox with its network and runs the init containers, `startContainer`
+//! pulls the image, creates the container and starts it).
+
+use std::cmp::Reverse;
+
+use crate::base::i18n::{Phrase, Text, thousands};
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::Span;
+use crate::diagnose::finding::Finding;
+use crate::explain::incident::{Form, Group, Item, State, made_of};
+use crate::explain::words::ago;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::{Container, Pod};
+use crate::model::query::pods::pod_status;
+use crate::model::statement::{Carrier, Statement, statements_about};
+use crate::{phrase, text};
+
+/// So many pods that fare alike are named.
+const MOST: usize = 11;
+/// A restart longer ago is no news.
+const RECENT_SECS: i64 = 3_600;
+
+/// A step of the start, in its order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    /// The API server has taken the pod.
+    Accepted,
+    /// It has a node.
+    Scheduled,
+    /// Its volumes are mounted.
+    Volumes,
+    /// Its sandbox is there, with an address.
+    Network,
+    /// Its init containers have ended well.
+    Init,
+    /// The image is on the node.
+    Image,
+    /// The container is made.
+    Configured,
+    /// The program runs.
+    Started,
+    /// It serves.
+    Ready,
+}
+
+/// Each with its name and with what happens there.
+const STAGES: [(Stage, Text, Text); 9] = [
+    (
+        Stage::Accepted,
+        text!("Accepted", "创建"),
+        text!("The API server accepts the pod unless a quota or policy rejects it.", "API 服务器接受该 Pod，除非配额或策略禁止。"),
+    ),
+    (
+        Stage::Scheduled,
+        text!("Scheduled", "调度"),
+        text!(
+            "The scheduler picks a node that has enough resources and meets the pod's constraints.",
+            "调度器寻找资源足够且允许运行该 Pod 的节点。"
+        ),
+    ),
+    (
+        Stage::Volumes,
+        text!("Volumes", "卷"),
+        text!("The kubelet mounts all volumes before creating any container.", "kubelet 先挂载所有卷，然后才创建容器。"),
+    ),
+    (
+        Stage::Network,
+        text!("Network", "网络"),
+        text!("The runtime creates the pod sandbox, and the network plugin connects it.", "容器运行时创建 Pod 沙箱，由网络插件接入网络。"),
+    ),
+    (
+        Stage::Init,
+        text!("Init containers", "Init 容器"),
+        text!("Init containers run in order, and each must succeed.", "Init 容器依次运行，每个都必须成功。"),
+    ),
+    (
+        Stage::Image,
+        text!("Image", "镜像"),
+        text!("The node pulls the image, or uses a cached copy if the pull policy allows.", "节点拉取镜像；拉取策略允许时使用本地缓存。"),
+    ),
+    (
+        Stage::Configured,
+        text!("Configured", "配置"),
+        text!(
+            "The container is created with its environment variables and mounts, including those from ConfigMaps and Secrets.",
+            "按配置创建容器：环境变量、挂载，以及引用的 ConfigMap 和 Secret。"
+        ),
+    ),
+    (
+        Stage::Started,
+        text!("Started", "启动"),
+        text!(
+            "The container starts. If it exits, the kubelet restarts it with a growing delay, by default up to 5 minutes.",
+            "容器启动。如果退出，kubelet 会将其重启，间隔逐次加长，默认最长 5 分钟。"
+        ),
+    ),
+    (
+        Stage::Ready,
+        text!("Ready", "就绪"),
+        text!(
+            "Readiness probes check the container. Services send traffic only to ready pods.",
+            "就绪探针检查容器；Service 只把流量转发给已就绪的 Pod。"
+        ),
+    ),
+];
+
+/// Reasons of events and conditions, and whether they tell of a failure.
+const REASONS: &[(&str, Stage, bool)] = &[
+    // Said of the workload that makes the pod.
+    ("FailedCreate", Stage::Accepted, true),
+    ("Scheduled", Stage::Scheduled, false),
+    ("FailedScheduling", Stage::Scheduled, true),
+    ("Unschedulable", Stage::Scheduled, true),
+    ("FailedAttachVolume", Stage::Volumes, true),
+    ("FailedMount", Stage::Volumes, true),
+    ("FailedMapVolume", Stage::Volumes, true),
+    ("FailedCreatePodSandBox", Stage::Network, true),
+    ("NetworkNotReady", Stage::Network, true),
+    ("AddedInterface", Stage::Network, false),
+    ("Pulled", Stage::Image, false),
+    ("Created", Stage::Configured, false),
+    ("Started", Stage::Started, false),
+    ("Unhealthy", Stage::Ready, true),
+];
+
+/// What the kubelet says of a step that fails. The log names the step last of all: `failed to "StartContainer" … with ImagePullBackOff`.
+const WORDS: &[(&str, Stage)] = &[
+    ("nodes are available", Stage::Scheduled),
+    ("MountVolume", Stage::Volumes),
+    ("AttachVolume", Stage::Volumes),
+    ("mount volumes", Stage::Volumes),
+    ("unmounted volumes", Stage::Volumes),
+    ("CreatePodSandbox", Stage::Network),
+    ("pod sandbox", Stage::Network),
+    ("network is not ready", Stage::Network),
+    ("ImagePull", Stage::Image),
+    ("pull image", Stage::Image),
+    ("pulling image", Stage::Image),
+    ("InvalidImageName", Stage::Image),
+    ("ErrImageNeverPull", Stage::Image),
+    ("CreateContainer", Stage::Configured),
+    ("couldn't find key", Stage::Configured),
+    ("runAsNonRoot", Stage::Configured),
+    ("configmap \"", Stage::Configured),
+    ("secret \"", Stage::Configured),
+    ("CrashLoopBackOff", Stage::Started),
+    ("restarting failed container", Stage::Started),
+    ("OCI runtime", Stage::Started),
+    ("RunContainerError", Stage::Started),
+];
+
+/// The step that a statement about a pod tells of, and whether it fails there.
+fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
+    let reason = it.reason.unwrap_or_default();
+    if let Some((_, stage, fails)) = REASONS.iter().find(|(of, ..)| *of == reason) {
+        return Some((*stage, *fails));
+    }
+    // Who writes a log of its own has been started.
+    if it.carrier == Carrier::Log && !it.program.is_some_and(|it| it.starts_with("kubelet")) {
+        return Some((Stage::Started, false));
+    }
+    let (_, stage) = WORDS.iter().find(|(words, _)| reason.contains(words) || it.text.contains(words))?;
+    Some((*stage, true))
+}
+
+/// Where a pod stands: what comes before `from` is done, what comes after `to` is not reached; of what lies between, the text shows nothing.
+struct Stand {
+    from: Stage,
+    to: Stage,
+    /// Whether it is known to fail at `to`.
+    fails: bool,
+}
+
+const fn at(stage: Stage) -> Stand {
+    Stand { from: stage, to: stage, fails: true }
+}
+
+/// Where a pod stands by its STATUS; `None` where that does not tell. `fails`: the step at which its newest complaint says that it fails.
+/// Source of the words: kubelet, `images/types.go` and `kuberuntime`; those of a pod that a node refuses: `lifecycle/predicate.go`.
+fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
+    let status = pod_status(pod);
+    let told = |least: Stage| fails.filter(|stage| (least..=Stage::Network).contains(stage)).map(at);
+    let between = |from: Stage| Stand { from, to: Stage::Configured, fails: false };
+    let connected = pod.conditions.get("PodReadyToStartContainers").is_some_and(|it| it.value.status == "True");
+    Some(match status {
+        "Pending" if pod.node.is_some() || fails > Some(Stage::Scheduled) => told(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
+        "Pending" | "SchedulingGated" | "UnexpectedAdmissionError" | "NodeAffinity" | "NodePorts" => at(Stage::Scheduled),
+        "ContainerCreating" if connected => between(Stage::Image),
+        "ContainerCreating" => told(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
+        "PodInitializing" => between(Stage::Image),
+        // Until the sandbox is there, the count of init containers stands at nought.
+        _ if status.starts_with("Init:") => told(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
+        _ if status.starts_with("OutOf") => at(Stage::Scheduled),
+        _ if status.contains("Image") || matches!(status, "RegistryUnavailable" | "SignatureValidationFailed") => at(Stage::Image),
+        _ if status.starts_with("CreateContainer") || status == "PreCreateHookError" => at(Stage::Configured),
+        "Evicted" => Stand { from: Stage::Volumes, ..at(Stage::Started) },
+        "CrashLoopBackOff" | "Error" | "OOMKilled" | "Completed" | "RunContainerError" | "StartError" | "ContainerCannotRun"
+        | "PreStartHookError" | "PostStartHookError" => at(Stage::Started),
+        "Running" | "NotReady" => Stand { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
+        _ => return None,
+    })
+}
+
+/// The steps of a pod, what it is made from, who needs it, and the pods that fare alike. Nothing where none of them is worth a look.
+pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
+    let mut said = statements_about(cluster, id);
+    // The newest first; of equal age the last in the text.
+    order::sort_by_key(&mut said, |it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
+    let of_event = |span: &Span| said.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
+    // An event alone shows its own step and no other.
+    let pod = cluster.pods.get(id).filter(|pod| pod.sightings.iter().any(|it| !of_event(it)));
+    let mut items = Vec::new();
+    let mut failed = None;
+    let states = states(pod, &said);
+    let fails = states.iter().any(|it| it.3 == State::Failed);
+    for (stage, name, what, state) in states {
+        let mut item = Item::new(state, name.phrase());
+        item.why = what.phrase();
+        item.notes = pod.filter(|_| state != State::NotShown).map(|pod| notes(pod, stage, state)).unwrap_or_default();
+        if state == if fails { State::Failed } else { State::Look } {
+            let complaints = || said.iter().filter(|it| stage_of(it) == Some((stage, true)));
+            // What the diagnosis quotes says most; the newest may only tell of the wait.
+            let quoted = complaints().find(|it| finding.evidence.iter().any(|of| of.span == it.span));
+            let told = quoted.or_else(|| complaints().next());
+            if stage != Stage::Started || item.notes.is_empty() {
+                item.notes.extend(complaints().next().and_then(tries));
+            }
+            item.why = pod.and_then(by_kubelet).or_else(|| pod.and_then(|pod| crash_loop(pod, stage))).unwrap_or(item.why);
+            let line = pod.and_then(|pod| ended(pod, stage)).or(told.map(|it| it.span));
+            item.line = line.or_else(|| finding.evidence.iter().next().map(|it| it.span));
+            failed = Some((stage, told.map_or("", |it| it.text)));
+        }
+        items.push(item);
+    }
+    if failed.is_none() && !items.iter().any(|it| it.state == State::Waits) {
+        return Vec::new();
+    }
+    let title = if id.is_stand_in() || id.kind != Kind::Pod {
+        phrase!("Pod startup", "Pod 启动过程")
+    } else {
+        phrase!("Pod startup: {pod}", "Pod 启动过程：{pod}", pod = id.name)
+    };
+    let mut groups = vec![Group { title, form: Form::Steps, items }];
+    groups.extend(made_of::parts_of_answer(cluster, id, pod, failed));
+    let alike: Vec<&ObjectRef> = finding.objects().filter(|it| it.kind == id.kind && *it != id).collect();
+    let mut items: Vec<Item> = alike.iter().take(MOST).map(|it| Item::of(State::Failed, it)).collect();
+    if alike.len() > MOST {
+        items.push(Item::new(State::Failed, phrase!("{n} more", "另有 {n} 个", n = alike.len() - MOST)));
+    }
+    if !items.is_empty() {
+        groups.push(Group { title: phrase!("Also affected", "同样受影响"), form: Form::Tiles, items });
+    }
+    groups
+}
+
+/// The steps of a pod with their states. `pod`: where the text shows more of it than events; `said`: what is said of it, the newest first.
+fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, State)> {
+    let complaint = said.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
+    let mut stand = pod.and_then(|pod| stand(pod, complaint.and_then(stage_of).map(|(stage, _)| stage)));
+    // The kubelet asks for the node's network before it looks at volumes.
+    if let Some(stand) =
+        stand.as_mut().filter(|it| it.to == Stage::Network && complaint.is_some_and(|it| it.reason == Some("NetworkNotReady")))
+    {
+        stand.from = Stage::Volumes;
+    }
+    let serves = pod.is_some_and(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(true));
+    let again = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS);
+    let ended = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some()));
+    let has_init = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || stand.as_ref().is_some_and(|it| it.to == Stage::Init);
+    let state = |stage: Stage| {
+        let told = said.iter().filter_map(stage_of).find(|(of, _)| *of == stage).map(|(_, fails)| fails);
+        match &stand {
+            Some(it) if stage == Stage::Started && again && it.from > stage => State::Look,
+            Some(_) if serves => {
+                if told == Some(true) {
+                    State::Look
+                } else {
+                    State::Done
+                }
+            }
+            Some(it) if stage < it.from => State::Done,
+            Some(it) if stage > it.to => State::Waits,
+            Some(it) if stage == it.to && it.fails => State::Failed,
+            Some(_) => State::NotShown,
+            // All that was copied is how a container ended.
+            None if stage == Stage::Started && ended => State::Failed,
+            None => told.map_or(State::NotShown, |fails| if fails { State::Failed } else { State::Done }),
+        }
+    };
+    let steps = STAGES.into_iter().filter(|(stage, ..)| *stage != Stage::Init || has_init);
+    steps.map(|(stage, name, what)| (stage, name, what, state(stage))).collect()
+}
+
+/// What its node did with a pod that it ended or refused, whatever step that was.
+fn by_kubelet(pod: &Pod) -> Option<Phrase> {
+    let status = pod_status(pod);
+    if status == "Evicted" {
+        return Some(phrase!("The kubelet evicted the pod to reclaim node resources.", "kubelet 为回收节点资源而驱逐了该 Pod。"));
+    }
+    let refused = status.starts_with("OutOf") || matches!(status, "UnexpectedAdmissionError" | "NodeAffinity" | "NodePorts");
+    refused.then(|| {
+        phrase!(
+            "The pod was assigned to a node, but the kubelet's admission check rejected it.",
+            "Pod 已分配到节点，但未通过 kubelet 的准入检查。"
+        )
+    })
+}
+
+/// The explanation of the failed step for a crash-looping pod.
+fn crash_loop(pod: &Pod, stage: Stage) -> Option<Phrase> {
+    (stage == Stage::Started && pod_status(pod) == "CrashLoopBackOff").then(|| {
+        phrase!(
+            "The container starts, then exits. The kubelet restarts it with a growing delay, by default up to 5 minutes.",
+            "容器启动后又退出。kubelet 会将其重启，间隔逐次加长，默认最长 5 分钟。"
+        )
+    })
+}
+
+/// How often it was tried, and when last. The newest of events that were copied alone stands for now.
+fn tries(it: &Statement<'_>) -> Option<Phrase> {
+    let last = it.age_secs.filter(|it| *it > 0).map(ago);
+    let n = thousands(it.count);
+    match last {
+        last if it.count < 2 => last,
+        None => Some(phrase!("{n} attempts", "已尝试 {n} 次", n = n)),
+        Some(last) => {
+            let of = |last: &str| phrase!("{n} attempts, last {last}", "已尝试 {n} 次，最近一次：{last}", n = n, last = last);
+            Some(Phrase { en: of(&last.en).en, zh: of(&last.zh).zh })
+        }
+    }
+}
+
+/// Where it is told how a program that was started has ended.
+fn ended(pod: &Pod, stage: Stage) -> Option<Span> {
+    let told =
+        pod.containers.iter().filter_map(|it| it.last_reason.as_ref()).find(|it| !matches!(it.value.as_str(), "Error" | "Completed"));
+    told.filter(|_| stage == Stage::Started).map(|it| it.span)
+}
+
+/// What the text tells of a step.
+fn notes(pod: &Pod, stage: Stage, state: State) -> Vec<Phrase> {
+    let same = |it: Option<&str>| it.map(Phrase::untranslated).into_iter().collect();
+    match stage {
+        Stage::Accepted => pod.age_secs.iter().map(|it| ago(it.value)).collect(),
+        Stage::Scheduled => same(pod.node.as_ref().map(|it| it.value.as_str())),
+        Stage::Network => same(pod.ip.as_ref().map(|it| it.value.as_str())),
+        Stage::Image if state == State::Done => {
+            let mut images = pod.containers.iter().filter(|it| !it.init).filter_map(|it| it.image.as_ref());
+            same(images.next().map(|it| it.value.rsplit('/').next().unwrap_or_default()))
+        }
+        Stage::Started => run(pod, state),
+        Stage::Ready => pod
+            .ready
+            .iter()
+            .map(|it| phrase!("{ready} of {total}", "{ready}/{total}", ready = it.value.ready, total = it.value.total))
+            .collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// How often the program was started again, and how it ended.
+fn run(pod: &Pod, state: State) -> Vec<Phrase> {
+    let mut notes = Vec::new();
+    if let Some(restarts) = pod.restarts.as_ref().map(|it| it.value).filter(|it| it.count > 0) {
+        notes.push(phrase!("{n} ‹restart|restarts›", "重启 {n} 次", n = thousands(restarts.count)));
+        notes.extend(restarts.last_ago_secs.map(ago));
+    }
+    let ended = |it: &&Container| it.exit_code.is_some();
+    if let Some(it) = pod.containers.iter().find(ended).filter(|_| state == State::Failed) {
+        notes.extend(it.last_reason.as_ref().or(it.reason.as_ref()).map(|it| Phrase::untranslated(it.value.as_str())));
+        notes.extend(it.exit_code.as_ref().map(|it| phrase!("exit code {code}", "退出码 {code}", code = it.value)));
+    }
+    notes
+}

@@ -1,0 +1,198 @@
+//! The way from who asks to who should answer, with the link that is broken: to an API server, through a Service, from a claim to its
+//! volume. Whatever the text does not show comes with the command that tests it.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::diagnose::command::{command, namespace_flag};
+use crate::diagnose::finding::Finding;
+use crate::diagnose::kubectl_errors;
+use crate::explain::incident::{Form, Group, Item, State};
+use crate::model::cluster::{Cluster, MessageClass, Other};
+use crate::model::component::Role;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::replicas::{pods_behind, shown_selector};
+use crate::model::query::storage::{claims_of, event_driver, pending_event, storage_class, volume_status as phase};
+use crate::model::topology::Presence;
+use crate::phrase;
+
+/// The way that a finding is about, if it is about one.
+pub fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {
+    let id = &root.subject;
+    let items = match id.kind {
+        Kind::Cluster => to_server(cluster),
+        Kind::Pod => control_plane(cluster, role(cluster, id)?),
+        Kind::Service => through_service(cluster, id),
+        Kind::PersistentVolumeClaim => to_volume(cluster, id),
+        _ => return None,
+    };
+    (!items.is_empty()).then(|| Group { title: phrase!("Where it breaks", "断在哪一环"), form: Form::Way, items })
+}
+
+/// The part of the control plane that a pod is, or would be.
+fn role(cluster: &Cluster, id: &ObjectRef) -> Option<Role> {
+    let own = cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map(|it| it.role).filter(|it| it.is_core());
+    own.or_else(|| {
+        let absent = |it: &Presence| matches!(it, Presence::Absent { expected, .. } if expected == id);
+        let of = |role: &Role| cluster.topology.control_plane.iter().filter_map(|it| it.presence(*role)).any(absent);
+        PARTS.iter().map(|(role, _)| *role).find(of)
+    })
+}
+
+/// Each asks the next: the API server alone asks etcd.
+const PARTS: [(Role, &str); 4] = [
+    (Role::Scheduler, "kube-scheduler"),
+    (Role::ControllerManager, "kube-controller-manager"),
+    (Role::ApiServer, "kube-apiserver"),
+    (Role::Etcd, "etcd"),
+];
+
+/// From kubectl to the store, and to the part in question.
+fn control_plane(cluster: &Cluster, role: Role) -> Vec<Item> {
+    let on_the_way = |it: &&(Role, &str)| matches!(it.0, Role::ApiServer | Role::Etcd) || it.0 == role;
+    PARTS.iter().filter(on_the_way).map(|(role, name)| part(cluster, *role, name, None)).collect()
+}
+
+/// A part of the control plane on each node that should have it.
+fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Item {
+    let mut item = Item::new(State::NotShown, Phrase::untranslated(name));
+    for node in &cluster.topology.control_plane {
+        let mut one = Item::new(State::NotShown, Phrase::untranslated(node.node.as_str()));
+        match node.presence(role) {
+            Some(Presence::Seen(id)) => {
+                one.about = Some(id.clone());
+                one.state = match cluster.pods.get(id).and_then(Pod::is_ready) {
+                    Some(ready) => {
+                        if ready {
+                            State::Done
+                        } else {
+                            State::Failed
+                        }
+                    }
+                    None => State::NotShown,
+                };
+            }
+            Some(Presence::Absent { .. }) => {
+                one.state = State::Failed;
+                one = one.note(phrase!("missing", "缺失"));
+            }
+            _ => {}
+        }
+        item.then.push(one);
+    }
+    let any = |state: State| item.then.iter().any(|it| it.state == state);
+    item.state = match (any(State::Failed), any(State::Done)) {
+        (true, true) => State::Look,
+        (true, false) => State::Failed,
+        (false, true) => State::Done,
+        (false, false) => State::NotShown,
+    };
+    if item.state != State::NotShown {
+        return item;
+    }
+    item.then.clear();
+    let purpose = phrase!("whether the container is running", "容器是否在运行");
+    item.run(cluster, command!("crictl ps -a --name {name}", name).step_at(kubectl_errors::control_plane(cluster, address), purpose))
+}
+
+/// From kubectl to an API server that does not answer.
+fn to_server(cluster: &Cluster) -> Vec<Item> {
+    let said = kubectl_errors::messages_where(cluster, |it| {
+        matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
+            && kubectl_errors::is_connection_error(it)
+    });
+    let Some(last) = said.last() else { return Vec::new() };
+    let address = kubectl_errors::server_address(cluster, &said);
+    let mut door = Item::new(State::Failed, Phrase::untranslated(kubectl_errors::server_name(address.as_deref())));
+    door.line = Some(last.span);
+    door.notes.push(match last.class {
+        MessageClass::Refused => phrase!("connection refused", "拒绝连接"),
+        MessageClass::Timeout => phrase!("timed out", "超时"),
+        _ => phrase!("unreachable", "无法到达"),
+    });
+    let address = address.as_deref();
+    vec![
+        Item::new(State::Done, Phrase::untranslated("kubectl")),
+        door,
+        part(cluster, Role::ApiServer, "kube-apiserver", address),
+        part(cluster, Role::Etcd, "etcd", address),
+    ]
+}
+
+/// From a Service to the pods behind it.
+fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
+    let service = cluster.others.get(id);
+    let of = namespace_flag(id);
+    let mut first = Item::of(if service.is_some() { State::Done } else { State::NotShown }, id).note(Phrase::untranslated("Service"));
+    let mut behind = Item::new(State::NotShown, phrase!("Backend pods", "后端 Pod"));
+    if let Some(selector) = shown_selector(cluster, id) {
+        first = first.note(Phrase::untranslated(selector.to_string()));
+        let pods = pods_behind(cluster, id).into_iter();
+        behind.then =
+            pods.take(8).map(|pod| Item::of(if pod.is_ready() == Some(true) { State::Done } else { State::Failed }, &pod.id)).collect();
+    }
+    if let Some(pod) = behind.then.first() {
+        behind.state = if behind.then.iter().any(|it| it.state == State::Done) { State::Done } else { pod.state };
+    } else {
+        let labels = command!("kubectl get pods{of} --show-labels", of).step(phrase!("the pods' actual labels", "Pod 实际的标签"));
+        behind = behind.run(cluster, labels);
+    }
+    let mut endpoints = Item::new(State::NotShown, phrase!("Endpoints", "端点"));
+    // Endpoints may be shown without their Service.
+    let bare = Other { id: id.clone(), fields: Map::new(), sightings: Vec::new() };
+    let of_port = || service.and_then(Other::port_without_endpoints).map(|(_, span)| span);
+    endpoints.line = cluster.no_endpoints(service.unwrap_or(&bare)).or_else(of_port);
+    if endpoints.line.is_some() {
+        endpoints.state = State::Failed;
+        endpoints = endpoints.note(phrase!("none", "无"));
+    } else {
+        let command = command!("kubectl get endpoints{of} {name}", of, name = id.name)
+            .step(phrase!("the Service's backend addresses", "Service 的后端地址"));
+        endpoints = endpoints.run(cluster, command);
+    }
+    vec![first, endpoints, behind]
+}
+
+/// From the pods that wait for a claim to the volume that it should have.
+fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
+    let of = namespace_flag(id);
+    let claim = cluster.others.get(id);
+    let mut items = Vec::new();
+    let uses = |pod: &&Pod| claims_of(cluster, pod).contains(&id.name);
+    items.extend(cluster.pods_in(id.namespace.as_deref()).find(uses).map(|pod| {
+        let state = if pod.is_ready() == Some(true) { State::Done } else { State::Waits };
+        Item::of(state, &pod.id).note(Phrase::untranslated("Pod"))
+    }));
+    let said = claim.and_then(|it| pending_event(cluster, it));
+    let words = claim.map_or("", phase);
+    let mut own =
+        Item::of(if words == "Bound" { State::Done } else { State::Failed }, id).note(Phrase::untranslated("PersistentVolumeClaim"));
+    own.line = claim.and_then(|it| it.sightings.first().copied()).or(said.map(|it| it.span));
+    items.push(if words.is_empty() { own } else { own.note(Phrase::untranslated(words)) });
+    let class = claim.and_then(storage_class);
+    let class_id = ObjectRef::cluster_scoped(Kind::StorageClass, class.unwrap_or_default());
+    // The default one has a word behind its name.
+    let there = cluster.others_of(&Kind::StorageClass).any(|it| it.id.name.split(' ').next() == class);
+    items.push(match class {
+        Some(_) if there => Item::of(State::Done, &class_id).note(Phrase::untranslated("StorageClass")),
+        Some(_) if cluster.scope.covers_all(&Kind::StorageClass) => {
+            Item::of(State::Failed, &class_id).note(Phrase::untranslated("StorageClass")).note(phrase!("does not exist", "不存在"))
+        }
+        _ => {
+            let step = command!("kubectl get storageclass").step(phrase!("which StorageClasses exist", "有哪些 StorageClass"));
+            Item::new(State::NotShown, Phrase::untranslated(class.unwrap_or("StorageClass"))).run(cluster, step)
+        }
+    });
+    let failed = said.is_some_and(|it| it.reason == "ProvisioningFailed");
+    let mut maker = Item::new(if failed { State::Failed } else { State::NotShown }, phrase!("Provisioner", "制备器"));
+    maker.notes.extend(said.and_then(event_driver).map(Phrase::untranslated));
+    maker.line = said.filter(|_| failed).map(|it| it.span);
+    if !failed {
+        let step = command!("kubectl describe pvc{of} {name}", of, name = id.name)
+            .step(phrase!("events from the provisioner", "制备器报告的事件"));
+        maker = maker.run(cluster, step);
+    }
+    items.push(maker);
+    items
+}

@@ -1,0 +1,124 @@
+//! [`Comparison`] → [`Block`]s in one language: the most important change, the incidents, then the objects, with lines of both texts.
+
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend, Turn};
+use crate::diagnose::finding::Evidence;
+use crate::export::clean::printable;
+use crate::export::composer::{Composer, SPOKEN_CHARS};
+use crate::export::document::{Block, Command, Quotation};
+use crate::export::line::Quote;
+use crate::export::words;
+use crate::phrase;
+
+/// How many objects of one trend are listed.
+const MOST_LISTED: usize = 40;
+/// How many of them with their lines.
+const MOST_PROVED: usize = 12;
+
+/// The whole comparison; `names` are those of the older and the newer text.
+pub fn compose_comparison(it: &Comparison, names: (&str, &str), lang: Lang, quote: Quote<'_>) -> Vec<Block> {
+    let mut page = Composer::new(lang, quote);
+    page.blocks.push(Block::Title(page.translate(&it.headline)));
+    if it.kin == SameCluster::Different {
+        page.paragraph(&words::NOT_COMPARED.phrase());
+        return page.blocks;
+    }
+    page.paragraph(&order_phrase(it.known_by, names));
+    if !it.story.is_empty() {
+        page.heading(words::STORY);
+        it.story.iter().for_each(|chapter| page.chapter(chapter));
+    }
+    if !it.differences.is_empty() {
+        page.heading(words::DIFFERENCES);
+    }
+    for trend in [Trend::Worse, Trend::Better, Trend::Neutral] {
+        let of: Vec<&Difference> = it.differences.iter().filter(|it| it.trend == trend).collect();
+        page.differences(trend, &of);
+    }
+    if !it.unseen.is_empty() {
+        page.heading(words::ONE_SIDED);
+    }
+    for unseen in &it.unseen {
+        page.item(0, &unseen.what);
+        let command = Command { node: None, command: printable(&unseen.command, SPOKEN_CHARS), purpose: String::new() };
+        page.blocks.push(Block::Commands(vec![command]));
+    }
+    page.blocks
+}
+
+/// Which text is the older, and how that is known.
+pub fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
+    match known_by {
+        KnownBy::Ages => phrase!(
+            "Older: {older}. Newer: {newer} (based on the AGE values).",
+            "较旧：{older}。较新：{newer}，依据是两者中的 AGE。",
+            older = older,
+            newer = newer,
+        ),
+        KnownBy::Stamps => phrase!(
+            "Older: {older}. Newer: {newer} (based on the timestamps).",
+            "较旧：{older}。较新：{newer}，依据是文本中的时间。",
+            older = older,
+            newer = newer,
+        ),
+        KnownBy::Given => phrase!(
+            "The inputs do not show which is older, so they are compared in the order given: {older}, then {newer}.",
+            "无法从文本判断哪一份更旧，因此把先给出的当作较旧的：先 {older}，后 {newer}。",
+            older = older,
+            newer = newer,
+        ),
+    }
+}
+
+impl Composer<'_> {
+    fn chapter(&mut self, chapter: &Chapter) {
+        let (word, said) = (chapter.fate.label().get(self.lang), self.translate(&chapter.headline));
+        self.blocks.push(Block::Label(match self.lang {
+            Lang::En => format!("{word}: {said}"),
+            Lang::Zh => format!("{word}：{said}"),
+        }));
+        for (at, point) in chapter.points.iter().enumerate() {
+            // For an unchanged incident, the cause is enough.
+            if point.fate == Turn::Still && at > 0 {
+                continue;
+            }
+            self.item(0, &point.what);
+            self.lines(point.before.as_slice(), point.after.as_slice());
+        }
+    }
+
+    fn differences(&mut self, trend: Trend, of: &[&Difference]) {
+        if of.is_empty() {
+            return;
+        }
+        self.label(trend.label());
+        for (at, it) in of.iter().take(MOST_LISTED).enumerate() {
+            self.item(0, &it.phrase());
+            if at < MOST_PROVED {
+                self.lines(&it.before, &it.after);
+            }
+        }
+        if of.len() > MOST_LISTED {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = of.len() - MOST_LISTED));
+        }
+    }
+
+    fn lines(&mut self, before: &[Evidence], after: &[Evidence]) {
+        let sides = [(before, words::BEFORE), (after, words::AFTER)];
+        let all = sides.into_iter().flat_map(|(lines, side)| lines.iter().map(move |it| (it, side)));
+        let quotations: Vec<Quotation> = all.map(|(it, side)| self.quotation(it.span, self.noted(it, side))).collect();
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
+    }
+
+    /// The note for a line: its text, and what it shows.
+    fn noted(&self, it: &Evidence, side: Text) -> String {
+        let between = match self.lang {
+            Lang::En => ": ",
+            Lang::Zh => "：",
+        };
+        let words = [side.get(self.lang), it.note.get(self.lang)];
+        printable(&words.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(between), SPOKEN_CHARS)
+    }
+}

@@ -1,0 +1,386 @@
+//! [`Report`] → [`Block`]s in one language: incidents first, then notes, then what was read and what it does not cover.
+//! Decides on order and length; does not know how a block looks.
+
+mod background;
+pub mod summary;
+
+use std::collections::BTreeSet;
+
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::diagnose::diagnosis::{Diagnosis, Limit};
+use crate::diagnose::dismissal::Dismissed;
+use crate::diagnose::finding::{Evidence, Finding, Place, Step};
+use crate::diagnose::incident::Incident;
+use crate::diagnose::verdict::Verdict;
+use crate::diagnose::{chain_steps, glance};
+use crate::export::clean::printable;
+use crate::export::compose::background::files;
+use crate::export::composer::{Composer, QUOTED_CHARS, SPOKEN_CHARS};
+use crate::export::counts::{NodeCounts, pods_by_status};
+use crate::export::document::{Block, Command};
+use crate::export::line::Quote;
+use crate::export::words;
+use crate::model::change::Change;
+use crate::model::cluster::Cluster;
+use crate::model::products;
+use crate::phrase;
+use crate::report::{BlockReport, Report, SourceReport, has_output_of};
+
+/// Quoted lines for one finding of an incident.
+const MOST_QUOTES: usize = 6;
+/// Effects of one rule with reason and evidence; of further ones only the statement follows.
+const MOST_ALIKE: usize = 3;
+/// Quoted lines for one note.
+const MOST_QUOTES_OF_A_NOTE: usize = 2;
+/// Commands for an incident whose own commands were all run.
+const MOST_FURTHER_STEPS: usize = 2;
+/// Inputs and unrecognised lines that are listed one by one.
+const MOST_LISTED: usize = 20;
+
+/// The whole report.
+pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
+    let mut composer = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
+    composer.stop_notices();
+    if report.understood() {
+        composer.clusters(report, |page, cluster, diagnosis| {
+            page.diagnosis(diagnosis);
+            page.changes(&cluster.changes);
+        });
+    } else {
+        composer.blocks.push(Block::Paragraph(words::NOT_KUBECTL.get(lang).to_owned()));
+        let commands = ["kubectl get nodes -o wide", "kubectl get pods -A -o wide"];
+        composer.blocks.push(Block::Commands(
+            commands.iter().map(|it| Command { node: None, command: (*it).to_owned(), purpose: String::new() }).collect(),
+        ));
+    }
+    composer.sources(&report.sources);
+    if report.understood() {
+        composer.gaps(&report.clusters(), usize::MAX);
+    }
+    composer.blocks
+}
+
+impl Composer<'_> {
+    /// Each cluster under its title.
+    fn clusters(&mut self, report: &Report, mut tell: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
+        let all = report.clusters();
+        let several = all.len() > 1;
+        if several {
+            self.paragraph(&words::clusters(all.len()));
+        }
+        for (cluster, diagnosis) in all {
+            self.title(cluster, several);
+            tell(self, cluster, diagnosis);
+        }
+    }
+
+    fn title(&mut self, cluster: &Cluster, named: bool) {
+        let mut facts: Vec<Phrase> = named.then(|| cluster.label()).into_iter().collect();
+        if let Some(version) = &cluster.version {
+            facts.push(Phrase::untranslated(format!("Kubernetes {}", version.value)));
+        }
+        let named = [&cluster.distribution, &cluster.cni, &cluster.runtime];
+        facts.extend(named.into_iter().flatten().map(|it| Phrase::untranslated(products::name(&it.value))));
+        let nodes = NodeCounts::new(cluster);
+        match nodes.total {
+            0 => {}
+            1 => facts.push(phrase!("1 node", "1 个节点")),
+            n => facts.push(phrase!("{n} nodes", "{n} 个节点", n = n)),
+        }
+        if let (Some(deciding), Some(working)) = (nodes.control_plane, nodes.worker) {
+            facts.push(phrase!("{n} control-plane", "控制平面 {n}", n = deciding));
+            facts.push(phrase!("{n} ‹worker|workers›", "工作节点 {n}", n = working));
+        }
+        if let Some(ready) = nodes.ready {
+            facts.push(phrase!("{n} Ready", "Ready {n}", n = ready));
+        }
+        match cluster.pods.len() {
+            0 => {}
+            1 => facts.push(phrase!("1 pod", "1 个 Pod")),
+            n => facts.push(phrase!("{n} pods", "{n} 个 Pod", n = n)),
+        }
+        facts.extend(pods_by_status(cluster).into_iter().map(|(status, n)| Phrase::untranslated(format!("{status} {n}"))));
+        let facts: Vec<String> = facts.iter().map(|fact| self.translate(fact)).collect();
+        if !facts.is_empty() {
+            self.blocks.push(Block::Title(facts.join(" · ")));
+        }
+    }
+
+    fn diagnosis(&mut self, diagnosis: &Diagnosis) {
+        for incident in &diagnosis.incidents {
+            self.incident(incident, diagnosis);
+        }
+        let (posture, notes) = diagnosis.of_no_incident();
+        self.verdict(diagnosis);
+        self.unexplained(diagnosis, usize::MAX);
+        self.notes(words::NOTES, &notes, diagnosis);
+        self.notes(words::POSTURE, &posture, diagnosis);
+        self.dismissed(&diagnosis.dismissed);
+        self.history(&diagnosis.history);
+        self.reasoning(&diagnosis.reasoning);
+    }
+
+    /// Sums up a diagnosis without incidents.
+    fn verdict(&mut self, diagnosis: &Diagnosis) {
+        let headline = diagnosis.headline();
+        // A note that is the answer follows under its own heading.
+        if headline.verdict == Verdict::Fault || headline.verdict == Verdict::NothingJudged && headline.severity.is_some() {
+            return;
+        }
+        let text = self.translate(&headline.title);
+        self.blocks.push(Block::Heading { severity: None, text });
+        match headline.why.filter(|_| headline.verdict == Verdict::NothingJudged) {
+            Some(why) => self.paragraph(&why.into()),
+            None => self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at)),
+        }
+        if diagnosis.limit == Some(Limit::OnlyManifests) {
+            self.paragraph(&words::coverage(diagnosis.rules_run, &diagnosis.looked_at));
+        }
+    }
+
+    fn unexplained(&mut self, diagnosis: &Diagnosis, most: usize) {
+        if diagnosis.unexplained.is_empty() {
+            return;
+        }
+        self.heading(words::UNEXPLAINED);
+        for it in diagnosis.unexplained.iter().take(most) {
+            self.item(0, &it.subject_and_count());
+            let note = self.translate(&it.evidence.note);
+            let quotation = self.quotation(it.evidence.span, note);
+            self.blocks.push(Block::Quotes(vec![quotation]));
+            self.commands(self.open_steps(diagnosis, it.next.iter()).into_iter());
+        }
+    }
+
+    fn notes(&mut self, heading: Text, notes: &[usize], diagnosis: &Diagnosis) {
+        if notes.is_empty() {
+            return;
+        }
+        self.heading(heading);
+        if heading == words::POSTURE {
+            self.paragraph(&words::POSTURE_WHY.into());
+        }
+        for finding in notes.iter().filter_map(|at| diagnosis.findings.get(*at)) {
+            self.statement(finding);
+            self.paragraph(&finding.why);
+            self.quotes(finding.evidence.iter(), MOST_QUOTES_OF_A_NOTE);
+            self.paragraph(&finding.fix);
+            self.diff(finding);
+            self.commands(self.open_steps(diagnosis, finding.next.iter()).into_iter());
+        }
+    }
+
+    fn dismissed(&mut self, dismissed: &[Dismissed]) {
+        if dismissed.is_empty() {
+            return;
+        }
+        self.heading(words::DISMISSED);
+        for it in dismissed {
+            self.statement(&it.finding);
+            self.paragraph(&Phrase::untranslated(it.by.reason.as_str()));
+        }
+    }
+
+    fn changes(&mut self, changes: &[Change]) {
+        if changes.is_empty() {
+            return;
+        }
+        self.heading(words::CHANGED);
+        for change in changes.iter().take(MOST_LISTED) {
+            self.item(0, &change.phrase());
+            let seen = [(&change.from, words::BEFORE), (&change.to, words::AFTER)];
+            let quotations = seen.map(|(seen, note)| self.quotation(seen.span, note.get(self.lang).to_owned()));
+            self.blocks.push(Block::Quotes(quotations.into()));
+        }
+        self.rest(changes.len());
+    }
+
+    fn incident(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
+        let lines = chain_steps::lines(diagnosis, incident);
+        let lines_of = |at: usize| lines.get(&at).into_iter().flatten();
+        self.root(incident, diagnosis, lines_of(incident.root), (MOST_QUOTES, usize::MAX));
+        let mut alike = (0, "");
+        for (at, effect) in chain_steps::effects(diagnosis, incident).enumerate() {
+            let Some(finding) = diagnosis.findings.get(effect.finding) else { continue };
+            if at == 0 {
+                self.label(words::EFFECTS);
+            }
+            self.statement(finding);
+            alike = if alike.1 == finding.rule { (alike.0 + 1, alike.1) } else { (0, finding.rule.as_str()) };
+            // Evidence for the first few is enough.
+            if alike.0 >= MOST_ALIKE {
+                continue;
+            }
+            let because = &effect.because;
+            self.paragraph(&Phrase {
+                en: format!("{}: {}", words::WHY.en(), because.en),
+                zh: format!("{}：{}", words::WHY.zh(), because.zh),
+            });
+            self.quotes(lines_of(effect.finding), MOST_QUOTES);
+        }
+        for (label, items) in [
+            (words::HIT, &incident.hit),
+            (words::STILL_WORKS, &incident.still_works),
+            (words::AT_RISK, &incident.at_risk),
+            (words::ALTERNATIVES, &incident.alternatives),
+        ] {
+            if !items.is_empty() {
+                self.label(label);
+            }
+            for item in items {
+                self.item(0, item);
+            }
+        }
+    }
+
+    /// What is wrong, why, the lines that prove it, the fix and the next commands.
+    fn root<'e>(
+        &mut self,
+        incident: &Incident,
+        diagnosis: &Diagnosis,
+        lines: impl Iterator<Item = &'e Evidence>,
+        (most_quotes, most_steps): (usize, usize),
+    ) {
+        let Some(root) = diagnosis.findings.get(incident.root) else { return };
+        let text = self.translate(&incident.headline);
+        self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
+        self.statement(root);
+        self.paragraph(&root.why);
+        self.quotes(lines, most_quotes);
+        if !root.fix.get(self.lang).is_empty() {
+            self.label(words::FIX);
+            self.paragraph(&root.fix);
+            self.diff(root);
+        }
+        let mut steps = self.open_steps(diagnosis, incident.settle.iter().chain(&root.next));
+        if steps.is_empty() && !incident.settle.is_empty() {
+            steps = self.open_steps(diagnosis, glance::further_steps(diagnosis, incident).flatten());
+            steps.truncate(MOST_FURTHER_STEPS);
+        }
+        steps.truncate(most_steps);
+        if !steps.is_empty() {
+            self.label(words::NEXT);
+            self.commands(steps.into_iter());
+        }
+    }
+
+    fn statement(&mut self, finding: &Finding) {
+        let tag = format!("{} · {}", finding.rule, words::confidence(finding.confidence).get(self.lang));
+        let text = self.translate(&finding.title);
+        let said = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if *heading == text);
+        self.blocks.push(Block::Statement { severity: finding.severity, text: if said { String::new() } else { text }, tag });
+    }
+
+    fn quotes<'e>(&mut self, lines: impl Iterator<Item = &'e Evidence>, most: usize) {
+        let mut seen = BTreeSet::new();
+        let mut quotations = Vec::new();
+        for it in lines {
+            let quotation = self.quotation(it.span, self.translate(&it.note));
+            if seen.insert(quotation.place.clone()) {
+                quotations.push(quotation);
+            }
+            if quotations.len() == most {
+                break;
+            }
+        }
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
+    }
+
+    /// The steps whose output is not in the text yet, each once.
+    fn open_steps<'s>(&self, diagnosis: &Diagnosis, steps: impl Iterator<Item = &'s Step>) -> Vec<&'s Step> {
+        let mut seen = BTreeSet::new();
+        steps.filter(|step| seen.insert((&step.place, &step.command)) && !has_output_of(self.inputs, diagnosis, step)).collect()
+    }
+
+    fn commands<'a>(&mut self, steps: impl Iterator<Item = &'a Step>) {
+        let commands: Vec<Command> = steps.map(|step| self.command(step)).collect();
+        if !commands.is_empty() {
+            self.blocks.push(Block::Commands(commands));
+        }
+    }
+
+    fn command(&self, step: &Step) -> Command {
+        let purpose = self.translate(&step.purpose);
+        let purpose = match (step.safe, self.lang) {
+            (true, _) => purpose,
+            (false, Lang::En) => format!("{purpose} ({})", words::CHANGES.en()),
+            (false, Lang::Zh) => format!("{purpose}（{}）", words::CHANGES.zh()),
+        };
+        let node = match &step.place {
+            Place::Kubectl => None,
+            Place::Node(name) => Some(printable(name, QUOTED_CHARS)),
+        };
+        Command { node, command: printable(&step.command, SPOKEN_CHARS), purpose }
+    }
+
+    fn sources(&mut self, sources: &[SourceReport]) {
+        self.heading(words::READ);
+        let sources = files(sources);
+        for source in sources.iter().take(MOST_LISTED) {
+            match (&source.problem, source.blocks.as_slice()) {
+                (Some(problem), _) => self.pair(0, &source.name, problem.get(self.lang)),
+                (None, []) => self.pair(0, &source.name, words::EMPTY.get(self.lang)),
+                (None, [block]) => self.block(0, &source.name, block),
+                (None, blocks) => {
+                    self.item(0, &Phrase::untranslated(source.name.as_str()));
+                    for block in blocks.iter().take(MOST_LISTED) {
+                        let (first, last) = block.lines;
+                        let lines = if first == last {
+                            phrase!("line {first}", "第 {first} 行", first = first)
+                        } else {
+                            phrase!("lines {first}–{last}", "第 {first}–{last} 行", first = first, last = last)
+                        };
+                        self.block(1, lines.get(self.lang), block);
+                    }
+                    self.rest(blocks.len());
+                }
+            }
+        }
+        self.rest(sources.len());
+    }
+
+    fn block(&mut self, depth: usize, place: &str, block: &BlockReport) {
+        let command = match (&block.command, self.lang) {
+            (None, _) => String::new(),
+            (Some(command), Lang::En) => format!(" (`{command}`)"),
+            (Some(command), Lang::Zh) => format!("（`{command}`）"),
+        };
+        self.pair(depth, place, &format!("{}{command}", block.taken_for.get(self.lang)));
+        for issue in block.issues.iter().take(MOST_LISTED) {
+            let line = phrase!("line {n}", "第 {n} 行", n = issue.line);
+            self.pair(depth + 1, line.get(self.lang), issue.message.get(self.lang));
+        }
+        self.rest(block.issues.len());
+    }
+
+    /// An item of the form "what: about it".
+    fn pair(&mut self, depth: usize, what: &str, about: &str) {
+        let text = match self.lang {
+            Lang::En => format!("{what}: {about}"),
+            Lang::Zh => format!("{what}：{about}"),
+        };
+        self.blocks.push(Block::Item { depth, text: printable(&text, SPOKEN_CHARS) });
+    }
+
+    fn rest(&mut self, all: usize) {
+        if all > MOST_LISTED {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - MOST_LISTED));
+        }
+    }
+
+    /// What the text does not cover, each gap once.
+    fn gaps(&mut self, clusters: &[(&Cluster, &Diagnosis)], most: usize) {
+        let mut seen = BTreeSet::new();
+        let gaps =
+            clusters.iter().flat_map(|(_, diagnosis)| &diagnosis.not_judged).filter(|gap| seen.insert((&gap.what, &gap.step.command)));
+        for (at, gap) in gaps.take(most).enumerate() {
+            if at == 0 {
+                self.heading(words::NOT_JUDGED);
+            }
+            self.item(0, &gap.what);
+            self.commands(std::iter::once(&gap.step));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! The background of a verdict: the errors that are over, the decisions of the diagnosis, and the files that were not read.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::diagnose::diagnosis::Resolved;
+use crate::export::compose::MOST_LISTED;
+use crate::export::composer::Composer;
+use crate::export::document::Block;
+use crate::export::words;
+use crate::parse::unrecognised::not_recognised;
+use crate::report::{SourceReport, stop_notices};
+use crate::{phrase, text};
+
+/// Up to this many unread files are named one by one.
+const MAX_NAMED_FILES: usize = 3;
+/// Up to this many notices about lines are listed.
+const MAX_NAMED_ISSUES: usize = 2;
+
+const INCOMPLETE: Text = text!("Reading stopped early", "读取提前停止");
+const INPUT: Text = text!("About the input", "关于输入内容");
+const PARTLY_USED: Text = text!("this part was skipped or is incomplete", "这部分已跳过或不完整");
+const UNUSED: Text = text!("skipped: empty or not kubectl output", "已跳过：内容为空，或不是 kubectl 的输出");
+
+/// How much the report has answered. A notice asks for another paste only if that could improve the answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Answer {
+    None,
+    Symptom,
+    Cause,
+}
+
+impl Composer<'_> {
+    /// Why reading stopped, under a heading. Everything that follows is about a part of the input only.
+    pub(super) fn stop_notices(&mut self) {
+        for (at, notice) in stop_notices(self.inputs).take(MOST_LISTED).enumerate() {
+            if at == 0 {
+                self.heading(INCOMPLETE);
+            }
+            self.paragraph(notice);
+        }
+    }
+
+    pub(super) fn history(&mut self, history: &[Resolved]) {
+        if history.is_empty() {
+            return;
+        }
+        self.heading(words::HISTORY);
+        let quotations =
+            history.iter().take(MOST_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
+        self.blocks.push(Block::Quotes(quotations));
+        self.rest(history.len());
+    }
+
+    pub(super) fn reasoning(&mut self, reasoning: &[Phrase]) {
+        if !reasoning.is_empty() {
+            self.heading(words::REASONING);
+        }
+        for sentence in reasoning {
+            self.item(0, sentence);
+        }
+    }
+
+    /// What was not read, under a heading. Returns how many notices about lines are left out.
+    pub(super) fn input_notices(&mut self, answer: Answer) -> usize {
+        let start = self.blocks.len();
+        self.unread_files(answer);
+        let read = self.inputs.iter().filter(|source| source.problem.is_none());
+        let issues = read.flat_map(|source| source.blocks.iter().flat_map(|block| &block.issues).map(move |issue| (source, issue)));
+        let issues: Vec<_> = issues.filter(|(_, issue)| answer != Answer::Cause || !issue.is_read()).collect();
+        let is_few = issues.len() <= MAX_NAMED_ISSUES;
+        for (source, issue) in issues.iter().filter(|_| is_few) {
+            let is_needless = answer == Answer::Cause || answer == Answer::Symptom && issue.message == not_recognised();
+            let message = if is_needless { PARTLY_USED.get(self.lang) } else { issue.message.get(self.lang) };
+            self.pair(0, &format!("{}:{}", source.name, issue.line), message);
+        }
+        if self.blocks.len() > start {
+            self.blocks.insert(start, Block::Heading { severity: None, text: INPUT.get(self.lang).to_owned() });
+        }
+        if is_few { 0 } else { issues.len() }
+    }
+
+    /// The files that gave nothing: each with its reason if they are few, else one line for all.
+    fn unread_files(&mut self, answer: Answer) {
+        let sources = files(self.inputs);
+        let unread = || sources.iter().filter_map(|source| Some((source, source.problem.as_ref()?)));
+        let is_empty_or_foreign =
+            |source: &SourceReport| source.lines > 0 || source.bytes == 0 && source.blocks.is_empty() && !is_archive(source);
+        let fold = unread().count() > MAX_NAMED_FILES;
+        let (folded, named): (Vec<_>, Vec<_>) = unread().partition(|(source, _)| fold && is_empty_or_foreign(source));
+        for (source, problem) in named.iter().take(MAX_NAMED_FILES) {
+            let is_needless = answer != Answer::None && is_empty_or_foreign(source);
+            self.pair(0, &source.name, if is_needless { UNUSED.get(self.lang) } else { problem.get(self.lang) });
+        }
+        let n = folded.len() + named.len().saturating_sub(MAX_NAMED_FILES);
+        if n > 0 {
+            let all = sources.len();
+            self.paragraph(&phrase!(
+                "Skipped {n} of {all} files (empty or unsupported).",
+                "未读取：{all} 个文件中有 {n} 个为空或属于其他类型。",
+                n = n,
+                all = all
+            ));
+        }
+    }
+}
+
+/// The sources without the notices at their end.
+pub(super) fn files(sources: &[SourceReport]) -> &[SourceReport] {
+    let notices = sources.iter().rev().take_while(|it| it.stop_notice().is_some()).count();
+    sources.get(..sources.len() - notices).unwrap_or(sources)
+}
+
+fn is_archive(source: &SourceReport) -> bool {
+    [".zip", ".tar", ".tgz", ".gz"].iter().any(|end| source.name.ends_with(end))
+}

@@ -1,0 +1,166 @@
+//! The report for one screen: what is wrong, why, the line that proves it, the fix and the next command.
+
+use crate::base::i18n::{Lang, Phrase};
+use crate::base::order;
+use crate::diagnose::chain_steps;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::incident::Incident;
+use crate::export::compose::background::Answer;
+use crate::export::compose::compose;
+use crate::export::composer::Composer;
+use crate::export::document::Block;
+use crate::export::line::Quote;
+use crate::export::words;
+use crate::model::change::Change;
+use crate::model::cluster::Cluster;
+use crate::phrase;
+use crate::report::Report;
+
+/// Incidents that are told; of further ones only the headline follows.
+const MOST_INCIDENTS: usize = 3;
+/// Incidents that are listed at all; the rest are counted.
+const MAX_LISTED_INCIDENTS: usize = 10;
+/// Effects that are named.
+const MOST_EFFECTS: usize = 3;
+/// Quoted lines and commands of an incident.
+const MOST_LINES: usize = 2;
+/// Notes, errors and gaps of a text without incidents.
+const MOST_OTHERS: usize = 3;
+
+/// Notes beside an incident: so many are named, more only counted.
+const MOST_NOTES: usize = 2;
+
+/// The short report, and what the full one adds; empty if it adds nothing.
+pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Phrase) {
+    if !report.understood() {
+        return (compose(report, lang, quote), Phrase::default());
+    }
+    let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
+    let mut left = Left::default();
+    page.stop_notices();
+    page.clusters(report, |page, cluster, diagnosis| {
+        page.short(cluster, diagnosis, &mut left);
+        page.few_changes(&cluster.changes, &mut left);
+    });
+    let clusters = report.clusters();
+    let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
+    let gaps = order::set(clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command)).len();
+    let shown = if fault { 0 } else { MOST_OTHERS };
+    page.gaps(&clusters, shown);
+    left.gaps = gaps.saturating_sub(shown);
+    let resolved: usize = clusters.iter().map(|(_, it)| it.history.len()).sum();
+    if resolved > 0 {
+        page.paragraph(&words::history(resolved));
+    }
+    let has_cause = clusters.iter().any(|(_, it)| it.incidents.first().is_some_and(|first| it.causes.contains(&first.root)));
+    left.issues = page.input_notices(if has_cause {
+        Answer::Cause
+    } else if fault {
+        Answer::Symptom
+    } else {
+        Answer::None
+    });
+    (page.blocks, left.phrase())
+}
+
+/// How much the short report leaves out.
+#[derive(Default)]
+struct Left {
+    incidents: usize,
+    causes: usize,
+    notes: usize,
+    errors: usize,
+    issues: usize,
+    gaps: usize,
+    changes: usize,
+}
+
+impl Left {
+    fn phrase(&self) -> Phrase {
+        let all = [
+            (self.incidents, phrase!("more incidents", "更多故障")),
+            (self.causes, phrase!("other possible causes", "其他可能的原因")),
+            (self.errors, phrase!("unexplained errors", "原因未知的问题")),
+            (self.notes, phrase!("notes", "其他发现")),
+            (self.changes, phrase!("changes between the outputs", "两次输出之间的变化")),
+            (self.issues, phrase!("unrecognised parts", "未能识别的部分")),
+            (self.gaps, phrase!("what this input does not cover", "仅凭这些文本无法判断的问题")),
+        ];
+        let mut out = phrase!("all evidence", "全部依据");
+        for (count, what) in all.iter().filter(|(count, _)| *count > 0) {
+            out = Phrase { en: format!("{}, {} ({count})", out.en, what.en), zh: format!("{}、{}（{count}）", out.zh, what.zh) };
+        }
+        out
+    }
+}
+
+impl Composer<'_> {
+    fn short(&mut self, cluster: &Cluster, diagnosis: &Diagnosis, left: &mut Left) {
+        let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
+        let (posture, notes) = diagnosis.of_no_incident();
+        left.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
+        if incidents.is_empty() {
+            self.verdict(diagnosis);
+            self.unexplained(diagnosis, MOST_OTHERS);
+            self.notes(words::NOTES, notes.get(..notes.len().min(MOST_OTHERS)).unwrap_or_default(), diagnosis);
+            left.errors += unexplained.len().saturating_sub(MOST_OTHERS);
+            left.notes += notes.len().saturating_sub(MOST_OTHERS) + posture.len();
+            return;
+        }
+        left.errors += unexplained.len();
+        let named = notes.len() <= MOST_NOTES;
+        left.notes += posture.len() + if named { 0 } else { notes.len() };
+        let has_routes = cluster.graph.links().iter().any(|link| !cluster.graph.hosts(link).is_empty());
+        for incident in incidents.iter().take(MOST_INCIDENTS) {
+            let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
+            self.root(incident, diagnosis, lines, (MOST_LINES, MOST_LINES));
+            self.effects(incident, diagnosis);
+            // Where the text shows the hosts that users visit, the impact begins with them.
+            if let Some(first) = incident.hit.first().filter(|_| has_routes) {
+                self.label(words::HIT);
+                self.item(0, first);
+            }
+        }
+        for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MOST_INCIDENTS).enumerate() {
+            if at == 0 {
+                self.heading(words::FURTHER);
+            }
+            self.pair(0, words::severity(incident.severity).get(self.lang), incident.headline.get(self.lang));
+        }
+        if incidents.len() > MAX_LISTED_INCIDENTS {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = incidents.len() - MAX_LISTED_INCIDENTS));
+            left.incidents += incidents.len() - MAX_LISTED_INCIDENTS;
+        }
+        if named && !notes.is_empty() {
+            self.heading(words::NOTES);
+            for note in notes.iter().filter_map(|at| findings.get(*at)) {
+                self.item(0, &note.title);
+            }
+        }
+    }
+
+    /// What differs between outputs of the same object, without the lines.
+    fn few_changes(&mut self, changes: &[Change], left: &mut Left) {
+        if !changes.is_empty() {
+            self.heading(words::CHANGED);
+        }
+        for change in changes.iter().take(MOST_OTHERS) {
+            self.item(0, &change.phrase());
+        }
+        left.changes += changes.len().saturating_sub(MOST_OTHERS);
+    }
+
+    /// What follows from the cause, by name.
+    fn effects(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
+        let all: Vec<_> = chain_steps::effects(diagnosis, incident).collect();
+        for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MOST_EFFECTS).enumerate() {
+            if at == 0 {
+                self.label(words::EFFECTS);
+            }
+            self.item(0, &effect.title);
+        }
+        if all.len() > MOST_EFFECTS {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all.len() - MOST_EFFECTS));
+        }
+    }
+}

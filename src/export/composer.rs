@@ -1,0 +1,74 @@
+//! Builds the blocks of a report or a comparison from printable text.
+
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::base::span::Span;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::render::quote::shorten_quote;
+use crate::export::clean::printable;
+use crate::export::diff::{Hunk, hunks};
+use crate::export::document::{Block, Quotation};
+use crate::export::line::Quote;
+use crate::report::SourceReport;
+
+/// Longest quoted line: a wide table fits, a log line of JSON is shortened.
+pub(super) const QUOTED_CHARS: usize = 300;
+/// Longest running text. Only a name from a hostile paste is longer.
+pub(super) const SPOKEN_CHARS: usize = 2_000;
+
+/// The blocks so far, in one language.
+pub(super) struct Composer<'a> {
+    pub lang: Lang,
+    pub quote: Quote<'a>,
+    pub blocks: Vec<Block>,
+    /// The inputs, whose commands are not suggested again.
+    pub inputs: &'a [SourceReport],
+}
+
+impl<'a> Composer<'a> {
+    pub fn new(lang: Lang, quote: Quote<'a>) -> Self {
+        Self { lang, quote, blocks: Vec::new(), inputs: &[] }
+    }
+
+    pub fn translate(&self, phrase: &Phrase) -> String {
+        printable(phrase.get(self.lang), SPOKEN_CHARS)
+    }
+
+    pub fn heading(&mut self, text: Text) {
+        self.blocks.push(Block::Heading { severity: None, text: text.get(self.lang).to_owned() });
+    }
+
+    pub fn label(&mut self, text: Text) {
+        self.blocks.push(Block::Label(text.get(self.lang).to_owned()));
+    }
+
+    pub fn paragraph(&mut self, phrase: &Phrase) {
+        let text = self.translate(phrase);
+        if !text.is_empty() {
+            self.blocks.push(Block::Paragraph(text));
+        }
+    }
+
+    pub fn item(&mut self, depth: usize, phrase: &Phrase) {
+        let text = self.translate(phrase);
+        self.blocks.push(Block::Item { depth, text });
+    }
+
+    /// The fix of a finding as a diff, if it has one.
+    pub fn diff(&mut self, finding: &Finding) {
+        let quotation = |hunk: &Hunk| {
+            let rows = hunk.rows().into_iter().map(|(sign, text)| printable(&format!("{sign} {text}"), SPOKEN_CHARS) + "\n");
+            Quotation { place: printable(&hunk.place(), QUOTED_CHARS), text: rows.collect(), note: String::new() }
+        };
+        let quotations: Vec<Quotation> = hunks(finding, self.quote).iter().map(quotation).collect();
+        if !quotations.is_empty() {
+            self.blocks.push(Block::Quotes(quotations));
+        }
+    }
+
+    /// The line at which a span begins; `note` is printable already.
+    pub fn quotation(&self, span: Span, note: String) -> Quotation {
+        let line = (self.quote)(span);
+        let place = printable(&format!("{}:{}", line.source, line.number), QUOTED_CHARS);
+        Quotation { place, text: printable(&shorten_quote(line.text.trim_end(), QUOTED_CHARS), QUOTED_CHARS), note }
+    }
+}

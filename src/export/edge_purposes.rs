@@ -1,0 +1,107 @@
+//! What a line says: who talks to whom, what for, and to which port. Pure; knows no DOM.
+
+use crate::base::i18n::{Lang, Phrase};
+use crate::export::captions::caption_text;
+use crate::layout::edge_purpose::EdgePurpose;
+use crate::layout::geometry::Point;
+use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
+use crate::model::part::PartId;
+use crate::phrase;
+use crate::text;
+use crate::ui::diagram::labels::node_of;
+
+/// Purpose and port.
+pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
+    let what = match what {
+        EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
+        EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),
+        EdgePurpose::Store => text!("reads and writes the state of the whole cluster", "读写整个集群的状态").phrase(),
+        EdgePurpose::Agree => text!("leader election and replication of every write", "选举 leader，并相互复制每次写入").phrase(),
+        EdgePurpose::Route(path) if path.is_empty() => text!("external requests", "来自集群外的请求").phrase(),
+        EdgePurpose::Route(path) => phrase!("requests for {path}", "发往 {path} 的请求", path = path),
+        EdgePurpose::Spread => text!("balances connections across these pods", "把连接分配给这些 Pod").phrase(),
+    };
+    let port = match (port, told) {
+        ("", _) => return what,
+        (port, true) => phrase!("port {port}", "端口 {port}", port = port),
+        (port, false) => phrase!("port {port} (default; not shown in the text)", "端口 {port}（默认值，文本中未显示）", port = port),
+    };
+    Phrase { en: format!("{}; {}", what.en, port.en), zh: format!("{}；{}", what.zh, port.zh) }
+}
+
+/// The whole of it; nothing for a line that only shows what belongs together.
+pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
+    let purpose = caption_text(edge.purpose.as_ref()?, lang);
+    let end = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| name(scene, it, lang));
+    let (from, to) = (end(&edge.from)?, end(&edge.to)?);
+    let state = match (&edge.label, edge.health) {
+        (Some(refused @ Caption::Refused), _) => caption_text(refused, lang),
+        (_, Health::Broken) => text!("broken", "故障").get(lang).to_owned(),
+        _ => return Some(format!("{from} → {to}: {purpose}")),
+    };
+    Some(format!("{from} → {to}: {purpose}; {state}"))
+}
+
+fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
+    if part.id == PartId::Quorum {
+        return text!("the other members", "其他成员").get(lang).to_owned();
+    }
+    let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
+    node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
+}
+
+/// The line at a point, with some reach to both sides.
+pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
+    let near = |a: Point, b: Point| {
+        let inside = |at: f32, a: f32, b: f32| at >= a.min(b) - reach && at <= a.max(b) + reach;
+        inside(at.x, a.x, b.x) && inside(at.y, a.y, b.y)
+    };
+    // Lines run upright or level: the box around a stretch is the stretch.
+    let passes = |edge: &Edge| edge.points.windows(2).any(|pair| matches!(pair, [a, b] if near(*a, *b)));
+    scene.edges.iter().position(|it| it.purpose.is_some() && passes(it))
+}
+
+/// The lines that begin or end at a part, in words.
+pub fn lines_of(scene: &Scene, part: &PartId, lang: Lang) -> Vec<String> {
+    let own = scene.edges.iter().filter(|it| it.from == *part || it.to == *part);
+    own.filter_map(|it| line(scene, it, lang)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::layout::canvas::Canvas;
+    use crate::layout::card::Card;
+    use crate::layout::geometry::Rect;
+    use crate::layout::scene::Shape;
+
+    fn scene() -> Scene {
+        let mut canvas = Canvas::default();
+        for (id, name, x) in [(PartId::Kubectl, "kubectl", 0.0), (PartId::Endpoint, "api:6443", 100.0)] {
+            let card = Card::new(id, vec![Caption::Verbatim(name.to_owned())]);
+            canvas.add(None, Rect { x, y: 0.0, w: 40.0, h: 40.0 }, Shape::Card, &card);
+        }
+        canvas.connect(Edge {
+            from: PartId::Kubectl,
+            to: PartId::Endpoint,
+            points: vec![Point { x: 40.0, y: 20.0 }, Point { x: 100.0, y: 20.0 }],
+            health: Health::Broken,
+            label: None,
+            purpose: Some(Caption::Talks { what: EdgePurpose::Command, port: "6443".to_owned(), told: false }),
+        });
+        canvas.finish()
+    }
+
+    #[test]
+    fn a_line_says_who_and_why_and_where() {
+        let said = "kubectl → api:6443: all kubectl commands, over HTTPS; port 6443 (default; not shown in the text); broken";
+        assert_eq!(lines_of(&scene(), &PartId::Endpoint, Lang::En), [said]);
+        assert_eq!(lines_of(&scene(), &PartId::Quorum, Lang::En), [""; 0]);
+    }
+
+    #[test]
+    fn a_pointer_need_not_meet_it_exactly() {
+        let at = |x, y| line_at(&scene(), Point { x, y }, 5.0);
+        assert_eq!((at(70.0, 24.0), at(70.0, 26.0), at(110.0, 20.0)), (Some(0), None, None));
+    }
+}

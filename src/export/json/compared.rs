@@ -1,0 +1,96 @@
+//! [`Comparison`] → JSON for programs.
+
+use serde_json::{Value, json};
+
+use crate::base::i18n::Lang;
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, ObjectChange, OnlyInOne, Point, SameCluster, Trend, Turn};
+use crate::export::json::{evidence, object};
+use crate::export::line::Quote;
+use crate::export::words::severity_id;
+
+/// The whole comparison; `names` are those of the older and the newer text.
+pub fn compared_json(it: &Comparison, names: (&str, &str), lang: Lang, quote: Quote<'_>) -> Value {
+    json!({
+        "schema": 1,
+        "older": names.0,
+        "newer": names.1,
+        "order_known_by": match it.known_by {
+            KnownBy::Given => "given",
+            KnownBy::Ages => "ages",
+            KnownBy::Stamps => "instants",
+        },
+        "same_cluster": match it.kin {
+            SameCluster::Same => Some(true),
+            SameCluster::Different => Some(false),
+            SameCluster::Untold => None,
+        },
+        "trend": trend(it.trend),
+        "headline": it.headline.get(lang),
+        "incidents": it.story.iter().map(|it| chapter(it, lang, quote)).collect::<Vec<_>>(),
+        "changes": it.differences.iter().map(|it| difference(it, lang, quote)).collect::<Vec<_>>(),
+        "not_comparable": it.unseen.iter().map(|it| unseen(it, lang)).collect::<Vec<_>>(),
+    })
+}
+
+fn trend(trend: Trend) -> &'static str {
+    match trend {
+        Trend::Worse => "worse",
+        Trend::Better => "better",
+        Trend::Neutral => "neutral",
+    }
+}
+
+fn turn(turn: Turn) -> &'static str {
+    match turn {
+        Turn::New => "new",
+        Turn::Grown => "worse",
+        Turn::Still => "unchanged",
+        Turn::Eased => "better",
+        Turn::Over => "over",
+        Turn::FirstShown => "not-shown-before",
+        Turn::NotShown => "not-shown-now",
+    }
+}
+
+fn chapter(it: &Chapter, lang: Lang, quote: Quote<'_>) -> Value {
+    json!({
+        "fate": turn(it.fate),
+        "trend": trend(it.trend),
+        "severity": severity_id(it.severity),
+        "headline": it.headline.get(lang),
+        "findings": it.points.iter().map(|it| point(it, lang, quote)).collect::<Vec<_>>(),
+    })
+}
+
+fn point(it: &Point, lang: Lang, quote: Quote<'_>) -> Value {
+    json!({
+        "fate": turn(it.fate),
+        "what": it.what.get(lang),
+        "objects": it.objects.iter().map(object).collect::<Vec<_>>(),
+        "before": it.before.iter().map(|it| evidence(it, lang, quote)).collect::<Vec<_>>(),
+        "after": it.after.iter().map(|it| evidence(it, lang, quote)).collect::<Vec<_>>(),
+    })
+}
+
+fn difference(it: &Difference, lang: Lang, quote: Quote<'_>) -> Value {
+    json!({
+        "fate": match it.fate {
+            ObjectChange::Appeared => "appeared",
+            ObjectChange::Vanished => "vanished",
+            ObjectChange::Replaced => "replaced",
+            ObjectChange::Changed => "changed",
+        },
+        "trend": trend(it.trend),
+        "name": it.name,
+        "objects": it.objects.iter().map(object).collect::<Vec<_>>(),
+        "what": it.what.get(lang),
+        "fields": it.fields.iter().map(|it| json!({ "name": it.name, "from": it.from, "to": it.to })).collect::<Vec<_>>(),
+        "before": it.before.iter().map(|it| evidence(it, lang, quote)).collect::<Vec<_>>(),
+        "after": it.after.iter().map(|it| evidence(it, lang, quote)).collect::<Vec<_>>(),
+    })
+}
+
+fn unseen(it: &OnlyInOne, lang: Lang) -> Value {
+    let only_in = if it.in_newer { "newer" } else { "older" };
+    json!({ "only_in": only_in, "kind": it.kind.name(), "count": it.count, "what": it.what.get(lang), "command": it.command })
+}

@@ -1,0 +1,198 @@
+//! The schema of the JSON report.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::export::counts::NodeCounts;
+
+/// The whole document.
+#[derive(Debug, Serialize)]
+pub struct Document<'a> {
+    pub(super) schema: u32,
+    /// Why reading stopped before the end of the input, if it did.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) stopped: Vec<&'a str>,
+    pub(super) sources: Vec<SourceJson<'a>>,
+    /// The one with the most objects.
+    pub(super) cluster: ClusterJson<'a>,
+    /// All clusters, if there are several.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) clusters: Vec<ClusterJson<'a>>,
+    pub(super) findings: Vec<FindingJson<'a>>,
+    pub(super) incidents: Vec<IncidentJson<'a>>,
+    pub(super) not_judged: Vec<GapJson<'a>>,
+    /// Differences between outputs of one object.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) changes: Vec<ChangeJson<'a>>,
+    pub(super) verdict: &'static str,
+    /// Errors in the text that nothing explains.
+    pub(super) unexplained: Vec<UnexplainedJson<'a>>,
+    /// The answer in one line, as the page and the terminal give it.
+    pub(super) headline: String,
+    /// Errors in the text that are over.
+    pub(super) history: Vec<ResolvedJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ResolvedJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) subject: ObjectJson<'a>,
+    pub(super) count: u64,
+    /// Its note says why the error is over.
+    pub(super) evidence: [EvidenceJson<'a>; 1],
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct SourceJson<'a> {
+    pub(super) name: &'a str,
+    pub(super) blocks: Vec<BlockJson<'a>>,
+    /// Problems with the input as a whole, such as a picture.
+    pub(super) issues: Vec<IssueJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct BlockJson<'a> {
+    pub(super) format: &'a str,
+    pub(super) resource: Option<&'a str>,
+    pub(super) command: Option<&'a str>,
+    pub(super) namespace: Option<&'a str>,
+    pub(super) lines: (u32, u32),
+    pub(super) rows: u32,
+    pub(super) issues: Vec<IssueJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct IssueJson<'a> {
+    pub(super) line: Option<u32>,
+    pub(super) message: &'a str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ClusterJson<'a> {
+    /// Its name, if there are several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) name: Option<String>,
+    pub(super) distribution: Option<&'a str>,
+    pub(super) version: Option<&'a str>,
+    pub(super) cni: Option<&'a str>,
+    pub(super) runtime: Option<&'a str>,
+    pub(super) nodes: NodeCounts,
+    pub(super) pods: PodsJson<'a>,
+    pub(super) objects: BTreeMap<&'a str, usize>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct PodsJson<'a> {
+    pub(super) total: usize,
+    pub(super) by_status: BTreeMap<&'a str, usize>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct FindingJson<'a> {
+    pub(super) id: String,
+    /// Its index in `clusters`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) rule: &'a str,
+    pub(super) severity: &'static str,
+    pub(super) confidence: &'static str,
+    pub(super) subject: ObjectJson<'a>,
+    pub(super) title: &'a str,
+    pub(super) why: &'a str,
+    pub(super) fix: &'a str,
+    /// The fix as changes to lines of the input.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) diff: Vec<HunkJson>,
+    pub(super) next: Vec<&'a str>,
+    /// The same commands with purpose and node (`null` for kubectl).
+    pub(super) steps: Vec<StepJson<'a>>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) also: Vec<ObjectJson<'a>>,
+    pub(super) evidence: Vec<EvidenceJson<'a>>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct HunkJson {
+    pub(super) source: String,
+    pub(super) line: u32,
+    /// The line, with its secrets masked.
+    pub(super) before: String,
+    /// The lines that replace it; empty if it is removed.
+    pub(super) after: Vec<String>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ObjectJson<'a> {
+    pub(super) kind: &'a str,
+    pub(super) namespace: Option<&'a str>,
+    pub(super) name: &'a str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct StepJson<'a> {
+    pub(super) command: &'a str,
+    pub(super) node: Option<&'a str>,
+    pub(super) purpose: &'a str,
+    pub(super) safe: bool,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct EvidenceJson<'a> {
+    pub(super) source: String,
+    pub(super) line: u32,
+    pub(super) text: String,
+    pub(super) note: &'a str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct IncidentJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) root: String,
+    pub(super) symptoms: Vec<String>,
+    pub(super) severity: &'static str,
+    pub(super) confidence: &'static str,
+    pub(super) headline: &'a str,
+    pub(super) hit: Vec<&'a str>,
+    pub(super) still_works: Vec<&'a str>,
+    pub(super) at_risk: Vec<&'a str>,
+    pub(super) alternatives: Vec<&'a str>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct GapJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) what: &'a str,
+    pub(super) command: &'a str,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct UnexplainedJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) subject: ObjectJson<'a>,
+    pub(super) count: u64,
+    pub(super) next: Vec<&'a str>,
+    pub(super) evidence: [EvidenceJson<'a>; 1],
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ChangeJson<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) cluster: Option<usize>,
+    pub(super) object: ObjectJson<'a>,
+    pub(super) field: &'a str,
+    pub(super) from: ValueJson<'a>,
+    pub(super) to: ValueJson<'a>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ValueJson<'a> {
+    pub(super) value: &'a str,
+    pub(super) source: String,
+    pub(super) line: u32,
+    pub(super) text: String,
+}

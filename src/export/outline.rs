@@ -1,0 +1,96 @@
+//! Shared by the drawings for other programs: parts, their nesting and their text.
+
+use crate::base::i18n::Lang;
+use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::phrase;
+
+/// Turns a caption into words.
+pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
+
+/// A scene by nesting.
+pub struct Outline<'a> {
+    /// Its parts by their index in the scene, without meters and axis lines, which need the exact layout.
+    pub parts: Vec<Option<&'a Part>>,
+    /// By part: the parts directly inside.
+    pub inside: Vec<Vec<usize>>,
+}
+
+impl<'a> Outline<'a> {
+    /// The outline of a scene.
+    pub fn new(scene: &'a Scene) -> Self {
+        // In the architecture, a section is only a title above a lane.
+        let has_titles = scene.is_fitted();
+        let is_kept = |it: &&Part| {
+            !matches!(it.shape, Shape::Meter { .. } | Shape::Tick | Shape::Label) && (it.shape != Shape::Section || !has_titles)
+        };
+        let parts: Vec<Option<&Part>> = scene.parts.iter().map(|it| Some(it).filter(is_kept)).collect();
+        let mut inside = vec![Vec::new(); parts.len()];
+        for (at, part) in parts.iter().enumerate().filter_map(|(at, part)| Some((at, (*part)?))) {
+            if let Some(children) = part.parent.and_then(|parent| inside.get_mut(parent)) {
+                children.push(at);
+            }
+        }
+        Self { parts, inside }
+    }
+
+    /// Whether it contains other parts.
+    pub fn has_children(&self, part: usize) -> bool {
+        self.inside.get(part).is_some_and(|it| !it.is_empty())
+    }
+
+    /// Whether one of the two contains the other, or both are the same.
+    pub fn nested(&self, a: usize, b: usize) -> bool {
+        self.within(a, b) || self.within(b, a)
+    }
+
+    fn within(&self, inner: usize, outer: usize) -> bool {
+        let mut at = Some(inner);
+        while let Some(part) = at.filter(|it| *it != outer) {
+            at = self.parts.get(part).copied().flatten().and_then(|it| it.parent);
+        }
+        at.is_some()
+    }
+}
+
+/// The lines on a part, with the number of its squares.
+pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
+    let mut lines: Vec<String> = part
+        .captions
+        .iter()
+        .filter(|it| !matches!(it, Caption::Fold(_)) || part.shape != Shape::Chip)
+        .map(words)
+        .filter(|it| !it.is_empty())
+        .collect();
+    if let Some(cells) = &part.cells {
+        let broken = cells.of.iter().filter(|(_, health)| *health == Health::Broken).count();
+        let said = phrase!("{all} total, {broken} failing", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
+        lines.push(said.get(lang).to_owned());
+    }
+    lines
+}
+
+/// The look of a part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    /// Healthy.
+    Ok,
+    /// Needs attention.
+    Look,
+    /// Broken.
+    Broken,
+    /// Missing.
+    Absent,
+    /// Unknown.
+    Unknown,
+}
+
+/// The look of a part.
+pub fn shape_look(part: &Part) -> Look {
+    match (part.presence, part.health) {
+        (Drawn::Absent, _) => Look::Absent,
+        (Drawn::NotShown, _) | (_, Health::Unknown) => Look::Unknown,
+        (_, Health::Broken) => Look::Broken,
+        (_, Health::Look) => Look::Look,
+        (_, Health::Ok) => Look::Ok,
+    }
+}

@@ -1,0 +1,80 @@
+//! An incident in a few lines, for the incident channel: what is wrong, since when, the impact, what still works, the next command, and
+//! the other incidents.
+
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::diagnose::finding::{Place, node_in_words};
+use crate::diagnose::glance;
+use crate::diagnose::incident::Incident;
+use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
+use crate::export::clean::printable;
+use crate::export::words;
+use crate::report::{Report, answered, stop_notices};
+use crate::{phrase, text};
+
+/// A longer line is cut: whoever wants more opens the link.
+const MOST: usize = 300;
+/// So much of what is hit, or works, is told.
+const TOLD: usize = 2;
+/// How many other incidents are named; the rest are counted.
+const MAX_OTHER_INCIDENTS: usize = 5;
+
+const SINCE: Text = text!("Since", "开始时间");
+const ALSO: Text = text!("Other incident", "其他故障");
+const NEXT: Text = text!("Next", "下一步");
+
+/// A value that the text does not show. The summary leaves such rows out.
+pub const NOT_SHOWN: Text = text!("unknown", "未知");
+
+/// The incident at that place in the report, in up to five lines, and a line for each other one. Where there is no incident, the verdict.
+pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
+    let diagnosis = &report.diagnosis;
+    let lines = match diagnosis.incidents.get(incident) {
+        Some(it) => of_incident(report, incident, it, lang),
+        None => {
+            vec![plain(diagnosis.headline().title.get(lang)), plain(words::coverage(diagnosis.rules_run, &diagnosis.looked_at).get(lang))]
+        }
+    };
+    let stop = stop_notices(&report.sources).next().map(|it| plain(it.get(lang)));
+    stop.into_iter().chain(lines).collect::<Vec<_>>().join("\n")
+}
+
+fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> Vec<String> {
+    let diagnosis = &report.diagnosis;
+    let line = |label: Text, said: &str| {
+        let colon = if lang == Lang::Zh { "：" } else { ": " };
+        [label.get(lang), colon, said].concat()
+    };
+    let told = |phrases: &[Phrase]| plain(&phrases.iter().take(TOLD).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
+    let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
+    let next = glance::next_steps(diagnosis, incident, &|command| answered(&report.sources, command));
+    let next = next.first().map_or_else(
+        || diagnosis.findings.get(incident.root).map(|it| plain(it.fix.get(lang))).unwrap_or_default(),
+        |step| match &step.place {
+            Place::Kubectl => format!("`{}`", printable(&step.command, usize::MAX)),
+            Place::Node(node) => format!("`{}` ({})", printable(&step.command, usize::MAX), printable(node_in_words(node).get(lang), MOST)),
+        },
+    );
+    let statements = statements_by_incident(&report.cluster, diagnosis).into_iter().nth(at).unwrap_or_default();
+    let topic = |phrase: &Phrase| statements.iter().find(|it| it.phrase == *phrase).map(|it: &Statement| &it.topic);
+    // Named applications say more than a count of pods.
+    let mut hit = glance::impact(diagnosis, incident);
+    hit.sort_by_key(|phrase| topic(phrase) == Some(&Topic::AllPods));
+    let is_minor = |phrase: &Phrase| matches!(topic(phrase), Some(Topic::Workload { is_minor: true, .. }));
+    let works = incident.still_works.iter().enumerate().filter(|(place, phrase)| *place == 0 || !is_minor(phrase));
+    let still_works: Vec<Phrase> = works.map(|(_, phrase)| phrase.clone()).collect();
+    let rows = [(SINCE, since), (words::HIT, told(&hit)), (words::STILL_WORKS, told(&still_works)), (NEXT, next)];
+    let mut lines = vec![plain(incident.headline.get(lang))];
+    lines.extend(rows.iter().filter(|(_, said)| !said.is_empty()).map(|(label, said)| line(*label, said)));
+    let others = diagnosis.incidents.iter().enumerate().filter(|(place, _)| *place != at);
+    lines.extend(others.take(MAX_OTHER_INCIDENTS).map(|(_, other)| line(ALSO, &plain(other.headline.get(lang)))));
+    let unnamed = diagnosis.incidents.len().saturating_sub(1 + MAX_OTHER_INCIDENTS);
+    if unnamed > 0 {
+        lines.push(phrase!("… and {n} more", "……还有 {n} 项", n = unnamed).get(lang).to_owned());
+    }
+    lines
+}
+
+/// Text of a paste that calls nobody and steers nothing.
+fn plain(text: &str) -> String {
+    printable(text, MOST).replace(" @", " @\u{200B}")
+}

@@ -1,0 +1,126 @@
+//! Words for ranks and headings. The page and the terminal report share them.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::diagnose::finding::{Confidence, Severity};
+pub use crate::diagnose::headline::{NO_FAULT, NOT_SHOWN, NOTHING_JUDGED};
+use crate::{phrase, text};
+
+/// The word for a severity.
+pub const fn severity(severity: Severity) -> Text {
+    match severity {
+        Severity::Critical => text!("Critical", "严重"),
+        Severity::Warning => text!("Warning", "警告"),
+        Severity::Info => text!("Note", "提示"),
+    }
+}
+
+/// The word for a confidence.
+pub const fn confidence(confidence: Confidence) -> Text {
+    match confidence {
+        Confidence::Certain => text!("certain", "确定"),
+        Confidence::Likely => text!("likely", "很可能"),
+        Confidence::Possible => text!("possible", "有可能"),
+    }
+}
+
+/// The id of a severity in JSON.
+pub const fn severity_id(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Critical => "critical",
+        Severity::Warning => "warning",
+        Severity::Info => "info",
+    }
+}
+
+/// The id of a confidence in JSON.
+pub const fn confidence_id(confidence: Confidence) -> &'static str {
+    match confidence {
+        Confidence::Certain => "certain",
+        Confidence::Likely => "likely",
+        Confidence::Possible => "possible",
+    }
+}
+
+/// Heading: findings that follow from the cause.
+pub const EFFECTS: Text = text!("Effects", "由此引发");
+/// Before the reason for which an effect follows.
+pub const WHY: Text = text!("Because", "原因");
+/// Heading: pods, workloads and Services that an incident affects.
+pub const HIT: Text = text!("Impact", "影响范围");
+/// Heading: what a user can still rely on.
+pub const STILL_WORKS: Text = text!("Still working", "仍然正常");
+/// Heading: what the next failure would do.
+pub const AT_RISK: Text = text!("At risk", "风险");
+/// Heading: other causes that fit.
+pub const ALTERNATIVES: Text = text!("Other possible causes", "其他可能的原因");
+/// Heading: commands to run.
+pub const NEXT: Text = text!("Run next", "下一步执行");
+/// Heading: the fix.
+pub const FIX: Text = text!("What to do", "处理建议");
+/// Heading: incidents that are only named.
+pub const FURTHER: Text = text!("Other incidents", "其他故障");
+/// Heading: findings that belong to no incident.
+pub const NOTES: Text = text!("Notes", "其他发现");
+/// Heading: findings about hardening.
+pub const POSTURE: Text = text!("Security posture", "安全配置");
+/// Below it.
+pub const POSTURE_WHY: Text = text!("These are not faults. Harden these settings when you have time.", "这些不是故障，有空时再加固。");
+/// Heading: what the user has set aside, with the reasons.
+pub const DISMISSED: Text = text!("Dismissed by you", "你已忽略的发现");
+/// Heading: inputs and blocks.
+pub const READ: Text = text!("What was read", "已读取的内容");
+/// Heading: gaps.
+pub const NOT_JUDGED: Text = text!("Not covered by this input", "仅凭这些文本无法判断");
+/// Heading: errors that are over.
+pub(crate) const HISTORY: Text = text!("History: errors that are no longer active", "历史记录：不属于当前故障的报错");
+/// Heading: the decisions behind the order and the findings.
+pub(crate) const REASONING: Text = text!("How this verdict was reached", "得出此结论的过程");
+/// Heading: errors that nothing explains.
+pub const UNEXPLAINED: Text = text!("Reported in the text, cause unknown", "文本中报告的问题，原因未知");
+/// Said where nothing was understood.
+pub const NOT_KUBECTL: Text = text!(
+    "No kubectl output found. Run these commands and paste their full output:",
+    "没有找到 kubectl 的输出。请执行以下命令，并粘贴完整输出："
+);
+/// Said of an input without text.
+pub const EMPTY: Text = text!("empty", "空");
+/// Marks a command that does not only read.
+pub const CHANGES: Text = text!("makes changes", "会做出更改");
+
+/// Heading: what differs between outputs of one object.
+pub const CHANGED: Text = text!("Changes between the outputs", "两次输出之间的变化");
+/// The older value.
+pub const BEFORE: Text = text!("before", "之前");
+/// The newer value.
+pub const AFTER: Text = text!("after", "之后");
+
+/// Heading: how the incidents of two texts compare.
+pub const STORY: Text = text!("Incidents", "各故障的变化");
+/// Heading: objects that differ.
+pub const DIFFERENCES: Text = text!("What changed", "有哪些变化");
+/// Heading: what cannot be compared.
+pub const ONE_SIDED: Text = text!("Present in only one input", "仅其中一份文本显示的内容");
+/// Said of two clusters.
+pub const NOT_COMPARED: Text = text!("These were not compared.", "因此没有比较它们。");
+
+/// Before the first of several clusters.
+pub fn clusters(count: usize) -> Phrase {
+    phrase!("The input contains {count} clusters, each diagnosed separately.", "这些文本来自 {count} 个集群，已分别诊断。", count = count)
+}
+
+/// How many rules ran, and on what; empty if there was nothing to check.
+pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
+    if *what == Phrase::default() {
+        return Phrase::default();
+    }
+    let said = phrase!("Checked against {rules} rules", "已用 {rules} 条规则检查", rules = rules);
+    Phrase { en: format!("{}: {}", said.en, what.en), zh: format!("{}：{}", said.zh, what.zh) }
+}
+
+/// The folded history.
+pub(crate) fn history(n: usize) -> Phrase {
+    match n {
+        1 => phrase!("History: 1 error in the input is no longer active.", "历史记录：文本中有 1 种报错不属于当前故障。"),
+        _ => phrase!("History: {n} errors in the input are no longer active.", "历史记录：文本中有 {n} 种报错不属于当前故障。", n = n),
+    }
+}

@@ -1,0 +1,120 @@
+//! A parcel as it travels: in a link, or as a file.
+
+use crate::ingest::link_format::flaw::Flaw;
+use crate::ingest::link_format::{MARK, Payload, letters};
+
+/// The mark of a drill, which is packed like the rest: whoever opens it is to find the cause, not to read it.
+pub const DRILL: &str = "1t";
+
+/// What stands before the payload in an address.
+const IN_LINK: &str = "#d=";
+/// What a file begins with; its mark and a line end follow.
+const FILE: &[u8] = b"porthole ";
+/// Addresses are told by their beginnings.
+const ADDRESSES: [&[u8]; 4] = [b"http://", b"https://", b"file://", IN_LINK.as_bytes()];
+
+impl Payload {
+    /// As the payload of a link: `1d.` and letters.
+    pub fn link(&self) -> String {
+        format!("{MARK}.{}", letters::encode(&self.pack()))
+    }
+
+    /// The length of [`Self::link`], or `most + 1` if it is longer. Packing stops as soon as that is certain.
+    pub(crate) fn link_length(&self, most: usize) -> usize {
+        // Four letters hold three bytes.
+        let packed = self.pack_up_to(most.div_ceil(4) * 3);
+        (MARK.len() + 1 + letters::encode(&packed).len()).min(most + 1)
+    }
+
+    /// As the payload of a drill's link.
+    pub fn drill_link(&self) -> String {
+        format!("{DRILL}.{}", letters::encode(&self.pack()))
+    }
+
+    /// The parcel of a link's payload.
+    pub fn of_link(payload: &str) -> Result<Self, Flaw> {
+        Self::marked(payload, MARK)
+    }
+
+    /// The same of a drill.
+    pub fn of_drill_link(payload: &str) -> Result<Self, Flaw> {
+        Self::marked(payload, DRILL)
+    }
+
+    fn marked(payload: &str, wanted: &str) -> Result<Self, Flaw> {
+        let (mark, rest) = payload.split_once('.').ok_or(if wanted.starts_with(payload) { cut(payload, None) } else { Flaw::Foreign })?;
+        if mark != wanted {
+            return Err(known(mark).err().unwrap_or(Flaw::Foreign));
+        }
+        // Lengths in letters are what the reader can count.
+        Self::open(&letters::read(rest)).map_err(|flaw| match flaw {
+            Flaw::Cut { of, .. } => cut(payload, of.map(|bytes| mark.len() + 1 + (bytes * 4).div_ceil(3))),
+            other => other,
+        })
+    }
+
+    /// As a file.
+    pub fn file(&self) -> Vec<u8> {
+        [FILE, MARK.as_bytes(), b"\n", &self.pack()].concat()
+    }
+
+    /// As a file that is opened at once, so that its size does not matter.
+    pub(crate) fn loose_file(&self) -> Vec<u8> {
+        [FILE, MARK.as_bytes(), b"\n", &self.pack_loosely()].concat()
+    }
+
+    /// The parcel in a file, or in a link that was saved or pasted as text.
+    pub fn of_file(bytes: &[u8]) -> Result<Self, Flaw> {
+        if let Some(rest) = bytes.strip_prefix(FILE) {
+            let end = rest.iter().position(|byte| *byte == b'\n').ok_or(Flaw::Short(bytes.len()))?;
+            let (mark, body) = rest.split_at(end);
+            known(std::str::from_utf8(mark).unwrap_or_default())?;
+            return Self::open(body.get(1..).unwrap_or_default())
+                .map_err(|flaw| if matches!(flaw, Flaw::Cut { .. }) { Flaw::Short(bytes.len()) } else { flaw });
+        }
+        let text = std::str::from_utf8(bytes).map_err(|_error| Flaw::Foreign)?;
+        // A chat may have broken the link over several lines.
+        let text: String = text.split_whitespace().collect();
+        let (_, rest) = text.split_once(IN_LINK).ok_or(Flaw::Foreign)?;
+        Self::of_link(rest.split('&').next().unwrap_or_default())
+    }
+}
+
+/// The file that holds the same as the payload of a link.
+pub fn file_of_link(payload: &str) -> Vec<u8> {
+    let (mark, rest) = payload.split_once('.').unwrap_or_default();
+    [FILE, mark.as_bytes(), b"\n", &letters::read(rest)].concat()
+}
+
+/// The payload of the drill in a file, or in a link that was saved or pasted as text; whether it is whole is seen when it is opened.
+pub fn drill_of_file(bytes: &[u8]) -> Option<String> {
+    if let Some(rest) = bytes.strip_prefix(FILE) {
+        let body = rest.strip_prefix(DRILL.as_bytes())?.strip_prefix(b"\n")?;
+        return Some(format!("{DRILL}.{}", letters::encode(body)));
+    }
+    let text: String = std::str::from_utf8(bytes).ok().filter(|_| is_parcel(bytes))?.split_whitespace().collect();
+    let payload = text.split_once(IN_LINK)?.1.split('&').next()?;
+    payload.starts_with(DRILL).then(|| payload.to_owned())
+}
+
+/// Whether a file that begins so is a parcel, or a link with one.
+pub fn is_parcel(head: &[u8]) -> bool {
+    let text = head.trim_ascii_start();
+    let text = text.strip_prefix(b"<").unwrap_or(text);
+    head.starts_with(FILE)
+        || ADDRESSES.iter().any(|begin| text.starts_with(begin))
+            && memchr::memmem::find(text, IN_LINK.as_bytes()).is_some_and(|at| !text.get(..at).unwrap_or_default().contains(&b'\n'))
+}
+
+fn known(mark: &str) -> Result<(), Flaw> {
+    let newer = mark.len() <= 4 && mark.starts_with(|c: char| c.is_ascii_digit());
+    match mark {
+        MARK => Ok(()),
+        DRILL => Err(Flaw::Drill),
+        _ => Err(if newer { Flaw::Newer } else { Flaw::Foreign }),
+    }
+}
+
+fn cut(payload: &str, of: Option<usize>) -> Flaw {
+    Flaw::Cut { have: payload.len(), of }
+}

@@ -1,0 +1,229 @@
+//! The text behind a report: the recognised lines, without fields that are never used. It gives the same report when it is read again, so
+//! links carry it instead of findings.
+
+pub mod cut;
+pub(crate) mod kept;
+mod needless;
+mod objects;
+pub(crate) mod plain;
+mod spread;
+
+use std::borrow::Cow;
+
+use crate::ingest::link_format::named::Named;
+use crate::link::excerpt::kept::Kept;
+use crate::link::excerpt::needless::Needless;
+use crate::link::excerpt::objects::Objects;
+use crate::link::excerpt::plain::Plain;
+use crate::link::excerpt::spread::Spread;
+use crate::report::{BlockReport, Report};
+use crate::wire;
+
+/// Takes a line: number of the source, number of the line, its text.
+pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
+
+/// A longer line of an object is JSON on one line.
+const LONG: usize = 1_000;
+
+/// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
+const HOST_PROMPT: &str = "root@";
+
+/// How much of a healthy cluster goes along.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Detail {
+    /// Everything.
+    #[default]
+    Whole,
+    /// Pods without findings only as rows of `kubectl get pods`.
+    ReportSummary,
+    /// The same for nodes, and only those pods that the incidents touch.
+    Incidents,
+}
+
+wire! { enum Detail { Whole, ReportSummary, Incidents } }
+
+/// The texts, and the new places of the blocks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Excerpt {
+    /// In the order of the sources; none is empty.
+    pub texts: Vec<Named>,
+    /// The new places of the blocks.
+    pub moved: Vec<Moved>,
+}
+
+/// The first line of a block: number of the source and line there, name of the text and line in it.
+pub type Moved = ((u32, u32), (String, u32));
+
+/// The excerpt of the texts of a report. `walk` visits all lines in order.
+pub fn excerpt(report: &Report, detail: Detail, walk: impl FnOnce(&mut Visit<'_>)) -> Excerpt {
+    let plain = Plain::new(report, detail);
+    let mut writer = Writer { report, kept: Kept::new(report), plain, source: None, text: Text::default(), excerpt: Excerpt::default() };
+    walk(&mut |source, number, line| writer.line(source, number, line));
+    writer.end();
+    writer.excerpt.texts.extend(writer.plain.rows(report));
+    writer.excerpt
+}
+
+struct Writer<'a> {
+    report: &'a Report,
+    kept: Kept,
+    plain: Plain,
+    source: Option<u32>,
+    text: Text<'a>,
+    excerpt: Excerpt,
+}
+
+/// The text that is being written.
+#[derive(Default)]
+struct Text<'a> {
+    written: String,
+    lines: u32,
+    /// Whether a blank line came last.
+    apart: bool,
+    /// The blocks that come, and the one that the last line was in.
+    blocks: &'a [BlockReport],
+    open: Option<&'a BlockReport>,
+    command: Option<&'a str>,
+    /// The host in the prompt of the command.
+    host: Option<String>,
+    needless: Needless,
+    spread: Spread,
+    objects: Objects,
+}
+
+impl<'a> Writer<'a> {
+    fn line(&mut self, source: u32, number: u32, line: &str) {
+        if self.source != Some(source) {
+            self.end();
+            self.source = Some(source);
+            self.text.blocks = self.report.sources.get(source as usize).map_or(&[], |it| &it.blocks);
+        }
+        let Some(block) = self.block(number) else { return };
+        if self.text.open.is_none_or(|it| !std::ptr::eq(it, block)) {
+            self.text.begin(block, self.kept.host(source, number));
+            let name = self.name();
+            let blank = self.text.apart && !self.text.written.is_empty();
+            self.excerpt.moved.push(((source, number), (name, self.text.lines + 1 + u32::from(blank))));
+        }
+        let cited = self.kept.cites(source, number);
+        let line = line.trim_end();
+        match block.format.as_str() {
+            // The count is written again below.
+            "log" if line.contains("last message repeated ") => {}
+            "log" => {
+                let again = self.kept.repetitions(source, number);
+                // Keep the lines that identify a log: the first and last one, and `Loaded:` of a unit.
+                let ends = number == block.lines.0 || number == block.lines.1 || line.trim_start().starts_with("Loaded: ");
+                if again.is_some() || cited || ends {
+                    self.text.push(line);
+                }
+                if let Some(again) = again.filter(|it| *it > 0) {
+                    self.text.push(&format!("last message repeated {again} times"));
+                }
+            }
+            "objects" if line.len() > LONG || self.text.spread.is_open() => {
+                let Text { spread, needless, objects, written, lines, .. } = &mut self.text;
+                spread.push(line, &mut |line| {
+                    if needless.keeps(line) {
+                        objects.push(&short(line), false, &mut |line| push(written, lines, line));
+                    }
+                });
+            }
+            "objects" | "describe" => {
+                if self.text.needless.keeps(line) || cited {
+                    let plain = self.plain.names(source, number);
+                    let Text { objects, written, lines, .. } = &mut self.text;
+                    objects.push(&short(line), plain, &mut |line| push(written, lines, line));
+                }
+            }
+            // Constant advice of kubectl.
+            "cluster-info" if line.starts_with("To further debug") => {}
+            _ => self.text.push(line),
+        }
+    }
+
+    /// The block that a line is in, if it was understood.
+    fn block(&mut self, number: u32) -> Option<&'a BlockReport> {
+        while let Some((first, rest)) = self.text.blocks.split_first() {
+            if number <= first.lines.1 {
+                return Some(first).filter(|it| number >= it.lines.0 && it.format != "unknown");
+            }
+            self.text.blocks = rest;
+        }
+        None
+    }
+
+    fn name(&self) -> String {
+        let source = self.source.and_then(|at| self.report.sources.get(at as usize));
+        source.map(|it| it.name.strip_prefix(super::link::PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
+    }
+
+    fn end(&mut self) {
+        let mut text = std::mem::take(&mut self.text);
+        text.end_block();
+        if !text.written.is_empty() {
+            let name = self.name();
+            self.excerpt.texts.push(Named { name, text: text.written });
+        }
+    }
+}
+
+impl<'a> Text<'a> {
+    /// Begins a block: with its command, or separated from the previous one.
+    fn begin(&mut self, block: &'a BlockReport, host: Option<&str>) {
+        self.end_block();
+        let command = block.whole.as_deref().or(block.command.as_deref());
+        if command != self.command || command.is_some() && host != self.host.as_deref() {
+            let prompt = host.map_or_else(|| "$".to_owned(), |host| format!("{HOST_PROMPT}{host}:~#"));
+            // A fence ends the output of the command before.
+            let line = command.map_or_else(
+                || "```".to_owned(),
+                |command| format!("{prompt} {}", command.split_whitespace().collect::<Vec<_>>().join(" ")),
+            );
+            self.push(&line);
+        } else if self.open.is_some() {
+            self.push("");
+        }
+        self.command = command;
+        self.host = host.map(str::to_owned);
+        self.open = Some(block);
+        self.needless = Needless::default();
+        self.spread = Spread::default();
+    }
+
+    fn end_block(&mut self) {
+        let Self { objects, written, lines, .. } = self;
+        objects.finish(&mut |line| push(written, lines, line));
+    }
+
+    fn push(&mut self, line: &str) {
+        if line.is_empty() {
+            self.apart = true;
+            return;
+        }
+        // One blank line is enough, and none before a command.
+        if std::mem::take(&mut self.apart) && !is_prompt(line) && !self.written.is_empty() {
+            push(&mut self.written, &mut self.lines, "");
+        }
+        push(&mut self.written, &mut self.lines, line);
+    }
+}
+
+fn is_prompt(line: &str) -> bool {
+    line.starts_with("$ ") || line.starts_with(HOST_PROMPT)
+}
+
+/// A line without the ID of a container: only its runtime matters.
+fn short(line: &str) -> Cow<'_, str> {
+    let key = line.trim_start().trim_start_matches('"');
+    let place = line.find("://").filter(|_| key.starts_with("Container ID:") || key.starts_with("containerID"));
+    let Some((scheme, id)) = place.and_then(|at| line.split_at_checked(at + 3)) else { return line.into() };
+    // Keep the quote and comma after the ID.
+    format!("{scheme}{}", id.trim_start_matches(|c: char| c.is_ascii_alphanumeric())).into()
+}
+
+fn push(written: &mut String, lines: &mut u32, line: &str) {
+    written.push_str(line);
+    written.push('\n');
+    *lines += 1;
+}

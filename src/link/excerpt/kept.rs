@@ -1,0 +1,79 @@
+//! Lines that an excerpt must keep: those that findings quote or edit, and log lines with a meaning.
+
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::order::{Map, Set};
+use crate::base::span::Span;
+use crate::diagnose::finding::Place;
+use crate::diagnose::typed_command::{is_same_host, node_of_host};
+use crate::report::Report;
+
+/// Lines by source and number.
+pub struct Kept {
+    cited: Set<(u32, u32)>,
+    /// Log lines, with the number of their repetitions.
+    said: Map<(u32, u32), u64>,
+    /// See [`prompt_hosts`].
+    hosts: Vec<((u32, u32), Option<String>)>,
+}
+
+impl Kept {
+    /// The lines that a report needs.
+    pub fn new(report: &Report) -> Self {
+        let place = |span: Span| (span.source.0, span.line);
+        let mut cited = Vec::new();
+        let mut said = Vec::new();
+        for (cluster, diagnosis) in report.clusters() {
+            let findings = diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
+            for finding in findings {
+                cited.extend(finding.evidence.iter().map(|it| place(it.span)));
+                cited.extend(finding.edits().iter().map(|it| place(it.span)));
+            }
+            for fact in &cluster.logs {
+                said.push((place(fact.span), 0));
+                // The first and last line are enough; the others are the same.
+                if fact.last_span != fact.span {
+                    said.push((place(fact.last_span), fact.count.saturating_sub(2)));
+                }
+            }
+        }
+        Self { cited: order::set(cited), said: said.into_iter().collect(), hosts: prompt_hosts(report) }
+    }
+
+    /// The node on which the command above a line ran.
+    pub fn host(&self, source: u32, line: u32) -> Option<&str> {
+        let at = self.hosts.partition_point(|(start, _)| *start <= (source, line)).checked_sub(1)?;
+        self.hosts.get(at).filter(|(start, _)| start.0 == source)?.1.as_deref()
+    }
+
+    /// Whether a finding quotes that line.
+    pub fn cites(&self, source: u32, line: u32) -> bool {
+        self.cited.contains(&(source, line))
+    }
+
+    /// The number of repetitions of a log line; `None` if it has no meaning.
+    pub fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
+        self.said.get(&(source, line)).copied()
+    }
+}
+
+/// Source and first line of each output, sorted, with the host in its prompt. Hosts that the report does not treat as nodes, such as a
+/// laptop, are left out, and so are those on which kubectl ran.
+pub(crate) fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)> {
+    let mut hosts = Vec::new();
+    for (cluster, diagnosis) in report.clusters() {
+        let is_node = |host: &str| {
+            node_of_host(cluster, Some(host)).is_some()
+                || diagnosis.findings.iter().any(|finding| {
+                    finding.subject.kind == Kind::Node && is_same_host(&finding.subject.name, host)
+                        || finding.next.iter().any(|step| matches!(&step.place, Place::Node(node) if is_same_host(node, host)))
+                })
+        };
+        for origin in &cluster.provenance.origins {
+            let host = origin.host.as_deref().filter(|&host| origin.program != "kubectl" && is_node(host));
+            hosts.push(((origin.start.source.0, origin.start.line), host.map(str::to_owned)));
+        }
+    }
+    order::sort_by_key(&mut hosts, |it| it.0);
+    hosts
+}

@@ -1,0 +1,156 @@
+//! Objects without findings, as table rows: pods, and nodes where only the incidents go along.
+
+use std::fmt::Write as _;
+
+use crate::base::order;
+use crate::base::order::Set;
+use crate::base::span::{Seen, Span};
+use crate::base::time::Stamp;
+use crate::diagnose::finding::Severity;
+use crate::ingest::link_format::named::Named;
+use crate::link::excerpt::Detail;
+use crate::model::component::Placement;
+use crate::model::node::Node;
+use crate::model::pod::Pod;
+use crate::report::Report;
+
+/// Their command. It has a filter, so that the list does not count as complete.
+const PODS: &str = "$ kubectl get pods -A -o wide --show-labels --field-selector=status.phase!=Failed";
+const POD_COLUMNS: [&str; 9] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE", "LABELS"];
+/// The same for nodes: those with a finding are not among them.
+const NODES: &str = "$ kubectl get nodes --selector=!node-role.kubernetes.io/control-plane";
+const NODE_COLUMNS: [&str; 5] = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
+/// The gap between columns of `kubectl get`.
+const GAP: usize = 3;
+
+/// The lines that name such objects.
+#[derive(Default)]
+pub struct Plain {
+    /// By source and line.
+    lines: Set<(u32, u32)>,
+    /// Whether nodes are among them.
+    nodes: bool,
+}
+
+impl Plain {
+    /// The objects of the shown cluster for which a row is enough.
+    pub fn new(report: &Report, detail: Detail) -> Self {
+        let (are_pods, are_nodes) = (detail != Detail::Whole, detail == Detail::Incidents);
+        let pods = pods(report).filter(|_| are_pods).flat_map(|it| &it.sightings);
+        let nodes = nodes(report).filter(|_| are_nodes).flat_map(|it| &it.sightings);
+        Self { lines: order::set(pods.chain(nodes).map(|span| (span.source.0, span.line))), nodes: are_nodes }
+    }
+
+    /// Whether that line names one.
+    pub fn names(&self, source: u32, line: u32) -> bool {
+        self.lines.contains(&(source, line))
+    }
+
+    /// The rows of those that the texts show in more detail.
+    pub fn rows(&self, report: &Report) -> Vec<Named> {
+        if self.lines.is_empty() {
+            return Vec::new();
+        }
+        let now = report.cluster.now.as_ref().map(|it| it.value);
+        let pods = pods(report).filter(|it| !listed(report, &it.sightings)).map(|it| pod_row(it, now)).collect();
+        let nodes = nodes(report).filter(|it| self.nodes && !listed(report, &it.sightings)).map(|it| node_row(it, now)).collect();
+        let tables = [("nodes.txt", table(NODES, NODE_COLUMNS, nodes)), ("pods.txt", table(PODS, POD_COLUMNS, pods))];
+        tables.into_iter().filter_map(|(name, text)| Some(Named { name: name.to_owned(), text: text? })).collect()
+    }
+}
+
+/// Pods that are in no finding and belong to no control plane, whose flags are explained.
+fn pods(report: &Report) -> impl Iterator<Item = &Pod> {
+    let said = report.diagnosis.by_object();
+    let is_static = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
+    report.cluster.pods.values().filter(move |pod| said.findings_about(&pod.id).next().is_none() && !is_static(pod))
+}
+
+/// Workers with which nothing is wrong.
+fn nodes(report: &Report) -> impl Iterator<Item = &Node> {
+    let said = report.diagnosis.by_object();
+    let is_well = move |node: &Node| said.findings_about(&node.id).all(|it| it.severity == Severity::Info);
+    report.cluster.nodes.values().filter(move |node| !node.is_control_plane() && is_well(node))
+}
+
+/// Whether a row of the texts shows it already.
+fn listed(report: &Report, sightings: &[Span]) -> bool {
+    sightings.iter().any(|span| is_row(report, *span))
+}
+
+fn is_row(report: &Report, span: Span) -> bool {
+    let blocks = report.sources.get(span.source.0 as usize).map_or(&[][..], |it| &it.blocks);
+    let rest = blocks.get(blocks.partition_point(|it| it.lines.1 < span.line)..).unwrap_or_default();
+    rest.iter().take_while(|it| it.lines.0 <= span.line).any(|it| it.format == "table")
+}
+
+/// Whether a level of detail may give other texts than the level before it. Objects that only tables show stay as they are.
+pub(crate) fn changes_texts(report: &Report, detail: Detail) -> bool {
+    let is_detailed = |sightings: &[Span]| sightings.is_empty() || !sightings.iter().all(|span| is_row(report, *span));
+    match detail {
+        Detail::Whole => true,
+        Detail::ReportSummary => pods(report).any(|it| is_detailed(&it.sightings)),
+        Detail::Incidents => nodes(report).any(|it| is_detailed(&it.sightings)),
+    }
+}
+
+/// A command with the table that it prints; `None` without rows.
+fn table<const N: usize>(command: &str, header: [&str; N], rows: Vec<[String; N]>) -> Option<String> {
+    if rows.is_empty() {
+        return None;
+    }
+    let rows: Vec<[String; N]> = std::iter::once(header.map(str::to_owned)).chain(rows).collect();
+    let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(String::len).max().unwrap_or_default();
+    let widths: Vec<usize> = (0..N).map(|at| widest(at) + GAP).collect();
+    let mut text = format!("{command}\n");
+    for row in &rows {
+        for (cell, width) in row.iter().zip(&widths) {
+            let _ = write!(text, "{cell:width$}");
+        }
+        text.truncate(text.trim_end().len());
+        text.push('\n');
+    }
+    Some(text)
+}
+
+fn or_none(it: Option<&Seen<String>>) -> String {
+    it.map_or_else(|| "<none>".to_owned(), |it| it.value.clone())
+}
+
+fn pod_row(pod: &Pod, now: Option<Stamp>) -> [String; POD_COLUMNS.len()] {
+    let labels: Vec<String> = pod.labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    [
+        pod.id.namespace.clone().unwrap_or_default(),
+        pod.id.name.clone(),
+        pod.ready.as_ref().map_or_else(|| "0/0".to_owned(), |it| format!("{}/{}", it.value.ready, it.value.total)),
+        pod.status.as_ref().map_or_else(|| "Unknown".to_owned(), |it| it.value.clone()),
+        pod.restarts.as_ref().map_or_else(|| "0".to_owned(), |it| it.value.count.to_string()),
+        age(pod.age_secs.as_ref(), pod.created.as_ref(), now),
+        or_none(pod.ip.as_ref()),
+        or_none(pod.node.as_ref()),
+        if labels.is_empty() { "<none>".to_owned() } else { labels.join(",") },
+    ]
+}
+
+fn node_row(node: &Node, now: Option<Stamp>) -> [String; NODE_COLUMNS.len()] {
+    let roles: Vec<&str> = node.roles.iter().map(String::as_str).collect();
+    [
+        node.id.name.clone(),
+        node.status.as_ref().map_or_else(|| "Unknown".to_owned(), |it| it.value.clone()),
+        if roles.is_empty() { "<none>".to_owned() } else { roles.join(",") },
+        age(node.age_secs.as_ref(), node.created.as_ref(), now),
+        or_none(node.version.as_ref()),
+    ]
+}
+
+/// An age in its largest unit.
+fn age(shown: Option<&Seen<i64>>, created: Option<&Seen<Stamp>>, now: Option<Stamp>) -> String {
+    let secs = shown.map(|it| it.value).or_else(|| Some(now?.0 - created?.value.0));
+    let units = [(86_400, 'd'), (3_600, 'h'), (60, 'm')];
+    secs.map_or_else(
+        || "<unknown>".to_owned(),
+        |secs| {
+            units.iter().find(|(unit, _)| secs >= *unit).map_or_else(|| format!("{secs}s"), |(unit, sign)| format!("{}{sign}", secs / unit))
+        },
+    )
+}

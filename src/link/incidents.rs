@@ -1,0 +1,142 @@
+//! A link for a cluster that is too large for one: its incidents, with what they touch.
+
+use std::cmp::Reverse;
+
+use crate::base::i18n::Phrase;
+use crate::base::order;
+use crate::diagnose::incident::Incident;
+use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
+use crate::explain::incident::{self as fault, Group, Item, State};
+use crate::ingest::link_format::Payload;
+use crate::link::touched::parcels;
+use crate::link::{COMFORTABLE, MOST, includes, opened, same};
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::workload::workload_name;
+use crate::report::Report;
+
+/// How many texts may be tried for whether the incidents need them: each time the others are read again.
+const TRIES: usize = 16;
+
+/// A parcel with the incidents and what they touch, made of one with all pods; `best` is the shortest so far, and `length` that of its link.
+pub fn parcel(report: &Report, all: &Payload, best: &Payload, length: usize) -> Option<Payload> {
+    let told = Told::of(report);
+    let remains = |parcel: &Payload| told.remains(&opened(parcel));
+    let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
+    order::sort_by_key(&mut parcels, size);
+    parcels.dedup();
+    // An only text that nothing was cut from can neither stay nor be left out.
+    parcels.retain(|it| best.texts.len() > 1 || !includes(it, best));
+    // Packing takes time: what is longer than a parcel that is too long is not tried.
+    let short = parcels.iter().take_while(|it| !includes(it, best) && fits(it, COMFORTABLE)).count();
+    let (short, long) = parcels.split_at(short);
+    // Of those that arrive everywhere, the one that tells most.
+    if let Some(parcel) = short.iter().rev().find(|it| remains(it)) {
+        return Some(parcel.clone());
+    }
+    if length <= MOST {
+        return None;
+    }
+    let parcel = long.iter().take_while(|it| fits(&without(it, &longest(it)), MOST)).find(|it| remains(it))?;
+    without_needless(parcel.clone(), remains).filter(|it| fits(it, MOST))
+}
+
+fn fits(parcel: &Payload, most: usize) -> bool {
+    parcel.link_length(most) <= most
+}
+
+/// The names of the texts that may be left out, the longest first.
+fn longest(parcel: &Payload) -> Vec<String> {
+    let mut texts: Vec<_> = parcel.texts.iter().collect();
+    order::sort_by_key(&mut texts, |it| Reverse(it.text.len()));
+    texts.into_iter().take(TRIES).map(|it| it.name.clone()).collect()
+}
+
+fn without(parcel: &Payload, names: &[String]) -> Payload {
+    Payload { notes: parcel.notes.clone(), texts: parcel.texts.iter().filter(|it| !names.contains(&it.name)).cloned().collect() }
+}
+
+/// Its letters before it is packed.
+fn size(parcel: &Payload) -> usize {
+    parcel.texts.iter().map(|it| it.text.len()).sum()
+}
+
+/// Leaves out texts without which the incidents remain the same, the longest first, until a link arrives everywhere.
+/// `None` once it is certain that no link can hold the rest.
+fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> Option<Payload> {
+    let names = longest(&parcel);
+    let mut untried = names.as_slice();
+    while let Some((name, rest)) = untried.split_first() {
+        untried = rest;
+        let less = without(&parcel, std::slice::from_ref(name));
+        if remains(&less) {
+            parcel = less;
+            if fits(&parcel, COMFORTABLE) {
+                break;
+            }
+        } else if !fits(&without(&parcel, untried), MOST) {
+            return None;
+        }
+    }
+    Some(parcel)
+}
+
+/// The sentences about an incident, except those that count all pods: a link has fewer.
+fn sentences<'a>(incident: &'a Incident, statements: &'a [Statement]) -> impl Iterator<Item = &'a Phrase> {
+    let all = [&incident.hit, &incident.still_works, &incident.at_risk, &incident.alternatives];
+    all.into_iter().flatten().filter(|sentence| topic_of(sentence, statements) != Some(&Topic::AllPods))
+}
+
+fn topic_of<'a>(sentence: &Phrase, statements: &'a [Statement]) -> Option<&'a Topic> {
+    statements.iter().find(|it| it.phrase == *sentence).map(|it| &it.topic)
+}
+
+/// What a reader is told of the incidents.
+struct Told<'a> {
+    report: &'a Report,
+    /// One for each incident.
+    pictures: Vec<Vec<Group>>,
+    /// The impact of each incident.
+    statements: Vec<Vec<Statement>>,
+}
+
+impl<'a> Told<'a> {
+    fn of(report: &'a Report) -> Self {
+        let mut pictures: Vec<Vec<Group>> = (0..report.diagnosis.incidents.len()).map(|at| fault::picture(report, at)).collect();
+        for it in pictures.iter_mut().flatten() {
+            unplaced(&mut it.items);
+        }
+        Self { report, pictures, statements: statements_by_incident(&report.cluster, &report.diagnosis) }
+    }
+
+    /// Whether another report tells the same, though perhaps less of what still works.
+    fn remains(&self, opened: &Report) -> bool {
+        if !same(&opened.diagnosis, &self.report.diagnosis) {
+            return false;
+        }
+        // Of many workloads that lost a pod only some are named. Others may be, if all their pods came along.
+        let is_complete = |topic: &Topic| {
+            let Topic::Workload { name, .. } = topic else { return false };
+            let pods = |it: &Report| {
+                it.cluster.pods.values().filter(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod)) == *name).count()
+            };
+            pods(opened) > 0 && pods(opened) == pods(self.report)
+        };
+        let other = Told::of(opened);
+        let before = self.report.diagnosis.incidents.iter().zip(&self.statements);
+        let mut pairs = before.zip(opened.diagnosis.incidents.iter().zip(&other.statements));
+        let has_same_words = pairs.all(|((was, old), (is, new))| {
+            let is_extra = |now: &Phrase| is.still_works.contains(now) && topic_of(now, new).is_some_and(is_complete);
+            was.headline == is.headline && sentences(is, new).all(|now| sentences(was, old).any(|then| then == now) || is_extra(now))
+        });
+        has_same_words && self.pictures == other.pictures
+    }
+}
+
+/// Without the lines that prove it, which stand elsewhere, and without what may have been left out.
+fn unplaced(items: &mut Vec<Item>) {
+    items.retain(|it| it.state != State::NotShown);
+    for item in items {
+        item.line = None;
+        unplaced(&mut item.then);
+    }
+}

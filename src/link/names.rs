@@ -1,0 +1,84 @@
+//! Names that identify a cluster, for [`Aliases`](crate::redact::aliases::Aliases), without those of known products.
+
+use crate::base::kind::Kind;
+use crate::model::cluster::Cluster;
+use crate::model::products;
+use crate::parse::cell::is_name;
+use crate::redact::aliases::Names;
+
+/// Registries that everyone uses.
+const PUBLIC: [&str; 14] = [
+    "docker.io",
+    "index.docker.io",
+    "registry.k8s.io",
+    "k8s.gcr.io",
+    "gcr.io",
+    "quay.io",
+    "ghcr.io",
+    "mcr.microsoft.com",
+    "public.ecr.aws",
+    "nvcr.io",
+    "registry.access.redhat.com",
+    "registry.redhat.io",
+    "registry.gitlab.com",
+    "docker.elastic.co",
+];
+
+/// Prefixes of namespaces that come with a distribution.
+const SYSTEM: [&str; 9] = ["kube-", "openshift", "cattle-", "tigera-", "istio-", "gke-", "aws-", "azure-", "calico-"];
+
+impl Names {
+    /// The names of a cluster.
+    pub fn of(cluster: &Cluster) -> Self {
+        // Leave out placeholders for missing names.
+        let nodes = cluster.nodes.keys().filter(|it| is_name(it)).cloned().collect();
+        let mut names = Self { nodes, ..Self::default() };
+        let ids = cluster.pods.keys().chain(cluster.others.keys());
+        let mut last = "";
+        for id in ids {
+            let namespace = if id.kind == Kind::Namespace { Some(id.name.as_str()) } else { id.namespace.as_deref() };
+            if let Some(namespace) = namespace.filter(|it| *it != last) {
+                last = namespace;
+                if !known(namespace) {
+                    names.namespaces.push(namespace.to_owned());
+                }
+            }
+        }
+        for pod in cluster.pods.values() {
+            names.addresses.extend(pod.ip.iter().map(|it| it.value.clone()));
+            for image in pod.containers.iter().filter_map(|it| it.image.as_ref()) {
+                let host = image.value.split_once('/').map_or("", |(host, _)| host.split(':').next().unwrap_or_default());
+                if host.contains('.')
+                    && !is_address(host)
+                    && !PUBLIC.contains(&host)
+                    && names.registries.last().is_none_or(|last| last != host)
+                {
+                    names.registries.push(host.to_owned());
+                }
+            }
+        }
+        names.addresses.extend(cluster.nodes.values().filter_map(|it| it.internal_ip.as_ref()).map(|it| it.value.clone()));
+        for endpoint in &cluster.endpoints {
+            let host = &endpoint.value.host;
+            if is_address(host) {
+                names.addresses.push(host.clone());
+            } else if host != "localhost" {
+                names.hosts.push(host.clone());
+            }
+        }
+        names.hosts.extend(cluster.graph.external_hosts().into_iter().map(str::to_owned));
+        names
+    }
+}
+
+fn is_address(host: &str) -> bool {
+    host.bytes().all(|it| it.is_ascii_digit() || it == b'.') || host.contains(':')
+}
+
+/// Whether a namespace belongs to a product or is named after one, so that its pods can be recognised.
+fn known(namespace: &str) -> bool {
+    SYSTEM.iter().any(|it| namespace.starts_with(it))
+        || products::by_namespace(namespace).is_some()
+        || products::by_prefix(namespace).is_some()
+        || products::all_products().any(|it| it.id == namespace || it.images.contains(&namespace))
+}

@@ -1,0 +1,102 @@
+//! Notes in a parcel: corrections, dismissals and the shown cluster. They are lines with tabs; unknown lines are skipped, so that later
+//! versions can add some.
+
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
+use crate::diagnose::dismissal::Dismissal;
+use crate::link::excerpt::Moved;
+use crate::model::object_ref::ObjectRef;
+use crate::parse::correction::{CorrectedFields, Correction};
+use crate::report::Report;
+
+/// The notes of a parcel.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Notes {
+    /// The version that wrote them.
+    pub version: String,
+    /// Corrections by the user.
+    pub corrections: Vec<Correction>,
+    /// What the user has set aside.
+    pub dismissals: Vec<Dismissal>,
+    /// The index of the shown cluster.
+    pub cluster: usize,
+}
+
+impl Notes {
+    /// The notes for an excerpt of the texts, in which blocks have moved.
+    pub fn moved(&self, report: &Report, moved: &[Moved]) -> Self {
+        let place = |it: &Correction| {
+            let source = report.sources.iter().position(|source| source.name == it.source)?;
+            let from = (u32::try_from(source).ok()?, it.line);
+            let (_, (source, line)) = moved.iter().find(|(at, _)| *at == from)?;
+            Some(Correction { source: source.clone(), line: *line, told: it.told.clone() })
+        };
+        // Ignored blocks are not in the excerpt.
+        let corrections = self.corrections.iter().filter_map(place).collect();
+        Self { version: env!("CARGO_PKG_VERSION").to_owned(), corrections, ..self.clone() }
+    }
+
+    /// As lines.
+    pub fn to_text(&self) -> String {
+        let mut out = self.version.clone();
+        let mut line = |words: &[&str]| {
+            for (at, word) in words.iter().enumerate() {
+                out.push(if at == 0 { '\n' } else { '\t' });
+                out.push_str(&word.replace(['\t', '\n'], " "));
+            }
+        };
+        if self.cluster > 0 {
+            line(&["cluster", &self.cluster.to_string()]);
+        }
+        for it in &self.dismissals {
+            let subject = it.subject.as_ref();
+            let namespace = subject.and_then(|it| it.namespace.as_deref()).unwrap_or_default();
+            let (kind, name) = subject.map_or(("", ""), |it| (it.kind.plural(), it.name.as_str()));
+            line(&["dismiss", &it.rule, &it.reason, kind, namespace, name]);
+        }
+        for Correction { source, line: at, told } in &self.corrections {
+            let own = |word: &Option<String>| word.clone().unwrap_or_default();
+            let stamp = told.at.map(|it| it.0.to_string()).unwrap_or_default();
+            let ignored = if told.ignored { "ignored" } else { "" };
+            line(&["told", source, &at.to_string(), &own(&told.resource), &own(&told.namespace), &stamp, &own(&told.cluster), ignored]);
+        }
+        out
+    }
+
+    /// Reads these lines; `input` is the name of the input with the texts.
+    pub fn read(text: &str, input: &str) -> Self {
+        let mut lines = text.lines();
+        let mut notes = Self { version: lines.next().unwrap_or_default().to_owned(), ..Self::default() };
+        for line in lines {
+            let words: Vec<&str> = line.split('\t').collect();
+            let own = |word: &str| (!word.is_empty()).then(|| word.to_owned());
+            match words.as_slice() {
+                ["cluster", at, ..] => notes.cluster = at.parse().unwrap_or_default(),
+                ["dismiss", rule, reason, kind, namespace, name, ..] => {
+                    let subject = (!kind.is_empty()).then(|| ObjectRef {
+                        kind: Kind::parse(kind),
+                        namespace: own(namespace),
+                        name: (*name).to_owned(),
+                    });
+                    notes.dismissals.push(Dismissal { rule: (*rule).to_owned(), subject, reason: (*reason).to_owned() });
+                }
+                ["told", source, line, resource, namespace, at, cluster, ignored, ..] => {
+                    let told = CorrectedFields {
+                        resource: own(resource),
+                        namespace: own(namespace),
+                        at: at.parse().ok().map(Stamp),
+                        cluster: own(cluster),
+                        ignored: !ignored.is_empty(),
+                    };
+                    notes.corrections.push(Correction {
+                        source: format!("{input}/{source}"),
+                        line: line.parse().unwrap_or_default(),
+                        told,
+                    });
+                }
+                _ => {}
+            }
+        }
+        notes
+    }
+}

@@ -1,0 +1,123 @@
+//! What the incidents of a large cluster touch: the pods without which a reader would be told something else of them.
+
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map, Set};
+use crate::diagnose::render::impact::{Statement, Topic};
+use crate::explain::incident::{Group, Item};
+use crate::ingest::link_format::Payload;
+use crate::link::excerpt::cut::{LeftOut, cut};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::workload::{workload_name, youngest_sibling};
+use crate::report::Report;
+
+/// Ready pods that stay of each affected workload. With only one, the workload would be reported as at risk.
+const READY_PODS_KEPT: usize = 2;
+
+/// What stays beside the pods that an incident is about.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Beside {
+    /// None.
+    Nothing,
+    /// Those of workloads that lost several: of two pods alone it would be said that none serves.
+    Several,
+    /// The pods of workloads of which is said how many still serve.
+    Counted,
+    /// Those of every workload that lost a pod.
+    Workloads,
+    /// In addition, all pods of the cluster itself: that one of them is missing may be the fault.
+    System,
+}
+
+/// Parcels with more or less of what the incidents do not touch. `pictures` and `statements` are those of the incidents.
+pub(super) fn parcels(
+    report: &Report,
+    pictures: &[Vec<Group>],
+    statements: &[Vec<Statement>],
+    all: &Payload,
+) -> impl Iterator<Item = Payload> {
+    let levels = [Beside::Nothing, Beside::Several, Beside::Counted, Beside::Workloads, Beside::System];
+    let mut distinct = Vec::from(levels.map(|beside| left_out(report, pictures, statements, beside)));
+    distinct.dedup();
+    distinct.into_iter().map(move |left_out| Payload { notes: all.notes.clone(), texts: cut(&all.texts, &left_out) })
+}
+
+fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], beside: Beside) -> LeftOut<'a> {
+    let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
+    let mut objects: Vec<&ObjectRef> = Vec::new();
+    let mut workloads: Set<String> = Set::default();
+    pictures.iter().flatten().for_each(|it| shown(&it.items, &mut objects));
+    for incident in &diagnosis.incidents {
+        objects.extend(incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|it| it.objects()));
+    }
+    for statement in statements.iter().flatten().filter(|_| beside >= Beside::Counted) {
+        if let Topic::Workload { name, .. } = &statement.topic {
+            workloads.insert(name.clone());
+        }
+    }
+    let nodes: Set<&str> = order::set(objects.iter().filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()));
+    let objects: Set<&ObjectRef> = order::set(objects);
+    let near = cluster.pods.values().filter(|pod| {
+        let on = pod.node.as_ref().is_some_and(|it| nodes.contains(it.value.as_str()));
+        // Findings count those that are not well, and name some of them.
+        on || pod.is_well() == Some(false) || objects.contains(&pod.id) || pod.component.as_ref().is_some_and(|it| it.role.is_core())
+    });
+    let path = |pod: &Pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod));
+    let mut once: Set<String> = Set::default();
+    for pod in near.clone() {
+        let again = !once.insert(path(pod));
+        if beside >= Beside::Workloads || again && beside == Beside::Several {
+            workloads.insert(path(pod));
+        }
+    }
+    let others = cluster.pods.values().filter(|pod| workloads.contains(&path(pod)));
+    // When a pod was lost is known from the one that took its place.
+    let instead = near.clone().filter_map(|pod| youngest_sibling(cluster, pod));
+    let mut touched: Set<&ObjectRef> = order::set(near.clone().chain(others).chain(instead).map(|pod| &pod.id));
+    // Without a few ready pods, a workload that lost one would seem to be down, which changes the order of the incidents.
+    let mut kept: Map<String, usize> = Map::new();
+    for pod in cluster.pods.values().filter(|pod| beside >= Beside::Counted && pod.is_ready() == Some(true)) {
+        let workload = path(pod);
+        if once.contains(&workload) && !touched.contains(&pod.id) {
+            let count = kept.slot(workload, || 0);
+            if *count < READY_PODS_KEPT {
+                *count += 1;
+                touched.insert(&pod.id);
+            }
+        }
+    }
+    let names: Set<&str> = order::set(touched.iter().map(|it| it.name.as_str()));
+    LeftOut {
+        pods: order::set(cluster.pods.keys().map(|it| it.name.as_str()).filter(|it| !names.contains(it))),
+        others: others_left_out(cluster, touched.iter().chain(&objects).copied()),
+        whole_system: beside == Beside::System,
+    }
+}
+
+/// The other objects in namespaces that share no name with what is touched: `shop/web` belongs to `shop/web-5d4f-x7k2p`, and
+/// `shop/web-k8x2p` to `shop/web`.
+fn others_left_out<'a, 'b>(cluster: &'a Cluster, touched: impl Iterator<Item = &'b ObjectRef>) -> Set<(&'a str, &'a str)> {
+    let kin: Set<(&str, &str)> =
+        order::set(touched.filter_map(path).flat_map(|(namespace, name)| names(name).map(move |it| (namespace, it))));
+    let others = cluster.others.keys().filter_map(path);
+    order::set(others.filter(|(namespace, name)| !names(name).take(2).any(|it| kin.contains(&(*namespace, it)))))
+}
+
+/// Its namespace and its name.
+fn path(id: &ObjectRef) -> Option<(&str, &str)> {
+    Some((id.namespace.as_deref()?, id.name.as_str()))
+}
+
+/// `web-5d4f-x7k2p`, `web-5d4f`, `web`.
+fn names(name: &str) -> impl Iterator<Item = &str> {
+    std::iter::successors(Some(name), |it| Some(it.rsplit_once('-')?.0))
+}
+
+/// The objects of a picture of words, without the nodes that stand there by their names alone.
+fn shown<'a>(items: &'a [Item], into: &mut Vec<&'a ObjectRef>) {
+    for item in items {
+        into.extend(item.about.iter().filter(|it| it.kind != Kind::Node || !item.then.is_empty()));
+        shown(&item.then, into);
+    }
+}

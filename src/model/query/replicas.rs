@@ -1,0 +1,107 @@
+//! The pods of each workload and Service, looked up by one of them.
+
+use crate::base::kind::Kind;
+use crate::base::order::{Map, Set};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::workload::{pods_of_workload, workload_name};
+use crate::model::spec::Selector;
+
+/// The selector of a Service or budget, if the text shows one with requirements.
+pub(crate) fn shown_selector<'a>(cluster: &'a Cluster, holder: &ObjectRef) -> Option<Selector<'a>> {
+    cluster.graph.selection(holder).map(|it| Selector::new(&it.field)).filter(|it| !it.is_empty())
+}
+
+/// Whether the selector of a Service or budget matches the labels of a pod, even a finished one; `None` unless both are shown.
+pub(crate) fn selects(cluster: &Cluster, holder: &ObjectRef, pod: &Pod) -> Option<bool> {
+    let selector = shown_selector(cluster, holder).filter(|_| !pod.labels.is_empty())?;
+    Some(selector.matches(&|key| pod.labels.get(key).map(String::as_str)))
+}
+
+/// The unfinished pods that a Service selects, without those that only may be in its namespace.
+pub(crate) fn pods_behind<'a>(cluster: &'a Cluster, service: &ObjectRef) -> Vec<&'a Pod> {
+    cluster.graph.selected_pods(cluster, service).filter(|pod| pod.id.namespace == service.namespace).collect()
+}
+
+/// The pods that should run, by namespace and workload.
+type Workloads<'a> = Map<(Option<&'a str>, &'a str), Vec<&'a Pod>>;
+
+/// The pods of a cluster by workload and Service.
+pub struct Replicas<'a> {
+    cluster: &'a Cluster,
+    /// All workloads, if most of them will be asked for.
+    workloads: Option<Workloads<'a>>,
+    services: Vec<Serving<'a>>,
+    services_of: Map<&'a ObjectRef, Vec<usize>>,
+    /// How many pods should run but are not ready, or are on a silent node.
+    pub unready: usize,
+}
+
+/// A workload or a Service with its pods.
+pub struct Serving<'a> {
+    /// `shop/cart`.
+    pub name: String,
+    /// Those that should run.
+    pub pods: Vec<&'a Pod>,
+}
+
+impl<'a> Serving<'a> {
+    /// The ready pods, without those that are `down`.
+    pub fn ready(&self, down: &Set<&ObjectRef>) -> Vec<&'a Pod> {
+        self.pods.iter().copied().filter(|pod| pod.is_ready() == Some(true) && !down.contains(&&pod.id)).collect()
+    }
+}
+
+impl<'a> Replicas<'a> {
+    /// Finds the pods of all Services. Those of a workload are found on demand: an incident touches few in a large cluster.
+    pub fn new(cluster: &'a Cluster) -> Self {
+        let mut res = Self { cluster, workloads: None, services: Vec::new(), services_of: Map::new(), unready: 0 };
+        res.unready = cluster.noteworthy_pods().filter(|pod| !pod.is_over() && pod.is_ready() != Some(true)).count();
+        let silent = cluster.nodes.values().filter(|node| node.is_ready() == Some(false));
+        res.unready +=
+            silent.flat_map(|node| cluster.pods_on(&node.id.name)).filter(|pod| !pod.is_over() && pod.is_ready() == Some(true)).count();
+        let mut pairs: Vec<(&ObjectRef, usize)> = Vec::new();
+        for service in cluster.others_of(&Kind::Service).filter(|it| cluster.graph.selection(&it.id).is_some()) {
+            let pods: Vec<&Pod> = pods_behind(cluster, &service.id).into_iter().filter(|pod| !pod.is_over()).collect();
+            pairs.extend(pods.iter().map(|pod| (&pod.id, res.services.len())));
+            res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods });
+        }
+        crate::base::order::sort(&mut pairs);
+        for (pod, service) in pairs {
+            res.services_of.slot(pod, Vec::new).push(service);
+        }
+        res
+    }
+
+    /// Finds the pods of all workloads in one pass, which is faster if most of them will be asked for.
+    pub(crate) fn index_workloads(&mut self) {
+        let mut workloads = Workloads::new();
+        for pod in self.cluster.pods.values().filter(|pod| !pod.is_over()) {
+            workloads.slot((pod.id.namespace.as_deref(), workload_name(pod)), Vec::new).push(pod);
+        }
+        self.workloads = Some(workloads);
+    }
+
+    /// The workloads of some pods.
+    pub fn workloads_of(&self, pods: &Set<&ObjectRef>) -> Vec<Serving<'a>> {
+        let keys = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(|pod| (pod.id.namespace.as_deref(), workload_name(pod)));
+        let keys: Set<(Option<&str>, &str)> = keys.collect();
+        keys.into_iter().filter_map(|(namespace, name)| self.workload(namespace, name)).collect()
+    }
+
+    /// A workload, if any of its pods should run.
+    pub(crate) fn workload(&self, namespace: Option<&str>, name: &str) -> Option<Serving<'a>> {
+        let pods: Vec<&Pod> = match &self.workloads {
+            Some(all) => all.get(&(namespace, name))?.clone(),
+            None => pods_of_workload(self.cluster, namespace, name).filter(|pod| !pod.is_over()).collect(),
+        };
+        (!pods.is_empty()).then(|| Serving { name: ObjectRef::path(namespace, name), pods })
+    }
+
+    /// The Services that select any of these pods, if the text shows selectors and labels.
+    pub fn services_of(&self, pods: &Set<&ObjectRef>) -> Vec<&Serving<'a>> {
+        let at: Set<usize> = pods.iter().filter_map(|pod| self.services_of.get(*pod)).flatten().copied().collect();
+        at.iter().filter_map(|at| self.services.get(*at)).collect()
+    }
+}

@@ -1,0 +1,153 @@
+//! Groups pods: several of one workload with the same fault are one finding.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Map;
+use crate::base::span::Span;
+use crate::base::strings::{is_generated, without_generated};
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
+use crate::model::query::pods::{pod_line, pod_reason, pod_status};
+
+/// Pods of one workload with the same STATUS.
+pub struct Group<'a> {
+    /// The first by name.
+    pub first: &'a Pod,
+    /// The others.
+    pub rest: Vec<&'a Pod>,
+    workload: String,
+}
+
+impl<'a> Group<'a> {
+    /// A group of one.
+    pub fn new(first: &'a Pod) -> Self {
+        Self { first, rest: Vec::new(), workload: workload_of(first) }
+    }
+
+    /// All of them.
+    pub fn pods(&self) -> impl Iterator<Item = &Pod> {
+        std::iter::once(self.first).chain(self.rest.iter().copied())
+    }
+
+    /// The others by their ids.
+    pub fn also(&self) -> Vec<ObjectRef> {
+        self.rest.iter().map(|pod| pod.id.clone()).collect()
+    }
+
+    /// The title for one pod, or for several from their number and workload.
+    pub fn title(&self, one: Phrase, several: impl Fn(usize, &str) -> Phrase) -> Phrase {
+        if self.rest.is_empty() { one } else { several(self.rest.len() + 1, &self.workload) }
+    }
+}
+
+/// The line with the STATUS of a pod.
+pub fn status_line(pod: &Pod) -> Span {
+    pod.status.as_ref().map_or_else(|| pod_line(pod), |it| it.span)
+}
+
+/// The pods that `wanted` selects, by workload and STATUS, sorted by name.
+pub fn groups(cluster: &Cluster, wanted: fn(&Pod) -> bool) -> Vec<Group<'_>> {
+    groups_by(cluster.noteworthy_pods().filter(|pod| wanted(pod)).collect(), pod_reason)
+}
+
+/// Pods by workload and the value of `alike`, sorted by name.
+pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
+    let mut by_workload: Map<(Option<&str>, String, &str), Vec<&Pod>> = Map::new();
+    let mut sets: Map<(Option<&str>, &str), usize> = Map::new();
+    for (pod, set) in pods.iter().filter_map(|pod| Some((pod, set_of(pod)?))) {
+        *sets.slot((pod.id.namespace.as_deref(), set), || 0) += 1;
+    }
+    for pod in pods {
+        // Without a known owner, `db-0` and `db-1` together show a StatefulSet.
+        let set = set_of(pod).filter(|set| sets.get(&(pod.id.namespace.as_deref(), *set)).is_some_and(|count| *count > 1));
+        let key = (pod.id.namespace.as_deref(), set.map_or_else(|| workload_of(pod), str::to_owned), alike(pod));
+        by_workload.slot(key, Default::default).push(pod);
+    }
+    by_workload
+        .into_iter()
+        .filter_map(|((_, workload, _), pods)| {
+            let (first, rest) = pods.split_first()?;
+            Some(Group { first, rest: rest.to_vec(), workload })
+        })
+        .collect()
+}
+
+/// For [`groups_by`]: groups by workload only.
+pub fn any_status(_: &Pod) -> &'static str {
+    ""
+}
+
+/// Whether the pods of an owner are replicas. Static pods belong to their node, and the steps of a workflow differ.
+fn makes_equal(owner: &ObjectRef) -> bool {
+    matches!(owner.kind, Kind::ReplicationController | Kind::Job) || owner.kind.name().ends_with("Set")
+}
+
+/// The name of the workload: that of the owner, else the pod's name without its generated suffix.
+pub fn workload_of(pod: &Pod) -> String {
+    workload_name(pod).to_owned()
+}
+
+/// The same without allocating: large clusters have many pods.
+pub fn workload_name(pod: &Pod) -> &str {
+    match &pod.owner {
+        Some(owner) if makes_equal(&owner.value) => without_generated(&owner.value.name, false),
+        Some(_) => &pod.id.name,
+        None => without_generated(&pod.id.name, true),
+    }
+}
+
+/// The pods of a workload, in order.
+pub(crate) fn pods_of_workload<'a>(cluster: &'a Cluster, namespace: Option<&str>, name: &str) -> impl Iterator<Item = &'a Pod> {
+    cluster.pods_related(namespace, name).filter(move |pod| workload_name(pod) == name)
+}
+
+/// The name of a `StatefulSet` from its pod `db-0`. Static pods end with the name of their node, which may be a number.
+fn set_of(pod: &Pod) -> Option<&str> {
+    let known = pod.owner.is_some() || pod.component.as_ref().is_some_and(|it| it.role.is_control_plane());
+    let (set, number) = pod.id.name.rsplit_once('-').filter(|_| !known)?;
+    (number.len() < 4 && number.bytes().all(|it| it.is_ascii_digit())).then_some(set)
+}
+
+/// A name without generated suffixes: the hash of a ReplicaSet, and for a pod five more characters.
+pub fn strip_generated_suffix(name: &str, of_pod: bool) -> String {
+    without_generated(name, of_pod).to_owned()
+}
+
+/// The ReplicaSet of a pod: its owner, else from its name if that contains a hash.
+pub fn replica_set(pod: &Pod) -> Option<&str> {
+    if let Some(owner) = &pod.owner {
+        return (owner.value.kind == Kind::ReplicaSet).then_some(owner.value.name.as_str());
+    }
+    let (set, own) = pod.id.name.rsplit_once('-')?;
+    let (_, hash) = set.rsplit_once('-')?;
+    (is_generated(own, 5..=5) && is_generated(hash, 8..=10)).then_some(set)
+}
+
+/// The youngest pod of the same ReplicaSet, if it is younger than this one. It shows when this one was replaced.
+pub fn youngest_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
+    let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
+    let set = replica_set(pod)?;
+    let siblings = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(|it| replica_set(it) == Some(set));
+    // A pod that is itself being deleted replaces nothing.
+    let siblings = siblings.filter(|it| !pod_status(it).starts_with("Terminating"));
+    siblings.filter(|it| pod_status(it) != "Evicted" && age(it).is_some() && age(it) < age(pod)).min_by_key(|it| age(it))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_lose_what_controllers_append() {
+        for (pod, workload) in [
+            ("coredns-558698fb9f-6n4mq", "coredns"),
+            ("cadvisor-9jp79", "cadvisor"),
+            ("kube-apiserver-node-1", "kube-apiserver-node-1"),
+            ("mysql-0", "mysql-0"),
+            ("tigera-operator-6bbdd8d949-z4lll", "tigera-operator"),
+        ] {
+            assert_eq!(workload_of(&Pod::new(ObjectRef::pod(None, pod))), workload, "{pod}");
+        }
+    }
+}

@@ -1,0 +1,351 @@
+//! A drill that is being played: the question, hints by degree, what is said to an answer, and the solution with its proof.
+//! Everything is worked out from the texts of the drill, so nothing of it has to be sent along.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::base::time::age;
+use crate::diagnose::finding::Finding;
+use crate::diagnose::incident::Incident;
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::workload::workload_name;
+use crate::report::Report;
+use crate::teach::drill::Drill;
+use crate::teach::drill::answer::Outcome;
+use crate::teach::drill::choices::{Choice, Facts, NOTHING, OWN, choices};
+use crate::teach::drill::kubectl::Kubectl;
+use crate::teach::drill::typed::commands;
+use crate::{phrase, text, wire};
+
+/// What the trainee is told at first.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Briefing {
+    /// The title.
+    pub title: Phrase,
+    /// What has happened, and the question.
+    pub situation: Phrase,
+    /// The causes to choose from.
+    pub choices: Vec<Phrase>,
+    /// How many hints there are.
+    pub hints: usize,
+}
+
+wire! { struct Briefing { title, situation, choices, hints } }
+
+/// The answer to a command, as the page shows it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reply {
+    /// What is printed.
+    pub text: String,
+    /// What is said beside it; may be empty.
+    pub note: Phrase,
+    /// Whether it is an error.
+    pub failed: bool,
+    /// Whether the line that proves the cause is in it.
+    pub found: bool,
+}
+
+wire! { struct Reply { text, note, failed, found } }
+
+/// What is said to an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Judgement {
+    /// It is the cause.
+    Right,
+    /// It is true, but follows from the cause.
+    Effect,
+    /// Nothing says so.
+    Wrong,
+}
+
+wire! { enum Judgement { Right, Effect, Wrong } }
+
+impl Judgement {
+    /// What the trainee reads.
+    pub const fn text(self) -> Text {
+        match self {
+            Self::Right => text!("Correct: that is the root cause.", "正确：这就是原因。"),
+            Self::Effect => text!("True, but that is a symptom. What is causing it?", "确实如此，但它是由别的问题引起的。是什么呢？"),
+            Self::Wrong => text!("No: nothing in the output supports that.", "不对：输出中没有这样的迹象。"),
+        }
+    }
+}
+
+/// The solution.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Solution {
+    /// The cause in a line.
+    pub cause: Phrase,
+    /// How it is known, or why it matters.
+    pub why: Phrase,
+    /// What to do.
+    pub fix: Phrase,
+    /// The lines that prove it, each with what it shows.
+    pub proof: Vec<(String, Phrase)>,
+    /// The fewest commands that show these lines.
+    pub way: Vec<String>,
+}
+
+wire! { struct Solution { cause, why, fix, proof, way } }
+
+/// See the module.
+#[derive(Debug)]
+pub struct Exercise {
+    drill: Drill,
+    kubectl: Kubectl,
+    choices: Vec<Choice>,
+}
+
+/// Common causes, which fill up the wrong choices when the family of the right one is too small. Ids of rules.
+pub const OTHERS: [&str; 25] = [
+    "svc-selector-no-pods",
+    "exit-137-oom",
+    "mount-missing-secret-cm",
+    "sched-insufficient",
+    "liveness-failing",
+    "image-pull",
+    "netpol-blocks-dns",
+    "node-not-ready",
+    "sched-untolerated-taint",
+    "quota-exceeded",
+    "coredns-not-ready",
+    "svc-targetport-mismatch",
+    "rbac-forbidden-app",
+    "pvc-pending-class-missing",
+    "svc-scaled-to-zero",
+    "volume-multi-attach",
+    "ingress-backend-missing",
+    "pdb-blocks-drain",
+    "etcd-cert-expired",
+    "node-unknown-lost-heartbeat",
+    "node-disk-pressure",
+    "cron-suspended",
+    "webhook-backend-down",
+    "kube-proxy-missing-on-node",
+    "hpa-unknown-metric",
+];
+
+/// So many lines prove the cause.
+const PROOF: usize = 4;
+
+/// A shorter text may stand in many lines.
+const TELLS: usize = 24;
+
+impl Exercise {
+    /// Reads a drill.
+    pub fn new(drill: Drill) -> Self {
+        let mut kubectl = Kubectl::new(&drill.texts);
+        kubectl.select_cluster(drill.cluster);
+        let mut it = Self { drill, kubectl, choices: Vec::new() };
+        it.choices = it.make_choices();
+        it
+    }
+
+    /// The drill itself.
+    pub fn drill(&self) -> &Drill {
+        &self.drill
+    }
+
+    /// Whether its texts hold anything to ask about.
+    pub fn is_playable(&self) -> bool {
+        self.kubectl.report().understood()
+    }
+
+    /// What the analysis says of its texts.
+    pub fn report(&self) -> &Report {
+        self.kubectl.report()
+    }
+
+    fn incident(&self) -> Option<&Incident> {
+        self.report().diagnosis.incidents.first()
+    }
+
+    fn finding(&self, at: usize) -> Option<&Finding> {
+        self.kubectl.report().diagnosis.findings.get(at)
+    }
+
+    pub(super) fn root(&self) -> Option<&Finding> {
+        self.finding(self.incident()?.root)
+    }
+
+    /// The cause or, in a healthy cluster, the first thing that looks suspicious.
+    fn clue(&self) -> Option<&Finding> {
+        self.root().or_else(|| self.report().diagnosis.first_note())
+    }
+
+    /// What the trainee is told at first.
+    pub fn briefing(&self) -> Briefing {
+        Briefing {
+            title: self.drill.title.clone().unwrap_or_else(|| text!("Find the fault", "找出故障").phrase()),
+            situation: self.drill.situation.clone().unwrap_or_else(|| self.situation()),
+            choices: self.choices.iter().map(|it| it.1.clone()).collect(),
+            hints: self.hints().len(),
+        }
+    }
+
+    /// The question, made from the impact: who notices it, and for how long.
+    fn situation(&self) -> Phrase {
+        let cluster = &self.kubectl.report().cluster;
+        let Some(incident) = self.incident() else {
+            return phrase!(
+                "Users are reporting errors, and someone suspects the cluster. What is wrong?",
+                "用户报告出错，有人怀疑是集群的问题。集群哪里出了问题？",
+            );
+        };
+        let objects: Vec<&ObjectRef> = incident.findings().filter_map(|at| self.finding(at)).flat_map(Finding::objects).collect();
+        let pods = objects.iter().filter_map(|id| cluster.pods.get(id));
+        let hit = pods.clone().find(|pod| pod.id.namespace.as_deref().is_some_and(|it| !it.starts_with("kube-")));
+        let since = pods.flat_map(|pod| &pod.events).filter_map(|it| it.first_age_secs.or(it.age_secs)).max().map(age);
+        match (hit.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))), since) {
+            (Some(name), Some(since)) => phrase!(
+                "{name} has been having problems for {since}. Find the cause.",
+                "{name} 工作异常已有 {since}。请找出原因。",
+                name = name,
+                since = since,
+            ),
+            (Some(name), None) => {
+                phrase!("{name} is not working properly. Find the cause.", "{name} 工作异常。请找出原因。", name = name)
+            }
+            (None, _) => phrase!("This cluster is not working properly. Find the cause.", "这个集群工作异常。请找出原因。"),
+        }
+    }
+
+    /// Answers a line: one command, or several up to the first that fails.
+    pub fn ask(&self, line: &str) -> Reply {
+        let mut all = Reply::default();
+        for command in commands(line) {
+            let next = self.answer(command);
+            all = Reply { text: all.text + &next.text, found: all.found || next.found, ..next };
+            if all.failed {
+                break;
+            }
+        }
+        all
+    }
+
+    fn answer(&self, command: &str) -> Reply {
+        let answer = self.kubectl.run(command);
+        let keys = self.keys();
+        // An event stands in more than one list.
+        let message = |(text, line): &(u32, u32)| self.kubectl.line(*text, *line).split("  ").map(str::trim).max_by_key(|it| it.len());
+        let messages: Vec<&str> = keys.iter().filter_map(message).filter(|it| it.len() >= TELLS).collect();
+        let found = answer.lines.iter().any(|it| {
+            it.at.is_some_and(|at| keys.iter().any(|(text, line)| at.has(*text, *line)))
+                || messages.iter().any(|told| it.text.contains(told))
+        });
+        Reply { text: answer.text(), failed: answer.outcome == Outcome::Failed, note: answer.note, found }
+    }
+
+    /// What may stand in the place of the last word of a command.
+    pub fn complete(&self, command: &str) -> Vec<String> {
+        self.kubectl.complete(command)
+    }
+
+    /// The lines that tell most of the cause: those of a log, else of a description or an event, else rows of a list.
+    fn keys(&self) -> Vec<(u32, u32)> {
+        self.keys_of(self.root())
+    }
+
+    fn keys_of(&self, finding: Option<&Finding>) -> Vec<(u32, u32)> {
+        let depth = |(text, line): &(u32, u32)| {
+            let command = self.kubectl.command_of(*text, *line).unwrap_or_default();
+            match () {
+                () if command.contains(" logs ") => 0,
+                () if command.contains(" describe ") || command.contains(" events") => 1,
+                () => 2,
+            }
+        };
+        let mut all: Vec<(u32, u32)> =
+            finding.into_iter().flat_map(|it| it.evidence.iter()).map(|it| (it.span.source.0, it.span.line)).collect();
+        let least = all.iter().map(depth).min();
+        all.retain(|it| Some(depth(it)) == least);
+        all
+    }
+
+    /// Three hints: where to look, which command, which line. A healthy cluster gets the same, so that they do not reveal it.
+    pub fn hints(&self) -> Vec<Phrase> {
+        let clue = self.clue();
+        let key = self.keys_of(clue).first().copied();
+        let place = clue.map_or_else(|| phrase!("Check the nodes, then the pods.", "先看节点，再看 Pod。"), |it| area(&it.subject));
+        let command = key.and_then(|(text, line)| self.kubectl.command_of(text, line));
+        let command = command.or_else(|| self.kubectl.commands().into_iter().find(|it| it.contains(" get pods")));
+        let run = match command {
+            Some(command) => phrase!("Run `{command}`.", "运行 `{command}`。", command = command),
+            None => phrase!("Run `kubectl get` for the objects involved.", "用 `kubectl get` 查看相关的对象。"),
+        };
+        let read = match key {
+            Some((text, line)) => phrase!("Read this line: `{line}`", "请看这一行：`{line}`", line = self.kubectl.line(text, line).trim()),
+            None => phrase!(
+                "Compare the list with what should be running. Check READY, STATUS and RESTARTS.",
+                "把列出的内容与应有的状态对照：READY、STATUS 和 RESTARTS。",
+            ),
+        };
+        vec![place, run, read]
+    }
+
+    /// What is said to the choice of that number.
+    pub fn judge(&self, choice: usize) -> Judgement {
+        let Some((rule, _)) = self.choices.get(choice) else { return Judgement::Wrong };
+        let root = self.root().map_or(NOTHING, |it| it.rule.as_str());
+        let effects = self.incident().into_iter().flat_map(|it| &it.effects).filter_map(|it| self.finding(it.finding));
+        if *rule == root || *rule == OWN && root != NOTHING {
+            Judgement::Right
+        } else if effects.map(|it| it.rule.as_str()).any(|it| it == *rule) {
+            Judgement::Effect
+        } else {
+            Judgement::Wrong
+        }
+    }
+
+    fn make_choices(&self) -> Vec<Choice> {
+        let facts = Facts {
+            root: self.root(),
+            clue: self.clue(),
+            effects: self.incident().into_iter().flat_map(|it| &it.effects).filter_map(|it| self.finding(it.finding)).collect(),
+            findings: &self.report().diagnosis.findings,
+            seed: self.drill.texts.iter().map(|it| it.text.len()).sum(),
+        };
+        choices(&facts, &OTHERS)
+    }
+
+    /// The solution with its proof.
+    pub fn solution(&self) -> Solution {
+        let Some(root) = self.root() else {
+            let cause = phrase!("Nothing in the cluster is broken.", "集群没有故障。");
+            let outside =
+                || phrase!("The output shows no fault. Look for a cause outside the cluster.", "输出中没有故障：请在集群之外查找。");
+            let note = |it: &Finding| phrase!("Note: {title}. {why}", "备注：{title}。{why}", title = it.title, why = it.why);
+            let why = self.clue().map_or_else(outside, note);
+            return Solution { cause, why, ..Solution::default() };
+        };
+        let mut it = Solution { cause: root.title.clone(), why: root.why.clone(), fix: root.fix.clone(), ..Solution::default() };
+        let key = self.keys().first().copied();
+        for evidence in root.evidence.iter() {
+            let (text, line) = (evidence.span.source.0, evidence.span.line);
+            let quoted = self.kubectl.line(text, line).trim().to_owned();
+            // Of ten pods with the same fault, one proves it.
+            let told = it.proof.iter().any(|(have, note)| *note == evidence.note || *have == quoted);
+            if key != Some((text, line)) && (told || it.proof.len() == PROOF) {
+                continue;
+            }
+            it.proof.push((quoted, evidence.note.clone()));
+            it.way.extend(self.kubectl.command_of(text, line).filter(|command| !it.way.contains(command)));
+        }
+        it
+    }
+}
+
+/// Where to look for it.
+fn area(subject: &ObjectRef) -> Phrase {
+    match (&subject.kind, subject.namespace.as_deref()) {
+        (Kind::Node, _) => phrase!("Check the nodes.", "看看节点。"),
+        (Kind::Service | Kind::Endpoints | Kind::EndpointSlice | Kind::Ingress | Kind::NetworkPolicy, _) => {
+            phrase!("Trace a request through the Service to its backends.", "沿着请求的路径看：Service，以及它背后的内容。",)
+        }
+        (Kind::PersistentVolumeClaim | Kind::PersistentVolume | Kind::StorageClass, _) => {
+            phrase!("Check storage: PVCs, PVs and StorageClasses.", "看看存储：PVC、PV 和 StorageClass。")
+        }
+        (Kind::Cluster, _) => phrase!("Check the cluster itself and any messages from kubectl.", "看看集群本身，以及 kubectl 的提示。"),
+        (_, Some(namespace)) => phrase!("Check namespace {name}.", "看看命名空间 {name}。", name = namespace),
+        (kind, None) => phrase!("Check the {kind}.", "看看 {kind}。", kind = kind.plural()),
+    }
+}

@@ -1,0 +1,221 @@
+//! kubectl, answered from pasted outputs. Where the very command was pasted, its output comes back as it was; else tables are filtered and
+//! descriptions, objects and logs are looked up. What an API server would know and the texts do not show is said to be missing.
+//! The messages are those of kubectl 1.34, compared with the program itself.
+
+mod cells;
+mod complete;
+mod describe;
+mod events;
+mod get;
+mod logs;
+mod offers;
+mod pattern;
+mod pipes;
+mod print;
+mod rebuild;
+mod refuse;
+mod rollout;
+mod select;
+mod serialize;
+mod sort;
+mod targets;
+mod top;
+mod warning;
+
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map};
+use crate::ingest::link_format::named::Named;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::scope::Reach;
+use crate::redact;
+use crate::report::Report;
+use crate::session::Session;
+use crate::teach::drill::answer::{Answer, Line, Lines};
+use crate::teach::drill::pasted::{Form, Pasted, Run, Sighting};
+use crate::teach::drill::typed::{Reading, Typed};
+
+/// See the module.
+#[derive(Debug)]
+pub struct Kubectl {
+    pasted: Pasted,
+    report: Report,
+    /// The places that show each object, in the order of the texts.
+    objects: Map<ObjectRef, Vec<usize>>,
+    /// The namespace of commands that name none.
+    home: String,
+}
+
+/// The namespaces that a command asks about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Asked<'a> {
+    All,
+    One(&'a str),
+}
+
+impl Kubectl {
+    /// Reads the outputs. Their secrets are masked before anything is made of them.
+    pub fn new(texts: &[Named]) -> Self {
+        let mask = |it: &Named| Named { name: it.name.clone(), text: redact::mask_text(&it.text).text };
+        let texts: Vec<Named> = texts.iter().map(mask).collect();
+        let mut session = Session::default();
+        for it in &texts {
+            session.add(&it.name, it.text.clone().into_bytes());
+        }
+        let report = session.analyze();
+        let pasted = Pasted::read(&texts);
+        let home = home(&pasted.sightings);
+        let mut ids: Vec<(ObjectRef, usize)> = (0..).zip(&pasted.sightings).map(|(at, it)| (id_of(it, &home), at)).collect();
+        order::sort(&mut ids);
+        let mut objects: Map<ObjectRef, Vec<usize>> = Map::new();
+        for (id, at) in ids {
+            objects.slot(id, Vec::new).push(at);
+        }
+        Self { pasted, report, objects, home }
+    }
+
+    /// Has another cluster of the texts looked at, by its place among them.
+    pub fn select_cluster(&mut self, at: usize) {
+        self.report.select_cluster(at);
+    }
+
+    /// What the analysis says of the outputs.
+    pub fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// A line of a text, as a terminal would show it.
+    pub fn line(&self, text: u32, line: u32) -> &str {
+        self.pasted.line(text, line)
+    }
+
+    /// Answers a command.
+    pub fn run(&self, line: &str) -> Answer {
+        let line = line.trim();
+        if line.is_empty() {
+            return Answer::default();
+        }
+        let typed = match Typed::read(line) {
+            Reading::Kubectl(typed) => typed,
+            Reading::Program(name) => return self.program(&name, line),
+            Reading::Wrong(said) => return Answer::failed(&said),
+        };
+        if let Some(run) = self.pasted_run(&typed) {
+            return refuse::noted(&typed, self.with_warning(&typed, self.shown(run.output)));
+        }
+        let whole = Typed { pipes: Vec::new(), ..typed.clone() };
+        let answer = match self.pasted_run(&whole).filter(|_| !typed.pipes.is_empty()) {
+            Some(run) => warning::without_warning(self.shown(run.output)),
+            None => self.answer(&whole),
+        };
+        refuse::noted(&typed, self.with_warning(&typed, pipes::through(answer, &typed.pipes)))
+    }
+
+    fn answer(&self, typed: &Typed) -> Answer {
+        match typed.verb.as_str() {
+            "get" => self.get(typed),
+            "describe" => self.describe(typed),
+            "logs" => self.logs(typed),
+            "events" => self.events(typed),
+            "top" => self.top(typed),
+            _ => self.refuse(typed),
+        }
+    }
+
+    /// Lines of a text, as they stand.
+    fn shown(&self, at: Lines) -> Answer {
+        let line = |number: u32| Line {
+            text: self.pasted.line(at.text, number).to_owned(),
+            at: Some(Lines { text: at.text, from: number, to: number }),
+        };
+        Answer { lines: (at.from..=at.to).map(line).collect(), ..Answer::default() }
+    }
+
+    /// The last pasted run of that very command.
+    fn pasted_run(&self, typed: &Typed) -> Option<&Run> {
+        let wanted = self.key(typed);
+        self.pasted.runs.iter().rev().find(|run| match Typed::read(&run.command) {
+            Reading::Kubectl(it) => self.key(&it) == wanted,
+            _ => false,
+        })
+    }
+
+    /// What two commands have in common that print the same.
+    fn key(&self, typed: &Typed) -> String {
+        let mut parts = typed.told();
+        let mut of_namespace = true;
+        match (typed.verb.as_str(), targets::targets(&typed.args)) {
+            ("get" | "describe" | "top", Ok(targets)) => {
+                of_namespace = targets.iter().any(|it| it.kind.namespaced() != Some(false));
+                let mut all: Vec<String> =
+                    targets.iter().map(|it| format!("{}/{}", it.kind.plural(), it.name.as_deref().unwrap_or_default())).collect();
+                order::sort(&mut all);
+                parts.append(&mut all);
+            }
+            ("logs", _) => parts.extend(typed.args.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned())),
+            _ => parts.extend(typed.args.iter().cloned()),
+        }
+        if !of_namespace {
+            parts.retain(|it| it != "--all-namespaces=true");
+        } else if !typed.is("all-namespaces") {
+            parts.push(format!("-n {}", typed.flag("namespace").unwrap_or(&self.home)));
+        }
+        parts.extend(typed.pipes.iter().map(|it| format!("| {it}")));
+        format!("{} {}", typed.verb, parts.join(" "))
+    }
+
+    fn asked<'a>(&'a self, typed: &'a Typed) -> Asked<'a> {
+        if typed.is("all-namespaces") { Asked::All } else { Asked::One(typed.flag("namespace").unwrap_or(&self.home)) }
+    }
+
+    /// Where a complete list stands that would show every such object.
+    fn listing(&self, kind: &Kind, asked: Asked<'_>) -> Option<Lines> {
+        let covers = |reach: &Reach| match (reach, asked) {
+            (Reach::All, _) => true,
+            (Reach::Namespace(have), Asked::One(wanted)) => have == wanted,
+            (Reach::Unknown, Asked::One(wanted)) => wanted == self.home,
+            (_, Asked::All) => false,
+        };
+        let mut all = self.cluster().scope.listings.iter().rev().filter(|it| it.complete && it.kind == *kind);
+        let listed = all.find(|it| covers(&it.reach)).map(|it| Lines { text: it.span.source.0, from: it.span.line, to: it.span.last });
+        listed.or_else(|| self.pasted.runs.iter().rev().find(|run| self.describes_all(run, kind, asked)).map(|run| run.output))
+    }
+
+    /// Whether a run describes every object of a kind: `kubectl describe roles -n shop`.
+    fn describes_all(&self, run: &Run, kind: &Kind, asked: Asked<'_>) -> bool {
+        let Reading::Kubectl(typed) = Typed::read(&run.command) else { return false };
+        let here = matches!(self.asked(&typed), Asked::All) || self.asked(&typed) == asked;
+        let whole = typed.verb == "describe" && typed.pipes.is_empty() && typed.flag("selector").is_none() && here;
+        whole && targets::targets(&typed.args).is_ok_and(|all| all.iter().any(|it| it.kind == *kind && it.name.is_none()))
+    }
+
+    fn cluster(&self) -> &Cluster {
+        &self.report.cluster
+    }
+
+    /// The places that show an object, the last one first.
+    fn sightings(&self, id: &ObjectRef) -> impl Iterator<Item = &Sighting> {
+        self.objects.get(id).into_iter().flatten().rev().filter_map(|at| self.pasted.sightings.get(*at))
+    }
+
+    fn id(&self, it: &Sighting) -> ObjectRef {
+        id_of(it, &self.home)
+    }
+}
+
+fn id_of(it: &Sighting, home: &str) -> ObjectRef {
+    let namespace = if it.kind.namespaced() == Some(false) { None } else { it.namespace.clone().or_else(|| Some(home.to_owned())) };
+    ObjectRef { kind: it.kind.clone(), namespace, name: it.name.clone() }
+}
+
+/// The namespace that was meant where none was typed: that of an object of which another place tells it.
+fn home(sightings: &[Sighting]) -> String {
+    let mut known: Vec<(&str, &str)> = sightings.iter().filter_map(|it| Some((it.name.as_str(), it.namespace.as_deref()?))).collect();
+    order::sort(&mut known);
+    let plain = |it: &&Sighting| it.namespace.is_none() && it.kind.namespaced() == Some(true) && matches!(it.form, Form::Row(..));
+    let told = sightings.iter().filter(plain).find_map(|it| {
+        let at = known.partition_point(|(name, _)| *name < it.name.as_str());
+        known.get(at).filter(|(name, _)| *name == it.name)
+    });
+    told.map_or("default", |(_, namespace)| namespace).to_owned()
+}

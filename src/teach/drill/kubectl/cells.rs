@@ -1,0 +1,199 @@
+//! The cells of a table: as they were printed, else as the API server would print them from a description or an object.
+//! Source: pkg/printers/internalversion/printers.go of Kubernetes.
+
+use crate::base::kind::Kind;
+use crate::base::time::Stamp;
+use crate::model::cluster::Other;
+use crate::model::node::Node;
+use crate::model::pod::Pod;
+use crate::parse::table::kinds::printed;
+use crate::teach::drill::kubectl::Kubectl;
+use crate::teach::drill::kubectl::select::of_row;
+use crate::teach::drill::pasted::{Form, Sighting};
+
+impl Kubectl {
+    /// The columns of a table: those that the texts print for the kind, without or with those of `-o wide`.
+    pub(super) fn columns(&self, kind: &Kind, all: &[&Sighting], wide: bool) -> Vec<String> {
+        let rows = all.iter().flat_map(|it| self.sightings_of(it)).filter_map(|it| match &it.form {
+            Form::Row(columns, _) => Some(columns),
+            _ => None,
+        });
+        let seen = rows.max_by_key(|it| it.len());
+        let of_kind = || printed().filter(|it| Kind::parse(it.resource) == *kind);
+        let Some(seen) = seen else {
+            let Some(known) = of_kind().next() else { return vec!["NAME".to_owned(), "AGE".to_owned()] };
+            return known.always().chain(known.wide().filter(|_| wide)).map(str::to_owned).collect();
+        };
+        let has = |column: &str| seen.iter().any(|have| have == column);
+        let known = of_kind().filter(|it| it.always().all(has));
+        let known = known.max_by_key(|it| it.always().count() + it.wide().filter(|column| has(column)).count());
+        let keeps = |column: &&String| match known {
+            _ if matches!(column.as_str(), "NAMESPACE" | "LABELS") => false,
+            Some(known) => known.always().any(|it| it == *column) || wide && known.wide().any(|it| it == *column),
+            None => true,
+        };
+        seen.iter().filter(keeps).cloned().collect()
+    }
+
+    fn sightings_of(&self, it: &Sighting) -> impl Iterator<Item = &Sighting> {
+        self.objects.get(&self.id(it)).into_iter().flatten().rev().filter_map(|at| self.pasted.sightings.get(*at))
+    }
+
+    /// A cell; `None` if no text tells it.
+    pub(super) fn cell(&self, it: &Sighting, column: &str) -> Option<String> {
+        if let Some(cell) = of_row(it, column) {
+            // `service/cart`, where several kinds were listed.
+            let own = if column == "NAME" { cell.rsplit('/').next().unwrap_or_default() } else { cell };
+            return Some(own.to_owned());
+        }
+        if column == "NAME" {
+            return Some(it.name.clone());
+        }
+        if it.kind == Kind::Event {
+            return None;
+        }
+        let mut rows = self.sightings_of(it).filter(|it| matches!(it.form, Form::Row(..)));
+        if let Some(cell) = rows.find_map(|it| of_row(it, column)) {
+            return Some(cell.to_owned());
+        }
+        let id = self.id(it);
+        let cluster = self.cluster();
+        let now = cluster.now.as_ref().map(|it| it.value);
+        match id.kind {
+            Kind::Pod => of_pod(cluster.pods.get(&id)?, column, now),
+            Kind::Node => of_node(cluster.nodes.get(&id.name)?, column, now),
+            _ => {
+                let other = cluster.others.get(&id)?;
+                if column == "AGE" { cluster.age_of(other).map(human) } else { of_other(other, column) }
+            }
+        }
+    }
+}
+
+fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
+    let told = |it: &crate::base::span::Seen<String>| it.value.clone();
+    match column {
+        "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
+        "STATUS" => pod.status.as_ref().map(told),
+        "RESTARTS" => pod.restarts.as_ref().map(|it| match it.value.last_ago_secs {
+            Some(ago) => format!("{} ({} ago)", it.value.count, human(ago)),
+            None => it.value.count.to_string(),
+        }),
+        "AGE" => pod.age_secs.as_ref().map(|it| human(it.value)).or_else(|| Some(human(now?.0 - pod.created.as_ref()?.value.0))),
+        "IP" => Some(pod.ip.as_ref().map_or_else(none, told)),
+        "NODE" => Some(pod.node.as_ref().map_or_else(none, told)),
+        "NOMINATED NODE" | "READINESS GATES" => Some(none()),
+        _ => None,
+    }
+}
+
+fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
+    let told = |it: &Option<crate::base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
+    match column {
+        "STATUS" => told(&node.status),
+        "ROLES" => Some(if node.roles.is_empty() { none() } else { node.roles.iter().map(String::as_str).collect::<Vec<_>>().join(",") }),
+        "AGE" => node.age_secs.as_ref().map(|it| human(it.value)).or_else(|| Some(human(now?.0 - node.created.as_ref()?.value.0))),
+        "VERSION" => told(&node.version),
+        "INTERNAL-IP" => told(&node.internal_ip).or_else(|| Some(none())),
+        "EXTERNAL-IP" => Some(none()),
+        "OS-IMAGE" => told(&node.os_image),
+        "KERNEL-VERSION" => told(&node.kernel),
+        "CONTAINER-RUNTIME" => told(&node.runtime),
+        _ => None,
+    }
+}
+
+/// Cells of other kinds, from the fields of an object or a description.
+fn of_other(it: &Other, column: &str) -> Option<String> {
+    let text = |names: &[&str]| it.field(names).map(|it| it.value.clone());
+    let or = |value: &str, names: &[&str]| Some(text(names).filter(|it| !it.is_empty()).unwrap_or_else(|| value.to_owned()));
+    let count = |path: &str| it.fields.keys().filter(|key| key.starts_with(path)).count().to_string();
+    match (&it.id.kind, column) {
+        (Kind::Deployment | Kind::StatefulSet, "READY") => {
+            let replicas = it.replicas()?;
+            Some(format!("{}/{}", replicas.ready, replicas.wanted))
+        }
+        (Kind::Deployment, "UP-TO-DATE") => or("0", &["status.updatedReplicas"]),
+        (Kind::Deployment, "AVAILABLE") => or("0", &["status.availableReplicas"]),
+        (Kind::ReplicaSet | Kind::ReplicationController, "DESIRED") => or("0", &["spec.replicas"]),
+        (Kind::ReplicaSet | Kind::ReplicationController, "CURRENT") => or("0", &["status.replicas"]),
+        (Kind::ReplicaSet | Kind::ReplicationController, "READY") => or("0", &["status.readyReplicas"]),
+        (Kind::DaemonSet, "DESIRED") => or("0", &["status.desiredNumberScheduled", "Desired Number of Nodes Scheduled"]),
+        (Kind::DaemonSet, "CURRENT") => or("0", &["status.currentNumberScheduled", "Current Number of Nodes Scheduled"]),
+        (Kind::DaemonSet, "READY") => or("0", &["status.numberReady"]),
+        (Kind::DaemonSet, "UP-TO-DATE") => or("0", &["status.updatedNumberScheduled"]),
+        (Kind::DaemonSet, "AVAILABLE") => or("0", &["status.numberAvailable"]),
+        (Kind::DaemonSet, "NODE SELECTOR") => Some(selector(it, "spec.template.spec.nodeSelector.")),
+        (Kind::Service, "TYPE") => text(&["spec.type", "Type"]),
+        (Kind::Service, "CLUSTER-IP") => or("<none>", &["spec.clusterIP", "IP"]),
+        (Kind::Service, "EXTERNAL-IP") => or("<none>", &["status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"]),
+        (Kind::Service, "PORT(S)") => ports(it),
+        (Kind::Service, "SELECTOR") => Some(selector(it, "spec.selector.")),
+        (Kind::PersistentVolumeClaim, "STATUS") => text(&["status.phase", "Status"]),
+        (Kind::PersistentVolumeClaim, "VOLUME") => or("", &["spec.volumeName", "Volume"]),
+        (Kind::PersistentVolumeClaim, "CAPACITY") => or("", &["status.capacity.storage", "Capacity"]),
+        (Kind::PersistentVolumeClaim, "ACCESS MODES") => text(&["Access Modes"]).or_else(|| modes(it)),
+        (Kind::PersistentVolumeClaim, "STORAGECLASS") => or("", &["spec.storageClassName", "StorageClass"]),
+        (Kind::PersistentVolumeClaim, "VOLUMEATTRIBUTESCLASS") => or("<unset>", &["spec.volumeAttributesClassName"]),
+        (Kind::Namespace, "STATUS") => text(&["status.phase", "Status"]),
+        (Kind::ConfigMap, "DATA") => Some(count("data.")),
+        (Kind::Secret, "TYPE") => text(&["type", "Type"]),
+        (Kind::Secret, "DATA") => Some(count("data.")),
+        _ => None,
+    }
+}
+
+/// `80/TCP,8080:30080/TCP`.
+fn ports(it: &Other) -> Option<String> {
+    let mut all = Vec::new();
+    for at in 0..100 {
+        let field = |key: &str| it.field(&[&format!("spec.ports.{at}.{key}")]).map(|it| it.value.as_str());
+        let Some(port) = field("port") else { break };
+        let node = field("nodePort").map(|it| format!(":{it}")).unwrap_or_default();
+        all.push(format!("{port}{node}/{}", field("protocol").unwrap_or("TCP")));
+    }
+    it.field(&["spec.type"])?;
+    Some(if all.is_empty() { none() } else { all.join(",") })
+}
+
+fn selector(it: &Other, path: &str) -> String {
+    let pairs: Vec<String> =
+        it.fields.iter().filter_map(|(key, seen)| Some(format!("{}={}", key.strip_prefix(path)?, seen.value))).collect();
+    if pairs.is_empty() { none() } else { pairs.join(",") }
+}
+
+/// The access modes of a claim that is bound, in their short form.
+fn modes(it: &Other) -> Option<String> {
+    const SHORT: &[(&str, &str)] =
+        &[("ReadWriteOnce", "RWO"), ("ReadOnlyMany", "ROX"), ("ReadWriteMany", "RWX"), ("ReadWriteOncePod", "RWOP")];
+    it.field(&["status.phase"])?;
+    let all = (0..4).filter_map(|at| it.field(&[&format!("status.accessModes.{at}")]));
+    let short = all.filter_map(|mode| SHORT.iter().find(|(long, _)| *long == mode.value).map(|it| it.1));
+    Some(short.collect::<Vec<_>>().join(","))
+}
+
+fn none() -> String {
+    "<none>".to_owned()
+}
+
+/// Seconds as kubectl prints an age: the larger the unit, the less of the next one. Source: `duration.HumanDuration` of k8s.io/apimachinery.
+pub(super) fn human(secs: i64) -> String {
+    const MINUTE: i64 = 60;
+    const HOUR: i64 = 3_600;
+    const DAY: i64 = 86_400;
+    const YEAR: i64 = 365 * DAY;
+    // Up to so many seconds: the unit, and the smaller one beside it.
+    let (unit, letter, rest, small) = match secs {
+        ..120 => return format!("{}s", secs.max(0)),
+        120..600 => (MINUTE, 'm', 1, 's'),
+        600..10_800 => (MINUTE, 'm', 0, ' '),
+        10_800..28_800 => (HOUR, 'h', MINUTE, 'm'),
+        28_800..172_800 => (HOUR, 'h', 0, ' '),
+        172_800..691_200 => (DAY, 'd', HOUR, 'h'),
+        691_200..63_072_000 => (DAY, 'd', 0, ' '),
+        63_072_000..252_288_000 => (YEAR, 'y', DAY, 'd'),
+        _ => (YEAR, 'y', 0, ' '),
+    };
+    let more = if rest > 0 { secs % unit / rest } else { 0 };
+    if more > 0 { format!("{}{letter}{more}{small}", secs / unit) } else { format!("{}{letter}", secs / unit) }
+}

@@ -1,0 +1,68 @@
+//! `kubectl describe`: descriptions as they were pasted.
+
+use crate::base::kind::Kind;
+use crate::teach::drill::answer::{Answer, Line, Outcome};
+use crate::teach::drill::kubectl::get::object;
+use crate::teach::drill::kubectl::offers::Missing;
+use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::pasted::Form;
+use crate::teach::drill::typed::Typed;
+
+impl Kubectl {
+    pub(super) fn describe(&self, typed: &Typed) -> Answer {
+        if typed.args.is_empty() {
+            return Answer::failed(
+                "error: You must specify the type of resource to describe. Use \"kubectl api-resources\" for a complete list of supported resources.",
+            );
+        }
+        let groups = match self.groups(typed) {
+            Ok(groups) => groups,
+            Err(said) => return Answer::failed(&said),
+        };
+        let asked = self.asked(typed);
+        let (mut answer, mut missing) = (Answer::default(), Vec::new());
+        let mut errors = Vec::new();
+        for (kind, names, mut found) in groups {
+            // Where there is no object of that name, kubectl describes those whose names begin so.
+            if let [beginning] = names.as_slice()
+                && found.all.is_empty()
+            {
+                let alike = self.begin_with(&kind, beginning, asked);
+                if !alike.is_empty() {
+                    found = self.named(&kind, &alike, asked);
+                }
+            }
+            missing.append(&mut found.missing);
+            errors.append(&mut found.errors);
+            for it in found.all {
+                let described = self.sightings(&self.id(it)).find(|it| it.form == Form::Described);
+                match described {
+                    Some(it) => {
+                        if !answer.lines.is_empty() {
+                            answer.lines.resize(answer.lines.len() + 2, Line::default());
+                        }
+                        answer.lines.append(&mut self.shown(it.at).lines);
+                    }
+                    None => missing.push(Missing::Form { kind: kind.clone(), name: it.name.clone(), form: "describe".to_owned() }),
+                }
+            }
+        }
+        if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
+            errors.push(match asked {
+                Asked::One(namespace) => format!("No resources found in {namespace} namespace."),
+                Asked::All => "No resources found".to_owned(),
+            });
+        } else if answer.lines.is_empty() && !errors.is_empty() {
+            answer.outcome = Outcome::Failed;
+        }
+        answer.lines.extend(errors.into_iter().map(|text| Line { text, at: None }));
+        self.with_missing(answer, &missing, typed)
+    }
+
+    /// The names of a kind that begin so.
+    pub(super) fn begin_with(&self, kind: &Kind, beginning: &str, asked: Asked<'_>) -> Vec<String> {
+        let here = self.objects.part(&|id| id.kind.cmp(kind)).map(|(id, _)| id);
+        let here = here.filter(|id| **id == object(kind, &id.name, asked) && id.name.starts_with(beginning));
+        here.map(|id| id.name.clone()).collect()
+    }
+}

@@ -1,0 +1,113 @@
+//! Events: from lists, else from the descriptions that end with them.
+
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::time::parse_age;
+use crate::model::event::Event;
+use crate::teach::drill::answer::{Answer, Line, Lines};
+use crate::teach::drill::kubectl::cells::human;
+use crate::teach::drill::kubectl::offers::Missing;
+use crate::teach::drill::kubectl::print::{Row, aligned};
+use crate::teach::drill::kubectl::{Asked, Kubectl, sort};
+use crate::teach::drill::typed::Typed;
+
+/// An event as a row.
+#[derive(Clone)]
+struct Told {
+    namespace: String,
+    /// LAST SEEN, TYPE, REASON, OBJECT, MESSAGE.
+    cells: [String; 5],
+    at: Lines,
+}
+
+const COLUMNS: [&str; 5] = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"];
+
+impl Kubectl {
+    /// `kubectl events`, which names kinds as they are written in objects and puts the newest last.
+    pub(super) fn events(&self, typed: &Typed) -> Answer {
+        let asked = self.asked(typed);
+        let listed = self.listing(&Kind::Event, asked).is_some();
+        let mut all = self.told_events(asked);
+        if let Some((kind, name)) = typed.flag("for").and_then(|it| it.split_once('/')) {
+            let kind = Kind::parse(kind);
+            all.retain(|it| it.cells[3].split_once('/').is_some_and(|(of, own)| Kind::parse(of) == kind && own == name));
+        }
+        if let Some(types) = typed.flag("types") {
+            all.retain(|it| types.split(',').any(|kind| kind.eq_ignore_ascii_case(&it.cells[1])));
+        }
+        order::sort_by_key(&mut all, |it| std::cmp::Reverse(parse_age(it.cells[0].split(' ').next().unwrap_or_default())));
+        let events: Vec<[String; 3]> = all.iter().map(|it| [it.cells[0].clone(), it.cells[3].clone(), it.cells[2].clone()]).collect();
+        sort::in_start_order(&mut all, &events);
+        for it in &mut all {
+            if let Some((kind, name)) = it.cells[3].split_once('/') {
+                it.cells[3] = format!("{}/{name}", Kind::parse(kind).name());
+            }
+        }
+        if all.is_empty() && listed {
+            return Answer {
+                lines: vec![Line {
+                    text: match asked {
+                        Asked::One(namespace) => format!("No events found in {namespace} namespace."),
+                        Asked::All => "No events found.".to_owned(),
+                    },
+                    at: None,
+                }],
+                ..Answer::default()
+            };
+        }
+        self.event_table(&all, typed, listed)
+    }
+
+    /// `kubectl get events` where no list of them was pasted.
+    pub(super) fn described_events(&self, typed: &Typed) -> Answer {
+        self.event_table(&self.told_events(self.asked(typed)), typed, false)
+    }
+
+    fn event_table(&self, all: &[Told], typed: &Typed, listed: bool) -> Answer {
+        let missing = if listed { Vec::new() } else { vec![Missing::List { kind: Kind::Event, some: !all.is_empty() }] };
+        if all.is_empty() {
+            return self.with_missing(Answer::default(), &missing, typed);
+        }
+        let everywhere = typed.is("all-namespaces").then_some("NAMESPACE");
+        let mut rows = vec![Row { cells: everywhere.into_iter().chain(COLUMNS).map(str::to_owned).collect(), at: None }];
+        rows.extend(all.iter().map(|it| {
+            let namespace = everywhere.map(|_| it.namespace.clone());
+            Row { cells: namespace.into_iter().chain(it.cells.iter().cloned()).collect(), at: Some(it.at) }
+        }));
+        if typed.is("no-headers") {
+            rows.remove(0);
+        }
+        self.with_missing(Answer { lines: aligned(&rows), ..Answer::default() }, &missing, typed)
+    }
+
+    fn told_events(&self, asked: Asked<'_>) -> Vec<Told> {
+        let here = |namespace: &str| matches!(asked, Asked::All) || asked == Asked::One(namespace);
+        let mut all = Vec::new();
+        for it in self.pasted.sightings.iter().filter(|it| it.kind == Kind::Event) {
+            let namespace = self.id(it).namespace.unwrap_or_default();
+            if here(&namespace) {
+                all.push(Told { namespace, cells: COLUMNS.map(|column| self.cell(it, column).unwrap_or_default()), at: it.at });
+            }
+        }
+        if !all.is_empty() {
+            return all;
+        }
+        let cluster = self.cluster();
+        let of_pods = cluster.pods.values().flat_map(|pod| pod.events.iter().map(|event| (Some(&pod.id), event)));
+        for (id, event) in of_pods.chain(cluster.events.iter().map(|it| (it.object.as_ref(), it))) {
+            let Some(id) = event.object.as_ref().or(id) else { continue };
+            let namespace = id.namespace.clone().unwrap_or_else(|| "default".to_owned());
+            let at = Lines { text: event.span.source.0, from: event.span.line, to: event.span.last.max(event.span.line) };
+            if here(&namespace) && all.iter().all(|it: &Told| it.at != at) {
+                let object = format!("{}/{}", id.kind.name().to_ascii_lowercase(), id.name);
+                let cells = [last_seen(event), event.kind.clone(), event.reason.clone(), object, event.message.clone()];
+                all.push(Told { namespace, cells, at });
+            }
+        }
+        all
+    }
+}
+
+fn last_seen(event: &Event) -> String {
+    event.age_secs.map_or_else(|| "<unknown>".to_owned(), human)
+}

@@ -1,0 +1,206 @@
+//! `kubectl logs`: logs as they were pasted, and what kubectl says where there can be none.
+
+use crate::base::kind::Kind;
+use crate::model::pod::{Container, Pod};
+use crate::model::query::workload::workload_name;
+use crate::model::spec::Selector;
+use crate::teach::drill::answer::{Answer, Line, Lines, Outcome};
+use crate::teach::drill::kubectl::get::object;
+use crate::teach::drill::kubectl::offers::Missing;
+use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::pasted::Form;
+use crate::teach::drill::typed::{Reading, Typed};
+
+/// So many lines kubectl prints of each pod that a selector finds. Source: `kubectl logs --help`, `--tail`.
+const SELECTED: &str = "10";
+
+/// A pasted log.
+#[derive(Clone, Debug)]
+struct Log {
+    pod: String,
+    container: Option<String>,
+    previous: bool,
+    at: Lines,
+}
+
+impl Kubectl {
+    pub(super) fn logs(&self, typed: &Typed) -> Answer {
+        let asked = self.asked(typed);
+        let previous = typed.is("previous");
+        let Some(first) = typed.args.first() else {
+            if typed.flag("selector").is_some() {
+                return self.logs_of_selected(typed);
+            }
+            return Answer::failed(
+                "error: expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command\n\
+                See 'kubectl logs -h' for help and examples",
+            );
+        };
+        let (kind, name) = first.split_once('/').map_or((Kind::Pod, first.as_str()), |(kind, name)| (Kind::parse(kind), name));
+        let logs = self.pasted_logs(asked);
+        let mut head = Vec::new();
+        let mut name = name.to_owned();
+        if kind != Kind::Pod {
+            // Of a workload, kubectl takes one pod.
+            let selected = self.selected_pods(&kind, &name, asked);
+            let is_certain = selected.is_some();
+            let pods = selected.unwrap_or_else(|| self.pods_named_after(&name, asked));
+            if pods.is_empty() && logs.iter().all(|log| log.pod != name) {
+                let found = self.named(&kind, std::slice::from_ref(&name), asked);
+                if is_certain || found.all.iter().any(|it| self.cell(it, "READY").as_deref() == Some("0/0")) {
+                    // kubectl waits 20 seconds for a pod. Source: `polymorphichelpers.GetFirstPod`.
+                    return Answer::failed("error: timed out waiting for the condition");
+                }
+                if found.errors.is_empty() {
+                    return self.with_missing(Answer::default(), &[Missing::Log { pod: first.clone(), previous }], typed);
+                }
+            }
+            let with_log = pods.iter().find(|pod| logs.iter().any(|log| log.pod == **pod && log.previous == previous));
+            if let Some(pod) = with_log.or(pods.first()) {
+                if pods.len() > 1 {
+                    head.push(format!("Found {} pods, using pod/{pod}", pods.len()));
+                }
+                pod.clone_into(&mut name);
+            }
+        }
+        let pod = self.cluster().pods.get(&object(&Kind::Pod, &name, asked));
+        let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str));
+        let all = pod.map(|pod| pod.containers.as_slice()).unwrap_or_default();
+        if let Some(container) = container.filter(|it| !all.is_empty() && all.iter().all(|have| have.name != **it)) {
+            return Answer::failed(&format!("error: container {container} is not valid for pod {name}"));
+        }
+        let default = pod.and_then(default_container);
+        let of_pod = logs.iter().filter(|it| it.pod == name && it.previous == previous);
+        let fits = |it: &&Log| match (container.or(default), &it.container) {
+            (Some(wanted), Some(have)) => wanted == have,
+            (Some(wanted), None) => default.is_none_or(|it| it == wanted),
+            (None, _) => true,
+        };
+        if let Some(log) = of_pod.clone().rev().find(fits) {
+            if container.is_none() && all.len() > 1 && !typed.is("all-containers") {
+                head.push(defaulted(default.unwrap_or_default(), all));
+            }
+            let mut answer = self.shown(log.at);
+            if let Some(tail) = typed.flag("tail").and_then(|it| it.parse::<usize>().ok()) {
+                answer.lines.drain(..answer.lines.len().saturating_sub(tail));
+            }
+            answer.lines.splice(0..0, head.into_iter().map(|text| Line { text, at: None }));
+            return answer;
+        }
+        if let Some(said) = pod.and_then(|pod| no_log(pod, container.or(default), previous)) {
+            return Answer::failed(&said);
+        }
+        if pod.is_none() && self.listing(&Kind::Pod, asked).is_some() {
+            let said = self.not_found(&kind, &name, asked);
+            let namespace = match asked {
+                Asked::One(namespace) => namespace,
+                Asked::All => &self.home,
+            };
+            return Answer::failed(&format!("error: {} in namespace \"{namespace}\"", said.replacen("Error", "error", 1)));
+        }
+        self.with_missing(Answer::default(), &[Missing::Log { pod: name, previous }], typed)
+    }
+
+    /// The pods that a workload or Service selects; `None` unless its selector and the labels of all pods are known.
+    fn selected_pods(&self, kind: &Kind, name: &str, asked: Asked<'_>) -> Option<Vec<String>> {
+        let spec = self.cluster().graph.spec(&object(kind, name, asked))?;
+        let selector = Some(Selector::new(spec.root.at("spec.selector")?)).filter(|it| !it.is_empty())?;
+        let typed = Typed { flags: vec![("selector", selector.to_string())], ..Typed::default() };
+        let mut found = self.list(&Kind::Pod, asked);
+        self.select(&typed, &mut found).ok()?;
+        found.missing.is_empty().then(|| found.all.iter().map(|it| it.name.clone()).collect())
+    }
+
+    /// The pods that belong to a workload, judging by their names.
+    fn pods_named_after(&self, name: &str, asked: Asked<'_>) -> Vec<String> {
+        let mut pods = self.begin_with(&Kind::Pod, &format!("{name}-"), asked);
+        pods.retain(|pod| self.cluster().pods.get(&object(&Kind::Pod, pod, asked)).is_none_or(|it| workload_name(it) == name));
+        pods
+    }
+
+    /// The logs of every pod with some labels, one after the other.
+    fn logs_of_selected(&self, typed: &Typed) -> Answer {
+        let mut found = self.list(&Kind::Pod, self.asked(typed));
+        if let Err(said) = self.select(typed, &mut found) {
+            return Answer::failed(&said);
+        }
+        let (mut answer, mut missing) = (Answer::default(), found.missing);
+        for it in &found.all {
+            let mut one = Typed { args: vec![it.name.clone()], ..typed.clone() };
+            one.flags.retain(|it| it.0 != "selector");
+            if typed.flag("tail").is_none() {
+                one.flags.push(("tail", SELECTED.to_owned()));
+            }
+            let mut log = self.logs(&one);
+            if log.outcome == Outcome::Shown {
+                answer.lines.append(&mut log.lines);
+            } else {
+                missing.push(Missing::Log { pod: it.name.clone(), previous: typed.is("previous") });
+            }
+        }
+        self.with_missing(answer, &missing, typed)
+    }
+
+    /// The logs of a namespace: by the commands that printed them, else by their files.
+    fn pasted_logs(&self, asked: Asked<'_>) -> Vec<Log> {
+        let here = |namespace: Option<&str>| match asked {
+            Asked::One(wanted) => namespace.unwrap_or(&self.home) == wanted,
+            Asked::All => true,
+        };
+        let mut logs = Vec::new();
+        for it in self.pasted.sightings.iter().filter(|it| here(it.namespace.as_deref())) {
+            if let Form::Log(container, previous) = &it.form {
+                logs.push(Log { pod: it.name.clone(), container: container.clone(), previous: *previous, at: it.at });
+            }
+        }
+        for run in &self.pasted.runs {
+            let Reading::Kubectl(typed) = Typed::read(&run.command) else { continue };
+            let Some(pod) = typed.args.first().filter(|_| typed.verb == "logs" && typed.pipes.is_empty()) else { continue };
+            if here(typed.flag("namespace")) {
+                let pod = pod.trim_start_matches("pods/").trim_start_matches("pod/").to_owned();
+                let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str)).map(str::to_owned);
+                logs.retain(|it| !run.output.has(it.at.text, it.at.from));
+                logs.push(Log { pod, container, previous: typed.is("previous"), at: run.output });
+            }
+        }
+        logs
+    }
+}
+
+/// The container that `kubectl logs` shows if none is named.
+fn default_container(pod: &Pod) -> Option<&str> {
+    let chosen = pod.annotations.get("kubectl.kubernetes.io/default-container").map(String::as_str);
+    chosen.or_else(|| pod.containers.iter().find(|it| !it.init).map(|it| it.name.as_str()))
+}
+
+/// Source: kubectl, `podcmd.FindOrDefaultContainerByName`.
+fn defaulted(default: &str, all: &[Container]) -> String {
+    let named = |init: bool| {
+        all.iter().filter(move |it| it.init == init).map(move |it| if init { format!("{} (init)", it.name) } else { it.name.clone() })
+    };
+    format!("Defaulted container \"{default}\" out of: {}", named(false).chain(named(true)).collect::<Vec<_>>().join(", "))
+}
+
+/// Why a container has no log. Source: the kubelet's `validateContainerLogStatus`.
+fn no_log(pod: &Pod, container: Option<&str>, previous: bool) -> Option<String> {
+    let (container, name) = (container?, &pod.id.name);
+    let refused = |why: String| Some(format!("Error from server (BadRequest): {why}"));
+    if previous {
+        let restarts = pod.restarts.as_ref()?.value.count;
+        return if restarts == 0 {
+            refused(format!("previous terminated container \"{container}\" in pod \"{name}\" not found"))
+        } else {
+            None
+        };
+    }
+    // The STATUS of a pod is that of one container: another may run.
+    let own = pod.containers.iter().find(|it| it.name == container).filter(|it| it.state.is_some());
+    let status = own.map_or(pod.status.as_ref(), |it| it.reason.as_ref());
+    let why = match status?.value.as_str() {
+        "ErrImagePull" => "image can't be pulled",
+        "ImagePullBackOff" => "trying and failing to pull image",
+        it @ ("ContainerCreating" | "PodInitializing" | "CreateContainerConfigError" | "InvalidImageName" | "ErrImageNeverPull") => it,
+        _ => return None,
+    };
+    refused(format!("container \"{container}\" in pod \"{name}\" is waiting to start: {why}"))
+}

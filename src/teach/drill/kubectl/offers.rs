@@ -1,0 +1,150 @@
+//! What the pasted outputs do not hold, in words, with the commands that they answer.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::phrase;
+use crate::teach::drill::answer::{Answer, Outcome};
+use crate::teach::drill::kubectl::Kubectl;
+use crate::teach::drill::pasted::{Form, Run, Sighting};
+use crate::teach::drill::typed::{Reading, Typed};
+
+/// Something that was asked for and is not there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Missing {
+    /// A list of all objects of a kind; whether some of them are known.
+    List { kind: Kind, some: bool },
+    /// An object.
+    Object { kind: Kind, name: String },
+    /// An object in that form: `yaml`, `json`, `describe`.
+    Form { kind: Kind, name: String, form: String },
+    /// A column of a table.
+    Column(String),
+    /// The labels of some objects, or of all.
+    Labels { all: bool },
+    /// A log, perhaps of the run before.
+    Log { pod: String, previous: bool },
+    /// What `kubectl top` shows.
+    Usage(Kind),
+    /// The output of that command.
+    Output(String),
+}
+
+impl Missing {
+    fn phrase(&self) -> Phrase {
+        match self {
+            Self::List { kind, some: false } => phrase!("a list of {kind}", "{kind} 的列表", kind = kind.plural()),
+            Self::List { kind, .. } => {
+                phrase!("a complete list of {kind}", "完整的 {kind} 列表", kind = kind.plural())
+            }
+            Self::Object { kind, name } => phrase!("{kind} {name}", "{kind} {name}", kind = kind, name = name),
+            Self::Form { name, form, .. } if form == "describe" => {
+                phrase!("the describe output for {name}", "{name} 的 describe 输出", name = name)
+            }
+            Self::Form { name, form, .. } => phrase!("the {form} of {name}", "{name} 的 {form}", form = form.to_uppercase(), name = name),
+            Self::Column(column) => phrase!("{column} (shown as `?`)", "{column}（显示为 `?`）", column = column),
+            Self::Labels { all: true } => phrase!("labels", "标签"),
+            Self::Labels { .. } => phrase!("the labels of some objects", "部分对象的标签"),
+            Self::Log { pod, previous: true } => phrase!("the previous logs of {pod}", "{pod} 上一次运行的日志", pod = pod),
+            Self::Log { pod, .. } => phrase!("the logs of {pod}", "{pod} 的日志", pod = pod),
+            Self::Usage(kind) => phrase!("usage metrics for {kind}", "{kind} 的用量", kind = kind.plural()),
+            Self::Output(command) => phrase!("`{command}`", "`{command}`", command = command),
+        }
+    }
+}
+
+/// What `Kubectl::run` looks up.
+const ANSWERED: [&str; 5] = ["get", "describe", "logs", "events", "top"];
+
+/// So many commands are named in place of what is missing.
+const MOST: usize = 4;
+
+impl Kubectl {
+    /// Says what is missing, and what there is instead.
+    pub(super) fn with_missing(&self, mut answer: Answer, missing: &[Missing], typed: &Typed) -> Answer {
+        if missing.is_empty() {
+            return answer;
+        }
+        if answer.lines.is_empty() {
+            answer.outcome = Outcome::Missing;
+        }
+        let mut what = Phrase::default();
+        for it in missing.iter().take(MOST) {
+            let next = it.phrase();
+            what = if what.en.is_empty() { next } else { phrase!("{what}, {next}", "{what}、{next}", what = what, next = next) };
+        }
+        let offers = self.offers(typed);
+        let note = if answer.outcome == Outcome::Missing && !offers.is_empty() {
+            let offers: Vec<String> = offers.iter().take(MOST).map(|it| format!("`{it}`")).collect();
+            phrase!(
+                "Not included in this drill: {what}. Available: {offers}.",
+                "这里的输出中没有：{what}。可用的命令：{offers}。",
+                what = what,
+                offers = offers.join(", "),
+            )
+        } else {
+            phrase!("Not included in this drill: {what}.", "这里的输出中没有：{what}。", what = what)
+        };
+        let before = std::mem::take(&mut answer.note);
+        answer.note = if before.en.is_empty() { note } else { phrase!("{before} {note}", "{before}{note}", before = before, note = note) };
+        answer
+    }
+
+    /// The commands whose output is there, those first that have most in common with what was typed.
+    fn offers(&self, typed: &Typed) -> Vec<String> {
+        let words: Vec<&str> = typed.args.iter().flat_map(|it| it.split(['/', ','])).chain(typed.flag("namespace")).collect();
+        let alike = |command: &str| {
+            let (mut score, kind) = (0, words.first().map(|it| Kind::parse(it)));
+            for word in command.split([' ', '/', ',']) {
+                let same = word == typed.verb || kind.as_ref().is_some_and(|kind| Kind::parse(word) == *kind);
+                score -= if words.iter().skip(1).any(|it| *it == word) { 4 } else { i32::from(same) };
+            }
+            score
+        };
+        let mut all = self.commands();
+        // To something that is never answered, the lists are offered: all commands would tell where to look.
+        if !ANSWERED.contains(&typed.verb.as_str()) {
+            all.retain(|it| it.starts_with("kubectl get "));
+        }
+        order::sort_by_key(&mut all, |it| alike(it));
+        all
+    }
+
+    /// Commands that give back what was pasted.
+    pub fn commands(&self) -> Vec<String> {
+        let mut all: Vec<String> = Vec::new();
+        let runs = self.pasted.runs.iter().filter(|run| matches!(Typed::read(&run.command), Reading::Kubectl(_)));
+        let files = self.pasted.sightings.iter().filter(|it| self.run_with(it.at.text, it.at.from).is_none());
+        for command in runs.map(|run| run.command.clone()).chain(files.map(|it| self.command_for(it))) {
+            if !all.contains(&command) {
+                all.push(command);
+            }
+        }
+        all
+    }
+
+    /// The command that shows a line of a text.
+    pub fn command_of(&self, text: u32, line: u32) -> Option<String> {
+        let here = |it: &&Sighting| it.at.has(text, line);
+        self.run_with(text, line)
+            .map(|run| run.command.clone())
+            .or_else(|| self.pasted.sightings.iter().find(here).map(|it| self.command_for(it)))
+    }
+
+    fn run_with(&self, text: u32, line: u32) -> Option<&Run> {
+        self.pasted.runs.iter().find(|run| run.output.has(text, line))
+    }
+
+    /// For what stands in a file of its own, which has no command above it.
+    fn command_for(&self, it: &Sighting) -> String {
+        let place = self.id(it).namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
+        let (kind, name) = (it.kind.name().to_ascii_lowercase(), &it.name);
+        match &it.form {
+            Form::Row(..) => format!("kubectl get {}{place}", it.kind.plural()),
+            Form::Usage(..) => format!("kubectl top {}{place}", it.kind.plural()),
+            Form::Object => format!("kubectl get {kind} {name}{place} -o yaml"),
+            Form::Described => format!("kubectl describe {kind} {name}{place}"),
+            Form::Log(_, previous) => format!("kubectl logs {name}{place}{}", if *previous { " --previous" } else { "" }),
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! `--sort-by`: the fields that people sort by, read from the cells that show them.
+
+use crate::base::order::{self, Map};
+use crate::base::time::parse_age;
+use crate::teach::drill::pasted::Sighting;
+
+/// How a path is found in a table: a part of it, the column, and whether it counts the other way: what is older was created earlier.
+const PATHS: &[(&str, &str, bool)] = &[
+    ("metadata.name", "NAME", false),
+    ("creationTimestamp", "AGE", true),
+    ("startTime", "AGE", true),
+    ("restartCount", "RESTARTS", false),
+    ("lastTimestamp", "LAST SEEN", true),
+    ("eventTime", "LAST SEEN", true),
+    ("nodeName", "NODE", false),
+    ("status.phase", "STATUS", false),
+    ("involvedObject.name", "OBJECT", false),
+    (".reason", "REASON", false),
+    (".type", "TYPE", false),
+    ("cpu", "CPU(cores)", true),
+    ("memory", "MEMORY(bytes)", true),
+];
+
+/// The reasons of the events of a pod's start, in the order in which they happen.
+const START: [&str; 6] = ["Scheduled", "SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started"];
+
+/// Sorts by a path of `--sort-by`; one that no column shows leaves the order as it is.
+pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &str) -> Option<String>) {
+    let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
+    let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);
+    let column = if of_event && *column == "AGE" { "LAST SEEN" } else { column };
+    order::sort_by_key(all, |it| {
+        let text = cell(it, column).unwrap_or_default();
+        let number = number(&text).map(|it| if *back { -it } else { it });
+        (number, text)
+    });
+    if of_event && column == "LAST SEEN" {
+        let cells = |it: &&Sighting| ["LAST SEEN", "OBJECT", "REASON"].map(|header| cell(it, header).unwrap_or_default());
+        let events: Vec<[String; 3]> = all.iter().map(cells).collect();
+        in_start_order(all, &events);
+    }
+}
+
+/// Orders the events of a pod's start that have the same age, since a list does not show their exact times.
+/// `events` has the age, object and reason of each item. Where a reason repeats, several containers started, and the order is kept.
+pub(super) fn in_start_order<T: Clone>(items: &mut [T], events: &[[String; 3]]) {
+    let mut starts: Map<(&str, &str), Vec<(usize, usize)>> = Map::new();
+    for (at, [age, object, reason]) in events.iter().enumerate() {
+        if let Some(step) = START.iter().position(|it| *it == reason.as_str()) {
+            starts.slot((age.as_str(), object.as_str()), Vec::new).push((step, at));
+        }
+    }
+    let before = items.to_vec();
+    for start in starts.values() {
+        let mut sorted = start.clone();
+        order::sort(&mut sorted);
+        sorted.dedup_by_key(|it| it.0);
+        if sorted.len() < start.len() {
+            continue;
+        }
+        for ((_, to), (_, from)) in start.iter().zip(&sorted) {
+            if let (Some(slot), Some(item)) = (items.get_mut(*to), before.get(*from)) {
+                slot.clone_from(item);
+            }
+        }
+    }
+}
+
+/// An age, an amount or a count: `3d20h`, `250m`, `12 (2m ago)`.
+fn number(cell: &str) -> Option<i64> {
+    let first = cell.split(' ').next().unwrap_or_default();
+    let amount = |end: &str, times: i64| Some(first.strip_suffix(end)?.parse::<i64>().ok()? * times);
+    first.parse().ok().or_else(|| amount("Gi", 1024)).or_else(|| amount("Mi", 1)).or_else(|| parse_age(first))
+}

@@ -1,0 +1,92 @@
+//! A pasted cluster → a drill: its outputs with their commands, without what people wrote around them, and with other names.
+
+use crate::base::kind::Kind;
+use crate::base::order::Set;
+use crate::ingest::link_format::named::Named;
+use crate::ingest::prompt::prompted;
+use crate::link::aliases;
+use crate::model::object_ref::ObjectRef;
+use crate::model::query::workload::workload_name;
+use crate::parse::fence::is_fence;
+use crate::redact::aliases::HideOptions;
+use crate::report::Report;
+use crate::session::Session;
+use crate::teach::drill::Drill;
+use crate::teach::drill::kubectl::Kubectl;
+
+/// Everything that has a pseudonym.
+const ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
+
+/// Makes a drill of what a session holds; `masked`: with pseudonyms, the same ones everywhere.
+pub fn make(session: &Session, report: &Report, masked: bool) -> Drill {
+    let texts = outputs(session, report);
+    let drill = |texts: Vec<Named>| Drill { texts, cluster: report.shown, ..Drill::default() };
+    if !masked {
+        return drill(texts);
+    }
+    let cause = |report: &Report| {
+        let root = report.diagnosis.incidents.first().map(|it| it.root);
+        root.and_then(|at| report.diagnosis.findings.get(at)).map(|it| it.rule.clone())
+    };
+    let hidden = |workloads: bool| {
+        let mut aliases = aliases(report, ALL);
+        if workloads {
+            aliases.workloads(own_workloads(report));
+        }
+        drill(texts.iter().map(|it| Named { name: aliases.text(&it.name), text: aliases.text(&it.text) }).collect())
+    };
+    let whole = hidden(true);
+    let mut opened = Kubectl::new(&whole.texts);
+    opened.select_cluster(whole.cluster);
+    // Some faults are known by the name of a workload.
+    if cause(opened.report()) == cause(report) { whole } else { hidden(false) }
+}
+
+/// The workloads that are no known product, outside of the namespaces that every cluster has; also those without pods.
+fn own_workloads(report: &Report) -> Vec<String> {
+    const KINDS: [Kind; 5] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job];
+    let own = |id: &ObjectRef| id.namespace.as_deref().is_none_or(|it| !it.starts_with("kube-"));
+    let mut names: Vec<String> = Vec::new();
+    let mut known: Set<&str> = Set::default();
+    for (cluster, _) in report.clusters() {
+        for pod in cluster.pods.values().filter(|pod| own(&pod.id)) {
+            let name = set_of(workload_name(pod));
+            if pod.component.is_some() {
+                known.insert(name);
+            } else if names.last().is_none_or(|last| last != name) {
+                names.push(name.to_owned());
+            }
+        }
+        let without = cluster.others.keys().filter(|id| KINDS.contains(&id.kind) && own(id) && !known.contains(id.name.as_str()));
+        names.extend(without.map(|id| id.name.clone()));
+    }
+    names
+}
+
+/// The name of a StatefulSet from that of its pod: `db` from `db-0`.
+fn set_of(name: &str) -> &str {
+    let set = name.rsplit_once('-').filter(|(_, number)| number.len() < 4 && number.bytes().all(|it| it.is_ascii_digit()));
+    set.map_or(name, |(set, _)| set)
+}
+
+/// The lines that are output, and the commands above them.
+fn outputs(session: &Session, report: &Report) -> Vec<Named> {
+    let mut texts: Vec<Named> = report.sources.iter().map(|it| Named { name: it.name.clone(), text: String::new() }).collect();
+    session.walk(&mut |source, number, line| {
+        let (Some(of), Some(into)) = (report.sources.get(source as usize), texts.get_mut(source as usize)) else { return };
+        let block = of.blocks.iter().find(|it| (it.lines.0..=it.lines.1).contains(&number));
+        let output = block.is_some_and(|it| it.format != "unknown" || it.command.is_some());
+        if output || line.trim().is_empty() || is_fence(line) {
+            into.text.push_str(line);
+        } else if let Some(it) = prompted(line) {
+            // What stands before it names a person and a machine.
+            into.text.push_str("$ ");
+            into.text.push_str(it.typed);
+        } else {
+            return;
+        }
+        into.text.push('\n');
+    });
+    texts.retain(|it| !it.text.trim().is_empty());
+    texts
+}

@@ -1,0 +1,49 @@
+//! A drill as it travels, in a link or in a page: the texts, and beside them its title and situation. The solution does not travel: whoever
+//! opens it works it out from the texts.
+
+use crate::base::i18n::Phrase;
+use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::flaw::Flaw;
+use crate::ingest::link_format::wrapped::DRILL;
+use crate::teach::drill::Drill;
+
+/// Stands for the end of a line in a note, which has but one.
+const BREAK: &str = "\u{2028}";
+
+/// Whether the payload of a link is that of a drill.
+pub fn is_drill(payload: &str) -> bool {
+    payload.split('.').next() == Some(DRILL)
+}
+
+impl Drill {
+    /// The payload of a link.
+    pub fn link(&self) -> String {
+        let mut notes = env!("CARGO_PKG_VERSION").to_owned();
+        let plain = |text: &str| text.replace('\t', " ").replace('\n', BREAK);
+        for (key, phrase) in [("title", &self.title), ("situation", &self.situation)] {
+            if let Some(it) = phrase {
+                notes.push_str(&format!("\n{key}\t{}\t{}", plain(&it.en), plain(&it.zh)));
+            }
+        }
+        if self.cluster > 0 {
+            notes.push_str(&format!("\ncluster\t{}", self.cluster));
+        }
+        Payload { notes, texts: self.texts.clone() }.drill_link()
+    }
+
+    /// The drill in the payload of a link. Notes that are not known are skipped, so that later versions can add some.
+    pub fn of_link(payload: &str) -> Result<Self, Flaw> {
+        let parcel = Payload::of_drill_link(payload)?;
+        let mut it = Self { texts: parcel.texts, ..Self::default() };
+        let phrase = |en: &str, zh: &str| Some(Phrase { en: en.replace(BREAK, "\n"), zh: zh.replace(BREAK, "\n") });
+        for line in parcel.notes.lines().skip(1) {
+            match line.split('\t').collect::<Vec<_>>().as_slice() {
+                ["title", en, zh, ..] => it.title = phrase(en, zh),
+                ["situation", en, zh, ..] => it.situation = phrase(en, zh),
+                ["cluster", at, ..] => it.cluster = at.parse().unwrap_or_default(),
+                _ => {}
+            }
+        }
+        Ok(it)
+    }
+}

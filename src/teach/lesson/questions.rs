@@ -1,0 +1,200 @@
+//! The homework: questions that the pasted text answers, a set for each seed.
+//!
+//! A kind of question is a function that finds its case in the cluster, and an entry in `questions.txt`. It returns a case only if the
+//! text leaves one answer.
+
+mod access;
+mod components;
+mod failure;
+mod flags;
+mod network;
+mod nodes;
+mod outage;
+mod pods;
+pub mod services;
+mod store;
+
+use crate::base::i18n::Phrase;
+use crate::base::order;
+use crate::report::Report;
+use crate::teach::lesson::case::{Case, Look, Values, mixed};
+use crate::teach::lesson::parts::parts;
+use crate::teach::lesson::texts::Texts;
+use crate::teach::lesson::{Choice, Level, Question};
+
+/// After the chapter: the level, what explains it, and perhaps a topic, of which a set has one question. `?` is what is asked, `+` the
+/// right choice, `-` a wrong one, `*` one for each that the cluster supplies, with the misconception behind it, `=` why it is right.
+const TABLE: &str = include_str!("questions.txt");
+
+/// The most questions of a set.
+const MOST: usize = 15;
+
+/// The most wrong choices.
+const WRONG: usize = 4;
+
+type Finds = fn(&Look<'_>) -> Option<Case>;
+
+/// Every kind of question. The first are the homework of the course, which the set 0 has whenever the text answers them.
+const KINDS: &[(&str, Finds)] = &[
+    ("node-roles", nodes::roles),
+    ("which-cni", network::which),
+    ("api-server-ha", access::highly_available),
+    ("what-is-broken", access::what_is_broken),
+    ("why-kubectl-answers", access::why_kubectl_answers),
+    ("what-ready-proves", nodes::what_ready_proves),
+    ("quorum-spare", store::spare),
+    ("not-in-the-list", network::not_in_the_list),
+    ("kube-proxy-count", network::kube_proxy),
+    ("node-not-ready", nodes::not_ready),
+    ("node-version", nodes::version),
+    ("node-runtime", nodes::runtime),
+    ("node-cordoned", nodes::cordoned),
+    ("node-taint", nodes::taint),
+    ("node-room", nodes::room),
+    ("store", components::store),
+    ("scheduler", components::scheduler),
+    ("proxy", components::proxy),
+    ("dns", components::names),
+    ("delete-static", components::delete_static),
+    ("kubelet", components::kubelet),
+    ("leader", components::leader),
+    ("picture", components::picture),
+    ("replaced", pods::replaced),
+    ("address", flags::address),
+    ("flag-meaning", flags::meaning),
+    ("flag-name", flags::named),
+    ("audit-log", flags::audit),
+    ("secrets", flags::secrets),
+    ("own-etcd", flags::own_etcd),
+    ("events", flags::events),
+    ("ready-column", pods::ready_column),
+    ("deployment-ready", pods::deployment),
+    ("running-not-ready", pods::not_ready),
+    ("most-restarts", pods::most_restarts),
+    ("many-restarts", pods::many_restarts),
+    ("crash-loop", pods::crash_loop),
+    ("status-meaning", pods::status_meaning),
+    ("exit-code", pods::exit_code),
+    ("out-of-memory", pods::out_of_memory),
+    ("previous-log", pods::previous_log),
+    ("why-not-started", pods::why_not_started),
+    ("completed", pods::completed),
+    ("youngest-pod", pods::youngest),
+    ("show-nodes", pods::show_nodes),
+    ("pod-node", pods::its_node),
+    ("service-pods", services::leads_to),
+    ("no-endpoints", services::nobody),
+    ("node-port", services::node_port),
+    ("headless", services::headless),
+    ("stable-address", services::stable),
+    ("host-network", services::host_network),
+    ("first-evicted", pods::first_evicted),
+    ("power-cut", failure::power_cut),
+    ("waits-for-a-person", failure::waits_for_a_person),
+    ("stays", failure::stays),
+    ("cut-off", failure::cut_off),
+    ("old-news", failure::old_news),
+    ("all-lost", failure::all_lost),
+    ("budget-power", failure::budget_and_power),
+    ("budget-drain", failure::budget_and_drain),
+    ("no-majority", failure::no_majority),
+    ("majority", failure::majority),
+    ("still-sent", outage::still_sent),
+    ("two-lost", outage::two_lost),
+    ("takeover", outage::takeover),
+    ("drain-waits", outage::drain_waits),
+    ("delete-node", outage::delete_node),
+    ("most-lost", outage::most_lost),
+    ("cause", components::cause),
+];
+
+/// How many of them are the homework of the course.
+const COURSE: usize = 9;
+
+/// A set of questions about the pasted cluster, at most fifteen, in the order of the course. The same text and seed always give the
+/// same set; the set 0 holds the homework of the course.
+pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
+    let look = Look { report, cluster: &report.cluster, seed };
+    // What comes first is asked first: the course's own, then as the seed mixes them.
+    let mut kinds: Vec<(bool, u32, usize)> = KINDS
+        .iter()
+        .enumerate()
+        .map(|(at, (id, _))| if seed == 0 && at < COURSE { (false, 0, at) } else { (true, mixed(seed.wrapping_add(1), id), at) })
+        .collect();
+    order::sort(&mut kinds);
+    let mut all: Vec<(bool, &str, Question)> = Vec::new();
+    for (extra, _, at) in kinds {
+        let Some((question, topic)) = KINDS.get(at).and_then(|kind| asked(&look, kind)) else { continue };
+        if topic.is_empty() || all.iter().all(|(_, have, _)| *have != topic) {
+            all.push((extra, topic, question));
+        }
+    }
+    // Each chapter in turn gives its next question, so that none fills the set.
+    let mut taken: Vec<Question> = Vec::new();
+    let mut rounds: Vec<(bool, usize, usize)> = Vec::new();
+    for (at, (extra, _, question)) in all.iter().enumerate() {
+        let before = all.iter().take(at).filter(|(_, _, it)| it.chapter == question.chapter).count();
+        rounds.push((*extra, before, at));
+    }
+    order::sort(&mut rounds);
+    for (_, _, at) in rounds.into_iter().take(MOST) {
+        taken.extend(all.get(at).map(|(.., question)| question.clone()));
+    }
+    order::sort_by_key(&mut taken, |it| (it.chapter, it.level));
+    taken
+}
+
+/// A question of every kind that the text answers, for those who choose themselves.
+pub fn every_question(report: &Report, seed: u32) -> Vec<Question> {
+    let look = Look { report, cluster: &report.cluster, seed };
+    KINDS.iter().filter_map(|kind| Some(asked(&look, kind)?.0)).collect()
+}
+
+/// The question of a kind with its topic, if the text has one answer to it.
+fn asked(look: &Look<'_>, (kind, find): &(&'static str, Finds)) -> Option<(Question, &'static str)> {
+    let (case, texts) = (find(look)?, Texts::of(TABLE, kind)?);
+    let none = Values::new();
+    let choice = |(text, why): (Phrase, Phrase)| Choice { parts: parts(look.cluster, &text.en), text, why };
+    let right = texts.lines('+', &case, &none).pop().map(choice)?;
+    let supplied = case.others.iter().flat_map(|other| texts.lines('*', &case, other));
+    let mut choices = vec![right.clone()];
+    for (text, why) in supplied.chain(texts.lines('-', &case, &none)) {
+        if choices.len() <= WRONG && choices.iter().all(|it| it.text.en != text.en && it.text.zh != text.zh) {
+            choices.push(choice((text, why)));
+        }
+    }
+    order::sort_by(&mut choices, |a, b| a.text.cmp(&b.text));
+    let [level, read_on, topic] = texts.words;
+    let question = Question {
+        id: if case.of.is_empty() { (*kind).to_owned() } else { format!("{kind}/{}", case.of) },
+        chapter: texts.chapter,
+        level: match level {
+            "read" => Level::Read,
+            "know" => Level::Know,
+            _ => Level::Conclude,
+        },
+        ask: texts.line('?', &case),
+        because: texts.line('=', &case),
+        correct: choices.iter().position(|it| it.text == right.text)?,
+        read_on: Texts::fill(read_on, &case).en,
+        evidence: case.evidence,
+        choices,
+    };
+    (question.choices.len() > 1 && !question.evidence.is_empty()).then_some((question, topic))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::teach::lesson::texts::ids;
+
+    #[test]
+    fn each_kind_has_texts_and_each_text_a_kind() {
+        let mut kinds: Vec<&str> = KINDS.iter().map(|(id, _)| *id).collect();
+        let mut texts: Vec<&str> = ids(TABLE).collect();
+        order::sort(&mut kinds);
+        order::sort(&mut texts);
+        assert_eq!(kinds, texts);
+        assert_eq!(KINDS.get(COURSE - 1).map(|(id, _)| *id), Some("kube-proxy-count"));
+    }
+}

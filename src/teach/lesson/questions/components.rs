@@ -1,0 +1,122 @@
+//! Questions about who does what.
+
+use crate::base::i18n::Phrase;
+use crate::explain::articles::article;
+use crate::model::component::{Placement, Role};
+use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pod_line, pods_of};
+use crate::teach::lesson::case::{Case, Look, plain};
+
+/// A case with the first pod of a component.
+fn shown(look: &Look<'_>, role: Role) -> Option<Case> {
+    let pod = pods_of(look.cluster, role).next()?;
+    Some(Case::new().with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
+}
+
+/// Which component holds the state?
+pub fn store(look: &Look<'_>) -> Option<Case> {
+    shown(look, Role::Etcd)
+}
+
+/// Which one picks a node?
+pub fn scheduler(look: &Look<'_>) -> Option<Case> {
+    shown(look, Role::Scheduler)
+}
+
+/// Which one leads from a Service to a pod?
+pub fn proxy(look: &Look<'_>) -> Option<Case> {
+    shown(look, Role::KubeProxy)
+}
+
+/// Which one knows the names of Services?
+pub fn names(look: &Look<'_>) -> Option<Case> {
+    let dns = pods_of(look.cluster, Role::Dns).find(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns"))?;
+    // With a cache on each node, that answers first.
+    pods_of(look.cluster, Role::Dns).all(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns")).then_some(())?;
+    Some(Case::new().show(pod_line(dns), Phrase::untranslated(&dns.id.name)))
+}
+
+/// A ready pod that the kubelet starts from a file.
+fn static_pod<'a>(look: &Look<'a>) -> Option<&'a Pod> {
+    let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static && it.role.is_core());
+    look.pick(
+        look.cluster.pods.values().filter(|pod| own(pod) && pod.is_ready() == Some(true) && !on_lost_node(look.cluster, pod)).collect(),
+    )
+}
+
+/// What happens if one deletes it?
+pub fn delete_static(look: &Look<'_>) -> Option<Case> {
+    let pod = static_pod(look)?;
+    Some(Case::new().of(&pod.id.name).with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
+}
+
+/// Why is there no pod of the kubelet?
+pub fn kubelet(look: &Look<'_>) -> Option<Case> {
+    let pod = static_pod(look)?;
+    let node = look.cluster.nodes.values().next()?;
+    Some(
+        Case::new()
+            .show(node.status.as_ref().map(|it| it.span).or_else(|| node.sightings.first().copied())?, Phrase::untranslated(&node.id.name))
+            .show(pod_line(pod), Phrase::untranslated(&pod.id.name)),
+    )
+}
+
+/// How many schedulers work at a time?
+pub fn leader(look: &Look<'_>) -> Option<Case> {
+    let pods: Vec<&Pod> =
+        pods_of(look.cluster, Role::Scheduler).filter(|it| it.is_ready() == Some(true) && !on_lost_node(look.cluster, it)).collect();
+    let on = pods.iter().all(|it| it.flag("leader-elect").is_none_or(|it| it.value == "true"));
+    (pods.len() > 1 && on).then_some(())?;
+    let case = Case::new().with("n", pods.len());
+    Some(pods.iter().take(5).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name))))
+}
+
+/// Which component does a comparison describe?
+pub fn picture(look: &Look<'_>) -> Option<Case> {
+    const ALL: [(&str, Role); 6] = [
+        ("kube-apiserver", Role::ApiServer),
+        ("etcd", Role::Etcd),
+        ("kube-controller-manager", Role::ControllerManager),
+        ("kube-scheduler", Role::Scheduler),
+        ("kube-proxy", Role::KubeProxy),
+        ("coredns", Role::Dns),
+    ];
+    let runs = |(id, role): &(&str, Role)| pods_of(look.cluster, *role).any(|it| it.component.as_ref().is_some_and(|it| it.product == *id));
+    let here: Vec<_> = ALL.into_iter().filter(runs).collect();
+    let (id, role) = look.pick(here.clone())?;
+    let case = shown(look, role)?.of(id).with("id", id).say("picture", article(id)?.picture.phrase());
+    let mut others = here.iter().filter(|(other, _)| *other != id).take(3);
+    others.try_fold(case, |case, (other, _)| Some(case.or(vec![plain("other", other), ("its", article(other)?.picture.phrase())])))
+}
+
+/// Rules whose findings nobody takes for an effect. Others name a whole by its parts, or the same fault in other words.
+const CAUSES: [&str; 11] = [
+    "ccm-node-uninitialised",
+    "crashloop",
+    "db-missing",
+    "etcd-member-missing",
+    "exit-137-oom",
+    "file-not-permitted",
+    "file-system-read-only",
+    "liveness-failing",
+    "node-unknown-lost-heartbeat",
+    "pvc-pending-class-missing",
+    "x509-expired",
+];
+
+/// Which finding of an incident is the cause?
+pub fn cause(look: &Look<'_>) -> Option<Case> {
+    use crate::diagnose::finding::Confidence;
+    let findings = &look.report.diagnosis.findings;
+    let sure = |it: &&crate::diagnose::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
+    let incident = look.report.diagnosis.incidents.iter().find(sure)?;
+    let root = findings.get(incident.root).filter(|it| CAUSES.contains(&it.rule.as_str()))?;
+    let first = root.evidence.iter().next()?;
+    let case = Case::new().say("cause", root.title.clone()).show(first.span, first.note.clone());
+    let mut effects = incident.effects.iter().filter(|it| it.cause == incident.root).take(3);
+    effects.try_fold(case, |case, effect| {
+        let finding = findings.get(effect.finding)?;
+        let line = finding.evidence.iter().next()?;
+        Some(case.or(vec![("effect", finding.title.clone()), ("because", effect.because.clone())]).show(line.span, line.note.clone()))
+    })
+}

@@ -1,0 +1,96 @@
+//! Questions about the command of the API server and the way to it.
+
+use crate::base::i18n::Phrase;
+use crate::explain::explanation::FlagNote;
+use crate::explain::flags::{explain_flags, look_up};
+use crate::model::component::Role;
+use crate::model::pod::Pod;
+use crate::model::query::pods::{command_line, pods_of};
+use crate::teach::lesson::case::{Case, Look, plain};
+
+/// An API server whose command the text shows; that of `OpenShift` has more settings in a file.
+fn server<'a>(look: &Look<'a>) -> Option<&'a Pod> {
+    pods_of(look.cluster, Role::ApiServer).find(|pod| command_line(pod).is_some() && pod.flag("openshift-config").is_none())
+}
+
+/// The flags that somebody has set, each with a meaning of its own.
+fn set(pod: &Pod) -> Vec<FlagNote> {
+    // Files, names and ports of certificates come by the dozen and mean much the same.
+    const PLAIN: [&str; 6] = ["file", "cert", "key", "ca", "port", "requestheader"];
+    let command = pod.containers.iter().map(|it| &it.command).find(|it| it.len() > 1);
+    let mut notes = command.map_or_else(Vec::new, |it| explain_flags("kube-apiserver", it));
+    notes.retain(|it| it.evidence.is_some() && !look_up(&it.flag).is_empty() && !PLAIN.iter().any(|word| it.flag.contains(word)));
+    notes
+}
+
+/// Whether the name of a flag has all the words of its meaning, as `--allow-privileged`: then there is nothing to ask.
+fn tells(note: &FlagNote) -> bool {
+    let meaning = note.meaning.en.to_ascii_lowercase();
+    note.flag.split('-').filter(|word| word.len() > 4 && !matches!(*word, "allow" | "enable")).all(|word| meaning.contains(word))
+}
+
+/// A flag, and three others with their meanings.
+fn one(look: &Look<'_>) -> Option<Case> {
+    let pod = server(look)?;
+    let notes = set(pod);
+    let at = look.pick(notes.iter().enumerate().filter(|(_, note)| !tells(note)).map(|(at, _)| at).collect())?;
+    let note = notes.get(at)?;
+    let line = note.evidence.as_ref()?;
+    let shown = if note.value.is_empty() || note.value.len() > 60 { String::new() } else { format!("={}", note.value) };
+    let case = Case::new().of(&note.flag).with("flag", format!("--{}", note.flag)).with("shown", shown).say("means", note.meaning.clone());
+    let case = case.show(line.span, Phrase::untranslated(format!("--{}", note.flag)));
+    // Those that stand further on, and then from the start.
+    let others = notes.iter().cycle().skip(at + 1).take(notes.len().saturating_sub(1)).step_by(2).take(3);
+    Some(others.fold(case, |case, it| case.or(vec![plain("other", format!("--{}", it.flag)), ("its", it.meaning.clone())])))
+}
+
+/// What does a flag set?
+pub fn meaning(look: &Look<'_>) -> Option<Case> {
+    one(look)
+}
+
+/// Which flag sets this?
+pub fn named(look: &Look<'_>) -> Option<Case> {
+    one(look)
+}
+
+/// What is written to an audit log without a policy?
+pub fn audit(look: &Look<'_>) -> Option<Case> {
+    let pod = server(look)?;
+    let path = pod.flag("audit-log-path")?;
+    pod.flag("audit-policy-file").is_none().then_some(())?;
+    Some(Case::new().with("path", &path.value).cell("--audit-log-path", &path))
+}
+
+/// Does the API server encrypt Secrets?
+pub fn secrets(look: &Look<'_>) -> Option<Case> {
+    let pod = server(look)?;
+    pod.flag("encryption-provider-config").is_none().then_some(())?;
+    Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
+}
+
+/// Which etcd member does an API server use?
+pub fn own_etcd(look: &Look<'_>) -> Option<Case> {
+    // Of a single member, all answers are true.
+    (look.cluster.topology.control_plane.len() > 1).then_some(())?;
+    let pod = server(look)?;
+    let servers = pod.flag("etcd-servers").filter(|it| it.value == "https://127.0.0.1:2379")?;
+    Some(Case::new().with("pod", &pod.id.name).with("url", &servers.value).cell("--etcd-servers", &servers))
+}
+
+/// How long are events kept?
+pub fn events(look: &Look<'_>) -> Option<Case> {
+    let pod = server(look)?;
+    pod.flag("event-ttl").is_none().then_some(())?;
+    Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
+}
+
+/// Which address does kubectl use?
+pub fn address(look: &Look<'_>) -> Option<Case> {
+    let seen = look.cluster.endpoints.first()?;
+    let port = seen.value.port?;
+    let case = Case::new().with("address", format!("{}:{port}", seen.value.host)).show(seen.span, Phrase::untranslated(&seen.value.what));
+    let node = look.cluster.nodes.values().find_map(|it| it.internal_ip.as_ref()).map(|it| (format!("{}:10250", it.value), "kubelet"));
+    let others = node.into_iter().chain([("127.0.0.1:2379".to_owned(), "etcd"), (format!("{}:53", seen.value.host), "DNS")]);
+    Some(others.fold(case, |case, (it, whose)| case.or(vec![plain("other", it), plain("whose", whose)])))
+}

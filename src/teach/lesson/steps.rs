@@ -1,0 +1,178 @@
+//! The guided lesson. Most of it is said elsewhere already: in the articles, in the explanations of the parts, in the questions and in
+//! the findings. This puts it into the order of a class.
+
+mod nodes;
+mod outage;
+mod reading;
+mod rows;
+mod service;
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::order::Set;
+use crate::diagnose::finding;
+use crate::explain::article::Article;
+use crate::explain::articles::article_for;
+use crate::explain::explanation::Explanation;
+use crate::explain::panel::explain;
+use crate::model::cluster::Cluster;
+use crate::model::part::PartId;
+use crate::model::products;
+use crate::phrase;
+use crate::report::Report;
+use crate::teach::lesson::case::{Case, Values};
+use crate::teach::lesson::parts::parts;
+use crate::teach::lesson::texts::Texts;
+use crate::teach::lesson::{Covered, Notes, Rows, Step};
+
+pub(super) use reading::TOGETHER;
+
+const TABLE: &str = include_str!("steps.txt");
+
+/// The most lines that are shown for one answer.
+const LINES: usize = 5;
+
+/// How long a class is.
+const CLASS: u32 = 45;
+
+/// The components of the course, by product.
+const COMPONENTS: [&str; 6] = ["kube-apiserver", "etcd", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
+
+/// The guided lesson about the pasted cluster, step by step.
+pub fn steps(report: &Report) -> Vec<Step> {
+    let cni = report.cluster.cni.as_ref().map_or("cni", |it| it.value.as_str());
+    let mut steps = nodes::steps(report);
+    steps.extend(COMPONENTS.into_iter().chain([cni, "coredns"]).filter_map(|it| component(report, it)));
+    steps.extend(service::steps(report));
+    steps.extend(reading::steps(report));
+    // The homework has what is left of the class.
+    let before: u32 = steps.iter().map(|it| it.notes.minutes).sum();
+    if let Some(last) = steps.last_mut().filter(|it| it.id == "homework") {
+        last.notes.minutes = (CLASS + last.notes.minutes).saturating_sub(before).clamp(last.notes.minutes, 3 * last.notes.minutes);
+    }
+    // A part appears with the first step that is about it. Nodes and their sections are there from the start.
+    let mut drawn: Set<PartId> = Set::default();
+    for step in &mut steps {
+        for part in step.lit.iter().filter(|it| !matches!(it, PartId::Node(_) | PartId::Section { .. })) {
+            if drawn.insert(part.clone()) {
+                step.drawn.push(part.clone());
+            }
+        }
+    }
+    steps
+}
+
+/// A step with the texts of the table, and the answer, if it has one, as the first that is covered.
+fn step(id: &str, case: Case, lit: Vec<PartId>) -> Option<Step> {
+    let texts = Texts::of(TABLE, id)?;
+    let [_, read_on @ ..] = texts.words;
+    let answer = texts.line('=', &case);
+    let minutes = texts.words.first().and_then(|it| it.parse().ok()).unwrap_or_default();
+    let notes = Notes { ask: texts.line('?', &case), mistake: texts.line('!', &case), point_at: texts.line('@', &case), minutes };
+    Some(Step {
+        id: id.to_owned(),
+        chapter: texts.chapter,
+        title: texts.line('#', &case),
+        screen: texts.lines('>', &case, &Values::new()).into_iter().map(|(text, _)| text).collect(),
+        rows: Rows::default(),
+        notes,
+        lit,
+        lost: Vec::new(),
+        drawn: Vec::new(),
+        covered: if answer.en.is_empty() { Vec::new() } else { vec![Covered::new(answer, case.evidence)] },
+        read_on: read_on.into_iter().filter(|it| !it.is_empty()).map(str::to_owned).collect(),
+        run: None,
+    })
+}
+
+/// A component: its article, what is so without it, and its state here.
+fn component(report: &Report, product: &str) -> Option<Step> {
+    let cluster = &report.cluster;
+    let mut lit = parts(cluster, product);
+    let about = match lit.first() {
+        Some(_) if product == "etcd" && cluster.topology.quorum.is_some_and(|it| it.members > 1) => {
+            lit.push(PartId::Quorum);
+            PartId::Quorum
+        }
+        Some(PartId::Pod(_)) => PartId::Product(product.to_owned()),
+        _ => PartId::Component { product: product.to_owned(), node: cluster.nodes.keys().next().cloned().unwrap_or_default() },
+    };
+    let whole = cluster.scope.covers_all(&Kind::Pod);
+    // k3s runs even the kubelet inside its own process.
+    let inside = product == "kubelet" && cluster.distribution.as_ref().is_some_and(|it| it.value == "k3s");
+    let unseen = inside || lit.is_empty() && product != "kubelet" && whole;
+    let id = if cluster.cni.as_ref().is_some_and(|it| it.value == product) { "cni" } else { product };
+    let elsewhere = lit.is_empty() && cluster.cni.is_some() && id == "cni" && !whole;
+    if elsewhere {
+        lit = placed(cluster, product);
+    }
+    let mut explained = explain(report, &about);
+    if elsewhere && !explained.state.is_empty() {
+        explained.state.insert(0, phrase!("None of its Pods are in this list.", "这份列表里没有它的 Pod。"));
+    }
+    let mut step = told(id, article_for(product)?, &explained, lit)?;
+    if unseen {
+        step.covered.truncate(1);
+        step.covered.push(Covered::new(nodes::unseen(cluster, product).phrase(), Vec::new()));
+        step.run = None;
+        // That is about its pods.
+        step.notes.point_at = Phrase::default();
+    }
+    if product == "cni" && !whole {
+        step = needs(step, nodes::list_of_pods());
+    }
+    if id != product {
+        step.title = Phrase::untranslated(products::name(product));
+    }
+    Some(step)
+}
+
+/// The places of a product on the nodes, where the picture draws what was not pasted.
+pub fn placed(cluster: &Cluster, product: &str) -> Vec<PartId> {
+    cluster.nodes.keys().take(LINES).map(|node| PartId::Component { product: product.to_owned(), node: node.clone() }).collect()
+}
+
+/// A step from an article and the explanation of a part.
+fn told(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> Option<Step> {
+    let mut step = step(id, Case::new(), lit)?;
+    step.title = article.name.phrase();
+    step.screen.insert(0, article.picture.phrase());
+    step.notes.point_at = article.check.phrase();
+    // The answer to what was asked, where it is not what the article says.
+    if step.covered.is_empty() {
+        step.covered.push(Covered::new(article.without.phrase(), Vec::new()));
+    }
+    if !about.state.is_empty() {
+        let evidence = about.evidence.iter().take(LINES).cloned().collect();
+        step.covered.push(Covered::new(joined(about.state.iter().take(2)), evidence));
+    }
+    step.read_on.insert(0, article.id.to_owned());
+    // Where the text shows it, the class needs no command.
+    step.run = about.next.first().filter(|_| about.evidence.is_empty()).cloned();
+    Some(step)
+}
+
+/// The title of a finding as a sentence.
+fn sentence(title: &Phrase) -> Phrase {
+    Phrase { en: format!("{}.", title.en), zh: format!("{}。", title.zh) }
+}
+
+/// Sentences, one after the other.
+fn joined<'a>(sentences: impl Iterator<Item = &'a Phrase>) -> Phrase {
+    let mut out = Phrase::default();
+    for it in sentences {
+        if !out.en.is_empty() {
+            out.en.push(' ');
+        }
+        out.en.push_str(&it.en);
+        out.zh.push_str(&it.zh);
+    }
+    out
+}
+
+/// A command whose output a step needs.
+fn needs(mut step: Step, command: finding::Step) -> Step {
+    step.covered.clear();
+    step.run = Some(command);
+    step
+}

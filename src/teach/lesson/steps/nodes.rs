@@ -1,0 +1,172 @@
+//! The two halves of the cluster, and the lists of nodes and pods column by column.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::base::order::{self, Set};
+use crate::diagnose::command::command;
+use crate::diagnose::finding;
+use crate::model::cluster::Cluster;
+use crate::model::node::Node;
+use crate::model::part::{PartId, Section};
+use crate::model::pod::Pod;
+use crate::model::query::pods::{list_names, pod_line};
+use crate::report::Report;
+use crate::teach::lesson::Step;
+use crate::teach::lesson::case::Case;
+use crate::teach::lesson::steps::rows::rows;
+use crate::teach::lesson::steps::{LINES, needs, step};
+use crate::{phrase, text};
+
+/// So many nodes are lit one by one.
+const MOST: usize = 60;
+
+/// The steps about nodes.
+pub fn steps(report: &Report) -> Vec<Step> {
+    let cluster = &report.cluster;
+    let nodes = || cluster.nodes.keys().take(MOST).map(|it| PartId::Node(it.clone())).collect::<Vec<_>>();
+    let deciding = || cluster.nodes.values().filter(|it| it.is_control_plane()).take(MOST);
+    // Not the nodes themselves: their state is the next thing to ask for.
+    let halves = || deciding().map(|it| PartId::Section { of: it.id.name.clone(), section: Section::ControlPlane }).collect();
+    let all = [
+        step("two-halves", Case::new(), halves()),
+        step("node-roles", roles(cluster), halves()),
+        step("node-status", status(cluster), nodes()),
+        step("node-version", version(cluster), nodes()),
+    ];
+    let list = || command!("kubectl get nodes -o wide").step(phrase!("the nodes with their roles and versions", "节点及其角色和版本"));
+    let fit = |(at, step): (usize, Step)| if at > 0 && cluster.nodes.is_empty() { needs(step, list()) } else { step };
+    let mut steps: Vec<Step> = all.into_iter().flatten().enumerate().map(fit).collect();
+    let no_workers = !cluster.nodes.is_empty() && cluster.nodes.values().all(|it| it.is_control_plane());
+    if let Some(first) = steps.first_mut().filter(|_| no_workers) {
+        first.screen.push(phrase!("In this cluster, the same nodes do both jobs.", "在这个集群里，两种工作由同一批节点承担。"));
+    }
+    // The first step has nothing to read yet.
+    for step in steps.iter_mut().skip(1) {
+        step.rows = rows(cluster, &Kind::Node, cluster.nodes.values().map(|it| &it.sightings));
+    }
+    if let Some(it) = step("pod-list", pods(cluster), Vec::new()) {
+        let mut it = if cluster.pods.is_empty() { needs(it, list_of_pods()) } else { it };
+        let listed = by_need(cluster).into_iter().chain(cluster.pods.values());
+        let mut seen = Set::default();
+        it.rows = rows(cluster, &Kind::Pod, listed.filter(|pod| seen.insert(&pod.id)).map(|pod| &pod.sightings));
+        steps.push(it);
+    }
+    steps
+}
+
+/// The command for the list of pods.
+pub fn list_of_pods() -> finding::Step {
+    command!("kubectl get pods -A -o wide").step(phrase!("the Pods and their status", "Pod 及其状态"))
+}
+
+/// The pods that one would look at first.
+fn by_need(cluster: &Cluster) -> Vec<&Pod> {
+    let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished()).collect();
+    order::sort_by_key(&mut pods, |it| (it.is_ready(), std::cmp::Reverse(it.restarts.as_ref().map_or(0, |it| it.value.count))));
+    pods.truncate(LINES);
+    pods
+}
+
+/// How many pods are ready, with those that one would look at first.
+fn pods(cluster: &Cluster) -> Case {
+    let known = || cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished());
+    let ready = known().filter(|it| it.is_ready() == Some(true)).count();
+    let case = Case::new().with("ready", ready).with("n", known().count());
+    by_need(cluster).iter().fold(case, |case, it| case.show(pod_line(it), Phrase::untranslated(&it.id.name)))
+}
+
+/// Adds the cells of a column that differ, each once.
+fn cells<'a>(
+    case: Case,
+    column: &str,
+    nodes: impl Iterator<Item = &'a Node>,
+    cell: fn(&Node) -> Option<&crate::base::span::Seen<String>>,
+) -> Case {
+    let mut seen: Vec<&str> = Vec::new();
+    let mut case = case;
+    for it in nodes.filter_map(cell) {
+        if !seen.contains(&it.value.as_str()) && seen.len() < LINES {
+            seen.push(&it.value);
+            case = case.cell(column, it);
+        }
+    }
+    case
+}
+
+fn roles(cluster: &Cluster) -> Case {
+    let deciding = cluster.nodes.values().filter(|it| it.is_control_plane()).count();
+    let case = Case::new().with("deciding", deciding).with("working", cluster.nodes.len() - deciding);
+    let case = case.say("here", here(cluster, deciding).phrase());
+    let lines = cluster.nodes.values().filter_map(|it| Some((it, it.roles_seen?))).take(LINES);
+    lines.fold(case, |case, (node, span)| case.show(span, Phrase::untranslated(&node.id.name)))
+}
+
+/// Why a component has no pod in a complete list.
+pub fn unseen(cluster: &Cluster, product: &str) -> Text {
+    let distribution = cluster.distribution.as_ref().map_or("", |it| it.value.as_str());
+    if matches!(distribution, "k3s" | "k0s" | "microk8s") {
+        // Source: docs.k3s.io, "Cluster Datastore": a single server uses SQLite unless told otherwise.
+        if product == "etcd" {
+            return text!(
+                "In this cluster, etcd is either embedded in the distribution's process or replaced by a database such as SQLite.",
+                "在这里，它运行在发行版自己的进程中，或由 SQLite 等其他数据库代替。"
+            );
+        }
+        return text!(
+            "In this cluster, it is embedded in the distribution's process, so it has no Pod.",
+            "在这里，它运行在发行版自己的进程中，所以 Pod 列表里看不到它。"
+        );
+    }
+    if cluster.nodes.values().any(|it| it.is_control_plane()) {
+        return text!(
+            "It has no Pod in any namespace: it either runs directly on the host or is replaced by another component.",
+            "完整的列表中没有它的 Pod：它不以 Pod 运行，或由别的组件代劳。"
+        );
+    }
+    text!("The cloud provider manages it, so it is not visible here.", "它由云厂商托管，在这里看不到。")
+}
+
+/// What is special about this cluster's halves.
+fn here(cluster: &Cluster, deciding: usize) -> Text {
+    let distribution = cluster.distribution.as_ref().map_or("", |it| it.value.as_str());
+    match distribution {
+        "k3s" => text!(
+            "k3s runs the whole control plane in one process, so it has no Pods.",
+            "k3s 把整个控制平面放在一个进程里，所以 Pod 列表里看不到它。"
+        ),
+        "kind" => text!("With kind, each node is a container on one machine.", "用 kind 时，每个节点都是同一台机器上的一个容器。"),
+        "openshift" => text!(
+            "OpenShift keeps its control plane in its own `openshift-…` namespaces.",
+            "OpenShift 的控制平面在它自己的命名空间里，名为 `openshift-…`。"
+        ),
+        _ if deciding == 0 => text!(
+            "No control-plane nodes are listed: the provider manages them, or the list is incomplete.",
+            "看不到控制平面：由云厂商托管，或者列表中没有包含它。"
+        ),
+        _ if cluster.nodes.len() > 100 => {
+            text!(
+                "With this many nodes, heartbeats alone are a steady write load on etcd.",
+                "节点这么多，光是心跳就会给 etcd 带来持续的写入。"
+            )
+        }
+        _ if cluster.nodes.len() == 1 => text!("A single node does both jobs.", "一个节点同时担任两半。"),
+        _ if deciding == cluster.nodes.len() => {
+            text!("Without workers, the control plane runs the applications as well.", "没有工作节点，控制平面也要运行业务应用。")
+        }
+        _ => text!("The control plane manages the workers.", "控制平面负责管理工作节点。"),
+    }
+}
+
+fn status(cluster: &Cluster) -> Case {
+    let ready = cluster.nodes.values().filter(|it| it.is_ready() == Some(true)).count();
+    let case = Case::new().with("ready", ready).with("n", cluster.nodes.len());
+    let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
+    order::sort_by_key(&mut nodes, |it| it.is_ready());
+    cells(case, "STATUS", nodes.into_iter(), |it| it.status.as_ref())
+}
+
+fn version(cluster: &Cluster) -> Case {
+    let versions = order::set(cluster.nodes.values().filter_map(|it| Some(it.version.as_ref()?.value.as_str())));
+    let case = Case::new().with("versions", list_names(versions.iter().copied()));
+    cells(case, "VERSION", cluster.nodes.values(), |it| it.version.as_ref())
+}

@@ -1,0 +1,88 @@
+//! What the loss of one more node would do to this cluster, moment by moment.
+
+use crate::base::i18n::Phrase;
+use crate::model::cluster::Cluster;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::Pod;
+use crate::phrase;
+use crate::report::Report;
+use crate::teach::lesson::case::Case;
+use crate::teach::lesson::parts::parts;
+use crate::teach::lesson::steps::{joined, step};
+use crate::teach::lesson::{Covered, Step};
+use crate::whatif::failure::{Failure, What};
+use crate::whatif::ranking::single_points;
+use crate::whatif::{Moment, course};
+
+/// So many moments are told of the first seconds, and as many of later.
+const MOST: usize = 2;
+
+/// Before, nobody but the control plane has noticed.
+const SOON: u32 = 30;
+
+/// In larger clusters, nobody tries every node.
+const SMALL: usize = 50;
+
+/// The step, if the text shows a node that can fail and others that go on.
+pub fn steps(report: &Report) -> Option<Step> {
+    let cluster = &report.cluster;
+    let node = node(cluster).filter(|_| cluster.nodes.len() != 1)?;
+    let course = course(cluster, &[Failure::new(What::Power, &node)]);
+    let part = PartId::Node(node.clone());
+    let mut step = step("failure", Case::new(), vec![part.clone()])?;
+    step.title = phrase!("What if {node} loses power?", "如果 {node} 断电，会怎样？", node = node);
+    let begins = |it: &&Moment| it.from == 0 && (course.loss.grave < 3 || !it.touched.iter().any(|(id, _)| *id == ObjectRef::node(&node)));
+    let late = course.moments.iter().any(|it| it.from > SOON);
+    let goes_on = course.moments.iter().filter(|it| it.from > if late { SOON } else { 0 });
+    let told = course.moments.iter().filter(begins).take(MOST).chain(goes_on.take(MOST));
+    step.covered = told.map(moment).collect();
+    if !course.works.is_empty() {
+        let works = joined(course.works.iter().take(2));
+        let text = phrase!("What still works: {works}", "仍能工作的：{works}", works = works);
+        step.covered.push(Covered::new(text, Vec::new()));
+    }
+    step.lost = std::iter::once(part).chain(also_lost(cluster, &node)).collect();
+    step.run = course.ask.first().cloned();
+    (!step.covered.is_empty()).then_some(step)
+}
+
+/// The parts of the control plane that fail with a node: its etcd member and, without a quorum or another API server, the whole API.
+fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
+    let topology = &cluster.topology;
+    let Some(own) = topology.control_plane.iter().find(|it| it.node == node) else { return Vec::new() };
+    let member = own.etcd.pod().and_then(|id| cluster.pods.get(id)).is_some_and(|it| it.is_ready() == Some(true));
+    let no_quorum = member && topology.quorum.is_some_and(|it| it.failure_tolerance() == 0);
+    let mut lost = Vec::new();
+    if member {
+        lost.push(PartId::Component { product: "etcd".to_owned(), node: node.to_owned() });
+    }
+    if no_quorum || topology.control_plane.len() == 1 {
+        lost.extend([PartId::Kubectl, PartId::Endpoint]);
+        // The scheduler and the controllers cannot renew their leases without the API.
+        lost.extend(["kube-apiserver", "kube-scheduler", "kube-controller-manager"].into_iter().flat_map(|it| parts(cluster, it)));
+    }
+    lost
+}
+
+/// `40–55 s: …`; its first sentence stays when the next is told.
+fn moment(it: &Moment) -> Covered {
+    let told = |what: &Phrase| phrase!("{when}: {what}", "{when}：{what}", when = it.when(), what = what);
+    let first = |text: &str, end: &str| text.split_once(end).map_or_else(|| text.to_owned(), |(first, _)| [first, end.trim_end()].concat());
+    let brief = Phrase { en: first(&it.what.en, ". "), zh: first(&it.what.zh, "。") };
+    Covered { text: told(&it.what), brief: told(&brief), evidence: Vec::new() }
+}
+
+/// The node whose loss teaches most: the next member of etcd where none is to spare, else the one that takes most with it.
+fn node(cluster: &Cluster) -> Option<String> {
+    let topology = &cluster.topology;
+    let tight = topology.quorum.is_some_and(|it| it.members > 1 && it.has_majority() && it.failure_tolerance() == 0);
+    let ready = |it: &Pod| it.is_ready() == Some(true);
+    let member = topology.control_plane.iter().find(|it| tight && it.etcd.pod().and_then(|id| cluster.pods.get(id)).is_some_and(ready));
+    if let Some(it) = member {
+        return Some(it.node.clone());
+    }
+    let worst = (cluster.nodes.len() <= SMALL).then(|| single_points(cluster).0.into_iter().find(|it| it.failure.what == What::Power));
+    let busy = || cluster.nodes.values().find(|it| it.answers() && !it.is_control_plane() && cluster.pods_on(&it.id.name).next().is_some());
+    worst.flatten().map(|it| it.failure.of).or_else(|| Some(busy()?.id.name.clone()))
+}

@@ -1,0 +1,183 @@
+//! The way to the API server, its flags, and what all outputs tell together.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::diagnose::command::command;
+use crate::diagnose::families::flags_step::describe;
+use crate::diagnose::finding::{Evidence, Finding};
+use crate::explain::articles::article;
+use crate::explain::explanation::{FlagNote, Verdict};
+use crate::explain::flags::look_up;
+use crate::explain::panel::explain;
+use crate::model::cluster::Cluster;
+use crate::model::component::Role;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::Pod;
+use crate::model::query::pods::pods_of;
+use crate::phrase;
+use crate::report::Report;
+use crate::teach::lesson::case::Case;
+use crate::teach::lesson::parts::parts;
+use crate::teach::lesson::steps::rows::rows;
+use crate::teach::lesson::steps::{LINES, joined, needs, outage, placed, sentence, step, told};
+use crate::teach::lesson::{Covered, Question, Step, every_question};
+
+/// The most flags that are explained, and the most findings of one step.
+const MOST: usize = 5;
+
+/// The questions that the class answers together, in this order.
+pub(in crate::teach::lesson) const TOGETHER: [&str; 6] =
+    ["what-is-broken", "api-server-ha", "why-kubectl-answers", "what-ready-proves", "not-in-the-list", "quorum-spare"];
+
+/// The steps after the components.
+pub fn steps(report: &Report) -> Vec<Step> {
+    let mut steps: Vec<Step> = [way(report), flags(report)].into_iter().flatten().collect();
+    let questions = every_question(report, 0);
+    steps.extend(TOGETHER.iter().filter_map(|id| asked(report, questions.iter().find(|it| it.id == *id)?)));
+    steps.extend(incident(report));
+    steps.extend(outage::steps(report));
+    steps.extend(overlooked(report));
+    steps.extend(homework(&questions));
+    steps
+}
+
+/// What the lesson has prepared and not answered: the last questions of the class are the best of these that the text allows.
+const OWN: [&str; 8] = ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
+
+/// Questions that everybody answers alone.
+fn homework(questions: &[Question]) -> Option<Step> {
+    let mut step = step("homework", Case::new(), Vec::new())?;
+    let fresh = OWN.iter().filter_map(|kind| questions.iter().find(|it| it.kind() == *kind));
+    let others = questions.iter().filter(|it| !TOGETHER.contains(&it.kind()) && !OWN.contains(&it.kind()));
+    let own = fresh.chain(others).take(2);
+    for (at, question) in own.enumerate() {
+        let right = question.choices.get(question.correct)?;
+        step.screen.push(numbered(at + 1, &question.ask));
+        step.covered.push(Covered::new(numbered(at + 1, &right.text), question.evidence.iter().take(LINES).cloned().collect()));
+        if !step.read_on.contains(&question.read_on) {
+            step.read_on.push(question.read_on.clone());
+        }
+    }
+    (!step.covered.is_empty()).then_some(step)
+}
+
+/// `1. Which plugin …`, `A. Calico`.
+fn numbered(mark: impl std::fmt::Display, text: &Phrase) -> Phrase {
+    Phrase { en: format!("{mark}. {}", text.en), zh: format!("{mark}. {}", text.zh) }
+}
+
+/// `kubectl cluster-info`.
+fn way(report: &Report) -> Option<Step> {
+    let about = explain(report, &PartId::Endpoint);
+    let mut way = told("cluster-info", article("load-balancer-endpoint")?, &about, vec![PartId::Kubectl, PartId::Endpoint])?;
+    // The first lines show the address, the others the API servers.
+    for it in &mut way.covered {
+        it.evidence.truncate(2);
+    }
+    let command = || command!("kubectl cluster-info").step(phrase!("the address that kubectl uses", "kubectl 使用的地址"));
+    Some(if report.cluster.endpoints.is_empty() { needs(way, command()) } else { way })
+}
+
+/// The flags of the API server that the text shows, notable ones first.
+fn flags(report: &Report) -> Option<Step> {
+    let servers = || pods_of(&report.cluster, Role::ApiServer);
+    let pod = servers().find(|pod| pod.containers.iter().any(|it| it.command.len() > 1)).or_else(|| servers().next())?;
+    let part = PartId::Pod(pod.id.clone());
+    let notes = explain(report, &part).flags;
+    let mut step = step("flags", Case::new(), vec![part])?;
+    if notes.is_empty() {
+        return Some(needs(step, describe(pod)));
+    }
+    let good = |it: &&FlagNote| it.verdict != Verdict::Plain;
+    let plain = notes.iter().filter(|it| !good(it));
+    step.covered = notes.iter().filter(good).chain(plain).take(MOST).map(flag).collect();
+    // The class needs to see the settings before it can judge them.
+    let settings: Vec<&str> = step.covered.iter().map(|it| it.brief.en.as_str()).collect();
+    step.screen.push(Phrase::untranslated(settings.join(" ")));
+    let known = notes.iter().filter(|it| !look_up(&it.flag).is_empty());
+    step.read_on.extend(known.take(2).map(|it| format!("kube-apiserver --{}", it.flag)));
+    Some(step)
+}
+
+fn flag(note: &FlagNote) -> Covered {
+    let set = if note.value.is_empty() { format!("`--{}`", note.flag) } else { format!("`--{}={}`", note.flag, note.value) };
+    let named = Phrase { en: format!("{set}: {}", note.meaning.en), zh: format!("{set}：{}", note.meaning.zh) };
+    let text = joined(std::iter::once(&named).chain(&note.remark));
+    Covered { text, brief: Phrase::untranslated(set), evidence: note.evidence.iter().cloned().collect() }
+}
+
+/// A question of the homework, for the whole class.
+fn asked(report: &Report, question: &Question) -> Option<Step> {
+    let right = question.choices.get(question.correct)?;
+    let lit = match question.kind() {
+        "api-server-ha" | "why-kubectl-answers" => parts(&report.cluster, "kube-apiserver"),
+        "quorum-spare" => vec![PartId::Quorum],
+        "not-in-the-list" => report.cluster.cni.iter().flat_map(|it| placed(&report.cluster, &it.value)).collect(),
+        _ if right.parts.is_empty() => named(&report.cluster, &question.ask),
+        _ => right.parts.clone(),
+    };
+    let mut step = step(&question.id, Case::new(), lit)?;
+    // With the answers to choose from, the class can vote.
+    let choices = ('A'..='Z').zip(&question.choices);
+    step.screen = std::iter::once(question.ask.clone()).chain(choices.clone().map(|(letter, it)| numbered(letter, &it.text))).collect();
+    let letter = choices.map(|(letter, _)| letter).nth(question.correct)?;
+    // Of these two, the last in order is what learners say.
+    let last = matches!(question.kind(), "api-server-ha" | "why-kubectl-answers");
+    let mut wrong = question.choices.iter().filter(|it| !it.why.en.is_empty());
+    let wrong = if last { wrong.next_back() } else { wrong.next() };
+    step.notes.mistake = wrong.map_or_else(Phrase::default, |it| Phrase {
+        en: format!("\"{}.\" {}", it.text.en, it.why.en),
+        zh: format!("“{}。”{}", it.text.zh, it.why.zh),
+    });
+    let text = joined([&numbered(letter, &sentence(&right.text)), &question.because].into_iter());
+    step.covered = vec![Covered::new(text, question.evidence.clone())];
+    step.read_on = vec![question.read_on.clone()];
+    if question.kind() == "what-is-broken" {
+        // The picture would tell: first the class reads the list.
+        let chosen = |it: &&Pod| question.choices.iter().any(|choice| choice.text.en == it.id.name);
+        step.rows = rows(&report.cluster, &Kind::Pod, report.cluster.pods.values().filter(chosen).map(|it| &it.sightings));
+    }
+    Some(step)
+}
+
+/// The nodes that a question is about.
+fn named(cluster: &Cluster, ask: &Phrase) -> Vec<PartId> {
+    cluster.nodes.keys().filter(|it| ask.en.split([' ', '`']).any(|word| word == it.as_str())).map(|it| PartId::Node(it.clone())).collect()
+}
+
+/// The parts that some objects are.
+fn lit<'a>(objects: impl Iterator<Item = &'a ObjectRef>) -> Vec<PartId> {
+    let part = |id: &ObjectRef| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
+    objects.take(LINES).map(part).collect()
+}
+
+fn lines(finding: &Finding) -> Vec<Evidence> {
+    finding.evidence.iter().take(LINES).cloned().collect()
+}
+
+/// The first incident with an effect, as cause and effect.
+fn incident(report: &Report) -> Option<Step> {
+    let findings = &report.diagnosis.findings;
+    let incident = report.diagnosis.incidents.iter().find(|it| !it.effects.is_empty())?;
+    let root = findings.get(incident.root)?;
+    let mut step = step("incident", Case::new(), lit(root.objects()))?;
+    let title = sentence(&root.title);
+    step.covered.push(Covered { text: joined([&title, &root.why].into_iter()), brief: title, evidence: lines(root) });
+    for effect in incident.effects.iter().take(MOST) {
+        let Some(finding) = findings.get(effect.finding) else { continue };
+        step.covered.push(Covered::new(sentence(&finding.title), lines(finding)));
+    }
+    step.run = incident.settle.first().cloned();
+    Some(step)
+}
+
+/// What is in no incident.
+fn overlooked(report: &Report) -> Option<Step> {
+    let (posture, notes) = report.diagnosis.of_no_incident();
+    let findings: Vec<&Finding> = notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MOST - 1).collect();
+    let first = findings.first()?;
+    let mut step = step("overlooked", Case::new(), lit(first.objects()))?;
+    step.covered = findings.iter().map(|it| Covered::new(sentence(&it.title), lines(it))).collect();
+    Some(step)
+}

@@ -1,0 +1,26 @@
+//! The part of a pasted list that the class reads for itself.
+
+use crate::base::kind::Kind;
+use crate::base::order;
+use crate::base::span::Span;
+use crate::model::cluster::Cluster;
+use crate::teach::lesson::Rows;
+
+/// So many rows fit on a projector beside the question.
+const MOST: usize = 8;
+
+/// The head of a list and these of its rows, in the order of the text; nothing where no list holds them.
+pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'a Vec<Span>>) -> Rows {
+    let objects: Vec<&Vec<Span>> = objects.collect();
+    let holds = |list: Span, it: Span| it.source == list.source && it.start > list.start && it.end <= list.end;
+    let lists = cluster.scope.listings.iter().filter(|it| it.kind == *kind);
+    let of =
+        |list: Span| objects.iter().filter_map(move |it| it.iter().copied().find(|it| holds(list, *it))).take(MOST).collect::<Vec<_>>();
+    let Some((list, mut rows)) = lists.map(|it| (it, of(it.span))).max_by_key(|(_, rows)| rows.len()).filter(|(_, rows)| !rows.is_empty())
+    else {
+        return Rows::default();
+    };
+    order::sort_by_key(&mut rows, |it| it.start);
+    let more = list.objects.saturating_sub(u32::try_from(rows.len()).unwrap_or(u32::MAX));
+    Rows { head: Some(list.span), rows, more }
+}

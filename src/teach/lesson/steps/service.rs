@@ -1,0 +1,108 @@
+//! What a Service is, and which pods answer for one of this cluster.
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::base::span::Span;
+use crate::diagnose::command::command;
+use crate::diagnose::finding::Evidence;
+use crate::model::cluster::Cluster;
+use crate::model::component::Role;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::model::pod::Pod;
+use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pods_of};
+use crate::phrase;
+use crate::report::Report;
+use crate::teach::lesson::case::{Case, Look};
+use crate::teach::lesson::parts::parts;
+use crate::teach::lesson::questions::services::{behind, is_headless};
+use crate::teach::lesson::steps::{LINES, step};
+use crate::teach::lesson::{Covered, Step};
+
+/// A Service, the line that shows it, and its pods that are ready.
+struct Known<'a> {
+    id: ObjectRef,
+    line: Span,
+    pods: Vec<&'a Pod>,
+}
+
+/// The step, with the Service of the cluster that shows most.
+pub fn steps(report: &Report) -> Option<Step> {
+    let cluster = &report.cluster;
+    let mut service = step("service", Case::new(), Vec::new())?;
+    let own = own(report);
+    if own.is_none() {
+        let purpose = phrase!("the Services and the Pods behind them", "Service 及其背后的 Pod");
+        service.run = Some(command!("kubectl get services,endpoints,pods -A -o wide").step(purpose));
+    }
+    if let Some(it) = own.or_else(|| names(cluster)) {
+        service.covered.push(answers(&it));
+        service.lit = it.pods.iter().take(LINES).map(|pod| PartId::Pod(pod.id.clone())).collect();
+        // Pods of one product may be drawn as one.
+        let product = it.pods.first().and_then(|pod| pod.component.as_ref());
+        service.lit.extend(product.into_iter().flat_map(|it| parts(cluster, &it.product)).filter(|it| matches!(it, PartId::Product(_))));
+        service.lit.push(PartId::backends(&it.id));
+        service.lit.push(PartId::Pod(it.id));
+    } else {
+        service.lit.extend(cluster.others_of(&Kind::Service).take(1).map(|it| PartId::Pod(it.id.clone())));
+    }
+    let mut empty = cluster.others_of(&Kind::Service).filter_map(|it| Some((it, cluster.no_endpoints(it)?)));
+    if let Some((it, line)) = empty.next() {
+        let text =
+            phrase!("Requests to `{name}` fail: it has no ready Pods.", "`{name}` 无人应答：背后没有就绪的 Pod。", name = it.id.name);
+        let line = Evidence { span: line, note: Phrase::untranslated("ENDPOINTS") };
+        service.covered.push(Covered::new(text, vec![line]));
+    }
+    Some(service)
+}
+
+/// Who answers for it, with the lines.
+fn answers(it: &Known<'_>) -> Covered {
+    let (name, names) = (it.id.name.as_str(), pod_names(&it.pods));
+    let text = match it.pods.len() {
+        1 => phrase!(
+            "In this cluster, `{name}` is backed by only one Pod: {names}.",
+            "这里的 `{name}` 就是这样的地址，只有一个 Pod 应答：{names}。",
+            name = name,
+            names = names
+        ),
+        n => phrase!(
+            "In this cluster, `{name}` is backed by {n} Pods: {names}.",
+            "这里的 `{name}` 就是这样的地址，由 {n} 个 Pod 应答：{names}。",
+            name = name,
+            n = n,
+            names = names
+        ),
+    };
+    let case = Case::new().show(it.line, Phrase::untranslated(name));
+    let case = it.pods.iter().take(LINES - 1).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)));
+    Covered::new(text, case.evidence)
+}
+
+fn ready(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.is_ready() == Some(true) && !on_lost_node(cluster, pod)
+}
+
+/// An application with several pods shows most, a part of the cluster least.
+fn own(report: &Report) -> Option<Known<'_>> {
+    let cluster = &report.cluster;
+    let look = Look { report, cluster, seed: 0 };
+    let known = cluster.others_of(&Kind::Service).filter(|it| !is_headless(it)).filter_map(|it| {
+        let pods: Vec<&Pod> = behind(&look, it).into_iter().filter(|pod| ready(cluster, pod)).collect();
+        (!pods.is_empty()).then_some(Known { id: it.id.clone(), line: *it.sightings.first()?, pods })
+    });
+    known.max_by_key(|it| (it.pods.len() > 1, it.pods.iter().all(|pod| pod.component.is_none())))
+}
+
+/// The Service of the cluster's DNS, which `kubectl cluster-info` names as well.
+fn names(cluster: &Cluster) -> Option<Known<'_>> {
+    // Source: kubernetes/kubernetes cluster/addons/dns/coredns: the Service `kube-dns` selects the pods of CoreDNS.
+    const NAME: &str = "kube-dns";
+    let told = cluster.endpoints.iter().find(|it| it.value.url.contains("/services/kube-dns")).map(|it| it.span);
+    let listed = || cluster.others_of(&Kind::Service).find(|it| it.id.name == NAME)?.sightings.first().copied();
+    let line = told.or_else(listed)?;
+    let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns") && ready(cluster, pod);
+    let pods: Vec<&Pod> = pods_of(cluster, Role::Dns).filter(own).collect();
+    let id = ObjectRef { kind: Kind::Service, namespace: Some("kube-system".to_owned()), name: NAME.to_owned() };
+    (!pods.is_empty()).then_some(Known { id, line, pods })
+}

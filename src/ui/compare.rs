@@ -1,0 +1,5 @@
+//! The comparison of two outputs.
+
+pub mod strings;
+#[cfg(feature = "web")]
+pub mod view;

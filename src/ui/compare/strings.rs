@@ -1,0 +1,98 @@
+//! Words for two outputs side by side.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::compare::comparison::{Chapter, KnownBy, Turn};
+use crate::{phrase, text};
+
+/// Opens the layer that takes the other output; also its title.
+pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
+/// What to give.
+pub const HOW: Text = text!(
+    "Paste, drop or choose output of the same commands from a different time. Porthole detects which is older.",
+    "粘贴、拖入或选择相同命令在另一时刻的输出。Porthole 会判断哪一份更旧。"
+);
+/// Among the ways to add output.
+pub const INSTEAD: Text = text!("From another time? Compare it instead", "是另一时刻的输出？改为比较");
+/// Heading of the card.
+pub const HEADING: Text = text!("Before and after", "前后对比");
+/// Shows the older text.
+pub const BEFORE: Text = text!("Before", "之前");
+/// Shows the newer text.
+pub const AFTER: Text = text!("After", "之后");
+/// Label of the two buttons.
+pub const SHOWN: Text = text!("Diagram shows", "图中显示");
+/// Unfolds the evidence for the headline.
+pub const PROOF: Text = text!("Evidence from both outputs", "两份文本中的依据");
+/// The same, if the list of changes is cut short.
+pub const ALL_CHANGES: Text = text!("All changes, with evidence", "全部变化及依据");
+/// Swaps older and newer.
+pub const TURN: Text = text!("Swap", "交换");
+/// Ends the comparison.
+pub const END: Text = text!("End comparison", "结束比较");
+/// Adds to the other text.
+pub const MORE: Text = text!("Add more", "补充输出");
+/// Where the other text holds no output of kubectl.
+pub const UNKNOWN: Text = text!("No kubectl output found in the other text.", "另一份文本中没有找到 kubectl 的输出。");
+
+/// `2 fixed, 0 new, 1 unchanged`, counted in incidents. The rarer outcomes appear only if they occur.
+pub fn tally(story: &[Chapter]) -> Phrase {
+    let count = |fate: Turn| story.iter().filter(|it| it.fate == fate).count();
+    let mut tally = phrase!(
+        "{fixed} fixed, {new} new, {same} unchanged",
+        "{fixed} 起已修复，{new} 起新增，{same} 起未变",
+        fixed = count(Turn::Over),
+        new = count(Turn::New),
+        same = count(Turn::Still),
+    );
+    let rare = [
+        (count(Turn::Grown), text!("worse", "起加重")),
+        (count(Turn::Eased), text!("improved", "起好转")),
+        (count(Turn::FirstShown) + count(Turn::NotShown), text!("not comparable", "起无法比较")),
+    ];
+    for (n, word) in rare.into_iter().filter(|(n, _)| *n > 0) {
+        tally = phrase!("{before}, {n} {word}", "{before}，{n} {word}", before = tally, n = n, word = word.phrase());
+    }
+    tally
+}
+
+/// The name of one side: `nodes.txt and 3 more`.
+pub fn files(first: &str, more: usize) -> Phrase {
+    if more == 0 {
+        return Phrase::untranslated(first);
+    }
+    phrase!("{first} and {more} more", "{first} 及另外 {more} 份", first = first, more = more)
+}
+
+/// How Porthole knows which side is older.
+pub const fn order(known_by: KnownBy) -> Text {
+    match known_by {
+        KnownBy::Ages => text!("The AGE columns show which is older.", "先后顺序依据 AGE 列判断。"),
+        KnownBy::Stamps => text!("The timestamps show which is older.", "先后顺序依据时间戳判断。"),
+        KnownBy::Given => text!("The outputs do not show which is older. Swap them if needed.", "无法从输出判断先后，如有需要请交换。"),
+    }
+}
+
+/// `What changed (12)`.
+pub fn changes(count: usize) -> Phrase {
+    phrase!("What changed ({n})", "有哪些变化（{n}）", n = count)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::tally;
+    use crate::base::i18n::Phrase;
+    use crate::compare::comparison::{Chapter, Trend, Turn};
+    use crate::diagnose::finding::Severity;
+
+    fn chapter(fate: Turn) -> Chapter {
+        Chapter { fate, trend: Trend::Neutral, severity: Severity::Warning, headline: Phrase::default(), points: Vec::new() }
+    }
+
+    #[test]
+    fn the_tally_counts_every_incident() {
+        assert_eq!(tally(&[Turn::Over, Turn::Over, Turn::Still].map(chapter)).en, "2 fixed, 0 new, 1 unchanged");
+        let mixed = tally(&[Turn::New, Turn::Grown, Turn::NotShown].map(chapter));
+        assert_eq!(mixed.en, "0 fixed, 1 new, 0 unchanged, 1 worse, 1 not comparable");
+        assert_eq!(mixed.zh, "0 起已修复，1 起新增，0 起未变，1 起加重，1 起无法比较");
+    }
+}

@@ -1,0 +1,194 @@
+//! What became of the cluster between two outputs: in a line, by incident, by object; and the way to give the other output.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, Point, Trend, Turn};
+use crate::diagnose::finding::Evidence;
+use crate::model::object_ref::ObjectRef;
+use crate::ui::compare::strings;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::input::Input;
+use crate::ui::start::input_area::InputArea;
+use crate::ui::start::view::examples;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::{Overlay, Run};
+use crate::ui::widgets::evidence::evidence_line;
+use crate::ui::widgets::modal::modal;
+use crate::ui::widgets::prose::prose;
+
+/// So many objects are listed.
+const LISTED: usize = 60;
+/// How many incidents, and how many objects, are listed outside the fold.
+const UNFOLDED: usize = 5;
+
+/// The card; without another output the way to it.
+pub fn compared(app: &App) -> Html {
+    let open = |text| html! { <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Compare)))}>{ icon(Glyph::Half) }{ app.t(text) }</button> };
+    if app.state.beside.is_empty() {
+        return html! { <p class="compare-open">{ open(strings::COMPARE) }</p> };
+    }
+    let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    let comparison = analysis.brief.compared.first();
+    let tally = comparison.filter(|it| !it.story.is_empty()).map_or_else(|| strings::HEADING.phrase(), |it| strings::tally(&it.story));
+    let tone = trend_class(comparison.map_or(Trend::Neutral, |it| it.trend));
+    html! {
+        <section class={classes!("verdict-card", "compared", tone)} aria-label={app.t(strings::HEADING)}>
+            <div class="verdict-title"><h3>{ app.p(&tally) }</h3></div>
+            { match comparison {
+                Some(it) => told(app, it),
+                // What is shown until the worker has read the other text is the result before.
+                None if app.state.run == Run::Idle => html! { <p>{ app.t(strings::UNKNOWN) }</p> },
+                None => Html::default(),
+            } }
+            <p class="compared-actions">
+                if comparison.is_some_and(|it| it.known_by == KnownBy::Given) {
+                    <button type="button" class="link-button" onclick={app.on(Msg::Turn)}>{ app.t(strings::TURN) }</button>
+                }
+                { open(strings::MORE) }
+                <button type="button" class="link-button" onclick={app.on(Msg::Compare(Vec::new()))}>{ icon(Glyph::Close) }{ app.t(strings::END) }</button>
+            </p>
+        </section>
+    }
+}
+
+fn told(app: &App, it: &Comparison) -> Html {
+    let names = (name(&app.state.inputs), name(&app.state.beside));
+    let names = if it.swapped { (names.1, names.0) } else { names };
+    let side = |text, older: bool| {
+        let pressed = app.state.wish.older == older;
+        html! { <button type="button" aria-pressed={pressed.to_string()} onclick={app.on(Msg::Older(older))}>{ app.t(text) }</button> }
+    };
+    let unlisted = it.story.len().saturating_sub(UNFOLDED) + it.differences.len().saturating_sub(UNFOLDED);
+    html! {
+        <>
+            <p class="compared-headline" role="status">{ prose(&app.p(&it.headline)) }</p>
+            // The first chapter is the headline.
+            { for it.story.iter().take(UNFOLDED).skip(1).map(|it| chapter(app, it)) }
+            <div class="grouping" role="group" aria-label={app.t(strings::SHOWN)}>
+                <span aria-hidden="true">{ app.t(strings::SHOWN) }</span>{ side(strings::BEFORE, true) }{ side(strings::AFTER, false) }
+            </div>
+            if !it.differences.is_empty() {
+                <h4>{ app.p(&strings::changes(it.differences.len())) }</h4>
+                <ul class="compared-changes">
+                    { for it.differences.iter().take(UNFOLDED).map(|it| html! {
+                        <li>{ trend_word(app, it.trend) }{ app.p(&it.phrase()) }</li>
+                    }) }
+                </ul>
+            }
+            if !it.story.is_empty() || !it.differences.is_empty() {
+                <details>
+                    <summary>{ app.t(if unlisted > 0 { strings::ALL_CHANGES } else { strings::PROOF }) }</summary>
+                    { for it.story.iter().enumerate().map(|(at, it)| html! {
+                        <div class="compared-chapter">
+                            if at > 0 { { chapter(app, it) } }
+                            { for it.points.iter().map(|it| point(app, it)) }
+                        </div>
+                    }) }
+                    { for it.differences.iter().take(LISTED).map(|it| difference(app, it)) }
+                </details>
+            }
+            <dl class="compared-order">
+                <dt>{ app.t(strings::BEFORE) }</dt><dd>{ app.p(&names.0) }</dd>
+                <dt>{ app.t(strings::AFTER) }</dt><dd>{ app.p(&names.1) }</dd>
+            </dl>
+            <p class="soft">{ app.t(strings::order(it.known_by)) }</p>
+            { for it.unseen.iter().map(|it| html! { <p class="soft">{ app.p(&it.what) }{ " " }<code>{ &it.command }</code></p> }) }
+        </>
+    }
+}
+
+fn chapter(app: &App, it: &Chapter) -> Html {
+    html! {
+        <p>
+            <span class={classes!("answer-word", trend_class(it.trend))}>{ app.t(it.fate.label()) }</span>{ " " }
+            { prose(&app.p(&it.headline)) }
+        </p>
+    }
+}
+
+/// `Better` or `Worse`; nothing for a neutral change.
+fn trend_word(app: &App, trend: Trend) -> Html {
+    if trend == Trend::Neutral {
+        return Html::default();
+    }
+    html! { <><span class={classes!("answer-word", trend_class(trend))}>{ app.t(trend.label()) }</span>{ " " }</> }
+}
+
+/// What the inputs of a side are called together.
+fn name(inputs: &[Input]) -> Phrase {
+    strings::files(inputs.first().map_or("", |it| it.name.as_str()), inputs.len().saturating_sub(1))
+}
+
+fn point(app: &App, it: &Point) -> Html {
+    html! {
+        <>
+            <p class={(it.fate == Turn::Still).then_some("soft")}>{ select(app, &it.objects, &app.p(&it.what)) }</p>
+            { sides(app, it.before.as_slice(), it.after.as_slice()) }
+        </>
+    }
+}
+
+/// One object with the lines of both texts; a click on its name selects it.
+pub fn difference(app: &App, it: &Difference) -> Html {
+    html! {
+        <div class="compared-change">
+            <p>
+                { trend_word(app, it.trend) }
+                { select(app, &it.objects, &it.name) }{ " " }{ app.p(&it.what) }
+            </p>
+            { sides(app, &it.before, &it.after) }
+        </div>
+    }
+}
+
+/// Words that select the part which stands for the objects, where the picture has one.
+fn select(app: &App, objects: &[ObjectRef], words: &str) -> Html {
+    match objects.iter().find_map(|it| app.state.part_of(it)) {
+        Some(part) => html! { <button type="button" class="link-button" onclick={app.on(Msg::Select(Some(part)))}>{ words }</button> },
+        None => html! { <strong>{ words }</strong> },
+    }
+}
+
+fn sides(app: &App, before: &[Evidence], after: &[Evidence]) -> Html {
+    let side = |text, lines: &[Evidence]| {
+        html! { if !lines.is_empty() { <p class="soft">{ app.t(text) }</p>{ for lines.iter().map(|it| evidence_line(app, it, true)) } } }
+    };
+    html! { <>{ side(strings::BEFORE, before) }{ side(strings::AFTER, after) }</> }
+}
+
+/// The class that colours a trend.
+pub fn trend_class(trend: Trend) -> &'static str {
+    match trend {
+        Trend::Worse => "is-broken",
+        Trend::Better => "is-ok",
+        Trend::Neutral => "is-info",
+    }
+}
+
+/// What the comparison tells of the selected part.
+pub fn of_selected(app: &App) -> Html {
+    let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    let objects = app.state.objects_of_selected();
+    let about = |it: &&Difference| it.objects.iter().any(|object| objects.contains(object));
+    let mut found = analysis.brief.compared.iter().flat_map(|it| &it.differences).filter(about).peekable();
+    html! {
+        if found.peek().is_some() {
+            <h3>{ app.t(strings::HEADING) }</h3>
+            { for found.map(|it| difference(app, it)) }
+        }
+    }
+}
+
+/// The layer that takes the other output.
+pub fn compare_overlay(app: &App) -> Html {
+    let content = html! {
+        <>
+            <p>{ app.t(strings::HOW) }</p>
+            <InputArea app={app.clone()} />
+            { examples(app) }
+        </>
+    };
+    modal(app, "compare", strings::COMPARE, content)
+}

@@ -1,0 +1,172 @@
+//! Beside the terminal of a drill: hints, the answer, and at its end the solution with the way that led there.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::teach::drill::exercise::{Judgement, Solution};
+use crate::teach::drill::sheet::Sheet;
+use crate::ui::context::App;
+use crate::ui::drill::effects::{diagnose, of};
+use crate::ui::drill::state::{DrillMsg, Drilling};
+use crate::ui::drill::strings as words;
+use crate::ui::drill::view::PROMPT;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::shell::strings as page;
+use crate::ui::start::gallery::{ending, open_next};
+use crate::ui::widgets::clipboard::copies;
+use crate::ui::widgets::focus::focus;
+use crate::ui::widgets::prose::prose;
+
+/// The headings that take the focus when they appear.
+pub const CHOICES: &str = "drill-choices";
+/// That of the solution.
+pub const SOLUTION: &str = "drill-solution";
+
+/// What is shown below the question.
+pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
+    let send = |msg: DrillMsg| app.on::<MouseEvent>(of(msg));
+    let hints = sheet.hints.len();
+    html! {
+        <>
+            if it.hints > 0 {
+                <section>
+                    <h2>{ app.t(words::HINTS) }</h2>
+                    <ol class="drill-hints" aria-live="polite">{ for sheet.hints.iter().take(it.hints).map(|hint| html! { <li>{ prose(&app.p(hint)) }</li> }) }</ol>
+                </section>
+            }
+            if it.answering || !it.tries.is_empty() { { choices(app, it, sheet) } }
+            if it.is_over() {
+                { solution(app, &sheet.solution, Some(it)) }
+                <div class="drill-buttons">
+                    { onwards(app, it, sheet) }
+                    <button type="button" class="button" onclick={copies(app, result(app, it, sheet).into())}>{ icon(Glyph::Copy) }{ copied(app, it, sheet) }</button>
+                    <button type="button" class="button" onclick={send(DrillMsg::Again)}>{ app.t(words::AGAIN) }</button>
+                </div>
+            } else {
+                <div class="drill-buttons">
+                    if !it.answering { <button type="button" class="button is-primary" onclick={send(DrillMsg::Answering)}>{ app.t(words::ANSWER) }</button> }
+                    if it.hints < hints { <button type="button" class="button" onclick={send(DrillMsg::Hint)}>{ app.p(&words::hint(it.hints + 1, hints)) }</button> }
+                    <button type="button" class="button is-quiet" onclick={send(DrillMsg::GiveUp)}>{ app.t(words::GIVE_UP) }</button>
+                </div>
+            }
+        </>
+    }
+}
+
+/// Where to go after the solution.
+fn onwards(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
+    let see = {
+        let (app, payload) = (app.clone(), it.payload.clone());
+        Callback::from(move |_: MouseEvent| diagnose(&app, &payload))
+    };
+    let next = {
+        let (app, briefing) = (app.clone(), sheet.briefing.clone());
+        Callback::from(move |_: MouseEvent| open_next(&app, &briefing))
+    };
+    html! {
+        <>
+            <button type="button" class="button is-primary" onclick={next}>{ app.t(words::NEXT) }</button>
+            <button type="button" class="button" onclick={see}>{ app.t(words::SEE_PICTURE) }</button>
+        </>
+    }
+}
+
+fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
+    let choice = |(at, text): (usize, &Phrase)| {
+        let judgement = sheet.judgements.get(at).copied();
+        let right = judgement == Some(Judgement::Right);
+        let judged = judgement.filter(|_| it.tries.contains(&at) || right && it.is_over());
+        // At the end, what was never chosen is in the way.
+        if judged.is_none() && it.is_over() {
+            return Html::default();
+        }
+        let (class, sign) = match judged {
+            Some(Judgement::Right) => (Some("is-ok"), Some(Glyph::Ok)),
+            Some(_) => (Some("is-broken"), Some(Glyph::Broken)),
+            None => (None, None),
+        };
+        let choose = app.on::<MouseEvent>(of(DrillMsg::Choose(at)));
+        html! {
+            <button type="button" class={classes!("choice", class)} disabled={judged.is_some() || it.is_over() || it.is_explained()} onclick={choose}>
+                { for sign.map(icon) }<span>{ prose(&app.p(text)) }</span>
+            </button>
+        }
+    };
+    let place = app.on_with(|event: InputEvent| {
+        let field = event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
+        of(DrillMsg::Place(field.map(|it| it.value()).unwrap_or_default()))
+    });
+    let named = !it.place.trim().is_empty() && it.is_placed();
+    html! {
+        <section>
+            if !sheet.places.is_empty() {
+                <label class="drill-place">
+                    <span>{ app.t(words::WHERE) }</span>
+                    <input type="text" autocomplete="off" autocapitalize="off" spellcheck="false" readonly={it.is_over()} oninput={place} value={it.place.clone()} />
+                    <span role="status" class={(!named).then_some("soft")}>if named { { icon(Glyph::Ok) }{ app.t(words::THERE) } } else if sheet.is_elsewhere(&it.place) { { app.t(words::ELSEWHERE) } }</span>
+                </label>
+            }
+            <h2 id={CHOICES} tabindex="-1">{ app.t(words::CHOOSE) }</h2>
+            <div class="choices" role="group" aria-labelledby={CHOICES}>{ for sheet.briefing.choices.iter().enumerate().map(choice) }</div>
+            <p class="drill-verdict" role="status">if let Some(judged) = it.judgement() { { app.t(if it.is_explained() && !it.is_over() { words::RIGHT_BUT_WHERE } else { judged.text() }) } }</p>
+        </section>
+    }
+}
+
+/// The solution; for a trainee also with the commands that were typed.
+pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
+    let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
+    html! {
+        <section class="drill-solution">
+            <h2 id={SOLUTION} tabindex="-1">{ app.t(words::SOLUTION) }</h2>
+            <p><strong>{ prose(&app.p(&it.cause)) }</strong></p>
+            <p>{ prose(&app.p(&it.why)) }</p>
+            if let Some(story) = story { <h3>{ app.t(words::ENDING) }</h3><p class="drill-ending">{ prose(&app.p(&story)) }</p> }
+            if !it.proof.is_empty() {
+                <h3>{ app.t(words::PROOF) }</h3>
+                <ul class="plain-list">{ for it.proof.iter().map(|(line, note)| html! { <li><code class="quoted">{ line }</code><span class="soft">{ app.p(note) }</span></li> }) }</ul>
+            }
+            if !it.fix.en.is_empty() { <h3>{ app.t(words::FIX) }</h3><p>{ prose(&app.p(&it.fix)) }</p> }
+            if let Some(played) = played.filter(|_| !it.proof.is_empty()) { <h3>{ app.t(words::YOURS) }</h3><p>{ prose(&app.p(&found(played))) }</p> }
+            if !it.way.is_empty() {
+                <h3>{ app.t(words::WAY) }</h3>
+                <ul class="plain-list">{ for it.way.iter().map(|command| step(app, command, played.is_some())) }</ul>
+            }
+        </section>
+    }
+}
+
+/// A command; where a drill is played, a click runs it.
+fn step(app: &App, command: &str, runs: bool) -> Html {
+    if !runs {
+        return html! { <li><code>{ command }</code></li> };
+    }
+    let (app, command) = (app.clone(), command.to_owned());
+    let line = command.clone();
+    let run = Callback::from(move |_: MouseEvent| {
+        app.send(of(DrillMsg::Run(line.clone())));
+        focus(PROMPT);
+    });
+    html! { <li><button type="button" class="link-button" onclick={run}><code>{ command }</code></button></li> }
+}
+
+fn found(it: &Drilling) -> Phrase {
+    let command = |number: usize| it.entries.get(number - 1).map(|entry| words::found(number, it.entries.len(), &entry.command));
+    it.found_by().and_then(command).unwrap_or_else(|| words::NOT_FOUND.phrase())
+}
+
+/// What a trainee sends to the trainer.
+fn result(app: &App, it: &Drilling, sheet: &Sheet) -> String {
+    let said = it.judgement().map_or_else(String::new, |it| app.t(it.text()).to_owned());
+    let said = if it.given_up { app.t(words::GIVE_UP).to_owned() } else { said };
+    let hints = app.p(&words::hints_used(it.hints, it.tries.len()));
+    let mut lines = vec![app.p(&sheet.briefing.title).to_string(), said, hints.to_string(), app.p(&found(it)).to_string()];
+    lines.extend(it.entries.iter().map(|entry| format!("$ {}", entry.command)));
+    lines.join("\n")
+}
+
+fn copied(app: &App, it: &Drilling, sheet: &Sheet) -> &'static str {
+    app.t(if app.state.copied.as_deref() == Some(&*result(app, it, sheet)) { page::COPIED } else { page::COPY_RESULT })
+}

@@ -1,0 +1,128 @@
+//! Opens drills, has their commands answered, and keeps the prompt in sight.
+
+use std::rc::Rc;
+
+use js_sys::Object;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::ClipboardEvent;
+use yew::prelude::*;
+
+use crate::teach::drill::Drill;
+use crate::teach::drill::exercise::Reply;
+use crate::teach::drill::sheet::Opened;
+use crate::ui::context::App;
+use crate::ui::drill::answer::{CHOICES, SOLUTION};
+use crate::ui::drill::state::{DrillMsg, Drilling, PASTED};
+use crate::ui::drill::strings as words;
+use crate::ui::drill::view::{LOG, PROMPT};
+use crate::ui::input::Origin;
+use crate::ui::shell::document::element;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::focus::focus;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_name = getSelection)]
+    fn selection() -> Option<Object>;
+}
+
+/// Whether the reader has marked text, most likely to copy it.
+pub fn is_text_marked() -> bool {
+    selection().is_some_and(|it| it.to_string().length() > 0)
+}
+
+/// A message about a drill.
+pub fn of(msg: DrillMsg) -> Msg {
+    Msg::Drill(Box::new(msg))
+}
+
+/// Opens a drill with these texts, title and question; the rest is worked out from the texts. Layers over the page close.
+pub fn play(app: &App, drill: &Drill) {
+    play_payload(app, &drill.link());
+}
+
+/// Opens the drill of a link.
+pub fn play_payload(app: &App, payload: &str) {
+    app.send(of(DrillMsg::Play(payload.into())));
+}
+
+/// Leaves a drill and opens its outputs as a diagnosis. They replace the user's own inputs, which Undo brings back.
+pub fn diagnose(app: &App, payload: &str) {
+    let Ok(drill) = Drill::of_link(payload) else { return };
+    let inputs = drill.texts.iter().map(|it| app.services.vault.keep_text(&it.name, &it.text, Origin::Paste)).collect();
+    app.send(Msg::Clear);
+    app.send(Msg::Offered(inputs));
+    if drill.cluster > 0 {
+        app.send(Msg::Cluster(drill.cluster));
+    }
+}
+
+/// Reads a drill that opens, and has its commands answered one after the other.
+#[hook]
+pub fn use_drill(app: &App) {
+    let drill = app.state.drill.as_ref();
+    let reading = app.clone();
+    use_effect_with(drill.filter(|it| it.sheet.is_none() && it.flaw.is_none()).map(|it| it.payload.clone()), move |payload| {
+        if let Some(payload) = payload.clone() {
+            spawn_local(async move {
+                let opened = reading.services.client.drill(&payload).await.unwrap_or_else(|_fault| Opened::flawed(words::UNREAD.phrase()));
+                reading.send(of(DrillMsg::Read(payload, Box::new(opened))));
+            });
+        }
+    });
+    let asking = app.clone();
+    let answered = drill.map_or(0, |it| it.entries.iter().filter(|entry| entry.reply.is_some()).count());
+    let waiting = drill.and_then(|it| Some((it.payload.clone(), it.waiting()?)));
+    use_effect_with((answered, waiting), move |(_, waiting)| {
+        if let Some((payload, command)) = waiting.clone() {
+            spawn_local(async move {
+                let reply = asking.services.client.drill_ask(&payload, &command).await;
+                let reply = reply.unwrap_or_else(|_fault| Reply { note: words::UNANSWERED.phrase(), failed: true, ..Reply::default() });
+                asking.send(of(DrillMsg::Answered(payload, reply)));
+            });
+        }
+    });
+    use_effect_with(answered, |_| to_the_end());
+    // What was clicked is gone: who uses the keyboard goes on where the answer is.
+    use_effect_with(drill.map(|it| (it.answering, it.is_over())), |now| match now {
+        Some((_, true)) => focus(SOLUTION),
+        Some((true, false)) => focus(CHOICES),
+        _ => {}
+    });
+    use_effect_with(drill.filter(|it| it.sheet.is_some()).map(|it| it.payload.clone()), |ready| {
+        if ready.is_some() {
+            focus(PROMPT);
+        }
+    });
+}
+
+/// Scrolls the terminal, not the page.
+fn to_the_end() {
+    if let Some(log) = element(LOG) {
+        log.set_scroll_top(log.scroll_height());
+    }
+}
+
+/// Where a drill is played, what is pasted beside its prompt is meant for it; whether it was taken.
+pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
+    let text = event.clipboard_data().and_then(|it| it.get_data("text/plain").ok()).unwrap_or_default();
+    // Who pastes the output of another cluster wants to see that.
+    let takes = element(PROMPT).is_some() && !text.is_empty() && text.lines().count() <= PASTED;
+    if takes {
+        event.prevent_default();
+        focus(PROMPT);
+        app.send(of(DrillMsg::Paste(text)));
+    }
+    takes
+}
+
+/// Completes the last word behind the prompt.
+pub fn complete(app: &App, drill: &Drilling, line: String) {
+    let (app, payload): (App, Rc<str>) = (app.clone(), drill.payload.clone());
+    spawn_local(async move {
+        if let Ok(found) = app.services.client.drill_complete(&payload, &line).await {
+            app.send(of(DrillMsg::Completed(line, found)));
+        }
+    });
+}

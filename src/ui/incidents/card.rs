@@ -1,0 +1,98 @@
+//! The lower part of the open incident's card, and a whole incident for print. The top of the card is in `verdict.rs`.
+
+use yew::prelude::*;
+
+use crate::diagnose::finding::Step;
+use crate::diagnose::incident::Incident;
+use crate::ui::context::App;
+use crate::ui::incidents::dismissal::dismiss;
+use crate::ui::incidents::impact::{Rows, impact};
+use crate::ui::incidents::stages::fault_view;
+use crate::ui::incidents::steps::{all_evidence, chain};
+use crate::ui::incidents::trail::trail;
+use crate::ui::incidents::verdict::{copy_summary, meta};
+use crate::ui::incidents::{headline_strings, strings as incidents};
+use crate::ui::state::view::View;
+use crate::ui::widgets::command::steps;
+use crate::ui::widgets::diff::diff;
+use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::{severity_class, severity_mark};
+
+/// The id of an incident's heading.
+pub fn heading_id(index: usize) -> String {
+    format!("incident-{index}")
+}
+
+/// The steps with their proof and the fix. Everything else is in one fold.
+pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
+    let root = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root));
+    let next = app.state.next_steps();
+    let further: Vec<Step> = next.iter().skip(1).copied().cloned().collect();
+    let label = if incident.alternatives.is_empty() { incidents::DETAILS } else { incidents::DETAILS_AND_CAUSES };
+    html! {
+        <article key={index} class={classes!("incident", "is-open", severity_class(incident.severity))}>
+            { trail(app) }
+            <h4>{ app.t(headline_strings::WHY) }</h4>
+            { chain(app, index, incident, false) }
+            if app.state.view == View::Fault { { fault_view(app) } }
+            // Without a command, the verdict shows the fix.
+            if !next.is_empty() { { fix(app, incident) } }
+            { copy_summary(app) }
+            <details class="incident-more">
+                <summary>{ app.t(label) }</summary>
+                { impact(app, incident, Rows::Rest) }
+                { alternatives(app, incident) }
+                if !further.is_empty() {
+                    <h4>{ app.t(incidents::FURTHER) }</h4>
+                    { steps(app, &further) }
+                }
+                <h4>{ app.t(incidents::EVIDENCE) }</h4>
+                { all_evidence(app, index, incident) }
+                if let Some(root) = root { { dismiss(app, incident.root, root) } }
+            </details>
+        </article>
+    }
+}
+
+/// The whole incident with nothing folded.
+pub fn printed_incident(app: &App, index: usize, incident: &Incident) -> Html {
+    html! {
+        <article key={index} class={classes!("incident", "is-open", severity_class(incident.severity))}>
+            <h3 class="incident-heading">{ severity_mark(app, incident.severity) }{ " " }{ prose(&app.p(&incident.headline)) }</h3>
+            { meta(app, index, incident) }
+            { impact(app, incident, Rows::All) }
+            <h4>{ app.t(headline_strings::WHY) }</h4>
+            { chain(app, index, incident, true) }
+            if !incident.settle.is_empty() {
+                <h4>{ app.t(incidents::NEXT) }</h4>
+                { steps(app, &incident.settle) }
+            }
+            { fix(app, incident) }
+            { alternatives(app, incident) }
+        </article>
+    }
+}
+
+/// The fix for the root cause, with its diff.
+pub fn fix(app: &App, incident: &Incident) -> Html {
+    let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
+    html! {
+        <>
+            <h4>{ app.t(incidents::FIX) }</h4>
+            <p>{ prose(&app.p(&root.fix)) }</p>
+            { diff(app, root) }
+        </>
+    }
+}
+
+fn alternatives(app: &App, incident: &Incident) -> Html {
+    if incident.alternatives.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h4>{ app.t(incidents::ALTERNATIVES) }</h4>
+            <ul class="plain-list">{ for incident.alternatives.iter().map(|it| html! { <li>{ prose(&app.p(it)) }</li> }) }</ul>
+        </>
+    }
+}

@@ -1,0 +1,77 @@
+//! Setting a finding aside with a reason, and the list of what was set aside.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::diagnose::dismissal::Dismissal;
+use crate::diagnose::finding::Finding;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::dismissal_strings;
+use crate::ui::shell::strings as page;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::severity_mark;
+
+/// The button, or once it was pressed the form that asks why. `index` is the finding's place in the report.
+pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
+    let Some((_, reason)) = app.state.dismissing.as_ref().filter(|(at, _)| *at == index) else {
+        return html! {
+            <button type="button" class="link-button" onclick={app.on(Msg::Dismissing(Some((index, String::new()))))}>
+                { icon(Glyph::Close) }{ app.t(dismissal_strings::DISMISS) }
+            </button>
+        };
+    };
+    let dismiss = app.on(Msg::Dismiss(Dismissal {
+        rule: finding.rule.clone(),
+        subject: Some(finding.subject.clone()),
+        reason: reason.trim().to_owned(),
+    }));
+    let onsubmit = Callback::from(move |event: SubmitEvent| {
+        event.prevent_default();
+        dismiss.emit(());
+    });
+    // The state holds what is typed: the form is drawn anew with every result, and the finding may stand elsewhere then.
+    let oninput = app.on_with(move |event: InputEvent| {
+        let field = event.target_dyn_into::<HtmlInputElement>();
+        Msg::Dismissing(Some((index, field.map(|it| it.value()).unwrap_or_default())))
+    });
+    html! {
+        <form class="dismiss" {onsubmit}>
+            <label>{ app.t(dismissal_strings::WHY) }<input name="reason" maxlength="200" autocomplete="off" placeholder={app.t(dismissal_strings::EXAMPLE)} value={reason.clone()} {oninput} /></label>
+            <p class="soft">{ app.t(dismissal_strings::MEANS) }</p>
+            <button type="submit" class="button">{ app.t(dismissal_strings::DISMISS) }</button>
+            <button type="button" class="button is-quiet" onclick={app.on(Msg::Dismissing(None))}>{ app.t(dismissal_strings::CANCEL) }</button>
+        </form>
+    }
+}
+
+/// What was set aside, with the reasons; nothing where nothing was.
+pub fn dismissed(app: &App) -> Html {
+    let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    let dismissals = &app.state.wish.dismissals;
+    if dismissals.is_empty() {
+        return Html::default();
+    }
+    let found = &analysis.brief.diagnosis.dismissed;
+    let entry = |(place, by): (usize, &Dismissal)| {
+        let finding = found.iter().find(|it| it.by == *by).map(|it| &it.finding);
+        html! {
+            <li>
+                if let Some(finding) = finding {
+                    <p>{ severity_mark(app, finding.severity) }{ prose(&app.p(&finding.title)) }</p>
+                } else {
+                    <p class="soft">{ &by.rule }{ app.t(page::COLON) }{ app.t(dismissal_strings::GONE) }</p>
+                }
+                if !by.reason.is_empty() { <p class="soft">{ &by.reason }</p> }
+                <button type="button" class="link-button" onclick={app.on(Msg::Restore(place))}>{ app.t(dismissal_strings::RESTORE) }</button>
+            </li>
+        }
+    };
+    html! {
+        <details class="gaps dismissed" open=true>
+            <summary><h3>{ app.t(dismissal_strings::DISMISSED) }<span class="count">{ dismissals.len() }</span></h3></summary>
+            <ul class="plain-list">{ for dismissals.iter().enumerate().map(entry) }</ul>
+        </details>
+    }
+}

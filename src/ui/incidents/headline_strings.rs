@@ -1,0 +1,81 @@
+//! Words of the verdict at the top of a result, and of the trail below it.
+
+use crate::base::i18n::{Phrase, Text};
+use crate::{phrase, text};
+
+/// Copies a few lines for the incident channel.
+pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
+/// Last line of the summary where the text is too much for a link.
+pub const LONG: Text = text!("(too large for a link: ask for the file)", "（内容太多，无法放进链接：请索取文件）");
+/// Before what a page without an address has instead of a link.
+#[doc(hidden)]
+pub const INTO_PAGE: Text = text!("Paste into any Porthole page: ", "粘贴到任意 Porthole 页面：");
+/// After the command was copied.
+pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
+/// Heading of what leads to the verdict.
+pub const WHY: Text = text!("Why", "原因与依据");
+/// Before a root that only tells what became of something.
+pub const SEEN: Text = text!("Symptom", "现象");
+/// To the next incident.
+#[doc(hidden)]
+pub const ANOTHER: Text = text!("Next incident", "查看下一起");
+/// Leads from the diagnosis to the picture below it.
+#[doc(hidden)]
+pub const PICTURE: Text = text!("Go to diagram", "查看图");
+/// Name of the trail.
+pub const TRAIL: Text = text!("Results so far", "各次输出的结论");
+/// A hypothesis that a line now proves.
+pub const CONFIRMED: Text = text!("confirmed", "已证实");
+/// A statement that now has a deeper cause.
+pub const EXPLAINED: Text = text!("explained by", "原因是");
+/// The same, said of the output that shows that cause.
+pub const EXPLAINS: Text = text!("shows the cause", "查明原因");
+/// A hypothesis that the newer output contradicts.
+pub const REFUTED: Text = text!("ruled out", "已排除");
+/// A fact that is past.
+pub const RECOVERED: Text = text!("recovered", "已恢复");
+/// A fault that nobody had spoken of.
+pub const FOUND: Text = text!("found", "新发现");
+/// The output changes nothing of what is said.
+pub const NOTHING: Text = text!("no new findings", "已读取，没有新的结论");
+
+/// `1 of 4 incidents`.
+#[doc(hidden)]
+pub fn one_of(at: usize, count: usize) -> Phrase {
+    phrase!("Incident {at} of {count}", "第 {at} 起故障，共 {count} 起", at = at + 1, count = count)
+}
+
+/// `12 min`, `3 h` or `5 days`, rounded down.
+pub fn duration(secs: i64) -> Phrase {
+    match secs {
+        ..7_200 => phrase!("{n} min", "{n} 分钟", n = secs / 60),
+        7_200..172_800 => phrase!("{n} h", "{n} 小时", n = secs / 3_600),
+        _ => phrase!("{n} days", "{n} 天", n = secs / 86_400),
+    }
+}
+
+/// `for at least 12 min`. The text shows only the first sign of an incident, which may have started earlier.
+pub fn lasting(secs: i64) -> Phrase {
+    phrase!("for at least {time}", "已持续至少 {time}", time = duration(secs))
+}
+
+/// Says that the page shows a shared snapshot. `time` is the newest time in its text.
+pub fn snapshot(time: Option<&str>) -> Phrase {
+    let Some(time) = time else {
+        return phrase!(
+            "Someone shared this diagnosis with you. It is a snapshot, not a live view.",
+            "这是别人分享的诊断快照，并非实时状态。"
+        );
+    };
+    phrase!(
+        "Someone shared this diagnosis with you. It is a snapshot from {time} or later.",
+        "这是别人分享的诊断快照，采集于 {time} 或之后。",
+        time = time,
+    )
+}
+
+/// The title of the tab.
+pub fn title(headline: &Phrase) -> Phrase {
+    let of = |said: &str| [said, " · Porthole"].concat().replace('`', "");
+    Phrase { en: of(&headline.en), zh: of(&headline.zh) }
+}

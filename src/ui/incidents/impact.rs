@@ -1,0 +1,70 @@
+//! The impact of an incident, what is at risk, and what still works.
+
+use yew::prelude::*;
+
+use crate::base::i18n::{Phrase, Text};
+use crate::base::kind::Kind;
+use crate::diagnose::glance;
+use crate::diagnose::incident::Incident;
+use crate::ui::context::App;
+use crate::ui::incidents::strings as incidents;
+use crate::ui::widgets::prose::prose;
+
+/// Which sentences of each row to show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rows {
+    /// The most important ones, for the verdict.
+    First,
+    /// Those that the verdict leaves out.
+    Rest,
+    /// All of them, for print.
+    All,
+}
+
+/// A label with at least one sentence.
+pub struct Row {
+    class: &'static str,
+    label: Text,
+    /// The sentences, the most important first.
+    pub phrases: Vec<Phrase>,
+}
+
+/// The rows that have something to say.
+pub fn impact_rows(app: &App, incident: &Incident, which: Rows) -> Vec<Row> {
+    let Some(analysis) = &app.state.analysis else { return Vec::new() };
+    let subject = analysis.finding(incident.root).map(|root| &root.subject);
+    let is_unnamed = incident.hit.is_empty() && subject.is_some_and(|it| it.kind != Kind::Cluster && it.is_stand_in());
+    let hit = if is_unnamed { Vec::new() } else { glance::impact(&analysis.brief.diagnosis, incident) };
+    let row = |class: &'static str, label: Text, all: &[Phrase], first: usize| {
+        let (skip, take) = match which {
+            Rows::First => (0, first),
+            Rows::Rest => (first, all.len()),
+            Rows::All => (0, all.len()),
+        };
+        Row { class, label, phrases: all.iter().skip(skip).take(take).cloned().collect() }
+    };
+    let rows = [
+        row("is-hit", incidents::HIT, &hit, 2),
+        row("is-risk", incidents::RISK, &incident.at_risk, 1),
+        row("is-working", incidents::WORKS, &incident.still_works, 1),
+    ];
+    rows.into_iter().filter(|it| !it.phrases.is_empty()).collect()
+}
+
+/// The rows as a list; nothing if there are none.
+pub fn impact(app: &App, incident: &Incident, which: Rows) -> Html {
+    let rows = impact_rows(app, incident, which);
+    if rows.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <dl class={classes!("impact", (which == Rows::First).then_some("verdict-impact"))}>
+            { for rows.iter().map(|row| html! {
+                <div class={row.class}>
+                    <dt>{ app.t(row.label) }</dt>
+                    { for row.phrases.iter().map(|it| html! { <dd>{ prose(&app.p(it)) }</dd> }) }
+                </div>
+            }) }
+        </dl>
+    }
+}

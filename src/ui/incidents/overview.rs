@@ -1,0 +1,39 @@
+//! The facts of the cluster, each with where it stands.
+
+use yew::prelude::*;
+
+use crate::diagnose::finding::Evidence;
+use crate::explain::overview::Fact;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::inspector::strings as details;
+use crate::ui::widgets::evidence::evidence_line;
+use crate::ui::widgets::prose::prose;
+
+/// The facts, folded; nothing where the text tells none.
+pub fn overview(app: &App) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    if analysis.brief.facts.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <details class="gaps">
+            <summary><h3>{ icon(Glyph::Info) }{ app.t(details::CLUSTER) }<span class="count">{ analysis.brief.facts.len() }</span></h3></summary>
+            <dl class="facts">{ for analysis.brief.facts.iter().map(|fact| fact_entry(app, fact)) }</dl>
+        </details>
+    }
+}
+
+fn fact_entry(app: &App, fact: &Fact) -> Html {
+    html! {
+        <div class="fact">
+            <dt>{ app.p(&fact.label) }</dt>
+            <dd>
+                <span class="fact-value">{ app.p(&fact.value) }</span>
+                if fact.inferred { { " " }<span class="tag">{ app.t(details::INFERRED) }</span> }
+                if fact.inferred && !fact.sign.get(app.lang()).is_empty() { <p class="soft">{ prose(&app.p(&fact.sign)) }</p> }
+                if let Some(span) = fact.span { { evidence_line(app, &Evidence { span, note: fact.sign.clone() }, false) } }
+            </dd>
+        </div>
+    }
+}

@@ -1,0 +1,73 @@
+//! The answer to the next command: a field for its output, and a question if Porthole cannot read that output.
+
+use wasm_bindgen::JsCast;
+use web_sys::{ClipboardEvent, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::diagnose::finding::Step;
+use crate::diagnose::read_back::is_read;
+use crate::ui::context::App;
+use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
+use crate::ui::start::paste::{take_output, take_paste, take_text};
+use crate::ui::state::msg::Msg;
+
+/// The field, and the question if there is one.
+pub fn reply(app: &App, step: &Step) -> Html {
+    let question = answer_strings::question(&step.command).filter(|_| step.safe && !is_read(&step.command));
+    html! {
+        <>
+            { field(app, &step.command) }
+            if let Some(question) = question {
+                <p class="step-question">
+                    <span>{ app.t(question) }</span>
+                    { answer(app, &step.command, "yes", answer_strings::YES) }
+                    { answer(app, &step.command, "no", answer_strings::NO) }
+                </p>
+            }
+        </>
+    }
+}
+
+fn field(app: &App, command: &str) -> Html {
+    let onpaste = {
+        let (app, command) = (app.clone(), command.to_owned());
+        Callback::from(move |event: Event| {
+            let Some(event) = event.dyn_ref::<ClipboardEvent>() else { return };
+            let Some(data) = event.clipboard_data() else { return };
+            if data.files().is_some_and(|files| files.length() > 0) {
+                take_paste(&app, event);
+            } else {
+                event.prevent_default();
+                take_output(&app, &command, &data.get_data("text/plain").unwrap_or_default());
+            }
+        })
+    };
+    // Some phone keyboards insert text without a paste event. A line break, typed or inserted, submits the text.
+    let oninput = {
+        let (app, command) = (app.clone(), command.to_owned());
+        Callback::from(move |event: InputEvent| {
+            let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>() else { return };
+            let text = field.value();
+            if text.contains('\n') {
+                field.set_value("");
+                take_output(&app, &command, &text);
+            }
+        })
+    };
+    let is_copied = app.state.asked.as_deref() == Some(command);
+    let hint = app.t(if is_copied { headline_strings::WAITING } else { incidents::PASTE_IT });
+    html! {
+        <textarea class={classes!("reply-field", is_copied.then_some("is-waiting"))} rows="1" aria-label={app.t(incidents::PASTE_IT)}
+            placeholder={hint} spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} {onpaste} />
+    }
+}
+
+/// The answer is stored as a paste, so undo, a reload and a shared link keep it.
+fn answer(app: &App, command: &str, word: &str, label: Text) -> Html {
+    let text = format!("$ {command}\nPorthole: {word}\n");
+    let label = app.t(label);
+    let app = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| app.send(Msg::Offered(take_text(&app, &text))));
+    html! { <button type="button" class="button" {onclick}>{ label }</button> }
+}

@@ -1,0 +1,20 @@
+//! Words of the view of the fault.
+
+use crate::base::i18n::Text;
+use crate::explain::incident::State;
+use crate::text;
+
+/// Its former tab.
+#[doc(hidden)]
+pub const TAB: Text = text!("Fault", "故障");
+
+/// How something is, for those who do not see its sign.
+pub const fn state(state: State) -> Text {
+    match state {
+        State::Done => text!("done", "完成"),
+        State::Failed => text!("failed", "失败"),
+        State::Look => text!("needs attention", "需要留意"),
+        State::Waits => text!("not reached", "未到达"),
+        State::NotShown => text!("not shown", "未展示"),
+    }
+}

@@ -1,0 +1,117 @@
+//! The details of an incident as lists for a narrow column: the start of a pod, replaced pods, a broken path.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::base::kind::Kind;
+use crate::diagnose::finding::Evidence;
+use crate::explain::incident::selection::groups_about;
+use crate::explain::incident::{Form, Group, Item, State};
+use crate::explain::inspection::Inspection;
+use crate::model::part::PartId;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::stage_strings;
+use crate::ui::inspector::facts::select;
+use crate::ui::shell::notice_strings;
+use crate::ui::widgets::command::steps;
+use crate::ui::widgets::evidence::evidence_line;
+use crate::ui::widgets::prose::prose;
+
+/// Everything about the open incident.
+pub fn fault_view(app: &App) -> Html {
+    groups_of(app).map_or_else(|| html! { <p class="soft">{ app.t(notice_strings::DRAWING) }</p> }, |groups| list(app, groups))
+}
+
+/// What the incident of the selected part shows about that part.
+pub fn fault_of_part(app: &App, part: &Inspection) -> Html {
+    let groups = groups_of(app).map(|all| groups_about(all, part)).unwrap_or_default();
+    if groups.is_empty() { Html::default() } else { list(app, &groups) }
+}
+
+/// `None` while the groups are still those of another incident.
+fn groups_of(app: &App) -> Option<&[Group]> {
+    let (incident, groups) = app.state.told.fault.as_ref()?;
+    (app.state.fault_wanted() == Some(*incident)).then_some(&**groups)
+}
+
+fn list(app: &App, groups: &[Group]) -> Html {
+    html! { <div class="fault">{ for groups.iter().map(|it| group(app, it)) }</div> }
+}
+
+fn group(app: &App, it: &Group) -> Html {
+    let class = match it.form {
+        Form::Steps => "is-steps",
+        Form::Way => "is-way",
+        Form::Cards => "is-cards",
+        Form::Tiles => "is-tiles",
+    };
+    html! {
+        <section class={classes!("fault-group", class)}>
+            <h3>{ prose(&app.p(&it.title)) }</h3>
+            if it.form == Form::Steps {
+                <Steps app={app.clone()} items={it.items.clone()} />
+            } else {
+                <ol class="fault-items">{ for it.items.iter().map(|it| item(app, it, None)) }</ol>
+            }
+        </section>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct StepsProps {
+    app: App,
+    items: Vec<Item>,
+}
+
+/// Steps that follow each other. The one that fails says why; of another the reader may ask what happens there.
+#[component]
+fn Steps(props: &StepsProps) -> Html {
+    let asked = use_state(|| None::<usize>);
+    let steps = props.items.iter().enumerate().map(|(at, it)| {
+        let open = *asked == Some(at);
+        let asked = asked.clone();
+        item(&props.app, it, Some((open, Callback::from(move |_: MouseEvent| asked.set((!open).then_some(at))))))
+    });
+    html! { <ol class="fault-items">{ for steps }</ol> }
+}
+
+/// `asked`: whether the reader wants to know what happens there, and what changes that.
+fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Html {
+    let (class, glyph) = match it.state {
+        State::Done => ("is-done", Some(Glyph::Ok)),
+        State::Failed => ("is-failed", Some(Glyph::Broken)),
+        State::Look => ("is-doubtful", Some(Glyph::Look)),
+        State::Waits => ("is-waiting", None),
+        State::NotShown => ("is-unseen", Some(Glyph::Unknown)),
+    };
+    let name = prose(&app.p(&it.name));
+    let part = it.about.as_ref().map(|id| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) });
+    let part = part.filter(|it| Some(it) != app.state.selected.as_ref());
+    let told = it.line.is_some() || !it.run.is_empty();
+    let asked = asked.filter(|_| !told && !it.why.en.is_empty());
+    let open = asked.as_ref().is_some_and(|(open, _)| *open);
+    html! {
+        <li class={classes!("fault-item", class)}>
+            <div class="fault-head">
+                <span class="fault-sign">{ glyph.map(icon).unwrap_or_default() }<span class="sr-only">{ app.t(stage_strings::state(it.state)) }</span></span>
+                if let Some(part) = part {
+                    <button type="button" class="fault-name" onclick={select(app, part)}>{ name }</button>
+                } else if let Some((open, ask)) = asked {
+                    <button type="button" class="fault-name" aria-expanded={open.to_string()} onclick={ask}>{ name }</button>
+                } else {
+                    <span class="fault-name">{ name }</span>
+                }
+                { for it.notes.iter().map(|it| html! { <span class="fault-note">{ app.p(it) }</span> }) }
+            </div>
+            if told || open {
+                <div class={classes!("fault-why", open.then_some("is-asked"))}>
+                    if !it.why.en.is_empty() { <p>{ prose(&app.p(&it.why)) }</p> }
+                    { for it.line.map(|span| evidence_line(app, &Evidence { span, note: Phrase::default() }, false)) }
+                    if !it.run.is_empty() { { steps(app, &it.run) } }
+                </div>
+            }
+            if !it.then.is_empty() { <ul class="fault-items">{ for it.then.iter().map(|it| item(app, it, None)) }</ul> }
+        </li>
+    }
+}

@@ -1,0 +1,98 @@
+//! The steps of an incident, numbered as in the diagram, each with its proof.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::diagnose::chain_steps;
+use crate::diagnose::finding::{Evidence, Finding};
+use crate::diagnose::incident::Incident;
+use crate::ui::context::App;
+use crate::ui::incidents::{answer_strings, headline_strings, strings as incidents};
+use crate::ui::state::analysis::Analysis;
+use crate::ui::widgets::evidence::{evidence_list, proof};
+use crate::ui::widgets::prose::prose;
+
+/// How many findings the list of all evidence has.
+const MAX_LISTED: usize = 60;
+/// How many lines of a finding it shows unfolded.
+const LINES_SHOWN: usize = 3;
+
+/// One finding of a step. Effects that one rule found for one cause share a step.
+struct Link<'a> {
+    number: usize,
+    finding: &'a Finding,
+    because: &'a Phrase,
+    evidence: Vec<Evidence>,
+}
+
+/// The findings in order, with the numbers of `Analysis::chain`: the root is 1, and each group of effects has the next.
+fn links<'a>(analysis: &'a Analysis, index: usize, incident: &Incident) -> Vec<Link<'a>> {
+    let mut lines = chain_steps::lines(&analysis.brief.diagnosis, incident);
+    let root = analysis.finding(incident.root).map(|root| (1, incident.root, &root.why));
+    let groups = (2_usize..).zip(analysis.effects(index));
+    let effects = groups.flat_map(|(number, group)| group.iter().map(move |effect| (number, effect.finding, &effect.because)));
+    root.into_iter()
+        .chain(effects)
+        .filter_map(|(number, at, because)| Some(Link { number, finding: analysis.finding(at)?, because, evidence: lines.remove(&at)? }))
+        .collect()
+}
+
+/// The steps. Each shows its first finding and counts the others, unless it is `unfolded`.
+pub fn chain(app: &App, index: usize, incident: &Incident, unfolded: bool) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let is_cause = analysis.brief.diagnosis.causes.contains(&incident.root);
+    let links = links(analysis, index, incident);
+    let step = |group: &[Link<'_>]| {
+        let number = group.first().map_or(1, |it| it.number);
+        let (class, label) = match number {
+            1 if is_cause => ("chain-cause", Some(incidents::CAUSE)),
+            1 => ("chain-seen", Some(headline_strings::SEEN)),
+            _ => ("chain-effect", None),
+        };
+        let shown = if unfolded { group.len() } else { 1 };
+        let finding = |link: &Link<'_>| {
+            html! {
+                <>
+                    <p class="chain-title">
+                        if let Some(label) = label { <span class="chain-label">{ app.t(label) }</span>{ " " } }
+                        // The title of the root is usually the headline.
+                        if number > 1 || link.finding.title != incident.headline { { prose(&app.p(&link.finding.title)) } }
+                    </p>
+                    <p class="chain-why">{ prose(&app.p(link.because)) }</p>
+                    { proof(app, &link.evidence) }
+                </>
+            }
+        };
+        html! {
+            <li class={classes!("chain-link", class)}>
+                <span class="chain-number">{ number }</span>
+                <div>
+                    { for group.iter().take(shown).map(finding) }
+                    if group.len() > shown { <p class="chain-rest">{ app.p(&incidents::more_effects(group.len() - shown)) }</p> }
+                </div>
+            </li>
+        }
+    };
+    html! { <ol class="chain">{ for links.chunk_by(|one, other| one.number == other.number).map(step) }</ol> }
+}
+
+/// Every finding with all of its lines, each of which opens the text.
+pub fn all_evidence(app: &App, index: usize, incident: &Incident) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let links = links(analysis, index, incident);
+    let entry = |link: &Link<'_>| {
+        html! {
+            <div class="incident-evidence">
+                <p>{ link.number }{ ". " }{ prose(&app.p(&link.finding.title)) }</p>
+                if !link.evidence.is_empty() { { evidence_list(app, &link.evidence, LINES_SHOWN, true) } }
+            </div>
+        }
+    };
+    let unlisted = links.len().saturating_sub(MAX_LISTED);
+    html! {
+        <>
+            { for links.iter().take(MAX_LISTED).map(entry) }
+            if unlisted > 0 { <p class="soft">{ app.p(&answer_strings::more_answers(&unlisted)) }</p> }
+        </>
+    }
+}

@@ -1,0 +1,104 @@
+//! The top of the open incident's card: what is wrong, since when, the impact, and the next command.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::diagnose::finding::Step;
+use crate::diagnose::incident::Incident;
+use crate::diagnose::verdict::Verdict;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::card::{fix, heading_id};
+use crate::ui::incidents::impact::{Rows, impact, impact_rows};
+use crate::ui::incidents::list::visible_rows;
+use crate::ui::incidents::reply::reply;
+use crate::ui::incidents::{headline_strings as words, strings as incidents};
+use crate::ui::share::export::copies_summary;
+use crate::ui::shell::strings as page;
+use crate::ui::widgets::command::steps;
+use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::{confidence_text, severity_class, severity_mark, severity_text};
+
+/// A longer headline, such as one with the whole name of an image, gets a smaller font.
+const LONG_HEADLINE: usize = 70;
+/// Characters in a line of the column, in a wide font: of prose, and of the headline or a command.
+const PROSE_COLUMNS: usize = 36;
+const WIDE_COLUMNS: usize = 25;
+/// Lines of text that fit into the first screen of a laptop, apart from labels and spacing.
+const MAX_LINES: usize = 26;
+/// Identifies the summary among the things that can be copied.
+const COPIED: &str = "summary";
+
+/// The verdict on the open incident, or on the whole text if there is none.
+pub fn verdict(app: &App) -> Html {
+    let Some(said) = app.state.headline() else { return Html::default() };
+    let shown = app.state.shown_incident();
+    let (tone, mark) = match (said.severity, said.verdict) {
+        (Some(severity), _) => (severity_class(severity), severity_mark(app, severity)),
+        (None, Verdict::Healthy) => ("is-ok", icon(Glyph::Ok)),
+        _ => ("is-unknown", icon(Glyph::Unknown)),
+    };
+    let step = app.state.next_steps().first().copied();
+    let crowded = shown.is_some_and(|(_, incident)| is_crowded(app, incident, step));
+    let long = (said.title.en.len() > LONG_HEADLINE).then_some("is-long");
+    html! {
+        <div class={classes!("verdict-card", tone, shown.is_some().then_some("has-reasons"), crowded.then_some("is-crowded"))}>
+            <div class="verdict-title">
+                { mark }
+                <h3 id={heading_id(shown.map_or(0, |(at, _)| at))} class={classes!(long)}>{ prose(&app.p(&said.title)) }</h3>
+            </div>
+            if let Some((index, incident)) = shown { { meta(app, index, incident) } }
+            if let Some(why) = said.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }
+            if let Some((_, incident)) = shown { { impact(app, incident, Rows::First) } }
+            { next(app, step) }
+            if shown.is_none() { { copy_summary(app) } }
+        </div>
+    }
+}
+
+/// Whether the impact would push the command out of a laptop's first screen. The style sheet then shows the command first.
+fn is_crowded(app: &App, incident: &Incident, step: Option<&Step>) -> bool {
+    let lines = |phrase: &Phrase| phrase.en.len() / PROSE_COLUMNS + 1;
+    let rows = impact_rows(app, incident, Rows::First);
+    let impact: usize = rows.iter().flat_map(|row| &row.phrases).map(lines).sum();
+    let command = step.map_or(0, |step| step.command.len().div_ceil(WIDE_COLUMNS) + lines(&step.purpose));
+    let list = app.state.analysis.as_ref().map_or(0, |it| visible_rows(it.brief.diagnosis.incidents.len()));
+    let notice = if app.state.shared_by.is_some() { 5 } else { 0 };
+    notice + list * 5 / 2 + incident.headline.en.len().div_ceil(WIDE_COLUMNS) + impact + command > MAX_LINES
+}
+
+/// `Critical · likely · for at least 12 min`.
+pub fn meta(app: &App, index: usize, incident: &Incident) -> Html {
+    html! {
+        <p class="verdict-meta">
+            { app.t(severity_text(incident.severity)) }{ " · " }{ app.t(confidence_text(incident.confidence)) }
+            if let Some(secs) = app.state.incident_age(index) { { " · " }{ app.p(&words::lasting(secs)) } }
+        </p>
+    }
+}
+
+/// Copies a few lines for the incident channel.
+pub fn copy_summary(app: &App) -> Html {
+    let copied = app.state.copied.as_deref() == Some(COPIED);
+    html! {
+        <button type="button" class="link-button verdict-copy" onclick={copies_summary(app, COPIED)}>
+            { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
+            <span aria-live="polite">{ app.t(if copied { page::COPIED } else { words::COPY_SUMMARY }) }</span>
+        </button>
+    }
+}
+
+/// The next command with the field for its output. When no command is left, the fix.
+fn next(app: &App, step: Option<&Step>) -> Html {
+    let Some(step) = step else {
+        let shown = app.state.shown_incident();
+        return shown.map(|(_, incident)| html! { <div class="verdict-next">{ fix(app, incident) }</div> }).unwrap_or_default();
+    };
+    html! {
+        <div class="verdict-next">
+            <h4>{ app.t(incidents::NEXT) }</h4>
+            { steps(app, std::slice::from_ref(step)) }
+            { reply(app, step) }
+        </div>
+    }
+}

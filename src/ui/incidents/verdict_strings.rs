@@ -1,0 +1,6 @@
+//! Words of the card that sums up a text without incidents.
+
+pub use crate::diagnose::headline::{
+    NO_FAULT_WHY as HEALTHY_WHY, NO_OTHER_FAULT as HEALTHY_ELSE, NOT_SHOWN_WHY, NOTHING_JUDGED_WHY, UNEXPLAINED_WHY,
+};
+pub use crate::export::words::{NO_FAULT as HEALTHY, NOT_SHOWN, NOTHING_JUDGED, UNEXPLAINED as LIST};

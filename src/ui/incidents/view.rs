@@ -1,0 +1,91 @@
+//! The left column: the verdict, its reasons, then notes and background.
+
+use yew::prelude::*;
+
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::export::words::coverage;
+use crate::report::SourceReport;
+use crate::ui::compare::view::compared;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::background::{has_many_unread_files, history, reasoning, unread_files};
+use crate::ui::incidents::card::reasons;
+use crate::ui::incidents::dismissal::dismissed;
+use crate::ui::incidents::gaps::gaps;
+use crate::ui::incidents::list::incident_list;
+use crate::ui::incidents::notes::{hardening, notes, unexplained};
+use crate::ui::incidents::overview::overview;
+use crate::ui::incidents::stages::fault_view;
+use crate::ui::incidents::strings as incidents;
+use crate::ui::incidents::trail::trail;
+use crate::ui::incidents::verdict::verdict;
+use crate::ui::share::notice::shared_notice;
+use crate::ui::shell::stop_notice::stop_notice;
+use crate::ui::sources::secrets::secrets_card;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
+use crate::ui::whatif::view::weak_points;
+
+/// The column. It has three children, so that a narrow window can show the diagram between the first two.
+pub fn findings(app: &App) -> Html {
+    let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    let diagnosis: &Diagnosis = &analysis.brief.diagnosis;
+    let sources: &[SourceReport] = &analysis.brief.sources;
+    let comparing = !app.state.beside.is_empty();
+    // Without an incident, what the text does not cover is the way forward.
+    let gaps_matter = diagnosis.troubled && diagnosis.incidents.is_empty();
+    let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
+    html! {
+        <section key="findings" class="findings column" aria-label={app.t(incidents::COLUMN)}>
+            <header class="verdict">
+                { stop_notice(app, sources) }
+                { shared_notice(app) }
+                { if comparing { compared(app) } else { current() } }
+            </header>
+            <div class="reason">
+                if comparing { { current() } }
+                if let Some((index, incident)) = app.state.shown_incident() {
+                    { reasons(app, index, incident) }
+                } else {
+                    { trail(app) }
+                    { unexplained(app, &diagnosis.unexplained) }
+                    if app.state.view == View::Fault { { fault_view(app) } }
+                }
+            </div>
+            <div class="others">
+                { secrets_card(app) }
+                { unread(app, sources) }
+                { notes(app, diagnosis) }
+                if gaps_matter { { gaps(app) } }
+                { history(app, &diagnosis.history) }
+                { dismissed(app) }
+                <details class="fold findings-more">
+                    <summary>{ app.t(incidents::MORE) }</summary>
+                    if !gaps_matter { { gaps(app) } }
+                    { weak_points(app) }
+                    { hardening(app, diagnosis) }
+                    { overview(app) }
+                    { unread_files(app, sources) }
+                    { reasoning(app, &diagnosis.reasoning) }
+                    if !comparing { { compared(app) } }
+                </details>
+                <p class="soft column-foot">{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
+            </div>
+        </section>
+    }
+}
+
+/// Says that some of the text was not understood, and leads there.
+fn unread(app: &App, sources: &[SourceReport]) -> Html {
+    let is_folded = has_many_unread_files(sources);
+    let issues = sources.iter().zip(0..).filter(|(source, _)| !is_folded || source.problem.is_none()).flat_map(|(source, index)| {
+        source.blocks.iter().flat_map(move |block| block.issues.iter().filter(|it| !it.is_read()).map(move |issue| (index, issue.line)))
+    });
+    let mut issues = issues.peekable();
+    let Some(&(source, line)) = issues.peek() else { return Html::default() };
+    html! {
+        <button type="button" class="unread" onclick={app.on(Msg::Open(source, Some((line, line))))}>
+            { icon(Glyph::Look) }<span>{ app.p(&incidents::unread(issues.count())) }</span>
+        </button>
+    }
+}

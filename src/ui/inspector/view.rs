@@ -1,0 +1,144 @@
+//! The inspector: everything about the selected part, in the place of the left column.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::explain::explanation::Explanation;
+use crate::explain::inspection::Inspection;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::inspector::facts::status;
+use crate::ui::inspector::records::{events, excerpts};
+use crate::ui::inspector::strings as details;
+use crate::ui::inspector::summary::summary;
+use crate::ui::reference::strings::REFERENCE;
+use crate::ui::reference::view::reference;
+use crate::ui::route::part_word;
+use crate::ui::shell::document::element;
+use crate::ui::shell::{notice_strings, strings as page};
+use crate::ui::state::Run;
+use crate::ui::state::msg::Msg;
+
+/// The id of the column. It takes the focus when a link in it selects another part.
+pub const ID: &str = "inspector";
+
+/// The column; empty, and out of sight, with nothing selected. An entry of the reference covers what was selected.
+pub fn details(app: &App) -> Html {
+    // While a class is given, it shows the entry.
+    if app.state.reference.is_some() && app.state.class.is_none() {
+        return html! {
+            <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ back(app, Msg::Refer(None)) }{ reference(app) }</aside>
+        };
+    }
+    let untold = app.state.run != Run::Idle && app.state.wanted().part.is_some();
+    let explanation = app.state.told.explanation.as_ref().filter(|_| !untold);
+    let open = untold || explanation.is_some();
+    html! {
+        <aside id={ID} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
+            if open { { back(app, Msg::Select(None)) } }
+            { match explanation {
+                Some(it) => html! { <Inspector key={part_word(&it.part)} app={app.clone()} explanation={Rc::clone(it)} /> },
+                None if untold => html! { <p class="soft">{ app.t(notice_strings::UNTOLD) }</p> },
+                None => Html::default(),
+            } }
+        </aside>
+    }
+}
+
+/// The button in the corner that closes a page.
+pub fn close(app: &App, msg: Msg) -> Html {
+    html! {
+        <button type="button" class="icon-button details-close" onclick={app.on(msg)} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
+            { icon(Glyph::Close) }
+        </button>
+    }
+}
+
+/// The button that uncovers the column below.
+fn back(app: &App, msg: Msg) -> Html {
+    html! {
+        <div class="details-bar">
+            <button type="button" class="details-back" onclick={app.on(msg)} aria-label={app.t(details::CLOSE_AND_BACK)}>
+                { app.t(details::BACK) }
+            </button>
+        </div>
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Tab {
+    Summary,
+    Events,
+    Log,
+    Source,
+}
+
+/// The tabs that have content.
+fn tabs_of(inspection: &Inspection) -> Vec<Tab> {
+    let all = [
+        (Tab::Summary, false),
+        (Tab::Events, inspection.events.is_empty()),
+        (Tab::Log, inspection.logs.is_empty()),
+        (Tab::Source, inspection.sources.is_empty()),
+    ];
+    all.into_iter().filter(|(_, is_empty)| !is_empty).map(|(tab, _)| tab).collect()
+}
+
+#[derive(PartialEq, Properties)]
+struct InspectorProps {
+    app: App,
+    explanation: Rc<Explanation>,
+}
+
+/// One part. Another part gets another instance, which starts at the top of its summary.
+#[component]
+fn Inspector(props: &InspectorProps) -> Html {
+    let chosen = use_state(|| Tab::Summary);
+    use_effect_with((), |()| {
+        if let Some(column) = element(ID) {
+            column.scroll_to_with_x_and_y(0.0, 0.0);
+        }
+    });
+    let (app, explanation) = (&props.app, &*props.explanation);
+    let inspection = &explanation.inspection;
+    let tabs = tabs_of(inspection);
+    let shown = if tabs.contains(&*chosen) { *chosen } else { Tab::Summary };
+    let button = |tab: Tab| {
+        let name = match tab {
+            Tab::Summary => details::SUMMARY,
+            Tab::Events => details::EVENTS,
+            Tab::Log => details::LOG,
+            Tab::Source => details::SOURCE,
+        };
+        let chosen = chosen.clone();
+        let onclick = Callback::from(move |_: MouseEvent| chosen.set(tab));
+        let (is_shown, has_count) = (tab == shown, tab == Tab::Events);
+        html! {
+            <button type="button" aria-pressed={is_shown.to_string()} {onclick}>
+                { app.t(name) }
+                if has_count { <span class="count">{ inspection.events.len() }</span> }
+            </button>
+        }
+    };
+    let has_tabs = tabs.len() > 1;
+    let content = match shown {
+        Tab::Summary => summary(app, explanation),
+        Tab::Events => events(app, &inspection.events),
+        Tab::Log => excerpts(app, &inspection.logs),
+        Tab::Source => excerpts(app, &inspection.sources),
+    };
+    html! {
+        <div class="explanation">
+            <h2>{ app.p(&explanation.title) }</h2>
+            <p class="details-subtitle">
+                { for inspection.status.iter().map(|it| status(app, it)) }
+                <span>{ app.p(&explanation.subtitle) }</span>
+            </p>
+            if has_tabs {
+                <div class="inspector-tabs" role="group" aria-label={app.t(details::TABS)}>{ for tabs.iter().copied().map(button) }</div>
+            }
+            { content }
+        </div>
+    }
+}

@@ -1,0 +1,22 @@
+//! The lesson: a class for a projector, homework and worksheets.
+
+#[cfg(feature = "web")]
+pub mod class;
+#[cfg(feature = "web")]
+pub mod class_notes;
+#[cfg(feature = "web")]
+pub mod class_rows;
+pub mod class_state;
+pub mod class_strings;
+#[cfg(feature = "web")]
+pub mod effects;
+pub mod homework;
+#[cfg(feature = "web")]
+pub mod pointer;
+#[cfg(feature = "web")]
+pub mod second_window;
+#[cfg(feature = "web")]
+pub mod sheet;
+pub mod strings;
+#[cfg(feature = "web")]
+pub mod view;

@@ -1,0 +1,214 @@
+//! A class: the lesson step by step, for a projector.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::base::i18n::{Lang, Phrase};
+use crate::base::visible::reveal_for_page;
+use crate::diagnose::finding::{self, Place};
+use crate::explain::reference::entry::entry;
+use crate::layout::scene::Part;
+use crate::teach::lesson::Step;
+use crate::ui::context::App;
+use crate::ui::diagram::changes::Marks;
+use crate::ui::diagram::paint::wrapped;
+use crate::ui::diagram::still::still_with;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::strings as incidents;
+use crate::ui::lesson::class_notes::NotesWindow;
+use crate::ui::lesson::class_rows::rows;
+use crate::ui::lesson::class_state::board::Board;
+use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
+use crate::ui::lesson::class_strings as words;
+use crate::ui::lesson::pointer::Ring;
+use crate::ui::reference::view::open_entry;
+use crate::ui::shell::notice_strings;
+use crate::ui::shell::room::Room;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::command::command_line;
+use crate::ui::widgets::evidence::quoted;
+use crate::ui::widgets::focus::focus;
+use crate::ui::widgets::prose::{link, prose};
+
+/// Its id, by which it takes the focus.
+pub const ID: &str = "class";
+
+/// So many lines are shown with an answer.
+const MOST_LINES: usize = 3;
+
+const SWITCHES: [(Switch, &str); 5] =
+    [(Switch::Whole, "W"), (Switch::States, "S"), (Switch::Pointer, "P"), (Switch::Notes, "N"), (Switch::Both, "L")];
+
+/// The class over the whole page; nothing while none is given.
+pub fn class_screen(app: &App) -> Html {
+    let Some(class) = &app.state.class else { return Html::default() };
+    let steps = app.state.told.steps.as_deref().unwrap_or_default();
+    // After a click on a button the space bar goes on with the lesson; whoever uses the keyboard keeps the focus.
+    let free = Callback::from(|event: MouseEvent| {
+        let on_button = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok()).and_then(|it| it.closest("button").ok()?);
+        if event.detail() > 0 && on_button.is_some() {
+            focus(ID);
+        }
+    });
+    html! {
+        <div id={ID} class="class" role="dialog" aria-modal="true" aria-label={app.t(words::CLASS)} tabindex="-1" onclick={free}>
+            { match steps.get(class.at) {
+                Some(step) => html! { <>{ head(app, class, step, steps) }{ body(app, class, step, steps) }</> },
+                None => html! { <p class="soft" role="status">{ app.t(notice_strings::DRAWING) }</p> },
+            } }
+            { bar(app, class, steps) }
+            if class.pointer { <Ring /> }
+        </div>
+    }
+}
+
+/// A phrase in the class's language, and in the other below it where both are wanted.
+pub fn say(app: &App, class: &Class, phrase: &Phrase) -> Html {
+    let other = if app.lang() == Lang::En { Lang::Zh } else { Lang::En };
+    html! {
+        <>
+            { prose(&app.p(phrase)) }
+            if class.both && phrase.en != phrase.zh { <span class="class-other" lang={other.tag()}>{ prose(&reveal_for_page(phrase.get(other))) }</span> }
+        </>
+    }
+}
+
+fn head(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
+    let minutes = |steps: &[Step]| steps.iter().map(|it| it.notes.minutes).sum::<u32>();
+    let until = minutes(steps.get(..=class.at).unwrap_or_default());
+    html! {
+        <header class="class-head">
+            <h2 aria-live="polite">{ say(app, class, &step.title) }</h2>
+            <p class="class-place">{ app.t(step.chapter.name()) }{ " · " }{ app.p(&words::place(class.at + 1, steps.len(), until, minutes(steps))) }</p>
+            <progress max={steps.len().to_string()} value={(class.at + 1).to_string()} aria-hidden="true"></progress>
+            <button type="button" class="button class-end" onclick={app.on(Msg::Class(ClassMsg::End))}>{ icon(Glyph::Close) }{ app.t(words::END) }</button>
+        </header>
+    }
+}
+
+fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
+    // A list replaces the diagram, which would give the answer away and needs the whole height.
+    let list =
+        (class.uncovered == 0 || !step.has_questions()).then(|| rows(app, &step.rows, &step.title.en, class.uncovered > 0)).flatten();
+    let listed = list.is_some();
+    html! {
+        <div class={classes!("class-body", listed.then_some("has-rows"))}>
+            <div class="class-shown">{ list.unwrap_or_else(|| board(app, class, steps)) }</div>
+            { if app.state.reference.is_some() { looked_up(app) } else { told(app, class, step, (class.at + 1 == steps.len(), listed)) } }
+        </div>
+    }
+}
+
+/// The diagram, zoomed so that its text of 12 px becomes 16 px.
+fn board(app: &App, class: &Class, steps: &[Step]) -> Html {
+    let drawing = app.state.board_scene().map_or_else(Html::default, |scene| {
+        let board = Board::new(scene, class, steps);
+        still_with(&board.scene, app.lang(), &Marks::default(), &|part: &Part| board.class_of(part), wrapped::content)
+    });
+    html! { <div class="class-board"><Room app={app.clone()} zoom={1.34}>{ drawing }</Room></div> }
+}
+
+/// An entry of the reference beside the picture, with the way back.
+fn looked_up(app: &App) -> Html {
+    html! {
+        <div key="entry" class="class-side class-entry">
+            <button type="button" class="button" onclick={app.on(Msg::Refer(None))}>{ app.t(words::RETURN) }</button>
+            { open_entry(app) }
+        </div>
+    }
+}
+
+/// What the class reads, is asked and has been told of a step; whether it is the last, and whether its lines are shown beside it.
+fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> Html {
+    let left = step.covered.len().saturating_sub(class.uncovered);
+    let names = step.read_on.iter().filter_map(|id| Some((id, entry(id)?.name)));
+    // Once there are answers, of what was read and asked only the question stays: all of it has to fit.
+    let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !step.has_questions());
+    // In two languages there is room for one answer.
+    let before = if class.both { class.uncovered.saturating_sub(1) } else { 0 };
+    html! {
+        <div key="step" class="class-side" aria-live="polite">
+            if reads { { for step.screen.iter().map(|it| html! { <p>{ say(app, class, it) }</p> }) } }
+            if asked && !step.covered.is_empty() {
+                <section class="class-ask"><h3>{ app.t(if step.is_vote() { words::HINT } else { words::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
+            }
+            { for step.covered.iter().enumerate().take(class.uncovered).skip(before).map(|(at, it)| {
+                // The lines of the newest answer alone: the class follows one thing at a time.
+                let newest = at + 1 == class.uncovered;
+                let text = if newest || it.brief.en.is_empty() { &it.text } else { &it.brief };
+                html! {
+                    <section class={classes!("class-answer", newest.then_some("is-new"))}>
+                        <p>{ say(app, class, text) }</p>
+                        if newest && !listed { { for it.evidence.iter().filter(|line| it.brief.en.is_empty() || line.note != it.brief).take(MOST_LINES).map(|it| quoted(app, it)) } }
+                    </section>
+                }
+            }) }
+            if left > 0 {
+                <button type="button" class="button is-primary" onclick={app.on(Msg::Class(ClassMsg::Onwards))}>{ app.t(words::REVEAL) }</button>
+            } else {
+                { for step.run.iter().map(|it| run(app, it, step.covered.is_empty())) }
+                <p class="class-links"><strong>{ app.t(words::READ_ON) }</strong>{ for names.map(|(id, name)| link(id, app.p(&name).trim_start_matches("kube-apiserver ").trim())) }</p>
+                if last { <button type="button" class="button" onclick={app.on(Msg::Class(ClassMsg::End))}>{ app.t(words::QUESTIONS) }</button> }
+            }
+            if class.notes { <section class="class-notes">{ remarks(app, class, step) }</section> }
+        </div>
+    }
+}
+
+/// A command whose output the step lacks; or one that shows more than the answers, in a line.
+fn run(app: &App, step: &finding::Step, lacks: bool) -> Html {
+    let place = match &step.place {
+        Place::Kubectl => None,
+        Place::Node(node) => Some(app.p(&incidents::on_node(node))),
+    };
+    if lacks {
+        return html! {
+            <section><h3>{ app.t(words::RUN) }</h3>{ command_line(app, &step.command) }<p>{ app.p(&step.purpose) }</p></section>
+        };
+    }
+    html! { <p>{ app.t(words::MORE) }{ " " }{ for place.map(|it| html! { <>{ it }{ " " }</> }) }<code class="name">{ reveal_for_page(&step.command) }</code></p> }
+}
+
+/// The common wrong answer, and what to point at.
+pub fn remarks(app: &App, class: &Class, step: &Step) -> Html {
+    let remarks = [(words::MISTAKE, &step.notes.mistake), (words::POINT_AT, &step.notes.point_at)];
+    let remarks = remarks.into_iter().filter(|(_, it)| !it.en.is_empty());
+    html! { <>{ for remarks.map(|(name, it)| html! { <p><strong>{ app.t(name) }</strong>{ " " }{ say(app, class, it) }</p> }) }</> }
+}
+
+fn bar(app: &App, class: &Class, steps: &[Step]) -> Html {
+    let turn = |(switch, key): &(Switch, &'static str)| {
+        html! {
+            <button type="button" class="button" aria-pressed={class.is_on(*switch).to_string()} onclick={app.on(Msg::Class(ClassMsg::Turn(*switch)))}>
+                { app.t(words::switch(*switch)) }<kbd>{ *key }</kbd>
+            </button>
+        }
+    };
+    let last = class.at + 1 >= steps.len();
+    html! {
+        <nav class="class-bar" aria-label={app.t(words::CLASS)}>
+            <button type="button" class="button" disabled={class.at == 0} onclick={app.on(Msg::Class(ClassMsg::Back))}>{ app.t(words::BACK) }</button>
+            <button type="button" class="button is-primary" disabled={last} onclick={app.on(Msg::Class(ClassMsg::Go(class.at + 1)))}>{ app.t(words::NEXT) }</button>
+            { for SWITCHES.iter().map(turn) }
+            <NotesWindow app={app.clone()} />
+        </nav>
+    }
+}
+
+/// The button that begins it, in full screen where the browser allows that.
+pub fn begin(app: &App) -> Html {
+    let app_then = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let root = web_sys::window().and_then(|it| it.document()?.document_element()?.dyn_into::<HtmlElement>().ok());
+        // Where it is not allowed (a phone, a frame) the class fills the page.
+        let _ = root.map(|it| it.request_fullscreen());
+        app_then.send(Msg::Class(ClassMsg::Begin));
+    });
+    html! {
+        <section class="class-begin">
+            <button type="button" class="button is-primary" {onclick}>{ icon(Glyph::Target) }<span>{ app.t(words::BEGIN) }</span></button>
+            <p class="soft">{ app.t(words::BEGIN_WHY) }</p>
+        </section>
+    }
+}

@@ -1,0 +1,95 @@
+//! What the trainer alone sees in a class: on a second screen, or beside the step.
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::ui::context::App;
+use crate::ui::lesson::class::{remarks, say};
+use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
+use crate::ui::lesson::class_strings as words;
+use crate::ui::lesson::effects::listen;
+use crate::ui::lesson::second_window::SecondWindow;
+use crate::ui::state::msg::Msg;
+
+const MINUTE_MS: u32 = 60_000;
+
+#[derive(PartialEq, Properties)]
+pub struct NotesWindowProps {
+    pub app: App,
+}
+
+/// The button that opens the second window, and what that shows.
+#[component]
+pub fn NotesWindow(props: &NotesWindowProps) -> Html {
+    let app = &props.app;
+    let beside = use_state(|| None::<SecondWindow>);
+    let minutes = use_state(|| 0_u32);
+    {
+        let minutes = minutes.clone();
+        use_effect_with(*minutes, move |_| {
+            let passes = Timeout::new(MINUTE_MS, move || minutes.set(*minutes + 1));
+            move || drop(passes)
+        });
+    }
+    {
+        let (beside, dispatcher) = (beside.clone(), app.dispatcher.clone());
+        use_effect_with((*beside).clone(), move |open| {
+            let open = open.clone();
+            let listeners = open.as_ref().map(|it| {
+                let closes = EventListener::new(&it.window, "pagehide", move |_| beside.set(None));
+                (closes, listen(&it.window, dispatcher))
+            });
+            move || {
+                drop(listeners);
+                // The class has ended, or the window has closed itself.
+                let _ = open.map(|it| it.window.close());
+            }
+        });
+    }
+    let onclick = {
+        let (app, beside) = (app.clone(), beside.clone());
+        Callback::from(move |_: MouseEvent| match SecondWindow::open(app.lang()) {
+            Some(opened) => beside.set(Some(opened)),
+            // Where no window may open, the notes stand beside the step.
+            None => app.send(Msg::Class(ClassMsg::Turn(Switch::Notes))),
+        })
+    };
+    html! {
+        <>
+            if beside.is_none() { <button type="button" class="button" {onclick}>{ app.t(words::SECOND_SCREEN) }</button> }
+            if let Some(it) = &*beside { { create_portal(speaker(app, *minutes), it.body.clone()) } }
+        </>
+    }
+}
+
+/// All of a step at once, so that the trainer knows the answers before the class does.
+fn speaker(app: &App, minutes: u32) -> Html {
+    let steps = app.state.told.steps.as_deref().unwrap_or_default();
+    let Some((class, step)) = app.state.class.as_ref().and_then(|class| Some((class, steps.get(class.at)?))) else {
+        return Html::default();
+    };
+    let planned: u32 = steps.iter().take(class.at + 1).map(|it| it.notes.minutes).sum();
+    let next = steps.get(class.at + 1);
+    html! {
+        <main class="speaker">
+            <p class="soft">{ app.p(&words::passed(minutes, planned)) }</p>
+            <h1>{ say(app, class, &step.title) }</h1>
+            <h2>{ app.t(words::ASK) }</h2>
+            <p class="speaker-ask">{ say(app, class, &step.notes.ask) }</p>
+            if !step.covered.is_empty() {
+                <h2>{ app.t(words::ANSWERS) }</h2>
+                <ol>{ for step.covered.iter().enumerate().map(|(at, it)| answer(app, class, at, &it.text)) }</ol>
+            }
+            { remarks(app, class, step) }
+            if let Some(next) = next { <p class="speaker-next"><strong>{ app.t(words::NEXT) }</strong>{ " " }{ say(app, class, &next.title) }</p> }
+            <p class="soft">{ app.t(words::KEYS_HERE) }</p>
+        </main>
+    }
+}
+
+fn answer(app: &App, class: &Class, at: usize, text: &Phrase) -> Html {
+    let shown = at < class.uncovered;
+    html! { <li class={shown.then_some("is-shown")}>{ say(app, class, text) }if shown { <span class="soft">{ " " }{ app.t(words::SHOWN) }</span> }</li> }
+}

@@ -1,0 +1,53 @@
+//! Rows of a pasted list as a table, in letters that a class can read: the columns that kubectl prints without `-o wide`.
+
+use yew::prelude::*;
+
+use crate::base::visible::reveal_for_page;
+use crate::export::telling::highlights;
+use crate::teach::lesson::Rows;
+use crate::ui::context::App;
+use crate::ui::lesson::class_strings;
+use crate::ui::sources::fetch_lines::want_lines;
+
+/// So many columns a list has without `-o wide`; those of all namespaces have one more.
+const COLUMNS: usize = 5;
+
+/// The cells of a row: at least two spaces lie between them.
+pub fn cells(line: &str) -> Vec<&str> {
+    line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()
+}
+
+/// The mark of a column that a title names.
+fn asked(title: &str, column: &str) -> Option<&'static str> {
+    title.split([' ', '`', ':']).any(|it| it == column).then_some("is-asked")
+}
+
+/// The table; nothing if the text has none. Columns that the title names are marked, and once it is `told` the rows that show a fault.
+pub fn rows(app: &App, list: &Rows, title: &str, told: bool) -> Option<Html> {
+    let head = list.head?;
+    let line = |source: u32, at: u32| {
+        want_lines(app, source, at, at + 1);
+        app.state.lines.get(source, at)
+    };
+    let names = line(head.source.0, head.line)?;
+    let names = cells(names);
+    let first = *names.first().filter(|it| it.starts_with("NAME"))?;
+    let wide = COLUMNS + usize::from(first == "NAMESPACE");
+    let rows = list.rows.iter().filter_map(|it| line(it.source.0, it.line));
+    let rows: Vec<_> = rows.filter(|it| cells(it).len() == names.len()).collect();
+    if rows.is_empty() {
+        return None;
+    }
+    let row = |text: &str| {
+        let faulty = told && !highlights(text).is_empty();
+        let cell = |(name, it): (&&str, &str)| html! { <td class={asked(title, name)}>{ reveal_for_page(it) }</td> };
+        html! { <tr class={faulty.then_some("is-proof")}>{ for names.iter().zip(cells(text)).take(wide).map(cell) }</tr> }
+    };
+    Some(html! {
+        <table class="class-rows">
+            <thead><tr>{ for names.iter().take(wide).map(|it| html! { <th scope="col" class={asked(title, it)}>{ *it }</th> }) }</tr></thead>
+            <tbody>{ for rows.iter().map(|it| row(it)) }</tbody>
+            if list.more > 0 { <caption>{ app.p(&class_strings::more_rows(list.more)) }</caption> }
+        </table>
+    })
+}

@@ -1,0 +1,277 @@
+//! A class that is being given with the lesson's steps. Pure.
+
+pub mod board;
+
+use crate::layout::scene::Scene;
+use crate::model::part::PartId;
+use crate::teach::lesson::Step;
+use crate::ui::state::AppState;
+
+/// The id of the step about the control plane and the workers.
+const HALVES: &str = "two-halves";
+
+/// Number of workers that this step unfolds.
+const MAX_WORKERS: usize = 3;
+
+/// Where the class is, and what the trainer has switched on.
+#[expect(clippy::struct_excessive_bools, reason = "the switches of the trainer")]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Class {
+    /// The step, from 0.
+    pub at: usize,
+    /// How many of its answers are uncovered.
+    pub uncovered: usize,
+    /// Whether the whole picture is drawn, instead of part by part.
+    pub whole: bool,
+    /// Whether all states are shown, instead of those that were uncovered.
+    pub states: bool,
+    /// Whether a ring follows the pointer.
+    pub pointer: bool,
+    /// Whether the trainer's notes are shown.
+    pub notes: bool,
+    /// Whether both languages are shown.
+    pub both: bool,
+}
+
+/// A switch of the trainer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Switch {
+    /// The whole picture.
+    Whole,
+    /// All states.
+    States,
+    /// The ring.
+    Pointer,
+    /// The notes.
+    Notes,
+    /// Both languages.
+    Both,
+}
+
+/// What happens in a class.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClassMsg {
+    /// It begins.
+    Begin,
+    /// It ends.
+    End,
+    /// The next answer, or the next step.
+    Onwards,
+    /// The step before.
+    Back,
+    /// To a step.
+    Go(usize),
+    /// A switch is turned.
+    Turn(Switch),
+}
+
+impl ClassMsg {
+    /// What a key does, by its `KeyboardEvent.key`; presenters send `PageDown` and `PageUp`.
+    pub fn of_key(key: &str) -> Option<Self> {
+        Some(match key {
+            " " | "PageDown" | "ArrowRight" => Self::Onwards,
+            "PageUp" | "ArrowLeft" => Self::Back,
+            "w" => Self::Turn(Switch::Whole),
+            "s" => Self::Turn(Switch::States),
+            "p" => Self::Turn(Switch::Pointer),
+            "n" => Self::Turn(Switch::Notes),
+            "l" => Self::Turn(Switch::Both),
+            "Escape" => Self::End,
+            _ => return None,
+        })
+    }
+}
+
+impl Class {
+    /// The class after that; `None` once it has ended.
+    pub fn after(mut self, msg: ClassMsg, steps: &[Step]) -> Option<Self> {
+        let covered = |at: usize| steps.get(at).map_or(0, |it| it.covered.len());
+        match msg {
+            ClassMsg::Begin => {}
+            ClassMsg::End => return None,
+            ClassMsg::Onwards if self.uncovered < covered(self.at) => self.uncovered += 1,
+            ClassMsg::Onwards => self.go((self.at + 1).min(steps.len().saturating_sub(1)), steps),
+            // What was uncovered stays so when one looks back.
+            ClassMsg::Back if self.at > 0 => {
+                self.at -= 1;
+                self.uncovered = covered(self.at);
+            }
+            ClassMsg::Back => self.uncovered = 0,
+            ClassMsg::Go(at) => self.go(at, steps),
+            ClassMsg::Turn(switch) => {
+                let on = self.switch(switch);
+                *on = !*on;
+            }
+        }
+        Some(self)
+    }
+
+    fn go(&mut self, at: usize, steps: &[Step]) {
+        if at != self.at && at < steps.len() {
+            (self.at, self.uncovered) = (at, 0);
+        }
+    }
+
+    fn switch(&mut self, switch: Switch) -> &mut bool {
+        match switch {
+            Switch::Whole => &mut self.whole,
+            Switch::States => &mut self.states,
+            Switch::Pointer => &mut self.pointer,
+            Switch::Notes => &mut self.notes,
+            Switch::Both => &mut self.both,
+        }
+    }
+
+    /// Whether a switch is on.
+    pub fn is_on(&self, switch: Switch) -> bool {
+        *self.clone().switch(switch)
+    }
+
+    /// Whether a part is in the picture yet.
+    #[doc(hidden)]
+    pub fn draws(&self, part: &PartId, steps: &[Step]) -> bool {
+        self.whole || steps.iter().take(self.at + 1).any(|it| it.drawn.contains(part))
+    }
+
+    /// Whether the class may see how a part does: it was uncovered, in this step or before.
+    #[doc(hidden)]
+    pub fn tells(&self, part: &PartId, steps: &[Step]) -> bool {
+        let done = |(at, step): (usize, &Step)| at < self.at || self.uncovered >= step.covered.len();
+        self.states || steps.iter().enumerate().take(self.at + 1).any(|it| it.1.lit.contains(part) && done(it))
+    }
+}
+
+impl AppState {
+    /// The parts that the current step of the class points at; empty without a class. The diagram unfolds them.
+    pub fn lit_parts(&self) -> Vec<PartId> {
+        let Some(class) = &self.class else { return Vec::new() };
+        let Some(step) = self.told.steps.as_deref().and_then(|steps| steps.get(class.at)) else { return Vec::new() };
+        // Unfolding only the broken part would answer the question.
+        if step.id == "what-is-broken" && class.uncovered == 0 {
+            return Vec::new();
+        }
+        let mut parts = step.lit.clone();
+        parts.extend(step.lost.iter().filter(|it| !step.lit.contains(it)).cloned());
+        if step.id == HALVES {
+            let decides = |name: &String| step.lit.iter().any(|it| matches!(it, PartId::Section { of, .. } if of == name));
+            let ids = self.analysis.iter().flat_map(|it| &it.scene.parts).map(|it| &it.id);
+            parts.extend(ids.filter(|it| matches!(it, PartId::Node(name) if !decides(name))).take(MAX_WORKERS).cloned());
+        }
+        parts
+    }
+
+    /// The diagram for the board; `None` until one has been laid out for the board's room.
+    /// Between two steps it is that of the step before, so that the board does not flicker.
+    #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
+    pub(crate) fn board_scene(&self) -> Option<&Scene> {
+        let (request, sheet) = self.told.diagram.as_ref()?;
+        (self.room == Some((request.width, request.height))).then_some(&*sheet.0)
+    }
+
+    /// Goes on with the class. From an entry of the reference that lies over a step, the keys lead back to that step.
+    pub(crate) fn teach(&mut self, msg: ClassMsg) {
+        let leaves = matches!(msg, ClassMsg::Onwards | ClassMsg::Back | ClassMsg::End);
+        if self.class.is_some() && self.reference.is_some() && leaves {
+            self.reference = None;
+            return;
+        }
+        if !matches!(msg, ClassMsg::Turn(_)) {
+            self.reference = None;
+        }
+        let was_open = self.class.is_some();
+        self.class = self.class.take().unwrap_or_default().after(msg, self.told.steps.as_deref().unwrap_or_default());
+        // The stage and the board each measure their own room, and neither can use the other's diagram.
+        if self.class.is_some() != was_open {
+            self.room = None;
+            self.told.diagram = None;
+            self.told.quiet_diagram = None;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::layout::diagram::DiagramRequest;
+    use crate::session::Session;
+    use crate::teach::examples::EXAMPLES;
+    use crate::teach::lesson::steps;
+    use crate::ui::diagram::sheet::Sheet;
+
+    fn course() -> Vec<Step> {
+        let mut session = Session::default();
+        let lesson = EXAMPLES.iter().find(|it| it.id == "lesson").expect("the lesson's cluster is an example");
+        for (name, text) in lesson.files {
+            session.add(name, text.as_bytes().to_vec());
+        }
+        steps(&session.analyze())
+    }
+
+    #[test]
+    fn one_key_leads_through_the_whole_lesson_and_uncovers_every_answer() {
+        let steps = course();
+        let mut class = Class::default();
+        let mut uncovered = 0;
+        for _ in 0..steps.iter().map(|it| it.covered.len() + 1).sum() {
+            let before = class.clone();
+            class = class.after(ClassMsg::Onwards, &steps).expect("only Escape ends it");
+            uncovered += usize::from(class.at == before.at && class.uncovered > before.uncovered);
+        }
+        assert_eq!(class.at, steps.len() - 1);
+        assert_eq!(uncovered, steps.iter().map(|it| it.covered.len()).sum::<usize>());
+        assert_eq!(class.after(ClassMsg::End, &steps), None);
+    }
+
+    #[test]
+    fn an_entry_lies_over_the_step_and_the_keys_lead_back_to_it() {
+        let class = Class { at: 5, uncovered: 2, ..Class::default() };
+        for key in [ClassMsg::Onwards, ClassMsg::Back, ClassMsg::End] {
+            let mut state = AppState { class: Some(class.clone()), reference: Some("etcd".to_owned()), ..AppState::default() };
+            state.told.steps = Some(course().into());
+            state.teach(key);
+            assert_eq!((state.reference.as_deref(), state.class.as_ref()), (None, Some(&class)), "{key:?}");
+            state.teach(key);
+            assert_ne!(state.class.as_ref(), Some(&class), "{key:?}");
+        }
+    }
+
+    #[test]
+    fn the_board_is_empty_until_a_diagram_for_its_room_has_come() {
+        let drawn = |width, height| Some((DiagramRequest { width, height, ..DiagramRequest::default() }, Sheet(Scene::default().into())));
+        let mut state = AppState { room: Some((1000, 650)), ..AppState::default() };
+        state.told.diagram = drawn(1000, 650);
+        state.teach(ClassMsg::Begin);
+        assert!(state.board_scene().is_none() && state.diagram_request().is_none());
+        state.room = Some((612, 448));
+        // An answer for the stage can still be on its way.
+        state.told.diagram = drawn(1000, 650);
+        assert!(state.board_scene().is_none());
+        state.told.diagram = drawn(612, 448);
+        assert!(state.board_scene().is_some());
+        state.teach(ClassMsg::End);
+        assert!(state.room.is_none() && state.told.diagram.is_none());
+    }
+
+    #[test]
+    fn the_diagram_unfolds_what_the_step_points_at() {
+        let steps = course();
+        let at = steps.iter().position(|it| it.id == "etcd").expect("a step about etcd");
+        let mut state = AppState::default();
+        state.told.steps = Some(steps.into());
+        assert!(state.lit_parts().is_empty());
+        state.class = Some(Class { at, ..Class::default() });
+        assert!(state.lit_parts().contains(&PartId::Quorum));
+    }
+
+    #[test]
+    fn a_state_is_told_once_its_step_is_uncovered_and_stays_so() {
+        let steps = course();
+        let (at, step) = steps.iter().enumerate().find(|(_, it)| !it.lit.is_empty() && !it.covered.is_empty()).expect("a step with parts");
+        let part = &step.lit[0];
+        let class = Class { at, ..Class::default() };
+        assert!(!class.tells(part, &steps));
+        let last = Class { uncovered: step.covered.len(), ..class };
+        assert!(last.tells(part, &steps));
+        assert!(Class { at: at + 1, ..Class::default() }.tells(part, &steps));
+    }
+}

@@ -1,0 +1,200 @@
+//! The diagram as a class sees it in one step: which parts are drawn, pointed at or without power, and whose states are uncovered.
+
+use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
+use crate::model::part::{PartId, Section};
+use crate::phrase;
+use crate::teach::lesson::Step;
+use crate::ui::lesson::class_state::{Class, HALVES};
+use crate::ui::lesson::homework::without_states;
+
+const HIDDEN: &str = "is-hidden";
+const LIFTED: &str = "is-lifted";
+const OFF: &str = "is-off";
+
+/// A scene for the projector, with a CSS class for each of its parts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Board {
+    /// The scene, without the states that are still covered.
+    pub scene: Scene,
+    classes: Vec<&'static str>,
+}
+
+impl Board {
+    /// The board for the current step of a class.
+    pub fn new(full: &Scene, class: &Class, steps: &[Step]) -> Self {
+        let Some(step) = steps.get(class.at) else { return Self::default() };
+        let mut scene = (*without_states(full)).clone();
+        // The effects of a power failure are the answer to the step's question.
+        let all_states = class.states || !step.lost.is_empty() && class.uncovered > 0;
+        let done = class.at + usize::from(class.uncovered >= step.covered.len());
+        let told = |part: &Part| all_states || step.lost.is_empty() && steps.iter().take(done).any(|it| is_among(part, &it.lit));
+        for (shown, part) in scene.parts.iter_mut().zip(&full.parts).filter(|(_, part)| told(part)) {
+            shown.clone_from(part);
+        }
+        let end_told = |id: &PartId| full.parts.iter().any(|part| part.id == *id && told(part));
+        for (shown, edge) in scene.edges.iter_mut().zip(&full.edges).filter(|(_, edge)| end_told(&edge.from) && end_told(&edge.to)) {
+            shown.clone_from(edge);
+        }
+        let mut classes: Vec<&'static str> = Vec::new();
+        for part in &scene.parts {
+            let inherited = part.parent.and_then(|at| classes.get(at)).copied().filter(|it| [HIDDEN, OFF].contains(it));
+            classes.push(inherited.unwrap_or_else(|| css_class(part, class, steps, step)));
+        }
+        let mut board = Self { scene, classes };
+        if !step.lost.is_empty() {
+            board.cut_power(&step.lost, all_states);
+        }
+        board
+    }
+
+    /// The CSS class of a part of [`Self::scene`]; empty for most.
+    pub fn class_of(&self, part: &Part) -> &'static str {
+        let mut all = self.scene.parts.iter().zip(&self.classes);
+        all.find(|(it, _)| it.id == part.id && it.rect == part.rect).map_or("", |(_, class)| *class)
+    }
+
+    /// Removes every sign of health from the lost node. With `effects`, what fails because of the loss is drawn as broken.
+    fn cut_power(&mut self, lost: &[PartId], effects: bool) {
+        let loses_member = lost.iter().any(|it| matches!(it, PartId::Component { product, .. } if product == "etcd"));
+        let mut failed: Vec<PartId> = Vec::new();
+        for (part, class) in self.scene.parts.iter_mut().zip(&mut self.classes) {
+            if matches!(part.shape, Shape::Callout | Shape::Label) {
+                // A callout or label describes the cluster as it is, not the supposed failure.
+                *class = HIDDEN;
+            } else if *class == OFF {
+                part.health = Health::Unknown;
+                part.captions.truncate(1);
+                part.cells = None;
+                if matches!(part.id, PartId::Node(_)) {
+                    part.health = Health::Broken;
+                    part.captions.push(Caption::Words(phrase!("no power", "已断电")));
+                }
+                failed.push(part.id.clone());
+            } else if matches!(part.shape, Shape::Gauge { .. }) {
+                if effects && loses_member {
+                    lose_member(part);
+                }
+            } else if effects && part.presence != Drawn::Absent && lost.contains(&part.id) {
+                part.health = Health::Broken;
+                part.captions.truncate(1);
+                failed.push(part.id.clone());
+            }
+        }
+        for edge in self.scene.edges.iter_mut().filter(|it| failed.contains(&it.from) || failed.contains(&it.to)) {
+            edge.health = if effects { Health::Broken } else { Health::Unknown };
+            edge.label = None;
+        }
+    }
+}
+
+/// Takes one member away from the quorum gauge.
+fn lose_member(part: &mut Part) {
+    let Shape::Gauge { members, alive, needed } = part.shape else { return };
+    let alive = alive.saturating_sub(1);
+    part.shape = Shape::Gauge { members, alive, needed };
+    part.captions = vec![Caption::Quorum { members, alive, needed, spare: alive.saturating_sub(needed) }];
+    part.health = if alive < needed { Health::Broken } else { Health::Look };
+}
+
+fn css_class(part: &Part, class: &Class, steps: &[Step], step: &Step) -> &'static str {
+    if matches!(part.shape, Shape::Label | Shape::Callout) && part.captions.is_empty() {
+        return HIDDEN;
+    }
+    // The first step is an overview, so it hides nothing.
+    if step.id == HALVES {
+        return if is_half(&part.id) { LIFTED } else { "" };
+    }
+    if node_of(&part.id).is_some_and(|name| step.lost.iter().any(|it| matches!(it, PartId::Node(lost) if lost == name))) {
+        return OFF;
+    }
+    // A part that no step introduces is there from the start, and so are the bands and folded areas.
+    let introduced = steps.iter().position(|it| is_among(part, &it.drawn));
+    if !class.whole && !matches!(part.id, PartId::Group { .. }) && introduced.is_some_and(|at| at > class.at) {
+        return HIDDEN;
+    }
+    // Pointing at a part before a vote would answer it.
+    let points = class.uncovered > 0 || !step.has_questions();
+    if points && is_among(part, &step.lit) { LIFTED } else { "" }
+}
+
+/// Whether a part is the control plane, or the side that runs applications.
+fn is_half(id: &PartId) -> bool {
+    match id {
+        PartId::Node(_) => true,
+        PartId::Group { by, .. } => by == "control-plane" || by == "nodes",
+        PartId::Section { section, .. } => *section != Section::ClusterServices,
+        _ => false,
+    }
+}
+
+/// The node that an id names.
+fn node_of(id: &PartId) -> Option<&String> {
+    match id {
+        PartId::Node(node) | PartId::Component { node, .. } | PartId::Section { of: node, .. } => Some(node),
+        _ => None,
+    }
+}
+
+/// Whether a part is one of `ids`. The lesson names pods, while the diagram may draw their workload or a folded chip.
+fn is_among(part: &Part, ids: &[PartId]) -> bool {
+    let is_area = matches!(part.shape, Shape::Band | Shape::Group | Shape::Section);
+    let holds_pods = !is_area && matches!(part.id, PartId::Pod(_) | PartId::Product(_) | PartId::Group { .. });
+    ids.iter().any(|id| match (id, &part.id) {
+        (PartId::Product(named), PartId::Component { product, node }) => node.is_empty() && named == product,
+        (PartId::Pod(object), _) if holds_pods && part.objects.contains(object) => true,
+        _ => *id == part.id,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::layout::diagram::{DiagramRequest, draw};
+    use crate::session::Session;
+    use crate::teach::examples::EXAMPLES;
+    use crate::teach::lesson::steps;
+
+    /// The board of a step of the lesson's cluster, before or after its answers.
+    fn board(id: &str, answered: bool) -> Board {
+        let mut session = Session::default();
+        let lesson = EXAMPLES.iter().find(|it| it.id == "lesson").expect("the lesson's cluster is an example");
+        for (name, text) in lesson.files {
+            session.add(name, text.as_bytes().to_vec());
+        }
+        let report = session.analyze();
+        let steps = steps(&report);
+        let at = steps.iter().position(|it| it.id == id).expect("a step");
+        let class = Class { at, uncovered: if answered { steps[at].covered.len() } else { 0 }, ..Class::default() };
+        Board::new(&draw(&report, &DiagramRequest { width: 1200, ..DiagramRequest::default() }), &class, &steps)
+    }
+
+    fn part<'a>(board: &'a Board, id: &PartId) -> &'a Part {
+        board.scene.parts.iter().find(|it| it.id == *id).expect("a part")
+    }
+
+    #[test]
+    fn the_first_step_shows_the_cluster_without_states() {
+        let board = board(HALVES, false);
+        assert!(board.classes.contains(&LIFTED));
+        assert_eq!(board.class_of(part(&board, &PartId::Kubectl)), "");
+        assert!(board.scene.parts.iter().all(|it| it.health == Health::Unknown));
+    }
+
+    #[test]
+    fn the_quorum_is_covered_until_the_class_has_answered() {
+        for answered in [false, true] {
+            let board = board("etcd", answered);
+            assert_eq!(matches!(part(&board, &PartId::Quorum).shape, Shape::Gauge { alive: 2, .. }), answered);
+            assert_eq!(board.class_of(part(&board, &PartId::Kubectl)), HIDDEN);
+        }
+    }
+
+    #[test]
+    fn nothing_is_green_on_a_node_without_power_and_kubectl_fails_with_the_quorum() {
+        let board = board("failure", true);
+        let off: Vec<&Part> = board.scene.parts.iter().filter(|it| board.class_of(it) == OFF).collect();
+        assert!(off.len() > 1 && off.iter().all(|it| it.health != Health::Ok));
+        assert!(matches!(part(&board, &PartId::Quorum).shape, Shape::Gauge { alive: 1, .. }));
+        assert_eq!(part(&board, &PartId::Kubectl).health, Health::Broken);
+    }
+}

@@ -1,0 +1,70 @@
+//! The keys of a class, and the way out of full screen.
+
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition, Window};
+use yew::prelude::*;
+
+use crate::ui::context::{App, Store};
+use crate::ui::lesson::class::ID;
+use crate::ui::lesson::class_state::ClassMsg;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::focus::focus;
+
+/// Brings what a step is about, and its newest answer, into sight. An entry of the reference gives the focus back.
+#[hook]
+pub fn use_class_in_view(app: &App) {
+    use_effect_with(app.state.class.is_some() && app.state.reference.is_none(), |reads| {
+        if *reads {
+            focus(ID);
+        }
+    });
+    // Lines that come later make an answer longer.
+    use_effect_with(app.state.class.as_ref().map(|it| (it.at, it.uncovered, app.state.lines.clone())), |_| {
+        let Some(document) = web_sys::window().and_then(|it| it.document()) else { return };
+        for wanted in [".board .is-lit:not(.board-column)", ".class-answer.is-new"] {
+            if let Some(element) = document.query_selector(wanted).ok().flatten() {
+                let options = ScrollIntoViewOptions::new();
+                options.set_block(ScrollLogicalPosition::Nearest);
+                element.scroll_into_view_with_scroll_into_view_options(&options);
+            }
+        }
+    });
+}
+
+/// Has the keys of a window lead through the class.
+pub fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> EventListener {
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    EventListener::new_with_options(window, "keydown", options, move |event| {
+        // Each window has types of its own, which `dyn_ref` would not know.
+        let event = event.unchecked_ref::<KeyboardEvent>();
+        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+            return;
+        }
+        let on_button = event.target().is_some_and(|it| it.unchecked_ref::<Element>().tag_name() == "BUTTON");
+        if let Some(msg) = ClassMsg::of_key(&event.key()).filter(|_| event.key() != " " || !on_button) {
+            event.prevent_default();
+            event.stop_propagation();
+            dispatcher.dispatch(Msg::Class(msg));
+        }
+    })
+}
+
+/// While a class is given, its keys come before those of the page.
+#[hook]
+pub fn use_class(app: &App) {
+    let dispatcher = app.dispatcher.clone();
+    use_effect_with(app.state.class.is_some(), move |given| {
+        let listener = web_sys::window().filter(|_| *given).map(|window| {
+            focus(ID);
+            listen(&window, dispatcher)
+        });
+        move || {
+            if listener.is_some() {
+                // Nothing is lost if the page was not in full screen.
+                let _ = web_sys::window().and_then(|it| it.document()).map(|it| it.exit_fullscreen());
+            }
+            drop(listener);
+        }
+    });
+}

@@ -1,0 +1,174 @@
+//! The lesson: a class to give, and homework about this very cluster, marked with the reason and the lines.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::teach::lesson::{Choice, Question};
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::lesson::class::begin;
+use crate::ui::lesson::homework::{HomeworkMsg, Paper, Standing};
+use crate::ui::lesson::sheet::prepare;
+use crate::ui::lesson::strings as words;
+use crate::ui::shell::{notice_strings, strings as page};
+use crate::ui::state::msg::Msg;
+use crate::ui::state::{Overlay, Run};
+use crate::ui::widgets::clipboard::copies;
+use crate::ui::widgets::evidence::evidence_list;
+use crate::ui::widgets::prose::{Seen, link, linked, prose};
+
+/// The letters of the choices, on the screen as on paper.
+pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
+
+/// The list of questions.
+pub fn lesson(app: &App) -> Html {
+    let told = app.state.told.questions.as_deref();
+    let questions = told.unwrap_or_default();
+    let intro = match told {
+        None if app.state.run != Run::Idle => notice_strings::UNTOLD,
+        Some([]) => words::NONE,
+        _ => words::INTRO,
+    };
+    prepare(app, questions);
+    let standings: Vec<Standing> = questions.iter().map(|it| app.state.homework.standing(it)).collect();
+    let over = standings.iter().filter(|it| it.over).count();
+    let right = |tries: usize| standings.iter().filter(|it| it.solved && it.tries.len() == tries).count();
+    let score = (over > 0).then(|| words::score(right(1), right(2), over, questions.len()));
+    html! {
+        <section key="lesson" class="column lesson" aria-label={app.t(page::LESSON)}>
+            <div class="lesson-inner">
+                if !is_pupil(app) { { begin(app) } }
+                <h2>{ app.t(words::HEADING) }</h2>
+                <p class="soft">{ app.t(intro) }</p>
+                if !questions.is_empty() { { tools(app) } }
+                if let Some(score) = score {
+                    <p class="lesson-score" role="status">{ app.p(&score) }</p>
+                    { copy_result(app, result(app, &score, questions, &standings)) }
+                }
+                { for questions.iter().zip(&standings).enumerate().map(|(index, (question, standing))| card(app, index, question, standing)) }
+            </div>
+        </section>
+    }
+}
+
+/// Whether the cluster came in a link or a file, which is how a class gets its homework.
+fn is_pupil(app: &App) -> bool {
+    app.state.shared_by.is_some()
+}
+
+fn copy_result(app: &App, result: Rc<str>) -> Html {
+    let copied = app.state.copied.as_ref() == Some(&result);
+    html! {
+        <button type="button" class="link-button" onclick={copies(app, result)}>
+            { icon(Glyph::Copy) }{ app.t(if copied { page::COPIED } else { page::COPY_RESULT }) }
+        </button>
+    }
+}
+
+/// What a trainee sends to the trainer: the numbers of the questions are those of the solutions.
+fn result(app: &App, score: &Phrase, questions: &[Question], standings: &[Standing]) -> Rc<str> {
+    let mut lines = vec![format!("Porthole · {}", app.p(&words::set(app.state.homework.set + 1))), app.p(score).to_string()];
+    for (at, (question, standing)) in questions.iter().zip(standings).enumerate().filter(|(_, it)| it.1.over) {
+        let letters: Vec<&str> = standing.tries.iter().filter_map(|it| LETTERS.get(*it).copied()).collect();
+        let sign = if standing.solved { "✓" } else { "✗" };
+        lines.push(format!("{}. {} {sign}  {}", at + 1, letters.join(", "), app.p(&question.ask)));
+    }
+    lines.join("\n").into()
+}
+
+/// What a trainer does with the set: another one, the same for everybody, on paper. For a pupil, these are folded away.
+fn tools(app: &App) -> Html {
+    let homework = &app.state.homework;
+    let prints = |paper: Paper| {
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| {
+            app.send(Msg::Homework(HomeworkMsg::Paper(paper)));
+            // A browser that does not print says so itself.
+            let _ = web_sys::window().map(|it| it.print());
+        })
+    };
+    let states = html! {
+        <label><input type="checkbox" checked={homework.states} onchange={app.on(Msg::Homework(HomeworkMsg::States(!homework.states)))} />{ app.t(words::STATES) }</label>
+    };
+    let sheet = html! { <button type="button" class="link-button" onclick={prints(Paper::Sheet)}>{ app.t(words::SHEET) }</button> };
+    let for_trainer = html! {
+        <>
+            <button type="button" class="link-button" onclick={app.on(Msg::Homework(HomeworkMsg::Set(homework.set + 1)))}>{ app.t(words::OTHER_SET) }</button>
+            <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Share)))}>{ app.t(words::FOR_ALL) }</button>
+            <button type="button" class="link-button" onclick={prints(Paper::Solutions)}>{ app.t(words::SOLUTIONS) }</button>
+            <button type="button" class="link-button" onclick={prints(Paper::Notes)}>{ app.t(words::NOTES) }</button>
+        </>
+    };
+    if !is_pupil(app) {
+        return html! { <div class="lesson-tools">{ states }{ sheet }{ for_trainer }</div> };
+    }
+    html! {
+        <div class="lesson-tools">
+            { sheet }
+            <details class="lesson-trainer">
+                <summary>{ app.t(words::FOR_TRAINER) }</summary>
+                { begin(app) }
+                <div class="lesson-tools">{ states }{ for_trainer }</div>
+            </details>
+        </div>
+    }
+}
+
+fn card(app: &App, index: usize, question: &Question, standing: &Standing) -> Html {
+    let heading = format!("ask-{}", question.id);
+    let pointing = app.state.homework.pointing.as_ref() == Some(&question.id);
+    let point = Msg::Homework(HomeworkMsg::Point((!pointing).then(|| question.id.clone())));
+    html! {
+        <article class="question" key={question.id.clone()}>
+            <h3 class="question-ask" id={heading.clone()}><span class="question-number">{ index + 1 }</span><span>{ prose(&app.p(&question.ask)) }</span></h3>
+            <div class="choices" role="group" aria-labelledby={heading}>
+                { for question.choices.iter().enumerate().map(|(at, choice)| choice_button(app, question, (at, choice), standing)) }
+            </div>
+            if question.is_clickable() && !standing.over {
+                <button type="button" class="link-button" aria-pressed={pointing.to_string()} onclick={app.on(point)}>
+                    { icon(Glyph::Target) }{ app.t(if pointing { words::POINTING } else { words::POINT }) }
+                </button>
+            }
+            <div class="answer" aria-live="polite">{ answer(app, question, standing) }</div>
+        </article>
+    }
+}
+
+/// What is said to the answers so far; the solution only when there is no try left.
+fn answer(app: &App, question: &Question, standing: &Standing) -> Html {
+    let Some(last) = standing.tries.last().and_then(|it| question.choices.get(*it)) else { return Html::default() };
+    let word = match (standing.solved, standing.over) {
+        (true, _) => words::RIGHT,
+        (_, true) => words::WRONG,
+        _ => words::AGAIN,
+    };
+    html! {
+        <>
+            <p><strong>{ app.t(word) }</strong>{ " " }{ prose(&app.p(&last.why)) }</p>
+            if standing.over {
+                <p>{ linked(&app.p(&question.because), &Seen::default()) }</p>
+                { evidence_list(app, &question.evidence, 4, true) }
+                if !question.read_on.is_empty() { <p>{ link(&question.read_on, app.t(words::READ_ON)) }</p> }
+            }
+        </>
+    }
+}
+
+fn choice_button(app: &App, question: &Question, (at, choice): (usize, &Choice), standing: &Standing) -> Html {
+    let chosen = standing.tries.contains(&at);
+    let mark = match (question.is_right(at) && standing.over, chosen) {
+        (true, _) => Some(("is-ok", Glyph::Ok, words::RIGHT_CHOICE)),
+        (false, true) => Some(("is-broken", Glyph::Broken, words::YOUR_CHOICE)),
+        (false, false) => None,
+    };
+    html! {
+        <button type="button" class={classes!("choice", mark.map(|(class, ..)| class))} disabled={standing.over || chosen}
+            onclick={app.on(Msg::Homework(HomeworkMsg::Answer(question.id.clone(), at)))}>
+            if let Some((_, glyph, _)) = mark { { icon(glyph) } } else { <span class="choice-letter" aria-hidden="true">{ LETTERS.get(at).copied() }</span> }
+            <span>{ prose(&app.p(&choice.text)) }</span>
+            if let Some((.., word)) = mark { <span class="soft">{ app.t(word) }</span> }
+        </button>
+    }
+}

@@ -1,0 +1,88 @@
+//! Looking for something: in every picture, where what does not match is dimmed, and in the reference.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::explain::reference::search as find;
+use crate::layout::request::{Grouping, Picture};
+use crate::ui::context::App;
+use crate::ui::reference::search_strings;
+use crate::ui::reference::strings::REFERENCE;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::focus::focus;
+
+/// The id of the field: `/` leads there.
+pub const FIELD: &str = "find";
+/// So many entries are offered.
+const MOST: usize = 6;
+
+/// The field, with how many objects were found, and the entries of the reference that fit.
+pub fn search(app: &App) -> Html {
+    let value =
+        |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
+    let oninput = app.on_with(move |event: InputEvent| Msg::Find(value(&event)));
+    let count = app.state.found().map(|found| app.p(&search_strings::found(&found.len())));
+    let hits = find(&app.state.find, MOST);
+    html! {
+        <search class="find" onkeydown={move_focus(app)}>
+            <input id={FIELD} type="search" placeholder={app.t(search_strings::FIND)} aria-label={app.t(search_strings::FIND)} title={app.t(search_strings::HOW)}
+                value={app.state.find.clone()} {oninput} autocomplete="off" spellcheck="false" />
+            <span class="soft" role="status">{ count }</span>
+            if !hits.is_empty() {
+                // A browser that gives a clicked link no focus gives it to the list, which stays open.
+                <ul class="find-entries" tabindex="-1" aria-label={app.t(REFERENCE)}>
+                    { for hits.iter().enumerate().map(|(at, it)| html! {
+                        <li><a id={hit_id(at)} href={["#ref=", &it.id].concat()}>{ it.name.get(app.lang()) }<span class="soft">{ app.t(it.group.name()) }</span></a></li>
+                    }) }
+                </ul>
+            }
+        </search>
+    }
+}
+
+fn hit_id(at: usize) -> String {
+    format!("{FIELD}-{at}")
+}
+
+/// Arrow keys lead from the field through the entries and back; Enter in the field opens the first.
+fn move_focus(app: &App) -> Callback<KeyboardEvent> {
+    let app = app.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else { return };
+        // The field stands before the first.
+        let at = target.id().strip_prefix(FIELD).and_then(|it| it.strip_prefix('-')?.parse().ok()).map_or(0, |at: usize| at + 1);
+        let to = match event.key().as_str() {
+            "ArrowDown" => at + 1,
+            "ArrowUp" => at.saturating_sub(1),
+            "Enter" if !event.is_composing() => return open_first(&app, &target),
+            _ => return,
+        };
+        event.prevent_default();
+        focus(&to.checked_sub(1).map_or_else(|| FIELD.to_owned(), hit_id));
+    })
+}
+
+/// Opens the first entry for the text in the field. The list on the page can still be that of an earlier text.
+fn open_first(app: &App, target: &Element) {
+    let Some(field) = target.dyn_ref::<HtmlInputElement>() else { return };
+    if let Some(hit) = find(&field.value(), 1).into_iter().next() {
+        app.send(Msg::Refer(Some(hit.id)));
+    }
+}
+
+/// By what the nodes are grouped, beside their picture.
+pub fn grouping(app: &App) -> Html {
+    if app.state.view.picture() != Some(Picture::Nodes) {
+        return Html::default();
+    }
+    let button = |grouping: Grouping| {
+        let chosen = app.state.grouping == grouping;
+        html! {
+            <button type="button" aria-pressed={chosen.to_string()} onclick={app.on(Msg::Group(grouping))}>{ app.t(search_strings::grouping(grouping)) }</button>
+        }
+    };
+    html! {
+        <div class="grouping" role="group" aria-label={app.t(search_strings::GROUP)}><span class="soft">{ app.t(search_strings::GROUP) }</span>{ for Grouping::ALL.map(button) }</div>
+    }
+}

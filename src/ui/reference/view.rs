@@ -1,0 +1,200 @@
+//! The reference: its list, or one entry. It opens without a paste, and beside a picture in the right column.
+
+use std::cmp::Reverse;
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::base::order::sort_by_key;
+use crate::base::visible::reveal_for_page;
+use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
+use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
+use crate::export::captions::caption_text as words_of;
+use crate::layout::scene::Part;
+use crate::model::part::PartId;
+use crate::ui::context::App;
+use crate::ui::diagram::labels::node_of;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::inspector::view::close;
+use crate::ui::reference::search::search;
+use crate::ui::reference::strings as words;
+use crate::ui::shell::strings as page;
+use crate::ui::state::AppState;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
+use crate::ui::table::view::state;
+use crate::ui::widgets::prose::{Seen, link, linked, prose};
+
+/// The id of the heading of what is open.
+pub const HEADING: &str = "entry";
+/// So many parts of a cluster are listed with an entry.
+const MOST_PARTS: usize = 5;
+/// So many entries are called related, or offered for a name that nothing has.
+const MOST_RELATED: usize = 8;
+/// What the start page offers to begin with.
+const SUGGESTED: [&str; 5] = ["etcd", "crashloopbackoff", "oomkilled", "exit-137", "taint"];
+
+/// What the tab is called while the reference is open.
+pub fn document_title(state: &AppState) -> Option<Phrase> {
+    Some(entry(state.reference.as_ref()?).map_or_else(|| words::REFERENCE.phrase(), |it| it.name))
+}
+
+/// The reference with the page to itself.
+pub fn reference_page(app: &App) -> Html {
+    html! {
+        <main key="reference" class="reference-page" id="main" tabindex="-1">{ close(app, Msg::Refer(None)) }{ reference(app) }</main>
+    }
+}
+
+/// Its place on the start page.
+pub fn start_section(app: &App) -> Html {
+    let first = SUGGESTED.iter().filter_map(|id| topic(id)).map(|it| html! { <li>{ link(&it.id, it.name.get(app.lang())) }</li> });
+    html! {
+        <section class="reference" aria-labelledby="reference">
+            <h2 id="reference">{ app.t(words::DOOR) }</h2>
+            { search(app) }
+            { no_match(app) }
+            <ul class="reference-list">{ for first }<li>{ link("", app.t(words::ALL)) }</li></ul>
+        </section>
+    }
+}
+
+/// The field, and below it the entry that was asked for; else the list.
+pub fn reference(app: &App) -> Html {
+    let name = app.state.reference.as_deref().unwrap_or_default();
+    let found = entry(name);
+    html! {
+        <div class="reference">
+            if !name.is_empty() { <p class="reference-home">{ icon(Glyph::Book) }{ link("", app.t(words::REFERENCE)) }</p> }
+            { search(app) }
+            { no_match(app) }
+            { found.map_or_else(|| topic_list(app, name), |it| entry_article(app, &it)) }
+        </div>
+    }
+}
+
+/// The entry alone, as a class reads it.
+pub fn open_entry(app: &App) -> Html {
+    app.state.reference.as_deref().and_then(entry).map_or_else(Html::default, |it| entry_article(app, &it))
+}
+
+/// Says that the search has found nothing, and offers entries with a similar name.
+fn no_match(app: &App) -> Html {
+    let query = app.state.find.trim();
+    let is_unknown = !query.is_empty() && find(query, 1).is_empty();
+    html! {
+        <div class="reference-none" role="status">
+            if is_unknown { <p>{ app.p(&words::unknown(query)) }</p>{ suggestions(app, near(query)) } }
+        </div>
+    }
+}
+
+fn suggestions(app: &App, topics: Vec<&'static Topic>) -> Html {
+    if topics.is_empty() {
+        return Html::default();
+    }
+    html! { <><p class="soft">{ app.t(words::NEAR) }</p>{ topic_links(app, topics.into_iter().take(MOST_RELATED)) }</> }
+}
+
+fn topic_list(app: &App, name: &str) -> Html {
+    let heading = if name.is_empty() { words::REFERENCE.phrase() } else { words::unknown(name) };
+    let similar = Some(matching(name)).filter(|it| !it.is_empty()).unwrap_or_else(|| near(name));
+    html! {
+        <div key="list">
+            <h1 id={HEADING} tabindex="-1">{ app.p(&heading) }</h1>
+            { suggestions(app, similar) }
+            <p class="soft">{ app.t(words::INTRO) }</p>
+            { for Group::LISTED.map(|group| {
+                let of = topics().iter().filter(|it| it.group == group);
+                html! {
+                    <details open={group == Group::Parts}>
+                        <summary><h2>{ app.t(group.name()) }<span class="count">{ of.clone().count() }</span></h2></summary>
+                        { topic_links(app, of) }
+                    </details>
+                }
+            }) }
+        </div>
+    }
+}
+
+fn topic_links(app: &App, topics: impl Iterator<Item = &'static Topic>) -> Html {
+    let item =
+        |it: &Topic| html! { <li class={(it.group == Group::Checks).then_some("is-long")}>{ link(&it.id, it.name.get(app.lang())) }</li> };
+    html! { <ul class="reference-list">{ for topics.map(item) }</ul> }
+}
+
+fn entry_article(app: &App, entry: &Entry) -> Html {
+    let seen = Seen::new(vec![entry.id]);
+    let say = |text: &str| html! { <p>{ linked(text, &seen) }</p> };
+    let other = |it: &&Topic| it.id != entry.id && !matches!(it.group, Group::Flags | Group::OtherFlags);
+    let related: Vec<&Topic> = matching(&entry.name.en).into_iter().filter(other).take(MOST_RELATED).collect();
+    html! {
+        <article key={entry.name.en.clone()}>
+            <h1 id={HEADING} tabindex="-1">{ prose(&app.p(&entry.name)) }</h1>
+            if let Some(it) = entry.article {
+                { say(app.t(it.what)) }
+                <p class="article-picture">{ app.t(it.picture) }</p>
+                <h2>{ app.t(WITHOUT) }</h2>
+                { say(app.t(it.without)) }
+            }
+            { parts_in_cluster(app, entry) }
+            if let Some(it) = entry.article {
+                <h2>{ app.t(CHECK) }</h2>
+                { say(app.t(it.check)) }
+            }
+            if let Some(sample) = entry.sample() {
+                <h2>{ app.t(SAMPLE) }</h2>
+                <pre class="reference-sample">{ sample }</pre>
+            }
+            { for entry.notes.iter().map(|it| entry_note(app, entry, it, &seen)) }
+            if !related.is_empty() { <h2>{ app.t(words::RELATED) }</h2>{ topic_links(app, related.into_iter()) } }
+        </article>
+    }
+}
+
+fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
+    html! {
+        <>
+            if let Some(sort) = note.sort { <h2 class="reference-sort">{ app.t(sort) }</h2> } else { <h2><code>{ &note.name }</code></h2> }
+            // The title has said it.
+            { for note.text.iter().filter(|it| **it != entry.name).map(|it| html! { <p>{ linked(&app.p(it), seen) }</p> }) }
+            if !note.shown_by.is_empty() {
+                <h2>{ app.t(SHOWN_BY) }</h2>
+                <ul class="plain-list">{ for note.shown_by.iter().map(|it| html! { <li><code>{ app.p(it) }</code></li> }) }</ul>
+            }
+        </>
+    }
+}
+
+/// What the pasted cluster has of it, the worst first, each with its state and the way to it in the picture.
+fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
+    // A class has the picture beside it.
+    let Some(analysis) = app.state.analysis.as_ref().filter(|_| app.state.class.is_none()) else { return Html::default() };
+    let lines = |part: &Part| part.captions.iter().map(|it| words_of(it, app.lang())).collect::<Vec<_>>();
+    let named = |line: &String| line.split('·').any(|it| it.trim().eq_ignore_ascii_case(entry.name.get(app.lang())));
+    let is_it = |part: &Part| {
+        let kind = part.objects.iter().any(|it| it.kind.name() == entry.name.en);
+        kind || (part.id == PartId::Quorum && entry.id == "quorum") || lines(part).iter().any(named)
+    };
+    let mut parts: Vec<&Part> = analysis.scene.parts.iter().filter(|it| it.focusable && is_it(it)).collect();
+    if parts.is_empty() {
+        return Html::default();
+    }
+    sort_by_key(&mut parts, |it| Reverse(it.health));
+    let item = |part: &&Part| {
+        let (sender, id) = (app.clone(), part.id.clone());
+        let show = Callback::from(move |_: MouseEvent| {
+            sender.send(Msg::View(View::Architecture));
+            sender.send(Msg::Select(Some(id.clone())));
+        });
+        let node = node_of(&analysis.scene, part).map(reveal_for_page);
+        let said = lines(part).into_iter().chain(node).collect::<Vec<_>>().join(" · ");
+        html! { <li><button type="button" class="link-button" title={app.t(words::SHOW)} onclick={show}>{ state(app, Some(part.health)) }{ app.t(page::COLON) }{ said }</button></li> }
+    };
+    html! {
+        <>
+            <h2>{ app.t(words::HERE) }<span class="count">{ parts.len() }</span></h2>
+            <ul>{ for parts.iter().take(MOST_PARTS).map(item) }</ul>
+        </>
+    }
+}

@@ -1,0 +1,140 @@
+//! Has the browser keep this tab's session for a reload, and those that the reader saves for longer.
+
+use std::rc::Rc;
+
+use js_sys::Array;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::ui::context::App;
+use crate::ui::input::ids;
+use crate::ui::saved::session_file;
+use crate::ui::saved::state::{KeepMsg, Saved};
+use crate::ui::saved::storage;
+use crate::ui::saved::strings;
+use crate::ui::start::input_store::Vault;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::{AppState, Overlay, Run};
+
+/// The session that this tab had before it was loaded anew; an empty one where it had none.
+pub fn restored_session(vault: &Vault) -> AppState {
+    let state = AppState::from_memo(&storage::memo(), &storage::is_held);
+    vault.count_from(state.next_id());
+    state
+}
+
+/// Notes the session whenever it changes, and has its texts stored once they are read.
+#[hook]
+pub fn use_keep(app: &App) {
+    let noting = app.clone();
+    use_effect_with(session_file::write(&app.state), move |memo| {
+        if !storage::note(memo, &numbers(&noting.state.all_ids())) && !noting.state.inputs.is_empty() {
+            noting.send(Msg::Keep(KeepMsg::Unkept(strings::DENIED.phrase())));
+        }
+    });
+    let read = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|it| it.run);
+    let reading = app.clone();
+    use_effect_with(read, move |read| {
+        if read.is_some() {
+            spawn_local(async move { hold_texts(&reading).await });
+        }
+    });
+    let listing = app.clone();
+    use_effect_with((app.state.overlay == Some(Overlay::Saved), app.lang()), move |(shown, _)| {
+        if *shown {
+            spawn_local(async move { list(&listing).await });
+        }
+    });
+}
+
+fn numbers(ids: &[u32]) -> String {
+    ids.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")
+}
+
+/// Has every text stored that is not.
+async fn hold_texts(app: &App) {
+    let (client, AppState { inputs, beside, .. }) = (&app.services.client, &*app.state);
+    let (numbers, beside_numbers) = (ids(inputs), ids(beside));
+    let places = (0..).zip(inputs).map(|(place, input)| (place, false, input));
+    for (place, is_beside, input) in places.chain((0..).zip(beside).map(|(place, input)| (place, true, input))) {
+        if storage::is_held(input.id) {
+            continue;
+        }
+        // Once other inputs are read, that reading has its own turn.
+        if !client.has_inputs(&numbers) || !client.compares(&beside_numbers) {
+            return;
+        }
+        let Ok(text) = client.storable(place, is_beside).await else { return };
+        let why = if text.is_undefined() {
+            strings::too_large(&input.name)
+        } else if JsFuture::from(storage::hold(input.id, text)).await.is_err() {
+            strings::DENIED.phrase()
+        } else {
+            continue;
+        };
+        app.send(Msg::Keep(KeepMsg::Unkept(why)));
+    }
+}
+
+/// Lists what was saved.
+async fn list(app: &App) {
+    let found = JsFuture::from(storage::saved(app.lang().tag())).await.map(|it| Array::from(&it)).unwrap_or_default();
+    let saved = found.iter().map(|it| {
+        let it = Array::from(&it);
+        let text = |at: u32| it.get(at).as_string().unwrap_or_default();
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
+        let bytes = it.get(3).as_f64().unwrap_or_default() as u64;
+        Saved { key: text(0), name: text(1), made: text(2), bytes }
+    });
+    app.send(Msg::Keep(KeepMsg::Listed(saved.collect())));
+}
+
+/// What the reader can do with saved sessions.
+#[derive(Clone, Debug)]
+pub enum SavedAction {
+    /// Save this one under a name.
+    Save(String),
+    /// Show the one of that key.
+    Open(String),
+    /// Delete it.
+    Delete(String),
+    /// Delete everything that the page has stored.
+    Wipe,
+}
+
+/// Does it, and says what became of it.
+pub fn act(app: &App, what: SavedAction) {
+    let app = app.clone();
+    spawn_local(async move {
+        let outcome = carry_out(&app, what).await.unwrap_or_else(|fault| fault);
+        app.send(Msg::Keep(KeepMsg::Done(outcome)));
+        list(&app).await;
+    });
+}
+
+async fn carry_out(app: &App, what: SavedAction) -> Result<Text, Text> {
+    let failed = |_| strings::FAILED;
+    match what {
+        SavedAction::Save(name) => {
+            hold_texts(app).await;
+            let ids = app.state.ids();
+            if !ids.iter().all(|id| storage::is_held(*id)) {
+                return Err(strings::NOT_ALL);
+            }
+            let memo = session_file::write(&AppState { before: None, ..(*app.state).clone() });
+            JsFuture::from(storage::save(&name, &memo, &numbers(&ids))).await.map(|_| strings::SAVED).map_err(failed)
+        }
+        SavedAction::Open(key) => {
+            let memo = JsFuture::from(storage::open(&key)).await.map_err(failed)?.as_string().ok_or(strings::FAILED)?;
+            let vault = &app.services.vault;
+            let first = vault.next_id();
+            vault.count_from(session_file::read(&memo, first).next_id());
+            storage::place(first);
+            app.send(Msg::Keep(KeepMsg::Open(Rc::from(memo), first)));
+            Ok(strings::OPENED)
+        }
+        SavedAction::Delete(key) => JsFuture::from(storage::unsave(&key)).await.map(|_| strings::DELETED).map_err(failed),
+        SavedAction::Wipe => JsFuture::from(storage::wipe()).await.map(|_| strings::WIPED).map_err(failed),
+    }
+}

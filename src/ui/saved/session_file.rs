@@ -1,0 +1,231 @@
+//! A session on paper, without its texts: what was given, said and looked at, so that it can be taken up again.
+//!
+//! A line each, `dismiss <rule> <part> <reason>`, in words of the address; a line that is not understood is left out. So a page
+//! reads what an older or a newer one has written.
+
+use std::rc::Rc;
+
+use crate::base::time::Stamp;
+use crate::diagnose::dismissal::Dismissal;
+use crate::model::part::PartId;
+use crate::parse::correction::{CorrectedFields, Correction};
+use crate::redact;
+use crate::ui::input::{Input, Origin};
+use crate::ui::route::{Route, decode, encode, parse_part, part_word};
+use crate::ui::state::AppState;
+use crate::ui::state::view::View;
+use crate::ui::table::state::TableState;
+use crate::ui::theme::Theme;
+
+/// Before each line of the session that came before.
+const BEFORE: char = '<';
+/// Number of the run before a removal that was the last thing done, and of one after which others have begun; what is read has none.
+const JUST_NOW: u32 = u32::MAX;
+const LONG_AGO: u32 = u32::MAX - 1;
+
+const ORIGINS: [(Origin, &str); 4] =
+    [(Origin::Paste, "paste"), (Origin::File, "file"), (Origin::Example, "example"), (Origin::Shared, "shared")];
+const THEMES: [(Theme, &str); 3] = [(Theme::System, "system"), (Theme::Light, "light"), (Theme::Dark, "dark")];
+
+fn word<T: PartialEq>(table: &[(T, &'static str)], value: &T) -> &'static str {
+    table.iter().find(|(it, _)| it == value).map_or("", |(_, word)| word)
+}
+
+fn meaning<T: Copy>(table: &[(T, &str)], word: &str) -> Option<T> {
+    table.iter().find(|(_, it)| *it == word).map(|(value, _)| *value)
+}
+
+fn input_words(input: &Input) -> [String; 4] {
+    [input.id.to_string(), word(&ORIGINS, &input.origin).to_owned(), input.bytes.to_string(), input.name.clone()]
+}
+
+fn read_input([id, origin, bytes, name]: [&str; 4], first: u32) -> Option<Input> {
+    Some(Input {
+        id: id.parse::<u32>().ok()?.checked_add(first)?,
+        name: name.to_owned(),
+        bytes: bytes.parse().ok()?,
+        origin: meaning(&ORIGINS, origin)?,
+    })
+}
+
+/// Writes a session down; nothing where there is nothing to take up again.
+pub fn write(state: &AppState) -> String {
+    let mut out = String::new();
+    let mut line = |key: &str, fields: &[&str]| {
+        out += key;
+        for field in fields {
+            out.push(' ');
+            out += &encode(field);
+        }
+        out.push('\n');
+    };
+    if state.theme != Theme::default() {
+        line("theme", &[word(&THEMES, &state.theme)]);
+    }
+    if !state.inputs.is_empty() {
+        for input in &state.inputs {
+            line("input", &input_words(input).each_ref().map(String::as_str));
+        }
+        for input in &state.beside {
+            line("beside", &input_words(input).each_ref().map(String::as_str));
+        }
+        if state.wish.older || state.wish.turned {
+            line("compared", &[flag(state.wish.older), flag(state.wish.turned)]);
+        }
+        // Where no round answered another, all can be read at once.
+        if state.analysis.as_ref().is_none_or(|it| !it.brief.rounds.is_empty()) {
+            for id in &state.rounds {
+                line("round", &[&id.to_string()]);
+            }
+        }
+        for Correction { source, line: at, told } in &state.wish.corrections {
+            let stamp = told.at.map(|it| it.0.to_string());
+            let said = [&told.resource, &told.namespace, &told.cluster, &stamp].map(|it| it.as_deref().unwrap_or_default());
+            line("correct", &[source, &at.to_string(), said[0], said[1], said[2], said[3], flag(told.ignored)]);
+        }
+        for Dismissal { rule, subject, reason } in &state.wish.dismissals {
+            let subject = subject.clone().map(|it| part_word(&PartId::Pod(it))).unwrap_or_default();
+            line("dismiss", &[rule, &subject, &masked(reason)]);
+        }
+        if let Some((version, payload)) = &state.shared_by {
+            line("shared", &[version, payload.as_deref().unwrap_or_default()]);
+        }
+        if state.homework.set > 0 {
+            line("set", &[&state.homework.set.to_string()]);
+        }
+        for (question, choice) in &state.homework.answers {
+            line("answer", &[question, &choice.to_string()]);
+        }
+        if let Some(incident) = state.incident {
+            line("incident", &[&incident.to_string(), flag(state.tracing)]);
+        }
+        line("cluster", &[&state.wish.cluster.to_string()]);
+        let route = Route {
+            payload: None,
+            view: Some(state.view),
+            grouping: Some(state.grouping),
+            toggled: state.toggled.clone(),
+            find: state.query().map(masked),
+            table: Some(TableState { filter: masked(&state.table.filter), ..state.table.chosen() }),
+            look: state.look,
+            set: Some(state.homework.set).filter(|_| state.view == View::Lesson),
+            failures: state.whatif.as_ref().map(|it| it.failures.clone()),
+            selection: state.selected.clone(),
+            reference: None,
+            lang: Some(state.lang),
+        };
+        line("route", &[&route.fragment()]);
+    }
+    if let Some(before) = &state.before {
+        if !state.can_undo() {
+            line("since", &[]);
+        }
+        for line in write(before).lines() {
+            out.push(BEFORE);
+            out += line;
+            out.push('\n');
+        }
+    }
+    out
+}
+
+/// Words of the reader's own, without secrets.
+fn masked(words: &str) -> String {
+    redact::value("", words).into_owned()
+}
+
+fn flag(is: bool) -> &'static str {
+    if is { "yes" } else { "" }
+}
+
+/// Takes a session up again. Its inputs get numbers from `first` on, in the order of those that they had.
+pub fn read(memo: &str, first: u32) -> AppState {
+    let mut state = AppState::default();
+    let mut before = String::new();
+    let mut since = false;
+    for line in memo.lines() {
+        if let Some(line) = line.strip_prefix(BEFORE) {
+            before += line;
+            before.push('\n');
+            continue;
+        }
+        let Some(words) = line.split(' ').map(decode).collect::<Option<Vec<_>>>() else { continue };
+        let words: Vec<&str> = words.iter().map(String::as_str).collect();
+        since |= words == ["since"];
+        // A line that lacks something says nothing.
+        let _ = state.take_line(&words, first);
+    }
+    if !before.is_empty() {
+        let run_no = if since { LONG_AGO } else { JUST_NOW };
+        state.before = Some(Rc::new(AppState { run_no, ..read(&before, first) }));
+    }
+    state
+}
+
+impl AppState {
+    fn take_line(&mut self, words: &[&str], first: u32) -> Option<()> {
+        match words {
+            ["theme", theme] => self.theme = meaning(&THEMES, theme)?,
+            ["input", id, origin, bytes, name] => self.inputs.push(read_input([id, origin, bytes, name], first)?),
+            ["beside", id, origin, bytes, name] => self.beside.push(read_input([id, origin, bytes, name], first)?),
+            ["compared", older, turned] => (self.wish.older, self.wish.turned) = (!older.is_empty(), !turned.is_empty()),
+            ["round", id] => self.rounds.push(id.parse::<u32>().ok()?.checked_add(first)?),
+            ["correct", source, line, resource, namespace, cluster, at, ignored] => {
+                let said = |it: &str| Some(it.to_owned()).filter(|it| !it.is_empty());
+                let told = CorrectedFields {
+                    resource: said(resource),
+                    namespace: said(namespace),
+                    at: at.parse().ok().map(Stamp),
+                    cluster: said(cluster),
+                    ignored: !ignored.is_empty(),
+                };
+                self.wish.corrections.push(Correction { source: (*source).to_owned(), line: line.parse().ok()?, told });
+            }
+            ["dismiss", rule, subject, reason] => {
+                let subject = match parse_part(subject) {
+                    Some(PartId::Pod(subject)) => Some(subject),
+                    _ if subject.is_empty() => None,
+                    _ => return None,
+                };
+                self.wish.dismissals.push(Dismissal { rule: (*rule).to_owned(), subject, reason: (*reason).to_owned() });
+            }
+            ["set", set] => self.homework.set = set.parse().ok()?,
+            ["answer", question, choice] => self.homework.answers.push(((*question).to_owned(), choice.parse().ok()?)),
+            ["shared", version, payload] => {
+                self.shared_by = Some(((*version).to_owned(), Some(*payload).filter(|it| !it.is_empty()).map(Rc::from)));
+            }
+            ["incident", incident, tracing] => {
+                self.incident = incident.parse().ok();
+                self.tracing = !tracing.is_empty();
+            }
+            ["cluster", cluster] => self.wish.cluster = cluster.parse().ok()?,
+            ["route", fragment] => {
+                let route = Route::parse(fragment);
+                self.lang = route.lang.unwrap_or_default();
+                self.follow(route);
+            }
+            _ => return None,
+        }
+        Some(())
+    }
+
+    /// The numbers of the inputs that are shown or compared.
+    pub fn ids(&self) -> Vec<u32> {
+        self.inputs.iter().chain(&self.beside).map(|it| it.id).collect()
+    }
+
+    /// The numbers of those, and of all that can be brought back.
+    pub fn all_ids(&self) -> Vec<u32> {
+        let mut ids = self.ids();
+        ids.extend(self.before.iter().flat_map(|it| it.all_ids()));
+        ids
+    }
+
+    /// A number above all of them.
+    pub fn next_id(&self) -> u32 {
+        self.all_ids().into_iter().max().map_or(0, |it| it.saturating_add(1))
+    }
+}
+
+#[cfg(test)]
+mod tests;

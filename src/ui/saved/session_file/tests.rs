@@ -1,0 +1,115 @@
+//! What is written down comes back.
+
+use super::*;
+use crate::base::i18n::Lang;
+use crate::base::kind::Kind;
+use crate::layout::request::Grouping;
+use crate::model::object_ref::ObjectRef;
+use crate::ui::lesson::homework::Homework;
+use crate::ui::route::Look;
+use crate::ui::saved::state::KeepMsg;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::tests::{input, state_after, with_inputs};
+use crate::ui::state::view::View;
+use crate::ui::worker::state::AnalysisOptions;
+
+/// A session in which everything that is kept has been touched.
+fn busy_session() -> AppState {
+    let told = CorrectedFields {
+        resource: Some("pods".to_owned()),
+        at: Some(Stamp(1_763_600_000)),
+        cluster: Some("生产 1".to_owned()),
+        ..CorrectedFields::default()
+    };
+    let set_aside = |subject, reason: &str| Dismissal { rule: "crashloop".to_owned(), subject, reason: reason.to_owned() };
+    AppState {
+        lang: Lang::Zh,
+        theme: Theme::Dark,
+        wish: AnalysisOptions {
+            corrections: vec![
+                Correction { source: "a file (2).txt".to_owned(), line: 7, told },
+                Correction { source: "paste".to_owned(), line: 1, told: CorrectedFields { ignored: true, ..CorrectedFields::default() } },
+            ],
+            dismissals: vec![set_aside(Some(ObjectRef::pod(Some("shop"), "web-1")), "known,\n票 4711 <b>"), set_aside(None, "")],
+            cluster: 1,
+            older: true,
+            turned: true,
+            narrow: false,
+        },
+        beside: vec![input(7, "a day later", 10)],
+        view: View::Nodes,
+        grouping: Grouping::Zone,
+        find: "app=web x".to_owned(),
+        look: Some(Look { x: -12, y: 40, permille: 1_250 }),
+        toggled: vec![PartId::Group { by: "zone".to_owned(), name: "a b".to_owned() }],
+        table: TableState { kind: Some(Kind::Node), sort: 3, descending: false, filter: "not ready".to_owned(), ..TableState::default() },
+        selected: Some(PartId::Node("worker-1".to_owned())),
+        incident: Some(2),
+        tracing: true,
+        homework: Homework { set: 3, answers: vec![("etcd-count".to_owned(), 1)], ..Homework::default() },
+        rounds: vec![2],
+        ..with_inputs()
+    }
+}
+
+#[test]
+fn a_session_is_taken_up_as_it_was() {
+    let state = AppState { run: crate::ui::state::Run::Idle, run_no: 0, ..busy_session() };
+    assert_eq!(read(&write(&state), 0), state);
+}
+
+#[test]
+fn nothing_is_written_where_there_is_nothing_to_take_up() {
+    assert_eq!(write(&AppState::default()), "");
+    assert_eq!(read("", 0), AppState::default());
+}
+
+#[test]
+fn what_was_removed_can_be_brought_back_afterwards() {
+    let state = busy_session();
+    let cleared = state_after(&state, [Msg::Clear]);
+    assert_eq!((cleared.inputs.len(), cleared.find.as_str(), cleared.theme), (0, "", Theme::Dark));
+    // The language stands in the address.
+    let again = state_after(&AppState::from_memo(&write(&cleared), &|_| true), [Msg::Lang(Lang::Zh), Msg::Undo]);
+    assert_eq!(write(&again), write(&state), "with view, corrections and all");
+    assert!(again.run == crate::ui::state::Run::Busy);
+
+    // Another text came meanwhile: what was removed stands beside it.
+    let other = state_after(&cleared, [Msg::Offered(vec![Input { id: 9, name: "paste".to_owned(), bytes: 1, origin: Origin::Paste }])]);
+    assert!(cleared.can_undo() && !other.can_undo());
+    let reloaded = AppState::from_memo(&write(&other), &|_| true);
+    assert!(!reloaded.can_undo());
+    assert_eq!(state_after(&reloaded, [Msg::Undo]), reloaded, "undo would mix what nobody sees together");
+    let both = state_after(&reloaded, [Msg::Keep(KeepMsg::BringBack)]);
+    let names: Vec<_> = both.inputs.iter().map(|it| (it.id, it.name.as_str())).collect();
+    assert_eq!(names, [(1, "paste (2)"), (2, "paste (2) (2)"), (9, "paste")]);
+}
+
+#[test]
+fn undo_leads_back_step_by_step_even_after_a_reload() {
+    let state = with_inputs();
+    let gone = state_after(&state, [Msg::Remove(vec![1]), Msg::Remove(vec![2])]);
+    for start in [gone.clone(), AppState::from_memo(&write(&gone), &|_| true)] {
+        let once = state_after(&start, [Msg::Undo]);
+        assert_eq!((once.inputs.len(), once.can_undo()), (1, true));
+        let twice = state_after(&once, [Msg::Undo]);
+        assert_eq!((twice.inputs.clone(), twice.can_undo()), (state.inputs.clone(), false));
+        assert_eq!(state_after(&twice, [Msg::Undo]), twice, "there is nothing more to undo");
+    }
+}
+
+#[test]
+fn lines_of_another_time_are_left_out() {
+    let memo = write(&busy_session());
+    let noisy = format!("future thing\ninput 1\ninput x paste 5 a\ninput 7 pigeon 5 a\n{memo}dismiss a %zz b\ntheme sepia\ncorrect a\n<\n");
+    assert_eq!(AppState { before: None, ..read(&noisy, 0) }, read(&memo, 0));
+}
+
+#[test]
+fn another_sitting_has_numbers_of_its_own() {
+    let cleared = state_after(&with_inputs(), [Msg::Remove(vec![1])]);
+    let state = read(&write(&cleared), 10);
+    assert_eq!(state.inputs.iter().map(|it| it.id).collect::<Vec<_>>(), [12]);
+    assert_eq!(state.next_id(), 13);
+    assert_eq!(state.before.map(|it| it.inputs.len()), Some(2));
+}

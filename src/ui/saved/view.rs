@@ -1,0 +1,99 @@
+//! What the browser stores for the page: sessions that were saved, the way to save this one, and the way to wipe it all.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::input::{Input, human_size};
+use crate::ui::saved::effects::{SavedAction, act};
+use crate::ui::saved::state::{KeepMsg, Saved};
+use crate::ui::saved::strings as keep;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::modal::modal;
+
+/// The layer.
+pub fn saved_overlay(app: &App) -> Html {
+    let keeping = &app.state.keeping;
+    let saved = keeping.saved.as_deref().unwrap_or_default();
+    let from_file = web_sys::window().and_then(|it| it.location().protocol().ok()).is_some_and(|it| it == "file:");
+    let content = html! {
+        <>
+            if app.state.analysis.is_some() { { save_form(app) } }
+            <p role="status">{ keeping.outcome.map(|it| app.t(it)) }</p>
+            { removed_earlier(app) }
+            if saved.is_empty() {
+                if keeping.saved.is_some() { <p class="soft">{ app.t(keep::NONE) }</p> }
+            } else {
+                <ul class="saved-list">{ for saved.iter().map(|it| saved_row(app, it)) }</ul>
+            }
+            <div>
+                <h3>{ app.t(keep::WHERE) }</h3>
+                <p class="soft">{ app.t(keep::WHERE_WHY) }</p>
+                <p class="soft">{ app.t(if from_file { keep::WHERE_FILE } else { keep::WHERE_SITE }) }</p>
+            </div>
+            <button type="button" class="button" onclick={does(app, SavedAction::Wipe)}>{ icon(Glyph::Bin) }{ app.t(keep::WIPE) }</button>
+        </>
+    };
+    modal(app, "saved", keep::SAVED_SESSIONS, content)
+}
+
+fn does(app: &App, what: SavedAction) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| act(&app, what.clone()))
+}
+
+fn save_form(app: &App) -> Html {
+    // What the cluster is called, else what is wrong with it, else what was given first.
+    let analysis = app.state.analysis.as_ref();
+    let called = analysis.map(|it| it.brief.called.clone()).filter(|it| !it.is_empty());
+    let headline = || analysis.and_then(|it| it.brief.diagnosis.incidents.first()).map(|it| app.p(&it.headline).to_string());
+    let name = called.or_else(headline).or_else(|| app.state.inputs.first().map(|it| it.name.clone())).unwrap_or_default();
+    let onsubmit = {
+        let app = app.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let form = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+            let field = form.and_then(|it| it.query_selector("input").ok().flatten()).and_then(|it| it.dyn_into::<HtmlInputElement>().ok());
+            if let Some(name) = field.map(|it| it.value().trim().to_owned()).filter(|it| !it.is_empty()) {
+                act(&app, SavedAction::Save(name));
+            }
+        })
+    };
+    html! {
+        <form class="save-form" {onsubmit}>
+            <label>{ app.t(keep::NAME) }<input ~defaultValue={name} required=true maxlength="80" autocomplete="off" /></label>
+            <button type="submit" class="button is-primary">{ app.t(keep::SAVE) }</button>
+        </form>
+    }
+}
+
+fn saved_row(app: &App, saved: &Saved) -> Html {
+    let button = |text, what| {
+        let text = app.t(text);
+        html! { <button type="button" class="button" aria-label={format!("{text}: {}", saved.name)} onclick={does(app, what)}>{ text }</button> }
+    };
+    html! {
+        <li key={saved.key.clone()}>
+            <div><strong>{ &saved.name }</strong><p class="soft">{ format!("{} · {}", saved.made, human_size(saved.bytes)) }</p></div>
+            { button(keep::OPEN, SavedAction::Open(saved.key.clone())) }
+            { button(keep::DELETE, SavedAction::Delete(saved.key.clone())) }
+        </li>
+    }
+}
+
+/// The way back to what was removed, once something else has been read; before that it stands on the page itself.
+fn removed_earlier(app: &App) -> Html {
+    let Some(before) = app.state.before.as_ref().filter(|_| !app.state.can_undo()) else { return Html::default() };
+    let gone = |it: &&Input| app.state.inputs.iter().all(|present| present.id != it.id);
+    let names: Vec<&str> = before.inputs.iter().filter(gone).map(|it| it.name.as_str()).collect();
+    html! {
+        <ul class="saved-list">
+            <li>
+                <div><strong>{ app.t(keep::EARLIER) }</strong><p class="soft">{ names.join(" · ") }</p></div>
+                <button type="button" class="button" onclick={app.on(Msg::Keep(KeepMsg::BringBack))}>{ app.t(keep::BRING_BACK) }</button>
+            </li>
+        </ul>
+    }
+}

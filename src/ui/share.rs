@@ -1,0 +1,16 @@
+//! Sharing and exporting: links, files and pictures.
+
+#[cfg(feature = "web")]
+pub mod export;
+#[cfg(feature = "web")]
+pub mod export_menu;
+pub mod export_strings;
+#[cfg(feature = "web")]
+pub mod notice;
+#[cfg(feature = "web")]
+pub mod open;
+#[cfg(feature = "web")]
+pub(crate) mod review;
+pub mod strings;
+#[cfg(feature = "web")]
+pub mod view;

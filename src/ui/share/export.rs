@@ -1,0 +1,224 @@
+//! Makes files of what is shown and hands them to the browser, or to the clipboard.
+
+use std::rc::Rc;
+
+use js_sys::Promise;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::prelude::*;
+
+use crate::base::i18n::{Lang, Phrase, Text};
+use crate::export::captions::caption_text;
+use crate::export::drawio::drawio;
+use crate::export::file_name::file_name;
+use crate::export::mermaid::mermaid;
+use crate::ingest::link_format::wrapped::file_of_link;
+use crate::layout::scene::{Caption, Scene};
+use crate::redact::aliases::HideOptions;
+use crate::teach::drill::sheet::Made;
+use crate::ui::context::App;
+use crate::ui::diagram::file::svg;
+use crate::ui::share::export_strings as strings;
+use crate::ui::share::view::line;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::clipboard::copy;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = porthole, js_name = pictureStyle)]
+    fn picture_style() -> String;
+    #[wasm_bindgen(js_namespace = porthole)]
+    fn seen() -> String;
+    #[wasm_bindgen(js_namespace = porthole, js_name = saveText)]
+    fn save_text(name: &str, mime: &str, text: &str);
+    #[wasm_bindgen(js_namespace = porthole, js_name = saveText)]
+    fn save_bytes(name: &str, mime: &str, bytes: &[u8]);
+    #[wasm_bindgen(js_namespace = porthole, js_name = pageWith)]
+    fn page_with(payload: &str) -> String;
+    #[wasm_bindgen(js_namespace = porthole, js_name = savePng)]
+    fn save_png(name: &str, svg: &str) -> Promise;
+}
+
+/// A kind of file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// The picture in shapes.
+    Svg,
+    /// The picture in pixels.
+    Png,
+    /// The picture for Mermaid.
+    Mermaid,
+    /// The picture for draw.io.
+    Drawio,
+    /// The report for people.
+    Markdown,
+    /// The report for programs.
+    Json,
+}
+
+impl Format {
+    /// What it is called.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Svg => "SVG",
+            Self::Png => "PNG",
+            Self::Mermaid => "Mermaid",
+            Self::Drawio => "draw.io",
+            Self::Markdown => "Markdown",
+            Self::Json => "JSON",
+        }
+    }
+
+    /// The end of the file's name, and the type that browsers go by.
+    const fn ending(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Svg => ("svg", "image/svg+xml"),
+            Self::Png => ("png", "image/png"),
+            Self::Mermaid => ("mmd", "text/plain"),
+            Self::Drawio => ("drawio", "application/xml"),
+            Self::Markdown => ("md", "text/markdown"),
+            Self::Json => ("json", "application/json"),
+        }
+    }
+}
+
+/// Where it goes, and how much of it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ExportTarget {
+    /// All into a file.
+    Whole,
+    /// What the camera shows into a file.
+    Seen,
+    /// All onto the clipboard.
+    Copy,
+}
+
+/// A callback that packs all that was read into a file of Porthole's own, or into a page that shows it.
+pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| {
+        let app = app.clone();
+        spawn_local(async move {
+            let Ok(shared) = app.services.client.share(true, app.state.hide).await else {
+                return app.send(Msg::Exported(strings::NO_REPORT.phrase()));
+            };
+            save(&app, &cluster_name(&app), "", &shared.payload, as_page);
+        });
+    })
+}
+
+/// A callback that does the same with a drill. Its name does not tell the cluster's.
+pub fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
+    let (app, made) = (app.clone(), made.clone());
+    Callback::from(move |_| save(&app, "", "drill", &made.payload, as_page))
+}
+
+/// The name of the cluster for the name of a file, masked like the file's content.
+fn cluster_name(app: &App) -> String {
+    app.services.client.masks().apply(app.state.analysis.as_ref().map_or("", |it| it.brief.called.as_str())).into_owned()
+}
+
+fn save(app: &App, called: &str, what: &str, payload: &str, as_page: bool) {
+    let name = file_name(called, what, if as_page { "html" } else { "porthole" });
+    if as_page {
+        save_text(&name, "text/html", &page_with(payload));
+    } else {
+        save_bytes(&name, "application/octet-stream", &file_of_link(payload));
+    }
+    app.send(Msg::Exported(strings::saved(&name)));
+}
+
+/// A callback that copies the incident in sight in six lines, with the link to all of it. `name` stands for them while the page says so.
+pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| {
+        let app = app.clone();
+        spawn_local(async move {
+            let (client, hide) = (&app.services.client, app.state.hide);
+            let incident = app.state.shown_incident().map_or(0, |(at, _)| at);
+            let Ok(shared) = client.share(false, hide).await else { return };
+            if let Ok(text) = client.summary(incident, app.lang(), hide, &line(&app, &shared)).await {
+                copy(&app, &text, name.into());
+            }
+        });
+    })
+}
+
+/// A callback that makes that file.
+pub fn exports(app: &App, format: Format, take: ExportTarget) -> Callback<MouseEvent> {
+    let app = app.clone();
+    Callback::from(move |_| {
+        let app = app.clone();
+        spawn_local(async move {
+            let said = hand_on(&app, format, take).await.unwrap_or_else(Text::phrase);
+            app.send(Msg::Exported(said));
+        });
+    })
+}
+
+/// Makes the text, gives it away, and says what became of it.
+async fn hand_on(app: &App, format: Format, take: ExportTarget) -> Result<Phrase, Text> {
+    let mut text = text_of(app, format, take).await.ok_or(strings::NO_REPORT)?;
+    let hide = app.state.hide;
+    if hide != HideOptions::default() {
+        text = app.services.client.disguise(&text, hide).await.or(Err(strings::NO_REPORT))?;
+    }
+    if take == ExportTarget::Copy {
+        let clipboard = web_sys::window().map(|it| it.navigator().clipboard()).filter(|it| !it.is_undefined());
+        let promise = clipboard.ok_or(strings::NOT_COPIED)?.write_text(&text);
+        return JsFuture::from(promise).await.map(|_| strings::copied(format.name())).or(Err(strings::NOT_COPIED));
+    }
+    let what = if matches!(format, Format::Markdown | Format::Json) { "" } else { app.state.view.as_str() };
+    let (ending, mime) = format.ending();
+    let name = file_name(&cluster_name(app), what, ending);
+    if format == Format::Png {
+        JsFuture::from(save_png(&name, &text)).await.or(Err(strings::FAILED))?;
+    } else {
+        save_text(&name, mime, &text);
+    }
+    Ok(strings::saved(&name))
+}
+
+async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String> {
+    let lang = app.lang();
+    if matches!(format, Format::Markdown | Format::Json) {
+        return app.services.client.report(format == Format::Json, lang).await.ok();
+    }
+    // The architecture in the page is folded to fit. A file has room for all of it.
+    let is_folded = take != ExportTarget::Seen && app.state.layout_request().is_none() && !app.state.hides_states();
+    let whole = app.state.analysis.as_ref().filter(|_| is_folded && app.state.namespace().is_none()).map(|it| it.scene.clone());
+    let scene = whole.or_else(|| app.state.scene().map(|it| it.0))?;
+    let say = |caption: &_| caption_text(caption, lang);
+    let picture = match format {
+        Format::Mermaid => mermaid(&scene, &say, lang),
+        Format::Drawio => drawio(&scene, &say, lang),
+        _ => {
+            let view = if take == ExportTarget::Seen { seen() } else { String::new() };
+            svg(&with_long_names_hidden(app, &scene).await?, &view, &picture_style(), lang)
+        }
+    };
+    Some(app.services.client.masks().apply(&picture).into_owned())
+}
+
+/// The painters shorten long names, and what is left of a name would not be recognised afterwards. So those are hidden first.
+async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
+    /// No chip is too narrow for a text this short.
+    const NEVER_CUT: usize = 8;
+    let (mut scene, client) = (scene.clone(), &app.services.client);
+    let captions = scene.parts.iter_mut().flat_map(|it| &mut it.captions);
+    let texts = captions.filter_map(|it| match it {
+        Caption::Name(text) | Caption::Verbatim(text) => Some(text),
+        Caption::Words(phrase) => Some(if app.lang() == Lang::En { &mut phrase.en } else { &mut phrase.zh }),
+        _ => None,
+    });
+    let texts: Vec<&mut String> = texts.filter(|it| it.len() > NEVER_CUT).collect();
+    let all = texts.iter().map(|it| it.replace('\n', " ")).collect::<Vec<_>>().join("\n");
+    let mut all = client.masks().apply(&all).into_owned();
+    if app.state.hide != HideOptions::default() {
+        all = client.disguise(&all, app.state.hide).await.ok()?;
+    }
+    for (text, hidden) in texts.into_iter().zip(all.split('\n')) {
+        hidden.clone_into(text);
+    }
+    Some(scene)
+}

@@ -1,0 +1,59 @@
+//! The part of the Share menu from which pictures and reports leave the page as files.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::share::export::{ExportTarget, Format, exports};
+use crate::ui::share::export_strings as strings;
+
+/// The formats; pictures only where one is shown. The menu stays open, because it says what became of the file.
+pub fn export_panel(app: &App) -> Html {
+    use Format::{Drawio, Json, Markdown, Mermaid, Png, Svg};
+    html! {
+        <div class="export-panel keeps-menu" role="group" aria-label={app.t(strings::EXPORT)}>
+            <p class="export-heading" aria-hidden="true">{ app.t(strings::EXPORT) }</p>
+            if app.state.scene().is_some_and(|it| !it.parts.is_empty()) {
+                { row(app, strings::WHOLE, &[(Svg, ExportTarget::Whole), (Png, ExportTarget::Whole)]) }
+                { row(app, strings::SEEN, &[(Svg, ExportTarget::Seen), (Png, ExportTarget::Seen)]) }
+                { row(app, strings::EDITABLE, &[(Drawio, ExportTarget::Whole), (Mermaid, ExportTarget::Whole), (Mermaid, ExportTarget::Copy)]) }
+            }
+            { row(app, strings::REPORT, &[(Json, ExportTarget::Whole), (Markdown, ExportTarget::Whole), (Markdown, ExportTarget::Copy)]) }
+            <div class="export-row">
+                <span>{ app.t(strings::PAPER) }</span>
+                <button type="button" class="button" onclick={Callback::from(|_: MouseEvent| print())}>{ app.t(strings::PRINT) }</button>
+            </div>
+            <p class="soft">{ app.t(strings::NOTE) }</p>
+            <p class="export-said" role="status">
+                if let Some(said) = &app.state.exported { { app.p(said) } }
+            </p>
+        </div>
+    }
+}
+
+fn row(app: &App, of: Text, buttons: &[(Format, ExportTarget)]) -> Html {
+    let of = app.t(of);
+    html! {
+        <div class="export-row" role="group" aria-label={of}>
+            <span aria-hidden="true">{ of }</span>
+            { for buttons.iter().map(|(format, take)| button(app, of, *format, *take)) }
+        </div>
+    }
+}
+
+fn button(app: &App, of: &str, format: Format, take: ExportTarget) -> Html {
+    let onclick = exports(app, format, take);
+    if take == ExportTarget::Copy {
+        let said = app.p(&strings::copy(format.name()));
+        return html! { <button type="button" class="icon-button" aria-label={said.clone()} title={said} {onclick}>{ icon(Glyph::Copy) }</button> };
+    }
+    html! { <button type="button" class="button" aria-label={format!("{of}: {}", format.name())} {onclick}>{ format.name() }</button> }
+}
+
+fn print() {
+    if let Some(window) = web_sys::window() {
+        // A frame that may not print leaves the page as it is.
+        let _ = window.print();
+    }
+}

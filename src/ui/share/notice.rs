@@ -1,0 +1,27 @@
+//! Says that the page shows a snapshot that someone shared, and from when.
+
+use yew::prelude::*;
+
+use crate::link::excerpt::cut::cut_lines;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::headline_strings;
+use crate::ui::share::strings as share;
+
+/// The notice; nothing for the reader's own texts.
+pub fn shared_notice(app: &App) -> Html {
+    let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
+    let Some(((version, _), brief)) = app.state.shared_by.as_ref().zip(brief) else { return Html::default() };
+    // Output that the reader has added can be newer than the snapshot.
+    let time = brief.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
+    html! {
+        <p class="shared-notice">
+            { icon(Glyph::Share) }
+            <span>
+                { app.p(&headline_strings::snapshot(time)) }{ " " }
+                if let Some(lines) = cut_lines(&brief.sources) { <strong>{ app.p(&share::excerpt(lines)) }</strong>{ " " } }
+                <span class="soft">{ app.p(&share::shared_by(version)) }</span>
+            </span>
+        </p>
+    }
+}

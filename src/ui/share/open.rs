@@ -1,0 +1,86 @@
+//! Opens what was shared: from a link, from the file that this page came in, from a text that was pasted.
+
+use std::rc::Rc;
+
+use js_sys::Uint8Array;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::File;
+use yew::prelude::*;
+
+use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::flaw::Flaw;
+use crate::ingest::link_format::wrapped::drill_of_file;
+use crate::link::contents::NAME;
+use crate::link::notes::Notes;
+use crate::teach::drill::parcel::is_drill;
+use crate::ui::context::App;
+use crate::ui::drill::effects::{of, play_payload};
+use crate::ui::drill::state::DrillMsg;
+use crate::ui::input::Origin;
+use crate::ui::shell::fragment::current;
+use crate::ui::state::msg::{Msg, Opened};
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = porthole)]
+    fn embedded() -> String;
+}
+
+/// Shows what the address or the page itself brings, once, at the start.
+#[hook]
+pub fn use_shared(app: &App) {
+    let app = app.clone();
+    use_effect_with((), move |()| {
+        let route = current();
+        let payload = route.payload.clone().or_else(|| {
+            // What the page came with is shown once; then the reader's own session counts.
+            let embedded: Rc<str> = embedded().into();
+            (app.state.inputs.is_empty() && !embedded.is_empty()).then_some(embedded)
+        });
+        if let Some(payload) = payload {
+            open(&app, &payload, route.payload.is_some());
+            // A drill has but one view.
+            if !is_drill(&payload) {
+                app.send(Msg::Routed(route));
+            }
+        }
+    });
+}
+
+/// Shows what a link carries, unless it is shown already.
+pub fn open_link(app: &App, payload: &Rc<str>) {
+    open(app, payload, true);
+}
+
+/// Tells how the texts of an input are to be looked at, once it was taken.
+pub fn note(app: &App, input: u32, parcel: Result<Payload, Flaw>) {
+    let Ok(parcel) = parcel else { return };
+    let app = app.clone();
+    spawn_local(async move { app.send(Msg::Noted(input, Box::new(Notes::read(&parcel.notes, NAME)))) });
+}
+
+/// The same for a file, which is read here for its notes alone.
+pub fn note_file(app: &App, input: u32, file: File) {
+    let app = app.clone();
+    spawn_local(async move {
+        let Ok(buffer) = JsFuture::from(file.array_buffer()).await else { return };
+        let bytes = Uint8Array::new(&buffer).to_vec();
+        if let Some(drill) = drill_of_file(&bytes) {
+            return app.send(of(DrillMsg::Taken(input, drill.into())));
+        }
+        if let Ok(parcel) = Payload::of_file(&bytes) {
+            app.send(Msg::Noted(input, Box::new(Notes::read(&parcel.notes, &file.name()))));
+        }
+    });
+}
+
+/// A link that is cut or altered is opened, too: the reader of texts says what is wrong with it.
+fn open(app: &App, payload: &Rc<str>, from_address: bool) {
+    if is_drill(payload) {
+        return play_payload(app, payload);
+    }
+    let notes = Payload::of_link(payload).map(|it| Notes::read(&it.notes, NAME)).unwrap_or_default();
+    let input = app.services.vault.keep_text(NAME, &format!("#d={payload}"), Origin::Shared);
+    app.send(Msg::Opened(Box::new(Opened { input, payload: from_address.then(|| payload.clone()), notes })));
+}

@@ -1,0 +1,85 @@
+//! The result on paper: the whole picture, then every incident with its proof, then the notes. It exists only while the browser prints.
+
+use yew::prelude::*;
+
+use crate::diagnose::incident::Incident;
+use crate::export::words::coverage;
+use crate::layout::geometry::Point;
+use crate::ui::context::App;
+use crate::ui::diagram::camera::Camera;
+use crate::ui::diagram::chain::places;
+use crate::ui::diagram::file::scene_elements;
+use crate::ui::diagram::legend::legend;
+use crate::ui::diagram::overlay::chain;
+use crate::ui::diagram::sheet::Sheet;
+use crate::ui::incidents::card::printed_incident;
+use crate::ui::incidents::stages::fault_view;
+use crate::ui::incidents::strings as incidents;
+use crate::ui::lesson::sheet::sheet;
+use crate::ui::shell::strings as page;
+use crate::ui::sources::fetch_lines::want_lines;
+use crate::ui::state::view::View;
+use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::severity_mark;
+
+/// The sheets; nothing while nobody prints.
+pub fn handout(app: &App) -> Html {
+    let Some(analysis) = app.state.analysis.clone().filter(|it| app.state.printing && it.brief.understood()) else {
+        return Html::default();
+    };
+    if app.state.view == View::Lesson {
+        return sheet(app);
+    }
+    let diagnosis = &analysis.brief.diagnosis;
+    let scene = app.state.scene().unwrap_or_else(|| Sheet(analysis.scene.clone()));
+    let (_, notes) = diagnosis.of_no_incident();
+    let fact = |it: &crate::explain::overview::Fact| html! { <div><dt>{ app.p(&it.label) }</dt><dd>{ app.p(&it.value) }</dd></div> };
+    html! {
+        <article key="handout" class="handout">
+            <h1>{ app.t(page::RESULT) }{ " " }{ &analysis.brief.called }</h1>
+            <dl class="handout-facts">{ for analysis.brief.facts.iter().map(fact) }</dl>
+            if app.state.view == View::Fault { { fault_view(app) } }
+            if !scene.parts.is_empty() { { picture(app, &scene) } }
+            if !diagnosis.incidents.is_empty() {
+                <h2>{ app.p(&incidents::incident_counts(diagnosis.incidents.len(), notes.len())) }</h2>
+                { for diagnosis.incidents.iter().enumerate().map(|(index, incident)| printed_incident(app, index, incident)) }
+            }
+            if !notes.is_empty() {
+                <h2>{ app.t(incidents::NOTES) }</h2>
+                <ul class="handout-notes">
+                    { for notes.iter().filter_map(|index| analysis.finding(*index)).map(|it| html! { <li>{ severity_mark(app, it.severity) }{ " " }{ prose(&app.p(&it.title)) }</li> }) }
+                </ul>
+            }
+            <p class="soft">{ "Porthole · " }{ app.p(&coverage(diagnosis.rules_run, &diagnosis.looked_at)) }</p>
+        </article>
+    }
+}
+
+/// All of it, with the steps of the incident that is open, numbered as in its text.
+fn picture(app: &App, scene: &Sheet) -> Html {
+    let steps =
+        app.state.analysis.as_ref().zip(app.state.incident).map(|(analysis, incident)| analysis.chain(incident)).unwrap_or_default();
+    let window = scene.size;
+    let camera = Camera { corner: Point::default(), scale: 1.0, window };
+    html! {
+        <figure>
+            <svg viewBox={camera.view_box()}>
+                { scene_elements(scene, &camera.view_box(), app.lang()) }
+                { chain(scene, &steps, &places(scene, &steps), camera) }
+            </svg>
+            <figcaption>{ legend(scene, app.lang()) }</figcaption>
+        </figure>
+    }
+}
+
+/// Has the lines fetched that a print would quote: the browser does not wait for them.
+pub fn want_proofs(app: &App) {
+    const MOST: usize = 300;
+    let Some(analysis) = app.state.analysis.clone() else { return };
+    let all = analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).take(MOST);
+    for span in all.filter_map(|at| analysis.finding(at)?.evidence.iter().next().map(|it| it.span)) {
+        if let Some((first, _)) = analysis.lines_of(span) {
+            want_lines(app, span.source.0, first, first + 1);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+//! Words of the layer that lists the keys.
+
+use crate::base::i18n::Text;
+use crate::text;
+
+/// Heading.
+pub const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
+
+/// Keys and what they do.
+pub const KEYS: [(&str, Text); 11] = [
+    ("n  p", text!("next, previous incident", "下一个、上一个故障")),
+    (
+        "1  …  8",
+        text!(
+            "1 or 2 architecture, 3 nodes, 4 traffic, 5 workloads, 6 timeline, 7 table, 8 lesson",
+            "1 或 2 架构图，3 节点，4 流量，5 工作负载，6 时间线，7 表格，8 课堂问答"
+        ),
+    ),
+    ("/", text!("search the diagram and the reference", "在图中和参考手册中查找")),
+    ("←  ↑  ↓  →", text!("move between parts of the diagram", "在图中各部分之间移动")),
+    ("+  -  0", text!("zoom in, zoom out, zoom to fit", "放大、缩小、显示全部")),
+    ("Tab", text!("move between parts", "在各部分之间移动")),
+    ("Enter", text!("show the part's details", "查看该部分的详情")),
+    ("Esc", text!("close the top panel, exit full screen", "关闭最上层的面板，退出全屏")),
+    ("Ctrl V", text!("paste more output, anywhere", "在任意位置粘贴更多输出")),
+    ("Ctrl Z", text!("undo the last removal", "恢复刚才移除的内容")),
+    ("?", text!("show this list", "显示本列表")),
+];

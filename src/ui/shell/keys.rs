@@ -1,0 +1,61 @@
+//! The keys that work anywhere on the page.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::{Event, HtmlElement, KeyboardEvent};
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::reference::search::FIELD;
+use crate::ui::state::Overlay;
+use crate::ui::state::msg::{Msg, Turn};
+use crate::ui::state::view::View;
+use crate::ui::whatif::state::WhatIfMsg;
+use crate::ui::widgets::focus::focus;
+
+/// Listens for Esc, `n`, `p`, `/`, `?` and the numbers of the views.
+#[hook]
+pub fn use_keys(app: &App) {
+    let dispatcher = app.dispatcher.clone();
+    use_effect_with((), move |()| {
+        let listener = web_sys::window().map(|window| {
+            EventListener::new_with_options(&window, "keydown", EventListenerOptions::enable_prevent_default(), move |event| {
+                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+                if (event.ctrl_key() || event.meta_key()) && !event.shift_key() && event.key() == "z" && !in_text_field(event) {
+                    dispatcher.dispatch(Msg::Undo);
+                }
+                if event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing() {
+                    return;
+                }
+                let typing = in_text_field(event);
+                match event.key().as_str() {
+                    "Escape" => dispatcher.dispatch(Msg::Escape),
+                    "n" if !typing => dispatcher.dispatch(Msg::Walk(Turn::Next)),
+                    "p" if !typing => dispatcher.dispatch(Msg::Walk(Turn::Previous)),
+                    "/" if !typing => {
+                        event.prevent_default();
+                        focus(FIELD);
+                    }
+                    "?" if !typing => dispatcher.dispatch(Msg::Overlay(Some(Overlay::Keys))),
+                    key => match View::of_key(key).filter(|_| !typing) {
+                        // Only old addresses lead to the view of the fault.
+                        Some(View::Fault) => dispatcher.dispatch(Msg::View(View::Architecture)),
+                        Some(View::Lesson) => {
+                            dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::End));
+                            dispatcher.dispatch(Msg::View(View::Lesson));
+                        }
+                        Some(view) => dispatcher.dispatch(Msg::View(view)),
+                        None => {}
+                    },
+                }
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+/// Whether the event belongs to something that takes text itself.
+pub fn in_text_field(event: &Event) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
+    target.is_some_and(|element| matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT") || element.is_content_editable())
+}

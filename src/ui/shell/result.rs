@@ -1,0 +1,80 @@
+//! The result: one column with the findings, the lesson or what-if, which the inspector covers; beside it the stage.
+
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::view::findings;
+use crate::ui::inspector::view::details;
+use crate::ui::lesson::view::lesson;
+use crate::ui::reference::search::grouping;
+use crate::ui::shell::full_screen::use_full_screen;
+use crate::ui::shell::handout::want_proofs;
+use crate::ui::shell::stage::stage;
+use crate::ui::shell::stage_bar::stage_bar;
+use crate::ui::shell::strings as page;
+use crate::ui::sources::drawer::drawer;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
+use crate::ui::whatif::state::WhatIfMsg;
+use crate::ui::whatif::view::whatif;
+use crate::ui::widgets::focus::use_inspector_focus;
+
+/// The screen.
+pub fn result_screen(app: &App) -> Html {
+    want_proofs(app);
+    let (mode, column) = match (&app.state.whatif, app.state.view) {
+        (Some(it), _) => (Some("whatif-view"), whatif(app, it)),
+        (None, View::Lesson) => (Some("lesson-view"), lesson(app)),
+        (None, _) => (None, findings(app)),
+    };
+    // In what-if a part is selected to make it fail, not to read about it.
+    let inspects = app.state.whatif.is_none() || app.state.reference.is_some();
+    html! {
+        <div key="result" class={classes!("result", mode)}>
+            if mode.is_some() { { way_back(app) } }
+            { column }
+            <StageFrame app={app.clone()} />
+            if inspects { { details(app) } }
+        </div>
+    }
+}
+
+/// Leaves the lesson and what-if.
+fn way_back(app: &App) -> Html {
+    let leaving = app.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        leaving.send(Msg::WhatIf(WhatIfMsg::End));
+        leaving.send(Msg::Select(None));
+        if leaving.state.view == View::Lesson {
+            leaving.send(Msg::View(View::Architecture));
+        }
+    });
+    html! {
+        <nav class="way-back" aria-label={app.t(page::BACK)}>
+            <button type="button" class="button is-quiet" {onclick}>{ icon(Glyph::Back) }{ app.t(page::BACK) }</button>
+        </nav>
+    }
+}
+
+#[derive(Clone, PartialEq, Properties)]
+struct StageFrameProps {
+    app: App,
+}
+
+/// The stage with its bar and the drawer. It alone knows whether it fills the screen.
+#[component]
+fn StageFrame(props: &StageFrameProps) -> Html {
+    let app = &props.app;
+    let (full, switch) = use_full_screen();
+    use_inspector_focus(app.state.told.explanation.is_some());
+    html! {
+        <main class={classes!("stage", full.then_some("is-full"))} id="main" tabindex="-1">
+            <h1 class="sr-only">{ app.t(page::RESULT) }</h1>
+            { stage_bar(app, full, switch) }
+            { grouping(app) }
+            <div class="stage-view">{ stage(app) }</div>
+            { drawer(app) }
+        </main>
+    }
+}

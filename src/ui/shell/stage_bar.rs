@@ -1,0 +1,98 @@
+//! The row above the picture: the views that have something to show, Find, the namespace filter and full screen.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::base::kind::Kind;
+use crate::base::visible::reveal_for_page;
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::reference::search::search;
+use crate::ui::shell::strings as page;
+use crate::ui::state::analysis::Analysis;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
+
+/// The views that can have a tab.
+const TABS: [(View, Text); 6] = [
+    (View::Architecture, page::ARCHITECTURE),
+    (View::Nodes, page::NODES),
+    (View::Traffic, page::TRAFFIC),
+    (View::Workloads, page::WORKLOADS),
+    (View::Timeline, page::TIMELINE),
+    (View::Table, page::TABLE),
+];
+
+/// The row. `switch` enters full screen, or leaves it while `full`.
+pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let shown = match app.state.view {
+        View::Fault => View::Architecture,
+        View::Lesson if app.state.whatif.is_some() => View::Architecture,
+        view => view,
+    };
+    // An address or a key can lead to an empty view, which then says what to paste.
+    let tabs = TABS.into_iter().filter(|(view, _)| *view == shown || has_content(analysis, *view, app.state.namespace()));
+    let (glyph, label) = if full { (Glyph::Shrink, page::LEAVE_FULL_SCREEN) } else { (Glyph::Expand, page::FULL_SCREEN) };
+    html! {
+        <div class="stage-bar">
+            <nav class="tabs" aria-label={app.t(page::VIEWS)}>{ for tabs.map(|(view, text)| tab(app, view, text, view == shown)) }</nav>
+            // The table and the reference have a field of their own.
+            if shown != View::Table && app.state.reference.is_none() { { search(app) } }
+            if shown != View::Table { { namespace_filter(app) } }
+            <button type="button" id="full-screen" class="button is-quiet" title={app.t(label)} onclick={switch}>
+                { icon(glyph) }<span class="label">{ app.t(label) }</span>
+            </button>
+        </div>
+    }
+}
+
+fn tab(app: &App, view: View, text: Text, current: bool) -> Html {
+    let id = format!("tab-{}", view.as_str());
+    html! { <button type="button" {id} aria-current={current.then_some("page")} onclick={app.on(Msg::View(view))}>{ app.t(text) }</button> }
+}
+
+/// Whether a view has something to show. Pictures are drawn on demand, so all but the timeline go by what was read.
+fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool {
+    let brief = &analysis.brief;
+    let blocks = || brief.sources.iter().flat_map(|it| &it.blocks);
+    let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
+    // A block of several kinds names none, but the architecture draws its objects.
+    let has = |kinds: &[Kind]| {
+        blocks().filter_map(|it| it.resource.as_deref()).any(|resource| kinds.iter().any(|kind| kind.plural() == resource))
+            || (lists_objects() && analysis.scene.parts.iter().flat_map(|it| &it.objects).any(|it| kinds.contains(&it.kind)))
+    };
+    match view {
+        View::Fault | View::Architecture => true,
+        View::Nodes | View::Lesson => !brief.empty,
+        View::Traffic => has(&[Kind::Service, Kind::Ingress]),
+        View::Workloads => {
+            (!brief.empty && has(&[Kind::Pod]))
+                || has(&[Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicaSet, Kind::Job, Kind::CronJob])
+        }
+        View::Timeline => brief.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),
+        View::Table => !brief.empty || lists_objects(),
+    }
+}
+
+/// Nothing where there is nothing to choose from.
+fn namespace_filter(app: &App) -> Html {
+    let (all, chosen) = (app.state.namespaces(), app.state.namespace());
+    if all.len() < 2 && chosen.is_none() {
+        return Html::default();
+    }
+    // A select has a `value` as an input has.
+    let onchange = app.on_with(|event: Event| {
+        Msg::Namespace(event.target().map(|it| it.unchecked_into::<HtmlInputElement>().value()).filter(|it| !it.is_empty()))
+    });
+    let option = |name: &str| html! { <option value={name.to_owned()} selected={chosen == Some(name)}>{ reveal_for_page(name) }</option> };
+    let class = classes!("namespace-filter", chosen.is_some().then_some("is-set"));
+    html! {
+        <select id="namespace" {class} aria-label={app.t(page::NAMESPACE)} {onchange}>
+            <option value="" selected={chosen.is_none()}>{ app.t(page::ALL_NAMESPACES) }</option>
+            { for all.into_iter().map(option) }
+        </select>
+    }
+}

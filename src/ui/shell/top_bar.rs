@@ -1,0 +1,122 @@
+//! The bar at the top, one line at every width: what was read on the left, the menus on the right.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Lang;
+use crate::export::about;
+use crate::ui::context::App;
+use crate::ui::drill::strings as drill;
+use crate::ui::icons::{Glyph, icon, logo};
+use crate::ui::reference::strings as reference;
+use crate::ui::saved::strings as keep;
+use crate::ui::share::export_menu::export_panel;
+use crate::ui::share::strings as share;
+use crate::ui::shell::strings as page;
+use crate::ui::sources::chips::{chips, output_count};
+use crate::ui::sources::strings as sources;
+use crate::ui::state::Overlay;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::view::View;
+use crate::ui::theme::Theme;
+use crate::ui::whatif::state::WhatIfMsg;
+use crate::ui::whatif::view::way_in;
+use crate::ui::widgets::menu::{Menu, item};
+
+/// The bar.
+pub fn top_bar(app: &App) -> Html {
+    // A drill shows nothing of what the reader has read before.
+    let plays = app.state.drill.is_some();
+    let has_input = !plays && !app.state.inputs.is_empty();
+    let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| has_input && it.understood());
+    html! {
+        <header class="top-bar">
+            <span class="brand">{ logo() }<span>{ app.t(page::HOME) }</span></span>
+            if has_input {
+                { outputs_menu(app) }
+                <button type="button" class="button is-quiet" title={app.t(page::ADD)} onclick={open(app, Overlay::Add)}>
+                    { icon(Glyph::Add) }<span class="label">{ app.t(page::ADD) }</span>
+                </button>
+            }
+            <span class="top-gap"></span>
+            if brief.is_some() { { share_menu(app) } }
+            if !plays { { learn_menu(app, brief.is_some_and(|it| !it.empty)) } }
+            <a class="button is-quiet" href="#ref=" title={app.t(reference::REFERENCE)}>
+                { icon(Glyph::Book) }<span class="label">{ app.t(reference::REFERENCE) }</span>
+            </a>
+            { language_button(app) }
+            { more_menu(app) }
+        </header>
+    }
+}
+
+fn open(app: &App, overlay: Overlay) -> Callback<MouseEvent> {
+    app.on(Msg::Overlay(Some(overlay)))
+}
+
+fn outputs_menu(app: &App) -> Html {
+    html! {
+        <Menu id="outputs" glyph={Glyph::Text} label={app.p(&sources::outputs(&output_count(app)))}>
+            { chips(app) }
+            if app.state.analysis.is_some() { { item(Glyph::Text, app.t(page::YOUR_TEXT), app.on(Msg::Open(0, None))) } }
+            { item(Glyph::Bin, app.t(page::CLEAR), app.on(Msg::Clear)) }
+        </Menu>
+    }
+}
+
+fn share_menu(app: &App) -> Html {
+    html! {
+        <Menu id="export" glyph={Glyph::Share} label={app.t(share::SHARE)}>
+            { item(Glyph::Share, app.t(page::SHARE_LINK), open(app, Overlay::Share)) }
+            { item(Glyph::Target, app.t(drill::MAKE), open(app, Overlay::Drill)) }
+            { export_panel(app) }
+        </Menu>
+    }
+}
+
+/// The lesson and what-if need nodes or pods.
+fn learn_menu(app: &App, has_cluster: bool) -> Html {
+    let learner = app.clone();
+    let start_lesson = Callback::from(move |_: MouseEvent| {
+        // Each of these would cover the lesson.
+        for msg in [Msg::WhatIf(WhatIfMsg::End), Msg::Select(None), Msg::Refer(None), Msg::View(View::Lesson)] {
+            learner.send(msg);
+        }
+    });
+    html! {
+        <Menu id="learn" glyph={Glyph::Cap} label={app.t(page::LEARN)}>
+            if has_cluster {
+                <button type="button" id="tab-lesson" onclick={start_lesson}>{ app.t(page::LESSON) }</button>
+                { way_in(app) }
+            }
+            <button type="button" onclick={open(app, Overlay::Gallery)}>{ app.t(page::PRACTISE) }</button>
+        </Menu>
+    }
+}
+
+fn more_menu(app: &App) -> Html {
+    let (glyph, theme) = match app.state.theme {
+        Theme::System => (Glyph::Half, page::THEME_SYSTEM),
+        Theme::Light => (Glyph::Sun, page::THEME_LIGHT),
+        Theme::Dark => (Glyph::Moon, page::THEME_DARK),
+    };
+    html! {
+        <Menu id="more-menu" glyph={Glyph::Dots} label={app.t(page::MORE_MENU)}>
+            { item(Glyph::Bookmark, app.t(keep::SAVED_SESSIONS), open(app, Overlay::Saved)) }
+            // It may take two clicks to reach a theme.
+            <div class="keeps-menu">{ item(glyph, app.t(theme), app.on(Msg::Theme(app.state.theme.next()))) }</div>
+            { item(Glyph::Keys, app.t(page::KEYS), open(app, Overlay::Keys)) }
+            { item(Glyph::Info, app.t(about::HEADING), open(app, Overlay::About)) }
+        </Menu>
+    }
+}
+
+/// Names the other language in that language, for whoever cannot read this one.
+fn language_button(app: &App) -> Html {
+    let (other, name) = match app.lang() {
+        Lang::En => (Lang::Zh, "中文"),
+        Lang::Zh => (Lang::En, "English"),
+    };
+    html! {
+        <button type="button" class="button is-quiet lang-switch" lang={other.tag()} onclick={app.on(Msg::Lang(other))}>{ name }</button>
+    }
+}

@@ -1,0 +1,40 @@
+//! What is said over the page: that something was removed, with the way back, and what a reload would lose.
+
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::saved::state::KeepMsg;
+use crate::ui::saved::strings as keep;
+use crate::ui::shell::strings as page;
+use crate::ui::state::msg::Msg;
+
+/// The line with the way back; nothing where nothing was removed, or something else was read since.
+pub fn undo(app: &App) -> Html {
+    let Some(before) = app.state.before.as_ref().filter(|_| app.state.can_undo()) else { return Html::default() };
+    let left = |id: u32| app.state.inputs.iter().any(|it| it.id == id);
+    let what = match before.inputs.iter().any(|it| left(it.id)) {
+        true => page::REMOVED,
+        false if app.state.inputs.is_empty() => keep::ALL_REMOVED,
+        false => keep::REPLACED,
+    };
+    html! {
+        <div class="toast" role="status">
+            { app.t(what) }
+            <button type="button" class="button is-quiet" title="Ctrl Z" onclick={app.on(Msg::Undo)}>{ app.t(page::UNDO) }</button>
+        </div>
+    }
+}
+
+/// Says once what would not outlive a reload.
+pub fn unkept(app: &App) -> Html {
+    let Some(why) = &app.state.keeping.unkept else { return Html::default() };
+    html! {
+        <div class="unkept" role="status">
+            { icon(Glyph::Info) }<p>{ app.p(why) }</p>
+            <button type="button" class="icon-button" onclick={app.on(Msg::Keep(KeepMsg::UnkeptRead))} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
+                { icon(Glyph::Close) }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,119 @@
+//! What the user knows better of a block: its kind, namespace, time and cluster, or that it is to be left out. The report follows at once.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::base::time::Stamp;
+use crate::parse::cell::is_name;
+use crate::parse::correction::{CorrectedFields, Correction};
+use crate::parse::kubectl_command::plural;
+use crate::report::BlockReport;
+use crate::ui::context::App;
+use crate::ui::sources::correction_strings;
+use crate::ui::state::msg::Msg;
+
+/// Kinds that are offered; any other can be typed.
+const KINDS: &[&str] = &[
+    "pods",
+    "nodes",
+    "deployments",
+    "replicasets",
+    "daemonsets",
+    "statefulsets",
+    "jobs",
+    "cronjobs",
+    "services",
+    "endpoints",
+    "endpointslices",
+    "ingresses",
+    "events",
+    "persistentvolumeclaims",
+    "persistentvolumes",
+    "storageclasses",
+    "configmaps",
+    "secrets",
+    "namespaces",
+    "horizontalpodautoscalers",
+    "poddisruptionbudgets",
+];
+
+/// What is offered in the fields; to be drawn once beside all forms.
+pub fn correction_lists(app: &App) -> Html {
+    let clusters = app.state.analysis.iter().flat_map(|it| it.brief.handles.clone());
+    html! {
+        <>
+            <datalist id="told-kinds">{ for KINDS.iter().map(|kind| html! { <option value={*kind} /> }) }</datalist>
+            <datalist id="told-clusters">{ for clusters.map(|name| html! { <option value={name} /> }) }</datalist>
+        </>
+    }
+}
+
+/// What was said of a block, if anything.
+pub fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) -> Option<&'a CorrectedFields> {
+    let corrections = &app.state.wish.corrections;
+    corrections.iter().find(|it| it.source == source && it.line == block.lines.0).map(|it| &it.told)
+}
+
+/// A field: how its text becomes a part of what is said, where an empty one takes it back; and how that reads.
+type Field = (fn(&mut CorrectedFields, &str), fn(&CorrectedFields) -> Option<String>);
+
+const KIND: Field = (|told, text| told.resource = Some(text).filter(|it| !it.is_empty()).map(plural), |told| told.resource.clone());
+const NAMESPACE: Field =
+    (|told, text| told.namespace = Some(text).filter(|it| is_name(it)).map(str::to_owned), |told| told.namespace.clone());
+const PRINTED: Field = (
+    |told, text| told.at = Stamp::parse(&format!("{text}:00Z")),
+    |told| told.at.map(|it| it.utc().replace(' ', "T").chars().take(16).collect()),
+);
+const CLUSTER: Field = (|told, text| told.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |told| told.cluster.clone());
+
+/// The form. Its fields keep what is typed until it is said: Yew would put a `value` back whenever the page is drawn, a
+/// `defaultValue` only shows in a field that nobody has touched, or after a reset.
+pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
+    let have = correction_of_block(app, source, block);
+    let say = {
+        let (source, line) = (source.to_owned(), block.lines.0);
+        app.on_with(move |told| Msg::Correct(Correction { source: source.clone(), line, told }))
+    };
+    let field = |label: Text, kind: &'static str, list: Option<&'static str>, read: Option<&str>, (set, get): Field| {
+        let (say, have) = (say.clone(), have.cloned().unwrap_or_default());
+        let value = get(&have).unwrap_or_default();
+        let onchange = Callback::from(move |event: Event| {
+            let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
+            let mut told = have.clone();
+            set(&mut told, input.value().trim());
+            input.set_value(&get(&told).unwrap_or_default());
+            say.emit(told);
+        });
+        html! {
+            <label>
+                <span>{ app.t(label) }</span>
+                <input type={kind} {list} ~defaultValue={value} placeholder={read.unwrap_or_default().to_owned()} spellcheck="false" autocomplete="off" {onchange} />
+            </label>
+        }
+    };
+    let leave_out = {
+        let (say, have) = (say.clone(), have.cloned().unwrap_or_default());
+        Callback::from(move |_: Event| say.emit(CorrectedFields { ignored: !have.ignored, ..have.clone() }))
+    };
+    let take_back = {
+        let say = say.clone();
+        Callback::from(move |_: Event| say.emit(CorrectedFields::default()))
+    };
+    html! {
+        <details class="correction">
+            <summary>{ app.t(if have.is_some() { correction_strings::CORRECTED } else { correction_strings::CORRECT }) }</summary>
+            <form onreset={take_back}>
+                { field(correction_strings::KIND, "text", Some("told-kinds"), block.resource.as_deref(), KIND) }
+                { field(correction_strings::NAMESPACE, "text", None, block.namespace.as_deref().filter(|it| *it != "*"), NAMESPACE) }
+                { field(correction_strings::PRINTED, "datetime-local", None, None, PRINTED) }
+                { field(correction_strings::CLUSTER, "text", Some("told-clusters"), None, CLUSTER) }
+                <label class="correction-check">
+                    <input type="checkbox" checked={have.is_some_and(|it| it.ignored)} onchange={leave_out} />
+                    <span>{ app.t(correction_strings::IGNORE) }</span>
+                </label>
+                if have.is_some() { <button type="reset" class="link-button">{ app.t(correction_strings::TAKE_BACK) }</button> }
+            </form>
+        </details>
+    }
+}

@@ -1,0 +1,66 @@
+//! The notice that the text itself holds secrets: how many of which kind, and where.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::redact::hit::{Tally, totals};
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::shell::strings as page;
+use crate::ui::sources::secret_strings;
+use crate::ui::state::msg::Msg;
+
+/// Of so many texts the lines are listed.
+const SHOWN: usize = 12;
+
+/// The card; nothing where there is no secret, or the reader knows.
+pub fn secrets_card(app: &App) -> Html {
+    let Some(analysis) = &app.state.analysis else { return Html::default() };
+    let found = &app.state.secrets;
+    let count = count(found);
+    if count <= app.state.secrets_known {
+        return Html::default();
+    }
+    let holding = found.iter().zip(0..).filter(|(found, _)| grave(found).next().is_some()).take(SHOWN);
+    let named = |index: u32| analysis.brief.sources.get(index as usize).map_or("", |it| it.name.as_str());
+    html! {
+        <section class="answers" aria-label={app.t(secret_strings::HEADING)} role="status">
+            <h3>{ icon(Glyph::Lock) }{ " " }{ app.p(&secret_strings::found(count)) }</h3>
+            <p>{ app.p(&kinds(found)) }</p>
+            <p class="soft">{ app.t(secret_strings::MASKED) }</p>
+            <details>
+                <summary>{ app.t(secret_strings::WHERE) }</summary>
+                { for holding.map(|(found, index)| lines(app, index, named(index), found)) }
+            </details>
+            <button type="button" class="button is-quiet" onclick={app.on(Msg::SecretsKnown(count))}>{ app.t(secret_strings::KNOWN) }</button>
+        </section>
+    }
+}
+
+/// What can be used by whoever reads it; the rest is masked without a word.
+#[expect(clippy::ptr_arg, reason = "what it is given to hands out references to such")]
+fn grave(found: &Vec<Tally>) -> impl Iterator<Item = &Tally> {
+    found.iter().filter(|it| it.kind.grave())
+}
+
+fn count(found: &[Vec<Tally>]) -> u32 {
+    found.iter().flat_map(grave).map(|it| it.count).sum()
+}
+
+/// `2 passwords, 1 token`.
+fn kinds(found: &[Vec<Tally>]) -> Phrase {
+    let words: Vec<Phrase> = totals(found.iter().flat_map(grave)).iter().map(|(kind, count)| kind.count_phrase(*count)).collect();
+    let joined = |part: fn(&Phrase) -> &str, comma: &str| words.iter().map(part).collect::<Vec<_>>().join(comma);
+    Phrase { en: joined(|it| &it.en, ", "), zh: joined(|it| &it.zh, "、") }
+}
+
+/// The lines of one text, each of which leads there.
+fn lines(app: &App, index: u32, name: &str, found: &Vec<Tally>) -> Html {
+    let mut lines: Vec<u32> = grave(found).flat_map(|it| it.lines.iter().copied()).collect();
+    crate::base::order::sort(&mut lines);
+    lines.dedup();
+    let to = |line: &u32| {
+        html! { <><button type="button" class="link-button" onclick={app.on(Msg::Open(index, Some((*line, *line))))}>{ line }</button>{ " " }</> }
+    };
+    html! { <p class="soft">{ name }{ app.t(page::COLON) }{ for lines.iter().map(to) }</p> }
+}

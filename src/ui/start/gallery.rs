@@ -1,0 +1,125 @@
+//! The gallery: clusters to practise on. They are unpacked when the list is opened for the first time.
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use wasm_bindgen::prelude::wasm_bindgen;
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::teach::drill::Drill;
+use crate::teach::drill::exercise::Briefing;
+use crate::teach::gallery::{Story, Topic, lesson, stories};
+use crate::ui::context::App;
+use crate::ui::drill::effects::play;
+use crate::ui::start::gallery_strings;
+use crate::ui::state::Overlay;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::modal::modal;
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = porthole, js_name = gallery)]
+    fn joined_stories() -> Vec<u8>;
+}
+
+thread_local! {
+    static STORIES: OnceCell<Rc<[Story]>> = const { OnceCell::new() };
+}
+
+/// The lesson, and the stories that `pack/src/teach/gallery.rs` joined.
+fn unpacked() -> Rc<[Story]> {
+    lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
+}
+
+fn all_stories() -> Rc<[Story]> {
+    STORIES.with(|it| it.get_or_init(unpacked).clone())
+}
+
+/// Whether a drill was made from that story. A link carries no solution, so the ending is looked up here.
+fn is_story(story: &Story, briefing: &Briefing) -> bool {
+    story.title == briefing.title && story.situation == briefing.situation
+}
+
+/// The ending of a drill from the gallery.
+pub fn ending(briefing: &Briefing) -> Option<Phrase> {
+    all_stories().iter().find(|it| is_story(it, briefing)).map(|it| it.ending.clone())
+}
+
+/// Opens the story after this drill, or the easiest one if the drill is not from the gallery.
+pub fn open_next(app: &App, briefing: &Briefing) {
+    let stories = all_stories();
+    let next = stories.iter().skip_while(|it| !is_story(it, briefing)).nth(1);
+    if let Some(story) = next.or_else(|| stories.iter().min_by_key(|it| it.level)) {
+        open(app, story);
+    }
+}
+
+/// The way in, on the start screen.
+pub fn gallery_offer(app: &App) -> Html {
+    html! {
+        <section class="gallery-offer" aria-labelledby="practise">
+            <div>
+                <h2 id="practise">{ app.t(gallery_strings::TITLE) }</h2>
+                <p class="soft">{ app.t(gallery_strings::WHY) }</p>
+            </div>
+            <button type="button" class="button" onclick={app.on(Msg::Overlay(Some(Overlay::Gallery)))}>{ app.t(gallery_strings::OPEN) }</button>
+        </section>
+    }
+}
+
+/// The list.
+pub fn gallery_overlay(app: &App) -> Html {
+    let stories = all_stories();
+    let topic = |topic: Topic| {
+        html! {
+            <section>
+                <h3>{ app.t(topic.name()) }</h3>
+                <ul class="gallery-list">{ for stories.iter().filter(|it| it.topic == topic).map(|it| card(app, it)) }</ul>
+            </section>
+        }
+    };
+    let any = {
+        let (app, stories) = (app.clone(), stories.clone());
+        Callback::from(move |_: MouseEvent| {
+            // The milliseconds of the clock choose well enough.
+            let at = js_sys::Date::new_0().get_milliseconds() as usize % stories.len();
+            if let Some(story) = stories.get(at) {
+                open(&app, story);
+            }
+        })
+    };
+    let content = html! {
+        <>
+            <div class="gallery-intro">
+                <p class="soft">{ app.t(gallery_strings::HOW) }</p>
+                <button type="button" class="button" onclick={any}>{ app.t(gallery_strings::ANY) }</button>
+            </div>
+            { for Topic::ALL.into_iter().map(topic) }
+        </>
+    };
+    modal(app, "gallery", gallery_strings::TITLE, content)
+}
+
+/// A story that waits to be played: what it is called, what the caller says, how hard it is.
+fn card(app: &App, story: &Story) -> Html {
+    let play = {
+        let (app, story) = (app.clone(), story.clone());
+        Callback::from(move |_: MouseEvent| open(&app, &story))
+    };
+    let level = gallery_strings::LEVELS.get(usize::from(story.level.saturating_sub(1)));
+    html! {
+        <li>
+            <button type="button" class="gallery-story" data-story={story.id.clone()} onclick={play}>
+                <span class="gallery-title">{ story.title.get(app.lang()) }</span>
+                <span class="gallery-caller soft">{ story.situation.get(app.lang()) }</span>
+                <span class="gallery-level soft" data-level={story.level.to_string()}>{ level.map(|it| app.t(*it)) }</span>
+            </button>
+        </li>
+    }
+}
+
+/// Opens it as a drill.
+fn open(app: &App, story: &Story) {
+    play(app, &Drill::new(&[("outputs.txt", &story.outputs)], Some(story.title.clone()), Some(story.situation.clone())));
+}

@@ -1,0 +1,103 @@
+//! Paste anywhere on the page.
+
+use gloo_events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::prelude::wasm_bindgen;
+use web_sys::{ClipboardEvent, File, FileList};
+use yew::prelude::*;
+
+use crate::compare::follow_up::as_output_of;
+use crate::ingest::link_format::Payload;
+use crate::ingest::link_format::wrapped::{drill_of_file, is_parcel};
+use crate::link::contents::NAME;
+use crate::ui::context::App;
+use crate::ui::drill::effects::{paste_into_prompt, play_payload};
+use crate::ui::input::{Input, Origin};
+use crate::ui::share::open::{note, note_file};
+use crate::ui::shell::keys::in_text_field;
+use crate::ui::shell::strings as page;
+use crate::ui::state::msg::Msg;
+
+#[wasm_bindgen]
+extern "C" {
+    /// Hands over what was pasted before anybody listened.
+    #[wasm_bindgen(js_namespace = porthole)]
+    fn listening();
+}
+
+/// Takes what is pasted outside of text fields.
+#[hook]
+pub fn use_paste(app: &App) {
+    let app = app.clone();
+    use_effect_with(app.lang(), move |_| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = web_sys::window().map(|window| {
+            EventListener::new_with_options(&window, "paste", options, move |event| {
+                if let Some(event) = event.dyn_ref::<ClipboardEvent>()
+                    && !in_text_field(event)
+                    && !paste_into_prompt(&app, event)
+                {
+                    take_paste(&app, event);
+                }
+            })
+        });
+        listening();
+        move || drop(listener)
+    });
+}
+
+/// Takes files or text from a paste; keeps the browser from inserting it as well.
+pub fn take_paste(app: &App, event: &ClipboardEvent) {
+    let Some(data) = event.clipboard_data() else { return };
+    let files = data.files().map(|files| take_files(app, &files)).unwrap_or_default();
+    let inputs = if files.is_empty() { take_text(app, &data.get_data("text/plain").unwrap_or_default()) } else { files };
+    if !inputs.is_empty() {
+        event.prevent_default();
+        app.send(Msg::Offered(inputs));
+    }
+}
+
+/// Adds a text as the output of a command; a blank text is ignored.
+pub fn take_output(app: &App, command: &str, text: &str) {
+    if text.trim().is_empty() {
+        return;
+    }
+    if is_parcel(text.as_bytes()) || drill_of_file(text.as_bytes()).is_some() {
+        app.send(Msg::Offered(take_text(app, text)));
+        return;
+    }
+    // The state takes the next paste as the output of the command that was copied last.
+    app.send(Msg::Copied(command.into()));
+    app.send(Msg::CopyTold(command.into()));
+    app.send(Msg::Offered(take_text(app, &as_output_of(command, text))));
+}
+
+/// Keeps a text as a paste; nothing if there is nothing in it.
+pub fn take_text(app: &App, text: &str) -> Vec<Input> {
+    if text.is_empty() {
+        return Vec::new();
+    }
+    if let Some(drill) = drill_of_file(text.as_bytes()) {
+        play_payload(app, &drill);
+        return Vec::new();
+    }
+    if is_parcel(text.as_bytes()) {
+        let input = app.services.vault.keep_text(NAME, text, Origin::Shared);
+        note(app, input.id, Payload::of_file(text.as_bytes()));
+        return vec![input];
+    }
+    vec![app.services.vault.keep_text(app.t(page::PASTE), text, Origin::Paste)]
+}
+
+/// Keeps the files of a list.
+pub fn take_files(app: &App, files: &FileList) -> Vec<Input> {
+    let files = (0..files.length()).filter_map(|index| files.get(index));
+    let keep = |file: File| {
+        let input = app.services.vault.keep_file(&file.name(), file.clone());
+        if file.name().ends_with(".porthole") {
+            note_file(app, input.id, file);
+        }
+        input
+    };
+    files.map(keep).collect()
+}

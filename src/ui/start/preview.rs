@@ -1,0 +1,65 @@
+//! The small live diagram of the start page: invented manifests, analysed and drawn like any paste.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::base::i18n::Phrase;
+use crate::layout::diagram::DiagramRequest;
+use crate::layout::scene::Scene;
+use crate::teach::examples::PREVIEW;
+use crate::ui::context::App;
+use crate::ui::diagram::changes::Marks;
+use crate::ui::diagram::still::still;
+use crate::ui::input::Origin;
+use crate::ui::start::strings as start;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::prose::prose;
+
+/// Properties of [`StartPreview`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct StartPreviewProps {
+    /// The state and its surroundings.
+    pub app: App,
+}
+
+/// What the worker has answered. It stays out of the page's state, so a late answer cannot replace a paste.
+enum Preview {
+    Loading,
+    Ready(Rc<(Phrase, Scene)>),
+    Failed,
+}
+
+/// The headline and the drawing as one button, which opens the same text as a paste.
+#[component]
+pub fn StartPreview(props: &StartPreviewProps) -> Html {
+    let app = &props.app;
+    let preview = use_state(|| Preview::Loading);
+    let (client, setter) = (app.services.client.clone(), preview.setter());
+    use_effect_with((), move |()| {
+        spawn_local(async move {
+            // The box in start.css has the same proportions.
+            let request = DiagramRequest { width: 560, height: 380, incident: Some(0), ..DiagramRequest::default() };
+            let answer = client.sample(PREVIEW.1, &request).await;
+            setter.set(answer.map_or(Preview::Failed, |it| Preview::Ready(Rc::new(it))));
+        });
+    });
+    let (headline, drawing) = match &*preview {
+        Preview::Failed => return Html::default(),
+        Preview::Loading => (Html::default(), Html::default()),
+        Preview::Ready(it) => (prose(&app.p(&it.0)), still(&it.1, app.lang(), &Marks::default(), &|_| "")),
+    };
+    let vault = app.services.vault.clone();
+    let onclick = app.on_with(move |_: MouseEvent| Msg::Offered(vec![vault.keep_text(PREVIEW.0, PREVIEW.1, Origin::Example)]));
+    html! {
+        <button type="button" class="start-preview" {onclick}>
+            <span class="start-preview-head">
+                <span class="soft">{ app.t(start::PREVIEW) }</span>
+                <span class="start-preview-open">{ app.t(start::PREVIEW_OPEN) }</span>
+                <strong class="start-preview-headline">{ headline }</strong>
+            </span>
+            <span class="start-preview-drawing" aria-hidden="true">{ drawing }</span>
+        </button>
+    }
+}

@@ -1,0 +1,50 @@
+//! When nothing of the input is kubectl output: what it was seen as, line by line, and what to run instead.
+
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::input::Origin;
+use crate::ui::share::strings as share;
+use crate::ui::shell::notice_strings;
+use crate::ui::shell::stop_notice::stop_notice;
+use crate::ui::sources::correction::correction_lists;
+use crate::ui::sources::drawer::drawer;
+use crate::ui::sources::secrets::secrets_card;
+use crate::ui::sources::source_card::source_card;
+use crate::ui::sources::strings as sources;
+use crate::ui::start::input_area::InputArea;
+use crate::ui::start::view::command_list;
+
+/// So many inputs are shown.
+const MOST: usize = 12;
+
+/// The screen.
+pub fn unusable(app: &App) -> Html {
+    let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
+    let shared = app.state.inputs.iter().all(|it| it.origin == Origin::Shared);
+    html! {
+        <main key="unusable" class="unusable" id="main" tabindex="-1">
+            { stop_notice(app, &analysis.brief.sources) }
+            <div class="notice is-look" role="status">
+                <h1>{ icon(Glyph::Look) }{ app.t(if shared { share::BROKEN } else { notice_strings::UNUSABLE }) }</h1>
+                <p>{ app.t(if shared { share::BROKEN_WHY } else { notice_strings::UNUSABLE_WHY }) }</p>
+            </div>
+            <div class="unusable-pair">
+                <section>
+                    <h2>{ app.t(notice_strings::SEEN) }</h2>
+                    { secrets_card(app) }
+                    { correction_lists(app) }
+                    { for (0..analysis.brief.sources.len().min(MOST)).map(|index| source_card(app, index)) }
+                    if analysis.brief.sources.len() > MOST { <p class="soft">{ app.p(&sources::more_files(analysis.brief.sources.len() - MOST)) }</p> }
+                </section>
+                <section>
+                    <h2>{ app.t(notice_strings::INSTEAD) }</h2>
+                    { command_list(app) }
+                    <InputArea app={app.clone()} />
+                </section>
+            </div>
+            { drawer(app) }
+        </main>
+    }
+}

@@ -1,0 +1,112 @@
+//! The first screen: the promise, the field beside a live diagram, the examples, the commands, the privacy.
+
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::export::about;
+use crate::teach::examples::{EXAMPLES, Example};
+use crate::ui::context::App;
+use crate::ui::input::Origin;
+use crate::ui::reference::view::start_section;
+use crate::ui::shell::privacy::privacy;
+use crate::ui::start::gallery::gallery_offer;
+use crate::ui::start::input_area::InputArea;
+use crate::ui::start::preview::StartPreview;
+use crate::ui::start::strings as start;
+use crate::ui::state::Overlay;
+use crate::ui::state::msg::Msg;
+use crate::ui::widgets::command::command_line;
+use crate::ui::widgets::prose::prose;
+
+/// What to run, and what it gives.
+pub const COMMANDS: [(&str, Text); 4] = [
+    ("kubectl get nodes -o wide", start::NODES_WHY),
+    ("kubectl get pods -A -o wide", start::PODS_WHY),
+    ("kubectl cluster-info", start::INFO_WHY),
+    ("kubectl describe pod -n kube-system -l component=kube-apiserver", start::DESCRIBE_WHY),
+];
+
+/// Gives a diagram of the whole cluster in one paste.
+const FIRST_COMMAND: &str = "kubectl get nodes,pods -A -o wide";
+
+/// The screen.
+pub fn start(app: &App) -> Html {
+    html! {
+        <main key="start" class="start" id="main" tabindex="-1">
+            <div class="start-hero">
+                <h1>{ app.t(start::PROMISE) }</h1>
+                <p class="start-how">{ app.t(start::HOW) }</p>
+            </div>
+            <div class="start-first">
+                <div class="start-input">
+                    <InputArea app={app.clone()} />
+                    <div class="start-command"><p class="soft">{ app.t(start::FIRST_COMMAND) }</p>{ command_line(app, FIRST_COMMAND) }</div>
+                    { input_kinds(app) }
+                </div>
+                <StartPreview app={app.clone()} />
+            </div>
+            { examples(app) }
+            { gallery_offer(app) }
+            { start_section(app) }
+            <div class="start-pair">
+                <section class="start-panel" aria-labelledby="commands">
+                    <h2 id="commands">{ app.t(start::COMMANDS) }</h2>
+                    <p class="soft">{ app.t(start::COMMANDS_WHY) }</p>
+                    { command_list(app) }
+                </section>
+                { privacy(app) }
+            </div>
+            <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::About)))}>{ app.t(about::LICENCES) }</button>
+        </main>
+    }
+}
+
+fn input_kinds(app: &App) -> Html {
+    let row = |(kind, such_as): (Text, Text)| html! { <><dt>{ app.t(kind) }</dt><dd>{ prose(app.t(such_as)) }</dd></> };
+    html! {
+        <div class="start-kinds">
+            <p class="soft">{ app.t(start::ACCEPTED) }</p>
+            <dl>{ for start::INPUT_KINDS.map(row) }</dl>
+        </div>
+    }
+}
+
+/// The examples; in the layer that takes the output to compare with, they are that.
+pub fn examples(app: &App) -> Html {
+    html! {
+        <section class="start-examples" aria-labelledby="examples">
+            <h2 id="examples">{ app.t(start::EXAMPLES) }</h2>
+            <div class="start-cards">{ for EXAMPLES.iter().map(|example| example_card(app, example)) }</div>
+        </section>
+    }
+}
+
+/// The commands that make a good start, each with what it gives.
+pub fn command_list(app: &App) -> Html {
+    html! {
+        <ul class="command-list">
+            { for COMMANDS.iter().map(|(command, why)| html! {
+                <li>{ command_line(app, command) }<p class="step-purpose">{ app.t(*why) }</p></li>
+            }) }
+        </ul>
+    }
+}
+
+fn example_card(app: &App, example: &'static Example) -> Html {
+    let open = {
+        let app = app.clone();
+        Callback::from(move |_: MouseEvent| {
+            let keep = |(name, text): &(&str, &str)| app.services.vault.keep_text(name, text, Origin::Example);
+            app.send(Msg::Offered(example.files.iter().map(keep).collect()));
+            if app.state.overlay.is_none() && !example.earlier.is_empty() {
+                app.send(Msg::Compare(example.earlier.iter().map(keep).collect()));
+            }
+        })
+    };
+    html! {
+        <button type="button" class="start-card" data-example={example.id} onclick={open}>
+            <span class="start-card-title">{ app.t(example.title) }</span>
+            <span class="soft">{ app.t(example.about) }</span>
+        </button>
+    }
+}

@@ -1,0 +1,6 @@
+//! The table view.
+
+pub mod state;
+pub mod strings;
+#[cfg(feature = "web")]
+pub mod view;

@@ -1,0 +1,8 @@
+//! What-if: a failure played through on the diagram.
+
+#[cfg(feature = "web")]
+pub mod effects;
+pub mod state;
+pub mod strings;
+#[cfg(feature = "web")]
+pub mod view;

@@ -1,0 +1,34 @@
+//! Lets the clock of a failure run.
+
+use gloo_timers::callback::Interval;
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::state::msg::Msg;
+use crate::ui::whatif::state::{WhatIfMsg, begun};
+use crate::ui::whatif::view::NOW;
+use crate::ui::widgets::scroll::{page_scrolls, scroll_near};
+
+/// Milliseconds a tick: long enough to read what a moment says.
+const TICK: u32 = 300;
+
+/// Brings what begins into view beside the picture. Where the whole page scrolls, the picture would go.
+#[hook]
+pub fn use_moment_in_view(app: &App) {
+    let begun = app.state.whatif.as_ref().zip(app.state.course()).map(|(it, course)| begun(&course, it.at));
+    use_effect_with(begun, |begun| {
+        if begun.is_some() && !page_scrolls() {
+            scroll_near(NOW);
+        }
+    });
+}
+
+/// Ticks while the reader wants it to.
+#[hook]
+pub fn use_clock(app: &App) {
+    let dispatcher = app.dispatcher.clone();
+    use_effect_with(app.state.whatif.as_ref().is_some_and(|it| it.runs), move |runs| {
+        let ticking = runs.then(|| Interval::new(TICK, move || dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::Tick))));
+        move || drop(ticking)
+    });
+}

@@ -1,0 +1,250 @@
+//! A failure that is played through on the picture, with a clock. Pure.
+
+use std::rc::Rc;
+
+use crate::base::kind::Kind;
+use crate::base::order::{self, Map};
+use crate::model::object_ref::ObjectRef;
+use crate::ui::diagram::changes::Marks;
+use crate::ui::diagram::fates::Fates;
+use crate::ui::state::AppState;
+use crate::ui::state::view::View;
+use crate::whatif::failure::Failure;
+use crate::whatif::{Course, Fate, Moment};
+
+/// So many ticks of the clock lie between two moments, however long that takes in the cluster.
+const TICKS: u32 = 16;
+/// The clock goes on for so long after the last moment.
+const AFTER: u32 = 3_600;
+/// Number of objects that the diagram unfolds for a failure.
+const MAX_UNFOLDED: usize = 40;
+
+/// What fails, and where the clock stands.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct WhatIf {
+    /// What fails; nothing while the reader chooses.
+    pub failures: Vec<Failure>,
+    /// The ticks since the failure.
+    pub at: u32,
+    /// Whether the clock runs by itself.
+    pub runs: bool,
+    /// How many moments the picture shows, and how.
+    drawn: Option<Drawn>,
+}
+
+/// What the picture shows of a course.
+#[derive(Clone, Debug, PartialEq)]
+struct Drawn {
+    course: Rc<Course>,
+    begun: usize,
+    marks: Rc<Marks>,
+    /// The first thing that failed.
+    failed: Option<ObjectRef>,
+}
+
+/// What the reader does with it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum WhatIfMsg {
+    /// Chooses what fails.
+    Open,
+    /// That fails as well, or no longer does.
+    Toggle(Failure),
+    /// That alone fails.
+    Only(Failure),
+    /// Turns the clock to a tick.
+    To(u32),
+    /// Goes to the next moment, or back to the one before.
+    Step(bool),
+    /// Lets the clock run, or stops it.
+    Run(bool),
+    /// A tick has passed.
+    Tick,
+    /// The last thing that failed works again.
+    Undo,
+    /// Ends it.
+    End,
+}
+
+/// The times at which moments begin, and one after the last.
+fn stops(course: &Course) -> Vec<u32> {
+    let mut stops: Vec<u32> = std::iter::once(0).chain(course.moments.iter().map(|it| it.from)).collect();
+    stops.push(stops.iter().max().copied().unwrap_or_default() + AFTER);
+    order::sort(&mut stops);
+    stops.dedup();
+    stops
+}
+
+/// The last tick.
+pub fn last_tick(course: &Course) -> u32 {
+    u32::try_from(stops(course).len().saturating_sub(1)).unwrap_or_default() * TICKS
+}
+
+/// The seconds after the failure at a tick. Between two moments the clock runs as fast as it must.
+pub fn seconds(course: &Course, tick: u32) -> u32 {
+    let stops = stops(course);
+    let at = (tick / TICKS) as usize;
+    let from = stops.get(at).or(stops.last()).copied().unwrap_or_default();
+    let to = stops.get(at + 1).copied().unwrap_or(from);
+    from + (to - from) * (tick % TICKS) / TICKS
+}
+
+/// The tick at which a moment begins.
+pub fn tick_of(course: &Course, moment: &Moment) -> u32 {
+    let at = stops(course).iter().position(|it| *it == moment.from).unwrap_or_default();
+    u32::try_from(at).unwrap_or_default() * TICKS
+}
+
+/// How many moments have begun at a tick.
+pub fn begun(course: &Course, tick: u32) -> usize {
+    let now = seconds(course, tick);
+    course.moments.iter().take_while(|it| it.from <= now).count()
+}
+
+/// What has failed, then what users lose by it. A node stands for the pods that stop with it.
+fn failed_objects(course: &Course) -> Vec<ObjectRef> {
+    let touched = || course.moments.iter().flat_map(|it| &it.touched);
+    let nodes = touched().filter(|(id, fate)| id.kind == Kind::Node && matches!(fate, Fate::Stopped | Fate::CutOff | Fate::Weaker));
+    let without_node = course.moments.iter().filter(|it| it.touched.iter().all(|(id, _)| id.kind != Kind::Node));
+    let stopped = without_node.flat_map(|it| &it.touched).filter(|(_, fate)| matches!(fate, Fate::Stopped | Fate::CutOff));
+    let stuck = touched().filter(|(_, fate)| *fate == Fate::Stuck).map(|(id, _)| id);
+    let mut seen = order::Set::default();
+    let all = nodes.chain(stopped).map(|(id, _)| id).chain(&course.affected).chain(stuck);
+    all.filter(|id| seen.insert(*id)).take(MAX_UNFOLDED).cloned().collect()
+}
+
+impl AppState {
+    /// What the diagram unfolds: what has failed, then what users lose by it. It is the same at every moment, so nothing moves.
+    pub fn failed_objects(&self) -> Vec<ObjectRef> {
+        self.course().map_or_else(Vec::new, |course| failed_objects(&course))
+    }
+
+    /// The pods that move at any moment, each with its possible node. The diagram keeps room for them from the start.
+    pub(crate) fn moves(&self) -> Vec<(ObjectRef, String)> {
+        let Some(course) = self.course() else { return Vec::new() };
+        course.moments.iter().flat_map(Moment::moves).map(|(pod, node)| (pod.clone(), node.name.clone())).collect()
+    }
+
+    /// The course of what fails, once it has come.
+    pub fn course(&self) -> Option<Rc<Course>> {
+        let wanted = &self.whatif.as_ref()?.failures;
+        self.told.course.as_ref().filter(|(of, _)| of == wanted).map(|(_, course)| course.clone())
+    }
+
+    /// What the reader did with the failure.
+    pub(crate) fn play(&mut self, msg: WhatIfMsg) {
+        let course = self.course().unwrap_or_default();
+        let last = last_tick(&course);
+        let mut it = self.whatif.take().unwrap_or_default();
+        match msg {
+            WhatIfMsg::End => return,
+            WhatIfMsg::Open => {}
+            WhatIfMsg::Toggle(failure) => {
+                match it.failures.iter().position(|have| *have == failure) {
+                    Some(at) => drop(it.failures.remove(at)),
+                    None => it.failures.push(failure),
+                }
+                (it.at, it.runs, it.drawn) = (0, false, None);
+            }
+            WhatIfMsg::Undo => {
+                it.failures.pop();
+                (it.at, it.runs, it.drawn) = (0, false, None);
+            }
+            WhatIfMsg::Only(failure) => it = WhatIf { failures: vec![failure], ..WhatIf::default() },
+            WhatIfMsg::To(tick) => (it.at, it.runs) = (tick.min(last), false),
+            WhatIfMsg::Step(onwards) => {
+                let at = it.at / TICKS * TICKS;
+                it.at = if onwards { (at + TICKS).min(last) } else { it.at.saturating_sub(1) / TICKS * TICKS };
+                it.runs = false;
+            }
+            // From the end it begins anew.
+            WhatIfMsg::Run(runs) => (it.at, it.runs) = (if runs && it.at >= last { 0 } else { it.at }, runs),
+            WhatIfMsg::Tick => {
+                it.at = (it.at + 1).min(last);
+                it.runs &= it.at < last;
+            }
+        }
+        self.whatif = Some(it);
+        // It is played in a picture.
+        if matches!(self.view, View::Fault | View::Lesson | View::Table | View::Timeline) {
+            self.view = View::Architecture;
+        }
+    }
+
+    /// Plays what an address names; the clock goes on where that is the same.
+    pub(crate) fn follow_failures(&mut self, failures: Option<Vec<Failure>>) {
+        if self.whatif.as_ref().map(|it| &it.failures) != failures.as_ref() {
+            self.whatif = failures.map(|failures| WhatIf { failures, ..WhatIf::default() });
+        }
+    }
+
+    /// Draws anew what the picture shows of the course, if another moment has begun.
+    pub(crate) fn draw_course(&mut self) {
+        let course = self.course();
+        let Some(it) = &mut self.whatif else { return };
+        let Some(course) = course else { return };
+        let begun = begun(&course, it.at);
+        if it.drawn.as_ref().is_some_and(|drawn| drawn.begun == begun && Rc::ptr_eq(&drawn.course, &course)) {
+            return;
+        }
+        let mut fates = Map::new();
+        let mut arrivals: Map<ObjectRef, usize> = Map::new();
+        for (id, fate) in course.moments.iter().take(begun).flat_map(|it| &it.touched) {
+            fates.insert(id.clone(), *fate);
+            if *fate == Fate::Gets {
+                *arrivals.slot(id.clone(), || 0) += 1;
+            }
+        }
+        let failed = course.moments.iter().flat_map(|it| &it.touched).map(|(id, _)| id.clone()).next();
+        let fates = Fates::new(fates, course.loss.grave == 3).with_arrivals(arrivals);
+        it.drawn = Some(Drawn { marks: Rc::new(Marks::of_fates(fates)), failed, begun, course });
+    }
+
+    /// What the picture marks, and what failed first.
+    pub fn fates(&self) -> Option<(Rc<Marks>, Option<ObjectRef>)> {
+        let drawn = self.whatif.as_ref()?.drawn.as_ref()?;
+        Some((drawn.marks.clone(), drawn.failed.clone()))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn course() -> Course {
+        let at = |from, to| Moment { from, to, ..Moment::default() };
+        Course { moments: vec![at(0, 0), at(0, 2), at(40, 55), at(340, 360)], ..Course::default() }
+    }
+
+    #[test]
+    fn the_clock_stops_at_each_moment_and_goes_on_after_the_last() {
+        let course = course();
+        assert_eq!(last_tick(&course), 3 * TICKS);
+        let told: Vec<(u32, usize)> =
+            [0, TICKS / 2, TICKS, 2 * TICKS, 3 * TICKS, 9 * TICKS].map(|tick| (seconds(&course, tick), begun(&course, tick))).into();
+        assert_eq!(told, [(0, 2), (20, 2), (40, 3), (340, 4), (3_940, 4), (3_940, 4)]);
+        for moment in &course.moments {
+            assert_eq!(seconds(&course, tick_of(&course, moment)), moment.from);
+        }
+        assert_eq!(seconds(&Course::default(), 5), 1_125, "without a moment there is but the time");
+    }
+
+    #[test]
+    fn the_failed_node_comes_before_what_users_lose() {
+        let pod = |n: usize| ObjectRef::pod(Some("shop"), format!("app-{n}"));
+        let touched = vec![(ObjectRef::node("a"), Fate::Stopped), (pod(99), Fate::Stopped), (ObjectRef::node("b"), Fate::Gets)];
+        let moments = vec![Moment { touched, ..Moment::default() }];
+        let objects = failed_objects(&Course { moments, affected: (0..60).map(pod).collect(), ..Course::default() });
+        let wanted: Vec<ObjectRef> = std::iter::once(ObjectRef::node("a")).chain((0..MAX_UNFOLDED - 1).map(pod)).collect();
+        assert_eq!(objects, wanted);
+    }
+
+    #[test]
+    fn each_moved_pod_is_paired_with_its_node() {
+        let (web, cart) = (ObjectRef::pod(Some("shop"), "web"), ObjectRef::pod(Some("shop"), "cart"));
+        let (first, second) = (ObjectRef::node("b"), ObjectRef::node("a"));
+        let touched =
+            vec![(web.clone(), Fate::Replaced), (cart.clone(), Fate::Replaced), (first.clone(), Fate::Gets), (second.clone(), Fate::Gets)];
+        let moment = Moment { touched, ..Moment::default() };
+        assert_eq!(moment.moves().collect::<Vec<_>>(), [(&web, &first), (&cart, &second)]);
+    }
+}

@@ -1,0 +1,67 @@
+//! Commands to run, each with a button that copies it.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::visible::reveal_for_page;
+use crate::diagnose::finding::{Place, Step};
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::incidents::strings as incidents;
+use crate::ui::shell::strings as page;
+use crate::ui::widgets::clipboard::copies;
+use crate::ui::widgets::prose::prose;
+
+/// One command.
+pub fn command_line(app: &App, command: &str) -> Html {
+    // What is copied is what is read: a terminal must not get more.
+    let command = reveal_for_page(command);
+    let command = command.as_str();
+    let copied = app.state.copied.as_deref() == Some(command);
+    let word = app.t(if copied { page::COPIED } else { page::COPY });
+    let command: Rc<str> = command.into();
+    html! {
+        <div class="command">
+            <code>{ words(&command) }</code>
+            <button type="button" class="command-copy" onclick={copies(app, command.clone())} aria-label={format!("{word}: {command}")}>
+                { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
+                <span aria-live="polite">{ word }</span>
+            </button>
+        </div>
+    }
+}
+
+/// Commands with what they tell and where to run them; the place is said once for those that share it.
+pub fn steps(app: &App, steps: &[Step]) -> Html {
+    let mut place = None;
+    let items = steps.iter().map(|step| {
+        // A kubectl command needs a heading only after a command that runs on a node.
+        let heading = (*place.unwrap_or(&Place::Kubectl) != step.place).then(|| match &step.place {
+            Place::Kubectl => AttrValue::from(app.t(incidents::ON_KUBECTL)),
+            Place::Node(node) => app.p(&incidents::on_node(node)),
+        });
+        place = Some(&step.place);
+        html! {
+            <li>
+                if let Some(heading) = heading { <p class={classes!("step-place", (step.place != Place::Kubectl).then_some("is-node"))}>{ heading }</p> }
+                { command_line(app, &step.command) }
+                <p class="step-purpose">
+                    { prose(&app.p(&step.purpose)) }
+                    if !step.safe { <span class="tag is-look">{ icon(Glyph::Look) }{ app.t(incidents::CHANGES) }</span> }
+                </p>
+            </li>
+        }
+    });
+    html! { <ol class="steps">{ for items }</ol> }
+}
+
+/// Each word in a box of its own, because browsers otherwise break a line after the dash of a flag.
+fn words(command: &str) -> Html {
+    let word = |piece: &str| {
+        let word = piece.trim_end();
+        let space = piece.strip_prefix(word).unwrap_or_default();
+        html! { <><span class="command-word">{ word.to_owned() }</span>{ space.to_owned() }</> }
+    };
+    command.split_inclusive(char::is_whitespace).map(word).collect()
+}

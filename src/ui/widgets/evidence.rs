@@ -1,0 +1,123 @@
+//! Lines of the user's own text that prove something; a click shows them where they stand.
+
+use yew::prelude::*;
+
+use crate::diagnose::finding::Evidence;
+use crate::diagnose::render::quote::shorten_quote;
+use crate::export::telling::{highlights, pieces};
+use crate::ui::context::App;
+use crate::ui::incidents::strings as incidents;
+use crate::ui::lesson::class_rows::cells;
+use crate::ui::shell::strings as page;
+use crate::ui::sources::fetch_lines::want_lines;
+use crate::ui::sources::strings as sources;
+use crate::ui::state::msg::Msg;
+
+/// A longer line is shortened around its decisive words.
+const MAX_QUOTE_BYTES: usize = 260;
+
+/// The number of its first line, and that line once it has come.
+fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
+    let span = evidence.span;
+    let first = app.state.analysis.as_ref().and_then(|analysis| analysis.lines_of(span)).map_or(1, |(first, _)| first);
+    want_lines(app, span.source.0, first, first + 1);
+    (first, app.state.lines.get(span.source.0, first).map(|it| &**it))
+}
+
+/// One line with its number, and what it shows below it where `with_note`.
+pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
+    let (first, text) = first_line(app, evidence);
+    let text = text.map_or_else(|| html! { { app.t(sources::LOADING) } }, |text| marked(&shorten_quote(text.trim(), MAX_QUOTE_BYTES)));
+    let note = app.p(&evidence.note);
+    html! {
+        <div class="evidence">
+            <button type="button" class="evidence-line" onclick={app.on(Msg::Show(evidence.span))} title={&note}>
+                <span class="sr-only">{ app.t(sources::LINE) }</span>
+                <span class="evidence-number">{ first }</span>
+                <code>{ text }</code>
+            </button>
+            if with_note && !note.is_empty() { <p class="evidence-note">{ note }</p> }
+        </div>
+    }
+}
+
+/// The most telling of these lines as a plain quote, with what it shows.
+pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
+    let Some(evidence) = evidence.iter().find(|it| tells(app, it)).or_else(|| evidence.first()) else { return Html::default() };
+    let note = app.p(&evidence.note);
+    let quote = match first_line(app, evidence).1.map(str::trim) {
+        None => html! { <code>{ app.t(sources::LOADING) }</code> },
+        // The header of a table proves only that a row is absent, which the note says.
+        Some(text) if !note.is_empty() && (text.starts_with("NAME ") || text.starts_with("NAMESPACE ")) => Html::default(),
+        Some(text) => html! { <code>{ marked(&shorten_quote(text, MAX_QUOTE_BYTES)) }</code> },
+    };
+    html! {
+        <div class="evidence proof">
+            { quote }
+            if !note.is_empty() { <p class="evidence-note">{ note }</p> }
+        </div>
+    }
+}
+
+/// A shorter line is one field of an object.
+const SHORT: usize = 40;
+
+/// A row of more columns comes from `-o wide`.
+const WIDE: usize = 8;
+
+/// The line by itself, as a class sees it.
+pub fn quoted(app: &App, evidence: &Evidence) -> Html {
+    let (_, Some(text)) = first_line(app, evidence) else { return Html::default() };
+    // The head of a list or of a command shows that something is not in it: what that is stands in the note.
+    if text.starts_with("NAME") || !text.trim().contains([' ', '=']) {
+        return html! { <p class="quoted">{ app.p(&evidence.note) }</p> };
+    }
+    // `Restart Count: 31` does not say whose.
+    let whose = app.p(&evidence.note);
+    let alone = text.len() < SHORT && !text.contains(&*whose);
+    // Of a wide row, what `-o wide` adds has no room.
+    let cells = cells(text);
+    let told = if cells.len() > WIDE { cells.get(..6).unwrap_or_default().join("  ") } else { text.trim().to_owned() };
+    html! { <code class="quoted">if alone { <span class="soft">{ whose }{ app.t(page::COLON) }</span> }{ marked(&told) }</code> }
+}
+
+/// A line with the words marked that prove something.
+fn marked(line: &str) -> Html {
+    pieces(line)
+        .into_iter()
+        .map(|(text, telling)| {
+            if telling {
+                html! { <mark>{ text }</mark> }
+            } else {
+                html! { { text } }
+            }
+        })
+        .collect()
+}
+
+/// Whether a line that has come holds words that prove something.
+fn tells(app: &App, evidence: &Evidence) -> bool {
+    app.state.lines.get(evidence.span.source.0, evidence.span.line).is_some_and(|it| !highlights(it).is_empty())
+}
+
+/// The first `shown` lines, and the others behind a fold; `with_notes` says below each what it shows.
+pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes: bool) -> Html {
+    // Of several the one in sight is one that says so itself.
+    let mut evidence = evidence.to_vec();
+    if let Some(at) = evidence.iter().position(|it| tells(app, it)).filter(|at| *at >= shown) {
+        evidence.get_mut(..=at).unwrap_or_default().rotate_right(1);
+    }
+    let line = |evidence: &Evidence| html! { <li>{ evidence_line(app, evidence, with_notes) }</li> };
+    let (shown, rest) = evidence.split_at(shown.min(evidence.len()));
+    html! {
+        <>
+            <ul class="evidence-list">{ for shown.iter().map(line) }</ul>
+            if !rest.is_empty() {
+                <details class="evidence-rest">
+                    <summary>{ app.p(&incidents::more_lines(rest.len())) }</summary>
+                    <ul class="evidence-list">{ for rest.iter().map(line) }</ul>
+                </details>
+            }
+        </>
+    }
+}

@@ -1,0 +1,69 @@
+//! Moves the keyboard's focus.
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::ui::reference::view;
+use crate::ui::shell::document::element;
+use crate::ui::state::Overlay;
+use crate::ui::widgets::modal;
+
+/// To the element of that id, if there is one that takes it.
+pub fn focus(id: &str) {
+    if let Some(element) = element(id).and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+        // An element that cannot take the focus leaves it where it is.
+        let _ = element.focus();
+    }
+}
+
+/// Gives the focus to a layer that opens, and back to where it was when that closes.
+#[hook]
+pub fn use_layer_focus(layer: Option<Overlay>) {
+    use_effect_with(layer, |layer| {
+        let before = layer.and_then(|_| focused());
+        if layer.is_some() {
+            focus(modal::ID);
+        }
+        move || {
+            let _ = before.map(|element| element.focus());
+        }
+    });
+}
+
+/// The inspector covers the left column. If the focus was there, it moves into the inspector, and back when that closes.
+#[hook]
+pub fn use_inspector_focus(open: bool) {
+    use_effect_with(open, |open| {
+        let before = focused().filter(|it| *open && matches!(it.closest(".result > .column:not(.details)"), Ok(Some(_))));
+        let close = before.as_ref().and_then(|it| it.owner_document()?.query_selector(".details-back").ok()?);
+        if let Some(close) = close.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
+            let _ = close.focus();
+        }
+        move || {
+            // Whoever has moved on to the picture stays there.
+            if let Some(before) = before.filter(|_| focused().is_none_or(|it| it.tag_name() == "BODY")) {
+                let _ = before.focus();
+            }
+        }
+    });
+}
+
+/// Whether no element has the focus, as after the focused one was removed.
+pub(crate) fn is_focus_lost() -> bool {
+    web_sys::window().and_then(|it| it.document()?.active_element()).is_none_or(|it| it.tag_name() == "BODY")
+}
+
+fn focused() -> Option<HtmlElement> {
+    web_sys::window()?.document()?.active_element()?.dyn_into().ok()
+}
+
+/// Leads to the heading of an entry that opens: whoever followed a link reads on there.
+#[hook]
+pub fn use_entry_focus(entry: Option<String>) {
+    use_effect_with(entry, |entry| {
+        if entry.is_some() {
+            focus(view::HEADING);
+        }
+    });
+}

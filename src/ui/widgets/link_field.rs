@@ -1,0 +1,82 @@
+//! A link to copy: its length, where it arrives whole, and a QR code.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::base::i18n::Text;
+use crate::link::qr::qr;
+use crate::link::{COMFORTABLE, MOST};
+use crate::ui::context::App;
+use crate::ui::icons::{Glyph, icon};
+use crate::ui::route::Route;
+use crate::ui::share::strings as share;
+use crate::ui::shell::strings as page;
+use crate::ui::widgets::clipboard::copies;
+
+/// A QR code of more characters has squares too small for the camera of a phone.
+const MOST_QR: usize = 1_200;
+/// The shortest limit among mail programs: classic Outlook cuts links there.
+const MOST_MAIL: usize = 2_000;
+
+/// An address, and whether others can open it.
+pub type Address = (Rc<str>, bool);
+
+/// The whole address, or what stands behind its `#` where the page has none that others could open.
+pub fn whole(route: &Route) -> Address {
+    let fragment = route.fragment();
+    let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
+    let base = here.split('#').next().unwrap_or_default();
+    if base.starts_with("http") { (format!("{base}{fragment}").into(), true) } else { (fragment.into(), false) }
+}
+
+/// The field; `without` is said where the page has no address, `detail` of what the link carries.
+pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Text, detail: Html) -> Html {
+    let length = address.len();
+    if length > MOST {
+        return html! { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::NO_LINK) }</span></p> };
+    }
+    let copied = app.state.copied.as_deref() == Some(&**address);
+    let copy = if *opens { share::COPY_LINK } else { share::COPY_TEXT };
+    let all = Callback::from(|event: FocusEvent| {
+        if let Some(field) = event.target().and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok()) {
+            field.select();
+        }
+    });
+    html! {
+        <>
+            <div class="share-link">
+                <textarea readonly=true rows="3" aria-label={app.t(name)} onfocus={all} value={address.to_string()} />
+                <button type="button" class="button is-primary" onclick={copies(app, address.clone())}>
+                    { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
+                    <span aria-live="polite">{ app.t(if copied { page::COPIED } else { copy }) }</span>
+                </button>
+            </div>
+            if !opens { <p class="soft">{ app.t(without) }</p> }
+            { detail }
+            <div class="share-meter" role="group" aria-label={app.t(share::SURVIVES)}>
+                <strong>{ app.p(&share::length(length)) }</strong>
+                { place(app, share::QR, length <= MOST_QR) }
+                { place(app, share::MAIL, length <= MOST_MAIL) }
+                { place(app, share::CHAT, length <= COMFORTABLE) }
+            </div>
+            if length > COMFORTABLE { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::TAKE_FILE) }</span></p> }
+            if let Some(code) = Some(address).filter(|_| length <= MOST_QR).and_then(|it| qr(it)) {
+                <details class="share-qr">
+                    <summary>{ app.t(share::QR) }</summary>
+                    <svg viewBox={format!("0 0 {0} {0}", code.side)} role="img" aria-label={app.t(share::QR)} shape-rendering="crispEdges">
+                        <rect width="100%" height="100%" fill="#fff" /><path d={code.path} fill="#000" />
+                    </svg>
+                </details>
+            }
+        </>
+    }
+}
+
+/// Whether the link arrives whole somewhere.
+fn place(app: &App, name: Text, fits: bool) -> Html {
+    let (class, glyph, word) = if fits { ("tag is-ok", Glyph::Ok, share::FITS) } else { ("tag is-look", Glyph::Look, share::TOO_LONG) };
+    html! { <span {class}>{ icon(glyph) }{ app.t(name) }{ app.t(page::COLON) }{ app.t(word) }</span> }
+}

@@ -1,0 +1,145 @@
+//! Has the worker read the inputs whenever they change.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::ui::context::App;
+use crate::ui::input::{Input, ids};
+use crate::ui::state::analysis::Analysis;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::on_demand::{Answers, Queries};
+use crate::ui::state::view::View;
+use crate::ui::state::{AppState, Run};
+use crate::ui::worker::fault::Fault;
+use crate::ui::worker::fetch_details::fetch_answers;
+
+/// Starts a run for each new run number, and ends the one before.
+#[hook]
+pub fn use_analysis(app: &App) {
+    let current = use_mut_ref(|| 0_u32);
+    let under_way = use_mut_ref(|| false);
+    // The state in which the result on the screen was read.
+    let shown = use_mut_ref(|| None::<App>);
+    let app = app.clone();
+    use_effect_with(app.state.run_no, move |run| {
+        let run = *run;
+        *current.borrow_mut() = run;
+        if under_way.replace(false) {
+            app.services.client.stop();
+        }
+        let is_shown = |it: &App| app.state.analysis.as_ref().is_some_and(|analysis| analysis.run == it.state.run_no);
+        let to_restore = shown.borrow().clone().filter(|it| app.state.run == Run::Cancelled && is_shown(it));
+        if let Some(earlier) = to_restore {
+            *under_way.borrow_mut() = true;
+            spawn_local(async move {
+                let is_current = || *current.borrow() == run;
+                restore(&earlier, is_current).await;
+                if is_current() {
+                    *under_way.borrow_mut() = false;
+                }
+            });
+        } else if app.state.run == Run::Busy {
+            *under_way.borrow_mut() = true;
+            spawn_local(async move {
+                let is_current = || *current.borrow() == run;
+                let outcome = read_all(&app, run, is_current).await;
+                if !is_current() {
+                    return;
+                }
+                *under_way.borrow_mut() = false;
+                match outcome {
+                    Ok(Some((analysis, told))) => {
+                        let (told, fault) = told.map_or_else(|fault| (Answers::default(), Some(fault)), |told| (told, None));
+                        let state = AppState { analysis: None, told: Answers::default(), ..(*app.state).clone() };
+                        *shown.borrow_mut() = Some(App { state: Rc::new(state), ..app.clone() });
+                        app.send(Msg::Analysed(Rc::new(analysis), told));
+                        // What was read is shown even if the worker failed to explain a part of it.
+                        if let Some(fault) = fault {
+                            app.send(Msg::Failed(run, fault));
+                        }
+                    }
+                    Ok(None) => {}
+                    Err(fault) => app.send(Msg::Failed(run, fault)),
+                }
+            });
+        }
+    });
+}
+
+/// Cancelling terminates the worker. A new one reads the earlier inputs again, so that their result can still be explored.
+async fn restore(earlier: &App, is_current: impl Fn() -> bool) {
+    let run = earlier.state.run_no;
+    // If this fails, the result stays without details, and the notice offers to retry.
+    if matches!(read_all(earlier, run, &is_current).await, Ok(Some(_))) && is_current() {
+        earlier.services.client.note_restored(run);
+        // The empty answer renders the page again, which then asks for what it lacks.
+        earlier.send(Msg::Told(run, Answers::default()));
+    }
+}
+
+/// The result, with what the open panels need of it, so that they change with the rest of the page.
+/// `None` where a newer run has begun meanwhile: the worker belongs to that one.
+async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<Option<(Analysis, Result<Answers, Fault>)>, Fault> {
+    let client = &app.services.client;
+    let wish = app.state.wish.clone();
+    let (inputs, beside) = (ids(&app.state.inputs), ids(&app.state.beside));
+    if !client.has_inputs(&inputs) {
+        client.reset().await?;
+        for input in &app.state.inputs {
+            // A session that is taken up again goes through its rounds, so that the later ones answer what the earlier ones left open.
+            if app.state.analysis.is_none() && app.state.rounds.contains(&input.id) {
+                client.analyze(&wish).await?;
+                if !is_current() {
+                    return Ok(None);
+                }
+            }
+            if !add(app, std::slice::from_ref(input), &is_current).await? {
+                return Ok(None);
+            }
+        }
+        client.note_inputs(inputs);
+    }
+    if !client.compares(&beside) {
+        client.aside().await?;
+        if !is_current() || !add(app, &app.state.beside, &is_current).await? {
+            return Ok(None);
+        }
+        client.has_beside(beside);
+    }
+    let result = client.analyze(&wish).await?;
+    if !is_current() {
+        return Ok(None);
+    }
+    let open = Queries {
+        part: app.state.selected.clone(),
+        fault: app.state.fault_wanted(),
+        lesson: Some(app.state.homework.set).filter(|_| app.state.view == View::Lesson),
+        steps: app.state.class.is_some(),
+        picture: app.state.layout_request(),
+        diagram: app.state.diagram_request(),
+        find: app.state.query().map(str::to_owned),
+        rows: app.state.rows_request(),
+        course: app.state.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty()),
+        shared: None,
+        drill: None,
+    };
+    let told = fetch_answers(client, &open).await;
+    Ok(Some((Analysis::new(run, result, wish.older), told)))
+}
+
+/// Hands inputs over; whether the run is still wanted.
+async fn add(app: &App, inputs: &[Input], is_current: impl Fn() -> bool) -> Result<bool, Fault> {
+    for input in inputs {
+        let body = app.services.vault.body(input.id).await?;
+        if !is_current() {
+            return Ok(false);
+        }
+        app.services.client.add(&input.name, body).await?;
+        if !is_current() {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}

@@ -1,0 +1,105 @@
+//! What the page is told of a report at once. The report itself stays with the worker, which is asked for the rest: an
+//! explanation of a part, the lesson, lines of the text.
+
+use std::borrow::Cow;
+
+use crate::base::i18n::Phrase;
+use crate::compare::comparison::Comparison;
+use crate::diagnose::diagnosis::Diagnosis;
+use crate::diagnose::follow_up::Round;
+use crate::diagnose::glance::incident_age;
+use crate::explain::overview::{Fact, overview};
+use crate::model::cluster::Cluster;
+use crate::model::moment::all_moments;
+use crate::report::{Report, SourceReport, understood};
+use crate::whatif::ranking::{MOST, Point, single_points};
+use crate::wire;
+
+/// How many incidents get an age. Each takes a search through the events.
+const MAX_DATED_INCIDENTS: usize = 20;
+
+/// A report without its cluster: borrowed from the report where it is written, owned where it is read.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ReportSummary<'a> {
+    /// What was read, input by input, in the order given.
+    pub sources: Cow<'a, [SourceReport]>,
+    /// What is wrong with the cluster.
+    pub diagnosis: Cow<'a, Diagnosis>,
+    /// What each further output made of what was said before it, in order.
+    pub rounds: Cow<'a, [Round]>,
+    /// What differs from the other text, where one is given to compare with.
+    pub compared: Cow<'a, [Comparison]>,
+    /// What the text tells of the cluster as a whole.
+    pub facts: Vec<Fact>,
+    /// What the text calls the clusters that it shows; the one with most objects first.
+    pub clusters: Vec<Phrase>,
+    /// Words by which the user can name them.
+    pub handles: Vec<String>,
+    /// What files about it are called: its name, else the day of the text, else nothing.
+    pub called: String,
+    /// Which of them this is about.
+    pub shown: usize,
+    /// Single failures that would take something down, the worst first.
+    pub weak: Vec<Point>,
+    /// Whether it shows neither a node nor a pod.
+    pub empty: bool,
+    /// For how many seconds each of the first incidents has lasted at least, if the text shows it.
+    pub incident_ages: Vec<Option<i64>>,
+    /// The newest time in the text, in UTC.
+    pub newest_time: Option<String>,
+    /// The namespaces of its objects, sorted.
+    pub namespaces: Vec<String>,
+    /// The namespaces of the objects on the timeline, sorted; `None` for objects without one. Empty if the timeline is.
+    pub timeline_namespaces: Vec<Option<String>>,
+}
+
+wire! {
+    struct ReportSummary<'a> {
+        sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty, incident_ages, newest_time, namespaces,
+        timeline_namespaces
+    }
+}
+
+impl<'a> ReportSummary<'a> {
+    /// The brief of a report.
+    pub fn new(report: &'a Report) -> Self {
+        let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
+        Self {
+            sources: Cow::Borrowed(&report.sources),
+            diagnosis: Cow::Borrowed(&report.diagnosis),
+            rounds: Cow::Borrowed(&[]),
+            compared: Cow::Borrowed(&[]),
+            facts: overview(&report.cluster),
+            clusters: report.clusters().into_iter().map(|(cluster, _)| cluster.label()).collect(),
+            handles: report.clusters().into_iter().filter_map(|(cluster, _)| cluster.handle().map(str::to_owned)).collect(),
+            called: called(&report.cluster),
+            shown: report.shown,
+            weak: if report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
+            empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
+            incident_ages: dated.map(|incident| incident_age(&report.cluster, &report.diagnosis, incident)).collect(),
+            newest_time: report.cluster.now.as_ref().map(|now| now.value.utc()),
+            namespaces: namespaces(&report.cluster),
+            timeline_namespaces: timeline_namespaces(&report.cluster),
+        }
+    }
+
+    /// Whether any block was understood.
+    pub fn understood(&self) -> bool {
+        understood(&self.sources)
+    }
+}
+
+fn called(cluster: &Cluster) -> String {
+    cluster.name.clone().or_else(|| cluster.now.as_ref().map(|now| now.value.date())).unwrap_or_default()
+}
+
+fn namespaces(cluster: &Cluster) -> Vec<String> {
+    let all: std::collections::BTreeSet<&String> =
+        cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
+    all.into_iter().cloned().collect()
+}
+
+fn timeline_namespaces(cluster: &Cluster) -> Vec<Option<String>> {
+    let all: std::collections::BTreeSet<Option<String>> = all_moments(cluster).into_iter().map(|(id, _)| id.namespace).collect();
+    all.into_iter().collect()
+}
