@@ -26,7 +26,6 @@ mod users;
 mod volumes;
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
@@ -217,7 +216,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     parts::tell(&situation, &mut course);
     pod::tell(&situation, &mut course);
     loss::keeps(&situation, &lost, &mut course);
-    order::sort_by_key(&mut course.moments, |it| (it.from, it.to));
+    course.moments.sort_by_key(|it| (it.from, it.to));
     let steps = course.moments.iter_mut().flat_map(|it| &mut it.run).chain(&mut course.ask);
     steps.for_each(|step| fit(cluster, step));
     course

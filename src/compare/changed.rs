@@ -126,7 +126,7 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
         let all = it.taints.as_ref()?;
         let place = all.first().map_or_else(|| AnyObject::Node(it).line(), |it| it.span);
         let mut names: Vec<&str> = all.iter().map(|it| it.value.as_str()).collect();
-        crate::base::order::sort(&mut names);
+        names.sort();
         Some(Seen::new(if names.is_empty() { "<none>".to_owned() } else { names.join(",") }, place))
     };
     if let Some((was, is)) = taints(old).zip(taints(new)) {
@@ -160,7 +160,7 @@ fn other(old: &Other, new: &Other) -> Vec<Change> {
             && (!addresses || empty(&it.from.value) != empty(&it.to.value))
     };
     let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(told).collect();
-    crate::base::order::sort_by_key(&mut changes, |it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
+    changes.sort_by_key(|it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
     changes
 }
 

@@ -1,7 +1,6 @@
 //! Pairs the objects of two texts and finds the changes. Pods have new names after a rollout, so they are paired by workload.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
@@ -40,7 +39,7 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
             found.extend(gone_or_come(older, newer, &key, &rest));
         }
     }
-    order::sort_by(&mut found, |a: &Difference, b: &Difference| {
+    found.sort_by(|a: &Difference, b: &Difference| {
         let key = |it: &Difference| (it.trend, weight(it));
         key(a).cmp(&key(b)).then_with(|| a.objects.cmp(&b.objects))
     });
@@ -83,7 +82,7 @@ fn rests<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) ->
     }
     let known = rests.into_iter().chain(only_new.into_iter().map(|(key, new)| (key, Rest { new, ..Rest::default() })));
     let mut all: Vec<_> = known.filter(|(_, rest)| !rest.old.is_empty() || !rest.new.is_empty()).collect();
-    order::sort_by(&mut all, |a, b| a.0.cmp(&b.0));
+    all.sort_by(|a, b| a.0.cmp(&b.0));
     all.into_iter().collect()
 }
 

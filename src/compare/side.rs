@@ -2,7 +2,6 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::base::span::{SourceId, Span};
 use crate::compare::kin::Judged;
@@ -91,9 +90,9 @@ impl<'a> Side<'a> {
             nodes.chain(self.cluster.pods.values().map(AnyObject::Pod)).chain(self.cluster.others.values().map(AnyObject::Other))
         };
         let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = things().map(|it| (self.key(it.id()), it)).collect();
-        order::sort_by(&mut by_name, |a, b| a.0.cmp(&b.0));
+        by_name.sort_by(|a, b| a.0.cmp(&b.0));
         let mut families: Vec<(Key<'a>, AnyObject<'a>)> = by_name.iter().map(|(_, it)| (self.family_key(it.id()), *it)).collect();
-        order::sort_by(&mut families, |a, b| a.0.cmp(&b.0));
+        families.sort_by(|a, b| a.0.cmp(&b.0));
         let mut by_family: Map<Key<'a>, Vec<AnyObject<'a>>> = Map::new();
         for (key, thing) in families {
             by_family.slot(key, Vec::new).push(thing);
@@ -108,7 +107,7 @@ impl<'a> Side<'a> {
         let mut homeless: Map<&'a Kind, usize> = Map::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
             other.by_family.keys().map(|(kind, space, name)| (*kind, name.as_str(), *space)).collect();
-        order::sort(&mut places);
+        places.sort();
         for (kind, space, name) in self.by_family.keys() {
             if space.is_some() || kind.namespaced() == Some(false) {
                 continue;

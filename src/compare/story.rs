@@ -3,7 +3,6 @@
 use std::cmp::{Ordering, Reverse};
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::base::order::Set;
 use crate::compare::comparison::{Chapter, Point, Trend, Turn};
 use crate::compare::side::Side;
@@ -34,7 +33,7 @@ pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     for incident in &newer.diagnosis.incidents {
         chapters.extend(both.began(incident, &told));
     }
-    order::sort_by_key(&mut chapters, |it| (Reverse(it.severity), it.fate));
+    chapters.sort_by_key(|it| (Reverse(it.severity), it.fate));
     chapters
 }
 

@@ -48,8 +48,8 @@ pub fn plan(report: &Report) -> Plan {
         topology.control_plane.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())).collect();
     let is_control_plane = |name: &&String| members.contains(name) || cluster.nodes.get(*name).is_some_and(Node::is_control_plane);
     let (mut decide, mut work): (Vec<&String>, Vec<&String>) = names.iter().partition(is_control_plane);
-    order::sort_by(&mut decide, |a, b| compare_names(a, b));
-    order::sort_by(&mut work, |a, b| compare_names(a, b));
+    decide.sort_by(|a, b| compare_names(a, b));
+    work.sort_by(|a, b| compare_names(a, b));
 
     let mut pods_of: Map<String, Vec<&ObjectRef>> = Map::new();
     for pod in cluster.pods.values() {

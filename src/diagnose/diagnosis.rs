@@ -119,7 +119,7 @@ impl Diagnosis {
         for (at, finding) in self.findings.iter().enumerate() {
             all.extend(finding.objects().filter(|id| wanted(id)).map(|id| (id, at)));
         }
-        order::sort(&mut all);
+        all.sort();
         all.dedup();
         ByObject { findings: &self.findings, all }
     }

@@ -1,6 +1,5 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
-use crate::base::order;
 use crate::base::order::{Map, Set};
 use crate::diagnose::families::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
@@ -24,7 +23,7 @@ pub struct Placing<'a> {
 pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
     let mut nodes: Vec<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
-    order::sort(&mut nodes);
+    nodes.sort();
     nodes.dedup();
     let all: Set<&str> = nodes.iter().copied().collect();
     let mut placing = Placing { nodes, by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };

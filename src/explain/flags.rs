@@ -17,7 +17,6 @@ mod kube_scheduler;
 mod kubelet;
 
 use crate::base::i18n::Text;
-use crate::base::order;
 use crate::base::span::Seen;
 use crate::diagnose::facts::removals::flag_removed;
 use crate::diagnose::finding::Evidence;
@@ -90,7 +89,7 @@ pub fn explain_flags(component: &str, command: &[Seen<String>]) -> Vec<FlagNote>
 }
 
 fn risks_first(mut notes: Vec<FlagNote>) -> Vec<FlagNote> {
-    order::sort_by_key(&mut notes, |note| note.verdict);
+    notes.sort_by_key(|note| note.verdict);
     notes
 }
 

@@ -188,7 +188,7 @@ fn gather() -> Vec<Topic> {
         topic.keys.extend(topic.article.into_iter().flat_map(|it| other_names(it.id)).map(|it| plain(it)));
     }
     // Objects, states and rules stand in an order that makes sense; parts are looked up by name.
-    sort_by_key(&mut all, |it| (it.group, if it.group == Group::Parts { it.name.en.to_lowercase() } else { String::new() }));
+    all.sort_by_key(|it| (it.group, if it.group == Group::Parts { it.name.en.to_lowercase() } else { String::new() }));
     all
 }
 
@@ -268,7 +268,7 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
         }
     };
     let mut found: Vec<(u8, &Topic)> = topics().iter().filter_map(|it| Some((rank(it)?, it))).collect();
-    sort_by_key(&mut found, |(rank, _)| *rank);
+    found.sort_by_key(|(rank, _)| *rank);
     found.into_iter().map(|(_, it)| it).collect()
 }
 
@@ -286,7 +286,7 @@ pub fn near(query: &str) -> Vec<&'static Topic> {
     let named = topics().iter().filter(|it| allowed > 0 && it.group != Group::Checks);
     let mut close: Vec<((usize, usize), &'static Topic)> =
         named.filter_map(|it| Some((it.keys.iter().map(distance).min()?, it))).filter(|((typos, _), _)| *typos <= allowed).collect();
-    sort_by_key(&mut close, |(distance, _)| *distance);
+    close.sort_by_key(|(distance, _)| *distance);
     let of_words = query.split_whitespace().filter(|word| word.len() > 2).take(MAX_QUERY_WORDS).filter_map(topic);
     let mut seen = Set::default();
     close.into_iter().map(|(_, it)| it).chain(of_words).filter(|it| seen.insert(it.id.clone())).collect()

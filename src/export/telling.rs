@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use crate::base::order;
 
 /// How states that tell of trouble end, or are written: whole words of a line.
 const STATES: &[&str] = &[
@@ -86,7 +85,7 @@ pub fn highlights(line: &str) -> Vec<Range<usize>> {
             Some(from..from + line.get(from..)?.find('"')?)
         }));
     }
-    order::sort_by(&mut found, |a, b| a.start.cmp(&b.start).then(b.end.cmp(&a.end)));
+    found.sort_by(|a, b| a.start.cmp(&b.start).then(b.end.cmp(&a.end)));
     let mut apart: Vec<Range<usize>> = Vec::new();
     for next in found {
         match apart.last_mut() {

@@ -2,7 +2,6 @@
 
 use std::cmp::Reverse;
 
-use crate::base::order;
 use crate::layout::architecture::cards::cap_cards;
 use crate::layout::architecture::gather::PARTS_CAP;
 use crate::layout::canvas::{Canvas, MARGIN};
@@ -87,7 +86,7 @@ pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Opti
     let mut left = PARTS_CAP.saturating_sub(spaces.len().min(PARTS_CAP / 4) * 2).max(60);
     // Small namespaces are served first and leave their surplus to the others.
     let mut costs: Vec<usize> = open().collect();
-    order::sort(&mut costs);
+    costs.sort();
     let mut share = usize::MAX;
     for (at, cost) in costs.iter().enumerate() {
         share = left / (costs.len() - at);
@@ -104,7 +103,7 @@ pub fn rows_per_namespace(spaces: &[Space], request: &LayoutRequest) -> Vec<Opti
 pub fn sort_faults_first<T>(spaces: &mut [(Space, T)]) {
     let all: usize = spaces.iter().map(|(it, _)| it.cost).sum();
     if spaces.len() > FEW.0 && all > FEW.1 {
-        order::sort_by_key(spaces, |(it, _)| Reverse(if it.health <= Health::Unknown { Health::Ok } else { it.health }));
+        spaces.sort_by_key(|(it, _)| Reverse(if it.health <= Health::Unknown { Health::Ok } else { it.health }));
     }
 }
 

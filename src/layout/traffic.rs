@@ -9,7 +9,6 @@ pub mod routes;
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, is_serving};
 use crate::layout::request::LayoutRequest;
@@ -27,7 +26,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let mut all: Vec<(Space, Paths<'_>)> = wanted.map(|(name, paths)| (space(&ranked, name, &paths), paths)).collect();
     spaces::sort_faults_first(&mut all);
     // Services that are reachable from outside come first.
-    order::sort_by_key(&mut all, |it| it.1.ways.is_empty());
+    all.sort_by_key(|it| it.1.ways.is_empty());
     let note = note(report, &all);
     let (spaces, paths): (Vec<Space>, Vec<Paths<'_>>) = all.into_iter().unzip();
     let room = spaces::rows_per_namespace(&spaces, request);
@@ -45,7 +44,7 @@ fn space(report: &Ranked<'_>, name: &str, paths: &Paths<'_>) -> Space {
     // Two Services may have pods in common. Only their number matters, so comparing addresses in memory is enough, and fast.
     let pods = paths.rows.iter().flat_map(|it| &it.pods);
     let mut pods: Vec<(usize, bool)> = pods.map(|pod| (std::ptr::from_ref(*pod).addr(), is_serving(report, pod) == Some(true))).collect();
-    order::sort(&mut pods);
+    pods.sort();
     pods.dedup();
     let small = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
     Space {
@@ -70,9 +69,9 @@ fn capped<'a>(space: &Space, mut paths: Paths<'a>, room: usize) -> Paths<'a> {
     if space.cost <= room {
         return paths;
     }
-    order::sort_by_key(&mut paths.ways, |it| Reverse(it.card.health));
+    paths.ways.sort_by_key(|it| Reverse(it.card.health));
     paths.ways.truncate(room / 3);
-    order::sort_by_key(&mut paths.rows, |it| Reverse(row_health(it)));
+    paths.rows.sort_by_key(|it| Reverse(row_health(it)));
     let mut used = 2 + paths.ways.len();
     let fits = paths.rows.iter().take_while(|it| {
         used += cost(it);

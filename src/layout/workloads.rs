@@ -10,7 +10,6 @@ pub mod tree;
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness};
@@ -100,7 +99,7 @@ fn few(tree: &mut Tree<'_>) {
     if tree.branches.len() <= BRANCHES {
         return;
     }
-    order::sort_by_key(&mut tree.branches, |it| Reverse(it.card.health));
+    tree.branches.sort_by_key(|it| Reverse(it.card.health));
     let left = tree.branches.split_off(BRANCHES - 1);
     let of = tree.owner.card.captions.first().map(|it| if let Caption::Name(name) = it { name.as_str() } else { "" }).unwrap_or_default();
     let of = match &tree.owner.card.id {
@@ -116,7 +115,7 @@ fn capped<'a>(space: &Space, mut trees: Vec<Tree<'a>>, room: usize) -> Vec<Tree<
     if space.cost <= room {
         return trees;
     }
-    order::sort_by_key(&mut trees, |it| Reverse(it.health()));
+    trees.sort_by_key(|it| Reverse(it.health()));
     let mut used = 2;
     let fits = trees.iter().take_while(|it| {
         used += it.cost();

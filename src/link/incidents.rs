@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
 use crate::explain::incident::{self as fault, Group, Item, State};
@@ -22,7 +21,7 @@ pub fn parcel(report: &Report, all: &Payload, best: &Payload, length: usize) -> 
     let told = Told::of(report);
     let remains = |parcel: &Payload| told.remains(&opened(parcel));
     let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
-    order::sort_by_key(&mut parcels, size);
+    parcels.sort_by_key(size);
     parcels.dedup();
     // An only text that nothing was cut from can neither stay nor be left out.
     parcels.retain(|it| best.texts.len() > 1 || !includes(it, best));
@@ -47,7 +46,7 @@ fn fits(parcel: &Payload, most: usize) -> bool {
 /// The names of the texts that may be left out, the longest first.
 fn longest(parcel: &Payload) -> Vec<String> {
     let mut texts: Vec<_> = parcel.texts.iter().collect();
-    order::sort_by_key(&mut texts, |it| Reverse(it.text.len()));
+    texts.sort_by_key(|it| Reverse(it.text.len()));
     texts.into_iter().take(TRIES).map(|it| it.name.clone()).collect()
 }
 

@@ -154,7 +154,7 @@ impl Cluster {
         let logs = self.logs.iter().flat_map(|it| [it.name.as_deref(), it.namespace.as_deref(), it.program.as_deref()]);
         let names = objects.flat_map(|it| [Some(it.name.as_str()), it.namespace.as_deref()]).chain(logs).flatten();
         names.for_each(see);
-        order::sort_by(&mut odd, |a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
+        odd.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         odd.dedup();
         self.odd_names = odd;
     }

@@ -131,7 +131,7 @@ impl Cluster {
         let is_mixed = !pods.is_empty();
         pods.extend(self.pods_starting(namespace, prefix));
         if is_mixed {
-            order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+            pods.sort_by(|a, b| a.id.cmp(&b.id));
         }
         pods.into_iter()
     }
@@ -150,11 +150,11 @@ impl Cluster {
         let claims = self.graph.lookups.claims_by_ending.get_or_init(|| {
             let claims = self.others.keys().enumerate().filter(|(_, id)| id.kind == Kind::PersistentVolumeClaim);
             let mut claims: Vec<(usize, &ObjectRef)> = claims.collect();
-            order::sort_by(&mut claims, |(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
+            claims.sort_by(|(at, _), (_, id)| place(*at, id.namespace.as_deref(), &id.name, usize::MAX));
             claims.into_iter().map(|(at, _)| at).collect()
         });
         let mut found = equal_range(claims, &|at| place(*at, namespace, suffix, suffix.len())).to_vec();
-        order::sort(&mut found);
+        found.sort();
         found.into_iter().filter_map(|at| Some(self.others.nth(at)?.1))
     }
 
@@ -184,14 +184,14 @@ fn paired<'a>(
 ) -> &'a [(ObjectRef, usize)] {
     let all = index.get_or_init(|| {
         let mut all = pairs();
-        order::sort(&mut all);
+        all.sort();
         all
     });
     equal_range(all, &|(id, _)| id.cmp(wanted))
 }
 
 fn sorted<K: Ord>(mut places: Vec<usize>, key: &dyn Fn(usize) -> K) -> Vec<usize> {
-    order::sort_by_key(&mut places, |at| key(*at));
+    places.sort_by_key(|at| key(*at));
     places
 }
 

@@ -6,7 +6,6 @@ mod nodes;
 mod pods;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
@@ -133,7 +132,7 @@ fn gather(cluster: &Cluster, only: Option<&ObjectRef>) -> Vec<(ObjectRef, Vec<Mo
     logs(&mut gathered);
     changes(&mut gathered);
     let mut found = gathered.found;
-    order::sort(&mut found);
+    found.sort();
     let mut all: Vec<(ObjectRef, Vec<Moment>)> = Vec::new();
     for (id, moment) in found {
         match all.last_mut().filter(|(last, _)| *last == id) {

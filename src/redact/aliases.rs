@@ -1,7 +1,6 @@
 //! Names and addresses → pseudonyms that keep their relations: the same name is the same one everywhere, `etcd-cp-1` still belongs to `cp-1`.
 
 use crate::base::i18n::Text;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
@@ -123,7 +122,7 @@ impl Aliases {
         }
         if hide.addresses {
             let mut known: Vec<_> = names.addresses.iter().filter_map(|it| it.parse::<core::net::Ipv4Addr>().ok()).collect();
-            order::sort(&mut known);
+            known.sort();
             for address in known {
                 it.addresses.alias(&address.to_string(), None);
             }
@@ -134,7 +133,7 @@ impl Aliases {
     /// In their order, so that a list stays sorted.
     fn give(&mut self, mut names: Vec<String>, kind: AliasKind, before: &str, after: &str) {
         names.retain(|name| name.len() > 1 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
-        order::sort(&mut names);
+        names.sort();
         names.dedup();
         let width = names.len().to_string().len();
         for (at, name) in names.into_iter().enumerate() {
@@ -156,7 +155,7 @@ impl Aliases {
     /// Gives workloads names that read like some, as far as they have none that tells nothing. What is called after them changes with them.
     pub fn workloads(&mut self, mut names: Vec<String>) {
         names.retain(|name| name.len() > 2 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
-        order::sort(&mut names);
+        names.sort();
         names.dedup();
         let plants: Vec<&str> = PLANTS.split(' ').collect();
         // As many rounds as needed: `cedar`, `cedar-2`.
@@ -205,7 +204,7 @@ impl Aliases {
     /// What was replaced so far, the most frequent first.
     pub fn replaced(&self) -> Vec<Replacement> {
         let mut all: Vec<Replacement> = self.all.iter().filter(|it| it.count > 0).cloned().collect();
-        order::sort_by_key(&mut all, |it| std::cmp::Reverse(it.count));
+        all.sort_by_key(|it| std::cmp::Reverse(it.count));
         all
     }
 

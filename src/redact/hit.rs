@@ -1,7 +1,6 @@
 //! The kinds of secrets, with their words, and where one was found.
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::redact::MASK;
 use crate::{phrase, wire};
 
@@ -157,7 +156,7 @@ impl Finds<'_> {
 /// Puts what was found in a line in order; what overlaps becomes one. What is masked already is no secret.
 pub(super) fn tidy(line: &str, base: usize, before: usize, all: &mut Vec<Found>) {
     let mut fresh = all.split_off(before);
-    order::sort_by_key(&mut fresh, |it| it.from);
+    fresh.sort_by_key(|it| it.from);
     for it in fresh {
         let text = line.get((it.from as usize).saturating_sub(base)..(it.to as usize).saturating_sub(base));
         match all.get_mut(before..).and_then(<[Found]>::last_mut) {

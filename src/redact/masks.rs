@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-use crate::base::order;
 
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
 /// the parser and different objects keep different names.
@@ -50,7 +49,7 @@ impl Masks {
         if matches.is_empty() {
             return Cow::Borrowed(text);
         }
-        order::sort_by(&mut matches, |a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
+        matches.sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
         let (mut out, mut done) = (String::new(), 0);
         for (from, to, index) in matches {
             if let Some(between) = text.get(done..from) {

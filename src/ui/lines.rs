@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::base::order;
 use crate::base::order::Map;
 
 /// Lines by source and 1-based number.
@@ -34,7 +33,7 @@ impl Lines {
 /// Joins wanted lines into half-open ranges, so that neighbours are fetched by one call.
 pub fn ranges(mut wanted: Vec<(u32, u32)>) -> Vec<(u32, u32, u32)> {
     let mut ranges: Vec<(u32, u32, u32)> = Vec::new();
-    order::sort(&mut wanted);
+    wanted.sort();
     wanted.dedup();
     for (source, line) in wanted {
         match ranges.last_mut() {

@@ -92,7 +92,7 @@ fn one_a_node(cluster: &Cluster, pod: &Pod) -> bool {
         .filter_map(|it| it.node.as_ref().map(|it| it.value.as_str()))
         .collect();
     let all = nodes.len();
-    crate::base::order::sort(&mut nodes);
+    nodes.sort();
     nodes.dedup();
     all > 1 && nodes.len() == all && cluster.nodes.values().filter(|it| !it.is_control_plane()).nth(all).is_none()
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
+use crate::base::order::{Set};
 use crate::diagnose::command::command;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::explain::words::span_of;
@@ -72,7 +72,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
             kept.push(Workload::new(workload, false));
         }
     }
-    order::sort_by_key(&mut gone, |it| it.tier);
+    gone.sort_by_key(|it| it.tier);
     let down: Vec<Workload<'a>> = gone.iter().cloned().chain(pod::down(s)).collect();
     let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
     let impact = impact(s.known.cluster, &down, &stopped);

@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::whatif::Loss;
@@ -89,7 +88,7 @@ pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
             None => points.push((rank, component)),
         }
     }
-    order::sort_by_key(&mut points, |it| Reverse(it.0));
+    points.sort_by_key(|it| Reverse(it.0));
     (points.into_iter().map(|(_, point)| point).collect(), count)
 }
 

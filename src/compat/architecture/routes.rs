@@ -1,6 +1,5 @@
 //! Routes edges horizontally and vertically through the gaps between columns, from border to border.
 
-use crate::base::order;
 use crate::layout::architecture::columns::{BETWEEN, Drawn};
 use crate::layout::canvas::Canvas;
 use crate::layout::geometry::{Point, Rect};
@@ -30,7 +29,7 @@ pub fn fan_out(canvas: &mut Canvas, endpoint: usize, rows: &[Vec<&Drawn>], bus: 
             }
         }
     }
-    order::sort_by(&mut targets, |a, b| a.0.total_cmp(&b.0));
+    targets.sort_by(|a, b| a.0.total_cmp(&b.0));
     let count = targets.len();
     let step = (from.rect.w / (count as f32 + 1.0)).min(16.0);
     let first = from.rect.center().x - step * (count.saturating_sub(1)) as f32 / 2.0;

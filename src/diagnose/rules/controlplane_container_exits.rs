@@ -21,7 +21,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "controlplane-container-exits");
     // Without etcd the API server cannot start, and without that the others cannot either.
-    crate::base::order::sort_by_key(&mut facts, |it| {
+    facts.sort_by_key(|it| {
         let names = ["etcd", "kube-apiserver"];
         names.iter().position(|name| part(it) == *name).unwrap_or(names.len())
     });

@@ -1,6 +1,5 @@
 //! Controller manager and scheduler restart every day: they exit whenever they lose their lease.
 
-use crate::base::order;
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
@@ -43,7 +42,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let often =
         |pod: &&Pod| daily(pod).is_some_and(|rate| rate >= DAILY) && !pod.status.as_ref().is_some_and(|it| it.value.contains("BackOff"));
     let mut churning: Vec<&Pod> = elected().filter(often).collect();
-    order::sort_by_key(&mut churning, |pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
+    churning.sort_by_key(|pod| std::cmp::Reverse(pod.restarts.as_ref().map(|it| it.value.count)));
     let lost = lost(cluster);
     // kube-proxy has no lease. If it restarts as often, the cause is the node or its runtime.
     if lost.is_empty() && pods_of(cluster, Role::KubeProxy).any(|pod| often(&pod)) {

@@ -1,6 +1,5 @@
 //! The lease of the scheduler or the controller manager is no longer renewed.
 
-use crate::base::order;
 use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::diagnose::rule::prelude::*;
@@ -34,7 +33,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         // Only other leases of the same output show when it was printed.
         let mut others: Vec<(Stamp, Span)> =
             leases().filter(|it| it.id != lease.id).filter_map(self::renewed).filter(|(_, at)| at.source == span.source).collect();
-        order::sort(&mut others);
+        others.sort();
         // The newest may come from a node whose clock is ahead, so the second newest counts.
         let Some((newest, newest_at)) = others.iter().rev().nth(1).copied() else { continue };
         let behind = newest.0.saturating_sub(renewed.0);

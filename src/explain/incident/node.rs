@@ -57,7 +57,7 @@ pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectR
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
     let folds = nodes.len() > MOST;
     if folds {
-        order::sort_by_key(&mut nodes, |node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
+        nodes.sort_by_key(|node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
     }
     let rest = nodes.split_off(if folds { MOST - 1 } else { nodes.len() });
     let mut items: Vec<Item> = nodes
@@ -132,7 +132,7 @@ fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
     let mut taken: Vec<&ObjectRef> = Vec::new();
     let one = |pod: &&Pod| if silent || hangs(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
     let mut items: Vec<Item> = pods.iter().map(one).collect();
-    order::sort_by_key(&mut items, |it| (it.state != State::Failed, it.then.iter().any(|it| it.state == State::Done)));
+    items.sort_by_key(|it| (it.state != State::Failed, it.then.iter().any(|it| it.state == State::Done)));
     let more = items.len().saturating_sub(MOST);
     items.truncate(MOST);
     if more > 0 {

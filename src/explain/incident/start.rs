@@ -8,7 +8,6 @@ use std::cmp::Reverse;
 
 use crate::base::i18n::{Phrase, Text, thousands};
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::explain::incident::{Form, Group, Item, State, made_of};
@@ -210,7 +209,7 @@ fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
 pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
     let mut said = statements_about(cluster, id);
     // The newest first; of equal age the last in the text.
-    order::sort_by_key(&mut said, |it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
+    said.sort_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
     let of_event = |span: &Span| said.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
     // An event alone shows its own step and no other.
     let pod = cluster.pods.get(id).filter(|pod| pod.sightings.iter().any(|it| !of_event(it)));

@@ -2,7 +2,6 @@
 
 use std::sync::OnceLock;
 
-use crate::base::order::sort_by_key;
 use crate::explain::reference::{Group, topics};
 
 /// Entries whose names are everyday words: most sentences with them speak of something else.
@@ -21,7 +20,7 @@ fn terms() -> &'static [(&'static str, &'static str)] {
             .filter(|(it, name)| matches!(it.group, Group::Parts | Group::Objects) || odd(name))
             .map(|(it, name)| (name.as_str(), it.id.as_str()))
             .collect();
-        sort_by_key(&mut terms, |(name, _)| usize::MAX - name.len());
+        terms.sort_by_key(|(name, _)| usize::MAX - name.len());
         terms
     })
 }

@@ -69,7 +69,7 @@ impl<'a> OnNodes<'a> {
         // Only these nodes show their pods as cards.
         pods.extend(names.iter().filter(|it| is_detailed(it)).flat_map(|name| cluster.pods_on(name)));
         pods.retain(|it| !core.contains(&&it.id));
-        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        pods.sort_by(|a, b| a.id.cmp(&b.id));
         let placed = place_some(report, &mut pods.into_iter(), names, &order::set(names.iter().filter(|it| !is_detailed(it))));
         Self { cluster, by_name, core, placed }
     }
@@ -78,7 +78,7 @@ impl<'a> OnNodes<'a> {
         let mut column = column(report, name, &mut self.placed);
         let mut pods: Vec<&Pod> = self.cluster.pods_on(name).chain(self.by_name.remove(name).unwrap_or_default()).collect();
         pods.retain(|it| !it.has_finished() && !self.core.contains(&&it.id));
-        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        pods.sort_by(|a, b| a.id.cmp(&b.id));
         let is_member = !column.control_plane.is_empty();
         for caption in &mut column.node.captions {
             // The band says what the role is, and the inspector has the address.

@@ -1,6 +1,5 @@
 //! Report → [`Plan`]: groups, their tiles, and pods without a node. Knows no coordinates.
 
-use crate::base::order;
 use crate::base::order::Map;
 use crate::diagnose::pod_placement::{Placing, place_pods};
 use crate::layout::card::Card;
@@ -59,20 +58,20 @@ pub fn plan(report: &Report, request: &LayoutRequest) -> Plan {
     waiting.retain(|pod| is_shown(pod));
     unplaced.retain(|pod| is_shown(pod));
     let rich = Level::for_nodes(names.len()).is_rich();
-    order::sort_by(&mut names, |a, b| compare_names(a, b));
+    names.sort_by(|a, b| compare_names(a, b));
     let mut groups: Map<(Rank, String), Vec<&str>> = Map::new();
     for name in names {
         let value = cluster.nodes.get(name).and_then(|it| node_group::value(it, request.grouping.as_str()));
         groups.slot(rank(request.grouping, value), Vec::new).push(name);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    order::sort_by(&mut groups, |((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
+    groups.sort_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));
     let folds = groups.len() > OPEN_GROUPS;
     let tile = |name: &str| {
         let mut pods: Vec<&Pod> = cluster.pods_on(name).chain(by_name.get(name).into_iter().flatten().copied()).collect();
         pods.retain(|pod| is_shown(pod));
         if by_name.contains_key(name) {
-            order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+            pods.sort_by(|a, b| a.id.cmp(&b.id));
         }
         tile::node_tile(report, name, &pods, rich)
     };

@@ -1,7 +1,6 @@
 //! What an object shows in each column.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::layout::health::{Ranked, node_health, pod_health};
@@ -97,14 +96,14 @@ fn of_others(items: &[Item<'_>]) -> Vec<String> {
         false => 1,
         true => 2 + usize::from(name.starts_with("metadata.")),
     };
-    let best = counts.keys().map(|name| sort(name)).min().unwrap_or(0);
+    let best = counts.keys().map(|name| name.sort()).min().unwrap_or(0);
     let own = |name: &str| !matches!(name, "NAME" | "NAMESPACE" | "Name" | "Namespace" | "metadata.name" | "metadata.namespace");
     let mut names: Vec<(usize, &str)> =
-        counts.iter().filter(|(name, _)| sort(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
-    order::sort(&mut names);
+        counts.iter().filter(|(name, _)| name.sort() == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
+    names.sort();
     names.truncate(MOST);
     // AGE ends a row, as kubectl has it.
-    order::sort_by_key(&mut names, |(_, name)| *name == "AGE");
+    names.sort_by_key(|(_, name)| *name == "AGE");
     ["NAMESPACE", "NAME"].into_iter().chain(names.into_iter().map(|(_, name)| name)).map(str::to_owned).collect()
 }
 

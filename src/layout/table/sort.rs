@@ -2,7 +2,6 @@
 
 use std::cmp::Ordering;
 
-use crate::base::order;
 use crate::base::time::parse_age;
 use crate::model::quantity::milli;
 
@@ -47,7 +46,7 @@ fn amount(word: &str) -> Option<i64> {
 
 /// The places that belong to the keys, in their order.
 pub fn sorted(mut keyed: Vec<(Key, usize)>, descending: bool) -> Vec<usize> {
-    order::sort_by(&mut keyed, |(a, _), (b, _)| match (a, b) {
+    keyed.sort_by(|(a, _), (b, _)| match (a, b) {
         (Key::Nothing, _) | (_, Key::Nothing) => (*a == Key::Nothing).cmp(&(*b == Key::Nothing)),
         _ if descending => compare(b, a),
         _ => compare(a, b),

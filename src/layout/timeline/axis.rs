@@ -1,7 +1,6 @@
 //! Maps seconds ago to positions from left to right: with a single scale if that keeps everything apart, else in sections with different
 //! scales, so that a picture can show both last week and the last hour.
 
-use crate::base::order;
 
 /// Length of the axis.
 pub const WIDTH: f32 = 920.0;
@@ -35,7 +34,7 @@ impl Axis {
     /// An axis that covers all of these times.
     pub fn new(agos: impl Iterator<Item = i64>) -> Self {
         let mut agos: Vec<i64> = agos.map(|it| it.max(0)).collect();
-        order::sort(&mut agos);
+        agos.sort();
         let longest = agos.last().copied().unwrap_or(0).max(5);
         let newer = agos.get(agos.len() / 4).copied().unwrap_or(0);
         // If the newest quarter were within one tick of the end, it would be too dense.

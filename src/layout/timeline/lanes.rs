@@ -1,7 +1,6 @@
 //! Chooses and sorts the objects that get a lane.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Finding;
@@ -78,7 +77,7 @@ pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
             ((place, u64::MAX - bad, u64::MAX - moments.len() as u64), Lane { id, moments })
         })
         .collect();
-    order::sort_by(&mut ranked, |a, b| a.0.cmp(&b.0));
+    ranked.sort_by(|a, b| a.0.cmp(&b.0));
     let more = ranked.len().saturating_sub(CAP);
     ranked.truncate(CAP);
     (ranked.into_iter().map(|(_, lane)| lane).collect(), u32::try_from(more).unwrap_or(u32::MAX))

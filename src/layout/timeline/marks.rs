@@ -1,6 +1,5 @@
 //! The marks in an object's lane. Points that are too close together are merged; time spans are drawn below them.
 
-use crate::base::order;
 use crate::base::time::Stamp;
 use crate::layout::card::Card;
 use crate::layout::scene::Caption;
@@ -49,7 +48,7 @@ pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
     let place = |at: Stamp| axis.x(end.0 - at.0);
     let long = |it: &&Moment| place(it.to) - place(it.from) >= SHORTEST;
     let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = lane.moments.iter().partition(long);
-    order::sort_by(&mut points, |a, b| a.to.cmp(&b.to));
+    points.sort_by(|a, b| a.to.cmp(&b.to));
     let mut heaps: Vec<Group<'_>> = Vec::new();
     for moment in points {
         let x = place(moment.to);
@@ -89,7 +88,7 @@ pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
             true
         }
     });
-    order::sort_by(&mut marks, |a, b| a.x.total_cmp(&b.x));
+    marks.sort_by(|a, b| a.x.total_cmp(&b.x));
     marks
 }
 

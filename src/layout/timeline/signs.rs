@@ -1,7 +1,6 @@
 //! The first sign of each incident: the earliest warning or failure of any object that its findings are about.
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Severity;
 use crate::layout::canvas::Canvas;
@@ -39,7 +38,7 @@ pub fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
         signs.push(Sign { incident, at, headline: told.headline.clone(), health });
     }
     signs.truncate(CAP);
-    order::sort_by(&mut signs, |a, b| a.at.cmp(&b.at));
+    signs.sort_by(|a, b| a.at.cmp(&b.at));
     signs
 }
 

@@ -4,7 +4,6 @@
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
@@ -78,7 +77,7 @@ impl<'a> Index<'a> {
         let by_address = self.by_address.get_or_init(|| {
             let running = self.report.cluster.pods.values().enumerate().filter(|(_, pod)| !pod.has_finished());
             let mut all: Vec<_> = running.filter_map(|(at, pod)| Some((pod.ip.as_ref()?.value.clone(), at))).collect();
-            order::sort_by(&mut all, |a, b| a.0.cmp(&b.0));
+            all.sort_by(|a, b| a.0.cmp(&b.0));
             all
         });
         let mut pods = Vec::new();
@@ -114,7 +113,7 @@ impl<'a> Index<'a> {
                 all.extend(it.fields.iter().filter(|(path, _)| at(path)).map(|(_, seen)| seen.value.as_str()));
             }
         }
-        order::sort(&mut all);
+        all.sort();
         all.dedup();
         told.then_some(all)
     }

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::layout::architecture::workload;
 use crate::layout::card::Card;
@@ -65,20 +64,20 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Paths<'a>> {
         way(report, it, paths);
     }
     for paths in spaces.values_mut() {
-        sort(paths);
+        paths.sort();
     }
     spaces
 }
 
 /// Puts Services reachable from outside first, in the order of their ingresses, so that few lines cross.
 fn sort(paths: &mut Paths<'_>) {
-    order::sort_by_key(&mut paths.ways, |it| !matches!(it.card.id, PartId::Pod(_)));
+    paths.ways.sort_by_key(|it| !matches!(it.card.id, PartId::Pod(_)));
     let reached = first_places(paths.ways.iter().flat_map(|it| &it.to).map(|it| &it.service));
     let place = |id: &PartId| reached.get(id).copied().unwrap_or(usize::MAX);
-    order::sort_by_key(&mut paths.rows, |it| place(&it.service.id));
+    paths.rows.sort_by_key(|it| place(&it.service.id));
     let rows = first_places(paths.rows.iter().map(|it| &it.service.id));
     let first = |it: &Way| it.to.iter().filter_map(|link| rows.get(&link.service).copied()).min().unwrap_or(usize::MAX);
-    order::sort_by_key(&mut paths.ways, first);
+    paths.ways.sort_by_key(first);
 }
 
 /// Where each part first occurs.
@@ -139,7 +138,7 @@ fn set<'a>(report: &Ranked<'_>, service: &Other, behind: Behind<'a>) -> Option<(
     };
     let mut names: Vec<&str> = pods.iter().map(|pod| workload::name(pod)).collect();
     names.dedup();
-    order::sort(&mut names);
+    names.sort();
     names.dedup();
     let count = Readiness::of(report, pods.iter().copied());
     let known = pods.iter().all(|pod| is_serving(report, pod).is_some());

@@ -112,7 +112,7 @@ pub fn area(space: &Space, trees: Vec<Tree<'_>>, widths: Widths) -> Area {
     }
     let inner = Size { w: columns as f32 * (widths.half() + GAP) - GAP, h: bottoms.iter().fold(0.0, |a: f32, b| a.max(*b)) - HEAD - GAP };
     let (mut area, group) = open_namespace(space, Vec::new(), inner);
-    crate::base::order::sort_by_key(&mut places, |it| it.0);
+    places.sort_by_key(|it| it.0);
     for (tree, (_, at)) in trees.into_iter().zip(places) {
         draw(&mut area.canvas, group, tree, at, widths);
     }

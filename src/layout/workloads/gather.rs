@@ -1,7 +1,6 @@
 //! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods. Knows no shapes.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::Map;
 use crate::layout::health::Ranked;
 use crate::layout::objects::object_ref;
@@ -48,7 +47,7 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Drafts<'a>> {
         cluster.pods.values().map(|pod| (pod.id.namespace.as_deref(), owner_set(pod), pod)).collect();
     // Pods of a set usually follow each other, so runs are sorted instead of pods. The sort is stable, which keeps them sorted by name.
     let mut runs: Vec<_> = pods.chunk_by(|a, b| a.1 == b.1 && a.0 == b.0).collect();
-    order::sort_by_key(&mut runs, |run| run.first().map(|it| (it.0, it.1)));
+    runs.sort_by_key(|run| run.first().map(|it| (it.0, it.1)));
     for same in runs {
         let Some((namespace, set, _)) = same.first() else { continue };
         let place = find_workload(report, *namespace, *set);

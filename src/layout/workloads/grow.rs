@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness, object_health, pod_health};
 use crate::layout::objects::{object_ref, pod_image, ready_health, template_image};
@@ -179,7 +178,7 @@ fn newest(report: &Ranked<'_>, draft: &Draft<'_>) -> Option<String> {
         let age = it.listed.and_then(|it| report.cluster.age_of(it)).or_else(of_pods);
         known.push((Reverse(revision), revision.map_or(age?, |_| 0), name));
     }
-    order::sort(&mut known);
+    known.sort();
     match known.as_slice() {
         [first, second, ..] if (first.0, first.1) != (second.0, second.1) => Some(first.2.clone()),
         _ => None,

@@ -74,6 +74,6 @@ pub(crate) fn prompt_hosts(report: &Report) -> Vec<((u32, u32), Option<String>)>
             hosts.push(((origin.start.source.0, origin.start.line), host.map(str::to_owned)));
         }
     }
-    order::sort_by_key(&mut hosts, |it| it.0);
+    hosts.sort_by_key(|it| it.0);
     hosts
 }

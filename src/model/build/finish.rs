@@ -1,7 +1,6 @@
 //! Observations → clusters.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::{Map, Set};
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
@@ -70,7 +69,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     }
     let size = |cluster: &Cluster| cluster.nodes.len() + cluster.pods.len() + cluster.others.len();
     // The sort is stable, so the order of equal clusters depends only on the texts.
-    order::sort_by(&mut clusters, |a, b| size(b).cmp(&size(a)));
+    clusters.sort_by(|a, b| size(b).cmp(&size(a)));
     clusters
 }
 
@@ -150,7 +149,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
     }
     let newest = parts.all.iter().filter(|part| part.cluster == at).filter_map(|part| part.newest.clone());
     let mut newest: Vec<_> = newest.collect();
-    order::sort(&mut newest);
+    newest.sort();
     cluster.now = newest.into_iter().max_by_key(|it| it.value);
     complete(&mut cluster);
     cluster
@@ -167,7 +166,7 @@ fn access(parts: &Parts, at: usize) -> Vec<(String, String)> {
 /// Where dumps begin: the first part of each source that belongs to one.
 fn dumps(parts: &Parts, at: usize) -> Vec<Span> {
     let mut found: Vec<Span> = parts.all.iter().filter(|part| part.cluster == at && part.is_of_dump()).map(|part| part.first).collect();
-    order::sort(&mut found);
+    found.sort();
     found.dedup_by_key(|span| span.source);
     found
 }
@@ -207,7 +206,7 @@ fn complete(cluster: &mut Cluster) {
         .enumerate()
         .filter_map(|(at, event)| Some((event.object.clone().filter(|id| id.kind == Kind::Pod)?, at)))
         .collect();
-    order::sort(&mut about);
+    about.sort();
     for (id, at) in about {
         by_pod.slot(id, Vec::new).push(at);
     }
@@ -221,17 +220,17 @@ fn complete(cluster: &mut Cluster) {
         if let Some(now) = &cluster.now {
             count_from(pod, now.value);
         }
-        order::sort(&mut pod.sightings);
+        pod.sightings.sort();
         pod.sightings.dedup();
         if let Some(events) = by_pod.get(&pod.id) {
             pod.events.extend(events.iter().filter_map(|at| cluster.events.get(*at)).cloned());
         }
     }
-    order::sort(&mut cluster.endpoints);
+    cluster.endpoints.sort();
     cluster.endpoints.dedup_by(|a, b| a.value == b.value);
     // "Kubernetes control plane" (formerly "Kubernetes master") comes first, then the add-ons.
-    order::sort_by_key(&mut cluster.endpoints, |it| !it.value.what.starts_with("Kubernetes"));
-    order::sort(&mut cluster.scope.listings);
+    cluster.endpoints.sort_by_key(|it| !it.value.what.starts_with("Kubernetes"));
+    cluster.scope.listings.sort();
     cluster.index();
     cluster.topology = topology::topology(cluster);
 }

@@ -1,6 +1,5 @@
 //! Masks secrets before they enter the model, so that nothing made from it (findings, pictures, files, links) can contain them.
 
-use crate::base::order;
 use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::model::build::observed::Observation;
@@ -87,7 +86,7 @@ pub(in crate::model) fn fields(all: &mut Map<String, Seen<String>>) {
         variable = path.strip_suffix(".name").map(|item| redact::key_of_named_value(item, value));
     }
     // Paths are sorted as text, so the tenth comes before the second.
-    order::sort_by(&mut listed, |a, b| (a.0, a.1).cmp(&(b.0, b.1)));
+    listed.sort_by(|a, b| (a.0, a.1).cmp(&(b.0, b.1)));
     let mut arguments = ("", Arguments::default());
     for (list, _, value) in listed {
         if arguments.0 != list {

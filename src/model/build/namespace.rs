@@ -1,7 +1,6 @@
 //! Finds namespaces that a table does not print: from the same object in another output, or because some pods exist only in kube-system.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::order::{Map, Set};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::object_ref::ObjectRef;
@@ -39,7 +38,7 @@ impl Namespaces {
     /// The namespace of each part that does not print one: the one on which all its known objects agree, or kube-system if it shows
     /// static pods of the control plane.
     pub(super) fn resolve(mut self) -> Map<u32, String> {
-        order::sort(&mut self.known);
+        self.known.sort();
         self.known.dedup();
         let mut res = Map::default();
         for (part, objects) in &self.open {

@@ -144,7 +144,7 @@ fn same(a: &(Near, Observed), b: &(Near, Observed)) -> bool {
 pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change>) -> Vec<Observation> {
     let mut seen: Vec<(Near, Observed)> = near(&seen).into_iter().zip(seen).collect();
     let place = |it: &Observed| (parts.source(it.part), it.at);
-    order::sort_by(&mut seen, |(near, a), (other, b)| {
+    seen.sort_by(|(near, a), (other, b)| {
         near.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b)))
     });
     let later = later(&seen, parts);
@@ -184,7 +184,7 @@ fn later(seen: &[(Near, Observed)], parts: &Parts) -> Later {
     for same in seen.chunk_by(same).filter(|same| same.len() > 1) {
         let ages = same.iter().filter_map(|(_, it)| Some((parts.source(it.part), it.what.age()?, it.what.restarts())));
         let mut ages: Vec<(u64, i64, (u64, Option<i64>))> = ages.take(SOURCES).collect();
-        order::sort(&mut ages);
+        ages.sort();
         let name = same.first().and_then(|(_, it)| name(it)).unwrap_or_default();
         let numbered = name.rsplit_once('-').is_some_and(|(_, end)| end.bytes().all(|byte| byte.is_ascii_digit()));
         for (at, (one, age, restarts)) in ages.iter().enumerate() {

@@ -1,7 +1,6 @@
 //! What a pod requires of a node, and what nodes offer.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::pod::{Container, Pod};
@@ -15,7 +14,7 @@ pub fn selector(pod: &Pod) -> Vec<(&str, &str)> {
     let entries = pod.fields.iter().filter_map(|(path, seen)| Some((path.strip_prefix("nodeSelector.")?, seen.value.as_str())));
     let mut all: Vec<(&str, &str)> = entries.map(|(key, value)| pair(key, value)).collect();
     // The text may show the pod in both forms.
-    order::sort(&mut all);
+    all.sort();
     all.dedup();
     all
 }

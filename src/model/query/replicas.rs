@@ -67,7 +67,7 @@ impl<'a> Replicas<'a> {
             pairs.extend(pods.iter().map(|pod| (&pod.id, res.services.len())));
             res.services.push(Serving { name: ObjectRef::path(service.id.namespace.as_deref(), &service.id.name), pods });
         }
-        crate::base::order::sort(&mut pairs);
+        pairs.sort();
         for (pod, service) in pairs {
             res.services_of.slot(pod, Vec::new).push(service);
         }

@@ -34,7 +34,7 @@ pub fn matches(pod: &Pod, selector: &[(&str, &str)]) -> bool {
 /// Workloads in its namespace.
 pub fn workloads_beside<'a>(cluster: &'a Cluster, service: &'a Other) -> impl Iterator<Item = &'a Other> {
     let mut kinds = [Kind::Deployment, Kind::StatefulSet, Kind::ReplicationController];
-    crate::base::order::sort(&mut kinds);
+    kinds.sort();
     let of_kind = |kind: Kind| cluster.others.part(&|id| (&id.kind, &id.namespace).cmp(&(&kind, &service.id.namespace)));
     kinds.into_iter().flat_map(of_kind).map(|(_, it)| it)
 }

@@ -23,7 +23,7 @@ mod top;
 mod warning;
 
 use crate::base::kind::Kind;
-use crate::base::order::{self, Map};
+use crate::base::order::{Map};
 use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -66,7 +66,7 @@ impl Kubectl {
         let pasted = Pasted::read(&texts);
         let home = home(&pasted.sightings);
         let mut ids: Vec<(ObjectRef, usize)> = (0..).zip(&pasted.sightings).map(|(at, it)| (id_of(it, &home), at)).collect();
-        order::sort(&mut ids);
+        ids.sort();
         let mut objects: Map<ObjectRef, Vec<usize>> = Map::new();
         for (id, at) in ids {
             objects.slot(id, Vec::new).push(at);
@@ -149,7 +149,7 @@ impl Kubectl {
                 of_namespace = targets.iter().any(|it| it.kind.namespaced() != Some(false));
                 let mut all: Vec<String> =
                     targets.iter().map(|it| format!("{}/{}", it.kind.plural(), it.name.as_deref().unwrap_or_default())).collect();
-                order::sort(&mut all);
+                all.sort();
                 parts.append(&mut all);
             }
             ("logs", _) => parts.extend(typed.args.iter().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned())),
@@ -211,7 +211,7 @@ fn id_of(it: &Sighting, home: &str) -> ObjectRef {
 /// The namespace that was meant where none was typed: that of an object of which another place tells it.
 fn home(sightings: &[Sighting]) -> String {
     let mut known: Vec<(&str, &str)> = sightings.iter().filter_map(|it| Some((it.name.as_str(), it.namespace.as_deref()?))).collect();
-    order::sort(&mut known);
+    known.sort();
     let plain = |it: &&Sighting| it.namespace.is_none() && it.kind.namespaced() == Some(true) && matches!(it.form, Form::Row(..));
     let told = sightings.iter().filter(plain).find_map(|it| {
         let at = known.partition_point(|(name, _)| *name < it.name.as_str());

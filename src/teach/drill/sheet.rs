@@ -2,7 +2,6 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::model::query::workload::workload_name;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Briefing, Exercise, Judgement, Solution};
@@ -66,7 +65,7 @@ impl Exercise {
         let is_name = |it: &String| both.contains(it) && it.chars().any(|c| c.is_ascii_lowercase()) && *it == it.to_lowercase();
         let titled = words(&root.title.en).into_iter().filter(is_name);
         let mut all: Vec<String> = objects.map(|it| it.name.as_str()).chain(workloads).map(str::to_lowercase).chain(titled).collect();
-        order::sort(&mut all);
+        all.sort();
         all.dedup();
         // What the question names is no question.
         let told = words(&self.briefing().situation.en);

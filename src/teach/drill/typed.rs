@@ -1,6 +1,5 @@
 //! A typed command: its verb, its arguments and its flags, or what kubectl says against it.
 
-use crate::base::order;
 use crate::base::span::Span;
 use crate::ingest::command::{Command, is_tool, is_wrapper, split_outside_quotes};
 
@@ -177,7 +176,7 @@ impl Typed {
     pub fn told(&self) -> Vec<String> {
         let matters = |(name, value): &&(&str, String)| !MUTE.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();
-        order::sort(&mut flags);
+        flags.sort();
         flags
     }
 }

@@ -15,7 +15,6 @@ pub mod services;
 mod store;
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::report::Report;
 use crate::teach::lesson::case::{Case, Look, Values, mixed};
 use crate::teach::lesson::parts::parts;
@@ -121,7 +120,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
         .enumerate()
         .map(|(at, (id, _))| if seed == 0 && at < COURSE { (false, 0, at) } else { (true, mixed(seed.wrapping_add(1), id), at) })
         .collect();
-    order::sort(&mut kinds);
+    kinds.sort();
     let mut all: Vec<(bool, &str, Question)> = Vec::new();
     for (extra, _, at) in kinds {
         let Some((question, topic)) = KINDS.get(at).and_then(|kind| asked(&look, kind)) else { continue };
@@ -136,11 +135,11 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
         let before = all.iter().take(at).filter(|(_, _, it)| it.chapter == question.chapter).count();
         rounds.push((*extra, before, at));
     }
-    order::sort(&mut rounds);
+    rounds.sort();
     for (_, _, at) in rounds.into_iter().take(MOST) {
         taken.extend(all.get(at).map(|(.., question)| question.clone()));
     }
-    order::sort_by_key(&mut taken, |it| (it.chapter, it.level));
+    taken.sort_by_key(|it| (it.chapter, it.level));
     taken
 }
 
@@ -163,7 +162,7 @@ fn asked(look: &Look<'_>, (kind, find): &(&'static str, Finds)) -> Option<(Quest
             choices.push(choice((text, why)));
         }
     }
-    order::sort_by(&mut choices, |a, b| a.text.cmp(&b.text));
+    choices.sort_by(|a, b| a.text.cmp(&b.text));
     let [level, read_on, topic] = texts.words;
     let question = Question {
         id: if case.of.is_empty() { (*kind).to_owned() } else { format!("{kind}/{}", case.of) },
@@ -192,8 +191,8 @@ mod tests {
     fn each_kind_has_texts_and_each_text_a_kind() {
         let mut kinds: Vec<&str> = KINDS.iter().map(|(id, _)| *id).collect();
         let mut texts: Vec<&str> = ids(TABLE).collect();
-        order::sort(&mut kinds);
-        order::sort(&mut texts);
+        kinds.sort();
+        texts.sort();
         assert_eq!(kinds, texts);
         assert_eq!(KINDS.get(COURSE - 1).map(|(id, _)| *id), Some("kube-proxy-count"));
     }

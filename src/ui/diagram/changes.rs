@@ -37,7 +37,7 @@ impl Marks {
     pub fn new(differences: &[Difference], ahead: bool) -> Self {
         let objects = |it: &Difference| it.objects.iter().map(|id| (id.clone(), it.trend, it.fate)).collect::<Vec<_>>();
         let mut all: Vec<_> = differences.iter().flat_map(objects).collect();
-        order::sort(&mut all);
+        all.sort();
         all.dedup_by(|a, b| a.0 == b.0);
         Self { of: all, ahead, fates: Fates::default() }
     }
@@ -73,7 +73,7 @@ impl Marks {
         }
         let of_cells = part.cells.iter().flat_map(|cells| &cells.of).map(|(object, _)| object);
         let mut found: Vec<(Trend, ObjectChange)> = part.objects.iter().chain(of_cells).filter_map(|object| self.find(object)).collect();
-        order::sort(&mut found);
+        found.sort();
         let (trend, fate) = *found.first()?;
         let same = || found.iter().filter(|it| it.0 == trend);
         let (count, fate) = (same().count(), if same().all(|it| it.1 == fate) { fate } else { ObjectChange::Changed });

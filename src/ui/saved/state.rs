@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use crate::base::i18n::{Phrase, Text};
-use crate::base::order;
 use crate::ui::input::Input;
 use crate::ui::lines::Lines;
 use crate::ui::saved::session_file;
@@ -117,7 +116,7 @@ impl AppState {
             if replaced {
                 self.wish.dismissals.extend(before.wish.dismissals.iter().cloned());
             }
-            order::sort_by_key(&mut self.inputs, |input| input.id);
+            self.inputs.sort_by_key(|input| input.id);
             self.before = before.before.clone();
         }
         self.go_on(before.can_undo());

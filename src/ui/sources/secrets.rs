@@ -57,7 +57,7 @@ fn kinds(found: &[Vec<Tally>]) -> Phrase {
 /// The lines of one text, each of which leads there.
 fn lines(app: &App, index: u32, name: &str, found: &Vec<Tally>) -> Html {
     let mut lines: Vec<u32> = grave(found).flat_map(|it| it.lines.iter().copied()).collect();
-    crate::base::order::sort(&mut lines);
+    lines.sort();
     lines.dedup();
     let to = |line: &u32| {
         html! { <><button type="button" class="link-button" onclick={app.on(Msg::Open(index, Some((*line, *line))))}>{ line }</button>{ " " }</> }

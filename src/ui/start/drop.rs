@@ -10,7 +10,6 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, DragEvent, File, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 use yew::prelude::*;
 
-use crate::base::order;
 use crate::ui::context::App;
 use crate::ui::start::paste::{take_files, take_text};
 use crate::ui::state::msg::Msg;
@@ -115,6 +114,6 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
         }
         entries.extend(portion.iter().map(JsCast::unchecked_into));
     }
-    order::sort_by_key(&mut entries, FileSystemEntry::name);
+    entries.sort_by_key(FileSystemEntry::name);
     entries
 }

@@ -69,7 +69,7 @@ pub enum WhatIfMsg {
 fn stops(course: &Course) -> Vec<u32> {
     let mut stops: Vec<u32> = std::iter::once(0).chain(course.moments.iter().map(|it| it.from)).collect();
     stops.push(stops.iter().max().copied().unwrap_or_default() + AFTER);
-    order::sort(&mut stops);
+    stops.sort();
     stops.dedup();
     stops
 }

@@ -1,7 +1,7 @@
 //! The outcome of a drain: what users lose, then the verdict.
 
 use crate::base::i18n::Phrase;
-use crate::base::order::{self, Set};
+use crate::base::order::{Set};
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;
@@ -31,7 +31,7 @@ pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
             down.push(Workload::new(workload, !returns));
         }
     }
-    order::sort_by_key(&mut down, |it| it.tier);
+    down.sort_by_key(|it| it.tier);
     let users = impact(cluster, &down, &ids);
     for sentence in &users.sentences {
         append(course, sentence);

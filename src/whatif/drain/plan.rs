@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
+use crate::base::order::{Set};
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
@@ -124,7 +124,7 @@ impl<'a> Plan<'a> {
                 && (candidates.len() > budget.allowed.unwrap_or(0) || candidates.iter().any(|it| it.possible.len() + it.budgets.len() > 1))
         };
         let mut risky: Vec<&Budget<'_>> = self.budgets.iter().enumerate().filter(|(at, it)| is_risky(*at, it)).map(|(_, it)| it).collect();
-        order::sort_by_key(&mut risky, |it| it.allowed);
+        risky.sort_by_key(|it| it.allowed);
         let all = some(&risky.iter().map(|it| it.id.name.as_str()).collect::<Vec<_>>());
         (!risky.is_empty()).then(|| Doubt {
             reason: if risky.len() == 1 {

@@ -37,7 +37,7 @@ fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
     let own = cluster.events.iter().filter(|it| it.object.as_ref() == Some(id));
     let mut seen = Set::default();
     let mut all: Vec<&Event> = own.chain(pods.iter().flat_map(|it| &it.events)).filter(|it| seen.insert(it.span)).collect();
-    order::sort_by_key(&mut all, |it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
+    all.sort_by_key(|it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
     let row = |it: &Event| {
         let count = it.count.filter(|it| *it > 1).map(|it| format!("×{}", thousands(it)));
         let object = it.object.as_ref().filter(|it| *it != id).map(|it| it.name.clone());

@@ -1,7 +1,6 @@
 //! What may follow in a command: verbs, kinds, names, namespaces, flags.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::teach::drill::kubectl::{Asked, Kubectl};
 use crate::teach::drill::typed::{Reading, Typed};
 
@@ -77,7 +76,7 @@ impl Kubectl {
 /// Those that begin so, each once.
 fn matching(all: impl IntoIterator<Item = String>, beginning: &str) -> Vec<String> {
     let mut all: Vec<String> = all.into_iter().filter(|it| it.starts_with(beginning)).collect();
-    order::sort(&mut all);
+    all.sort();
     all.dedup();
     all
 }

@@ -2,7 +2,6 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Outcome};
 use crate::teach::drill::kubectl::Kubectl;
@@ -106,7 +105,7 @@ impl Kubectl {
         if !ANSWERED.contains(&typed.verb.as_str()) {
             all.retain(|it| it.starts_with("kubectl get "));
         }
-        order::sort_by_key(&mut all, |it| alike(it));
+        all.sort_by_key(|it| alike(it));
         all
     }
 

@@ -1,6 +1,5 @@
 //! What an output is piped through: `grep`, `head`, `tail`, `wc`, `sort`.
 
-use crate::base::order;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::pattern::{Pattern, Syntax};
@@ -37,7 +36,7 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
                 answer.lines = vec![Line { text: told, at: None }];
             }
             "sort" => {
-                order::sort_by(&mut answer.lines, |a, b| a.text.cmp(&b.text));
+                answer.lines.sort_by(|a, b| a.text.cmp(&b.text));
                 if rest.iter().any(|it| it.contains('r')) {
                     answer.lines.reverse();
                 }

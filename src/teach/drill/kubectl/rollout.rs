@@ -2,7 +2,6 @@
 //! Source of the messages: `rollout_status.go` and `history.go` in k8s.io/kubectl.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line};
 use crate::teach::drill::kubectl::targets::{prefixed, targets};
@@ -89,7 +88,7 @@ impl Kubectl {
         if rows.is_empty() {
             return None;
         }
-        order::sort(&mut rows);
+        rows.sort();
         let mut lines = vec![format!("{} ", prefixed(&it.kind, &it.name)), "REVISION  CHANGE-CAUSE".to_owned()];
         lines.extend(rows.iter().map(|(number, cause)| format!("{number:<10}{cause}")));
         let mut answer = printed(lines);

@@ -1,6 +1,6 @@
 //! `--sort-by`: the fields that people sort by, read from the cells that show them.
 
-use crate::base::order::{self, Map};
+use crate::base::order::{Map};
 use crate::base::time::parse_age;
 use crate::teach::drill::pasted::Sighting;
 
@@ -29,7 +29,7 @@ pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &st
     let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
     let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);
     let column = if of_event && *column == "AGE" { "LAST SEEN" } else { column };
-    order::sort_by_key(all, |it| {
+    all.sort_by_key(|it| {
         let text = cell(it, column).unwrap_or_default();
         let number = number(&text).map(|it| if *back { -it } else { it });
         (number, text)
@@ -53,7 +53,7 @@ pub(super) fn in_start_order<T: Clone>(items: &mut [T], events: &[[String; 3]]) 
     let before = items.to_vec();
     for start in starts.values() {
         let mut sorted = start.clone();
-        order::sort(&mut sorted);
+        sorted.sort();
         sorted.dedup_by_key(|it| it.0);
         if sorted.len() < start.len() {
             continue;

@@ -2,7 +2,6 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Seen;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -139,7 +138,7 @@ pub fn room(look: &Look<'_>) -> Option<Case> {
     };
     let mut nodes: Vec<(i64, &Node)> = look.cluster.nodes.values().filter_map(|it| Some((-free(it)?, it))).collect();
     (nodes.len() == look.cluster.nodes.len()).then_some(())?;
-    order::sort_by_key(&mut nodes, |(free, _)| *free);
+    nodes.sort_by_key(|(free, _)| *free);
     let ((most, node), rest) = nodes.split_first()?;
     // Room that a taint or a cordon closes is none.
     let open = node.taints.as_ref().is_some_and(|taints| taints.iter().all(|it| it.value.ends_with(":PreferNoSchedule")));

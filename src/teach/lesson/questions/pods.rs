@@ -55,7 +55,7 @@ pub fn not_ready(look: &Look<'_>) -> Option<Case> {
 /// Which pod has restarted most?
 pub fn most_restarts(look: &Look<'_>) -> Option<Case> {
     let mut pods: Vec<&Pod> = look.cluster.pods.values().filter(|pod| pod.restarts.is_some()).collect();
-    order::sort_by_key(&mut pods, |pod| std::cmp::Reverse(restarts(pod)));
+    pods.sort_by_key(|pod| std::cmp::Reverse(restarts(pod)));
     let (most, rest) = pods.split_first()?;
     (restarts(most) > restarts(rest.first()?)).then_some(())?;
     let cell = most.restarts.as_ref()?;
@@ -156,7 +156,7 @@ pub fn completed(look: &Look<'_>) -> Option<Case> {
 /// Which pod is the youngest?
 pub fn youngest(look: &Look<'_>) -> Option<Case> {
     let mut pods: Vec<(i64, &Pod)> = look.cluster.pods.values().filter_map(|pod| Some((pod.age_secs.as_ref()?.value, pod))).collect();
-    order::sort_by_key(&mut pods, |(age, _)| *age);
+    pods.sort_by_key(|(age, _)| *age);
     let ((age, first), rest) = pods.split_first()?;
     (age * 3 / 2 < rest.first()?.0).then_some(())?;
     let case =

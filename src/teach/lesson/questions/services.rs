@@ -41,7 +41,7 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
         // All pods in the network of a node have its address.
         let own = |pod: &&Pod| pod.id.namespace == service.id.namespace && !pod.has_finished() && !of_node(look, pod);
         let mut pods: Vec<&Pod> = addresses.into_iter().flat_map(|ip| look.cluster.pods_with_ip(ip)).filter(own).collect();
-        order::sort_by(&mut pods, |a, b| a.id.cmp(&b.id));
+        pods.sort_by(|a, b| a.id.cmp(&b.id));
         return pods;
     }
     pods_behind(look.cluster, &service.id)

@@ -62,7 +62,7 @@ pub fn list_of_pods() -> finding::Step {
 /// The pods that one would look at first.
 fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished()).collect();
-    order::sort_by_key(&mut pods, |it| (it.is_ready(), std::cmp::Reverse(it.restarts.as_ref().map_or(0, |it| it.value.count))));
+    pods.sort_by_key(|it| (it.is_ready(), std::cmp::Reverse(it.restarts.as_ref().map_or(0, |it| it.value.count))));
     pods.truncate(LINES);
     pods
 }
@@ -161,7 +161,7 @@ fn status(cluster: &Cluster) -> Case {
     let ready = cluster.nodes.values().filter(|it| it.is_ready() == Some(true)).count();
     let case = Case::new().with("ready", ready).with("n", cluster.nodes.len());
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
-    order::sort_by_key(&mut nodes, |it| it.is_ready());
+    nodes.sort_by_key(|it| it.is_ready());
     cells(case, "STATUS", nodes.into_iter(), |it| it.status.as_ref())
 }
 

@@ -1,7 +1,6 @@
 //! The part of a pasted list that the class reads for itself.
 
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::teach::lesson::Rows;
@@ -20,7 +19,7 @@ pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'
     else {
         return Rows::default();
     };
-    order::sort_by_key(&mut rows, |it| it.start);
+    rows.sort_by_key(|it| it.start);
     let more = list.objects.saturating_sub(u32::try_from(rows.len()).unwrap_or(u32::MAX));
     Rows { head: Some(list.span), rows, more }
 }

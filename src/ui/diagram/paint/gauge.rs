@@ -3,7 +3,6 @@
 use yew::{Html, html};
 
 use crate::base::i18n::Lang;
-use crate::base::order;
 use crate::export::captions;
 use crate::layout::diagram::chips::SMALL;
 use crate::layout::geometry::{Point, Rect};
@@ -47,7 +46,7 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
         .filter(|it| it.to == PartId::Quorum)
         .filter_map(|it| Some((*it.points.last()?, member(it.health, counts))))
         .collect();
-    order::sort_by(&mut members, |a, b| a.0.x.total_cmp(&b.0.x));
+    members.sort_by(|a, b| a.0.x.total_cmp(&b.0.x));
     let (alive, needed) = part.captions.first().map(captions::quorum).unwrap_or_default();
     let (alive, needed) = (alive.get(lang), needed.get(lang));
     let bar = bar_width(counts.0);
