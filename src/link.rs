@@ -13,6 +13,8 @@ pub mod qr;
 pub mod review;
 mod touched;
 
+use serde::{Deserialize, Serialize};
+
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
 use crate::diagnose::typed_command::is_same_host;
@@ -27,7 +29,6 @@ use crate::redact::aliases::{AliasKind, Aliases, HideOptions, Names, Replacement
 use crate::redact::hit::totals;
 use crate::report::Report;
 use crate::session::Session;
-use crate::wire;
 
 /// A link up to here survives chats and issue trackers. Source: RFC 9110, section 4.1, recommends that every party supports 8,000 octets.
 pub const COMFORTABLE: usize = 8_000;
@@ -46,7 +47,7 @@ pub struct ShareInput {
 }
 
 /// What the page is told of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Handover {
     /// The payload of a link.
     pub payload: String,
@@ -55,8 +56,6 @@ pub struct Handover {
     /// What was hidden in it.
     pub replaced: Vec<Replacement>,
 }
-
-wire! { struct Handover { payload, detail, replaced } }
 
 impl ShareInput {
     /// In letters, as the page hands it on.

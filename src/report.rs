@@ -1,5 +1,7 @@
 //! All that one analysis yields; what the page shows and the terminal prints.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::{Command, Request};
 use crate::diagnose::diagnosis::Diagnosis;
@@ -9,7 +11,6 @@ use crate::model::cluster::Cluster;
 use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;
 use crate::parse::table::reading::NO_HEADER;
-use crate::wire;
 
 /// The format of what the user answered in a word; its one row is a yes.
 pub const ANSWER: &str = "answer";
@@ -32,7 +33,7 @@ pub struct Report {
 }
 
 /// What was read from one input.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SourceReport {
     /// Which input it is, or came in: an archive holds many.
     pub input: usize,
@@ -48,8 +49,6 @@ pub struct SourceReport {
     pub problem: Option<Phrase>,
 }
 
-wire! { struct SourceReport { input, name, bytes, lines, blocks, problem } }
-
 impl SourceReport {
     /// Why reading stopped, if this is such a notice and not a file.
     pub(crate) fn stop_notice(&self) -> Option<&Phrase> {
@@ -63,7 +62,7 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
 }
 
 /// What one block was taken for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockReport {
     /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`, `top`, `answer` or `unknown`.
     pub format: String,
@@ -87,18 +86,14 @@ pub struct BlockReport {
     pub issues: Vec<IssueReport>,
 }
 
-wire! { struct BlockReport { format, resource, command, whole, namespace, lines, rows, taken_for, sure, issues } }
-
 /// A line that was not understood.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct IssueReport {
     /// 1-based line.
     pub line: u32,
     /// What was expected, and what to do.
     pub message: Phrase,
 }
-
-wire! { struct IssueReport { line, message } }
 
 impl IssueReport {
     /// Whether the line was read all the same, and only its header is missing.

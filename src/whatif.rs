@@ -25,20 +25,21 @@ mod timing;
 mod users;
 mod volumes;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
-use crate::wire;
 
 pub use crate::whatif::drain::{DrainVerdict, drain_verdict};
 use crate::whatif::failure::Failure;
 use crate::whatif::situation::{Known, Situation};
 
 /// What follows from some failures that happen at the same moment.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Course {
     /// What fails.
     pub failures: Vec<Failure>,
@@ -60,10 +61,8 @@ pub struct Course {
     pub affected: Vec<ObjectRef>,
 }
 
-wire! { struct Course { failures, title, outcome, moments, works, assumptions, ask, loss, affected } }
-
 /// Something that happens after the failure.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Moment {
     /// Seconds after the failure, at the earliest.
     pub from: u32,
@@ -83,10 +82,8 @@ pub struct Moment {
     pub run: Vec<Step>,
 }
 
-wire! { struct Moment { from, to, what, rule, source, touched, act, run } }
-
 /// What becomes of an object.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Fate {
     /// It stops.
     Stopped,
@@ -104,10 +101,8 @@ pub enum Fate {
     Gets,
 }
 
-wire! { enum Fate { Stopped, CutOff, Out, Stuck, Replaced, Weaker, Gets } }
-
 /// How much is lost; the greater, the worse.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Loss {
     /// 3: nothing can be changed any more; 2: nobody reaches the API servers; 1: the cluster's DNS or its way in is down.
     pub grave: u32,
@@ -118,8 +113,6 @@ pub struct Loss {
     /// Pods that stop.
     pub pods: u32,
 }
-
-wire! { struct Loss { grave, stuck, down, pods } }
 
 impl Loss {
     /// Whether anything is down for a while.

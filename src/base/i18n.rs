@@ -4,7 +4,8 @@
 use std::fmt::{self, Display, Formatter};
 use std::str::Split;
 
-use crate::wire;
+use serde::{Deserialize, Serialize};
+
 /// A language the page speaks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
@@ -82,15 +83,13 @@ fn parted(both: &str) -> (&str, &str) {
 }
 
 /// A text with values filled in, in both languages; made by [`phrase!`](crate::phrase).
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Phrase {
     /// English.
     pub en: String,
     /// 简体中文.
     pub zh: String,
 }
-
-wire! { struct Phrase { en, zh } }
 
 impl Phrase {
     /// The phrase in one language.

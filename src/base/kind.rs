@@ -2,19 +2,17 @@
 
 use std::fmt;
 
-use crate::wire;
+use serde::{Deserialize, Serialize};
 
 macro_rules! kinds {
     ($($variant:ident $plural:literal [$($alias:literal),*] $scope:ident;)*) => {
         /// A kind of object; [`Kind::Other`] for custom resources.
-        #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         pub enum Kind {
             $(#[doc = $plural] $variant,)*
             /// Any other kind, by the name seen in the text (plural resource or CamelCase kind).
             Other(String),
         }
-
-        wire! { enum Kind { $($variant,)* Other(name) } }
 
         impl Kind {
             /// The built-in kinds.

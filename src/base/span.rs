@@ -1,15 +1,13 @@
 //! Where in the user's own text something stands. A leaf: knows nothing.
 
-use crate::wire;
+use serde::{Deserialize, Serialize};
 
 /// Which of the texts; an index into the sources of the sitting.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SourceId(pub u32);
 
-wire! { struct SourceId(number) }
-
 /// A half-open byte range in the decoded text of one source. The text itself need not be at hand to tell the line.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Span {
     /// The input.
     pub source: SourceId,
@@ -22,8 +20,6 @@ pub struct Span {
     /// One past the last byte.
     pub end: u32,
 }
-
-wire! { struct Span { source, line, last, start, end } }
 
 impl Span {
     /// The smallest span that holds both; `self` if they are of different sources.

@@ -1,16 +1,14 @@
 //! Instants and durations as kubectl prints them. A leaf: no clock is read anywhere.
 
+use serde::{Deserialize, Serialize};
+
 mod clock;
 
 pub use clock::Clock;
 
-use crate::wire;
-
 /// Seconds since 1970-01-01T00:00:00Z.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Stamp(pub i64);
-
-wire! { struct Stamp(seconds) }
 
 const DAY: i64 = 86_400;
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];

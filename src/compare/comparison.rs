@@ -1,14 +1,15 @@
 //! The result of a comparison: plain values, with evidence from both texts.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::diagnose::finding::{Evidence, Severity};
 use crate::model::object_ref::ObjectRef;
 use crate::text;
-use crate::wire;
 
 /// The differences between two texts about one cluster.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Comparison {
     /// Whether the text given first is the newer one.
     pub swapped: bool,
@@ -28,10 +29,8 @@ pub struct Comparison {
     pub unseen: Vec<OnlyInOne>,
 }
 
-wire! { struct Comparison { swapped, known_by, kin, trend, headline, story, differences, unseen } }
-
 /// How the older text was identified.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum KnownBy {
     /// Unknown: the first one counts as the older.
     #[default]
@@ -42,10 +41,8 @@ pub enum KnownBy {
     Stamps,
 }
 
-wire! { enum KnownBy { Given, Ages, Stamps } }
-
 /// Whether two texts are from one cluster.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SameCluster {
     /// Unknown.
     #[default]
@@ -56,10 +53,8 @@ pub enum SameCluster {
     Different,
 }
 
-wire! { enum SameCluster { Untold, Same, Different } }
-
 /// The trend of a change.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Trend {
     /// A new or worse fault.
     Worse,
@@ -69,8 +64,6 @@ pub enum Trend {
     #[default]
     Neutral,
 }
-
-wire! { enum Trend { Worse, Better, Neutral } }
 
 impl Trend {
     /// The word for it.
@@ -84,7 +77,7 @@ impl Trend {
 }
 
 /// How an incident changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
     /// What.
     pub fate: Turn,
@@ -98,10 +91,8 @@ pub struct Chapter {
     pub points: Vec<Point>,
 }
 
-wire! { struct Chapter { fate, trend, severity, headline, points } }
-
 /// How an incident or a finding changed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Turn {
     /// It is new.
     New,
@@ -119,8 +110,6 @@ pub enum Turn {
     NotShown,
 }
 
-wire! { enum Turn { New, Grown, Eased, Over, Still, FirstShown, NotShown } }
-
 impl Turn {
     /// The word for it.
     pub const fn label(self) -> Text {
@@ -137,7 +126,7 @@ impl Turn {
 }
 
 /// How a finding changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
     /// What.
     pub fate: Turn,
@@ -151,10 +140,8 @@ pub struct Point {
     pub after: Option<Evidence>,
 }
 
-wire! { struct Point { fate, what, objects, before, after } }
-
 /// How an object or the pods of a workload changed.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
     /// What.
     pub fate: ObjectChange,
@@ -174,8 +161,6 @@ pub struct Difference {
     pub after: Vec<Evidence>,
 }
 
-wire! { struct Difference { fate, trend, name, objects, what, fields, before, after } }
-
 impl Difference {
     /// `cart: 3 of 3 pods were replaced`.
     pub fn phrase(&self) -> Phrase {
@@ -184,7 +169,7 @@ impl Difference {
 }
 
 /// The kind of change of an object.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ObjectChange {
     /// Only the newer text has it, and the older would have shown it.
     Appeared,
@@ -196,10 +181,8 @@ pub enum ObjectChange {
     Changed,
 }
 
-wire! { enum ObjectChange { Appeared, Vanished, Replaced, Changed } }
-
 /// A field with two values.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Field {
     /// Its name in kubectl: `STATUS`, `spec.replicas`.
     pub name: String,
@@ -209,10 +192,8 @@ pub struct Field {
     pub to: String,
 }
 
-wire! { struct Field { name, from, to } }
-
 /// Objects of a kind that only one text has, because the other has no such list.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OnlyInOne {
     /// Whether it is the newer text that has them.
     pub in_newer: bool,
@@ -225,5 +206,3 @@ pub struct OnlyInOne {
     /// The command that lists them.
     pub command: String,
 }
-
-wire! { struct OnlyInOne { in_newer, kind, count, what, command } }

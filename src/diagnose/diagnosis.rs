@@ -1,5 +1,7 @@
 //! The result of all rules for one cluster.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::order;
 use crate::diagnose::dismissal::Dismissed;
@@ -7,10 +9,9 @@ use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
 use crate::diagnose::unexplained::Unexplained;
 use crate::model::object_ref::ObjectRef;
-use crate::wire;
 
 /// Findings, the incidents they form, and what was checked.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnosis {
     /// All findings; incidents point into this by index. Most severe first, then by rule and subject.
     pub findings: Vec<Finding>,
@@ -45,7 +46,7 @@ pub struct Diagnosis {
 }
 
 /// A message in the text that is no present fault.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resolved {
     /// What it is about; the cluster if unknown.
     pub subject: ObjectRef,
@@ -55,10 +56,8 @@ pub struct Resolved {
     pub evidence: Evidence,
 }
 
-wire! { struct Resolved { subject, count, evidence } }
-
 /// Why a text without findings is not known to be healthy.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Limit {
     /// It shows no live state that a check applies to.
@@ -71,25 +70,14 @@ pub enum Limit {
     Stopped,
 }
 
-wire! { enum Limit { NoState, PartlyRead, OnlyManifests, Stopped } }
-
-wire! {
-    struct Diagnosis {
-        findings, incidents, posture, dismissed, rules_run, looked_at, not_judged, unexplained, troubled, causes, history, reasoning, limit,
-        wider_search, shell_commands
-    }
-}
-
 /// Something that the text does not cover.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gap {
     /// What is not known.
     pub what: Phrase,
     /// The command that shows it.
     pub step: Step,
 }
-
-wire! { struct Gap { what, step } }
 
 impl Diagnosis {
     /// The findings in no incident: first those about hardening, then the others.

@@ -1,12 +1,13 @@
 //! Findings that the user has set aside, so that a known oddity does not hide the next fault.
 
+use serde::{Deserialize, Serialize};
+
 use crate::catalogue::entries::entry;
 use crate::diagnose::finding::Finding;
 use crate::model::object_ref::ObjectRef;
-use crate::wire;
 
 /// The user's request to set findings aside.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dismissal {
     /// The rule's id.
     pub rule: String,
@@ -15,8 +16,6 @@ pub struct Dismissal {
     /// The user's words; may be empty.
     pub reason: String,
 }
-
-wire! { struct Dismissal { rule, subject, reason } }
 
 impl Dismissal {
     /// Whether it is about that finding.
@@ -27,12 +26,10 @@ impl Dismissal {
 }
 
 /// A finding that was set aside. It is in no incident or picture and explains nothing.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dismissed {
     /// What was found.
     pub finding: Finding,
     /// The request.
     pub by: Dismissal,
 }
-
-wire! { struct Dismissed { finding, by } }

@@ -3,16 +3,17 @@
 mod rewrite;
 mod scalars;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::span::Span;
 use crate::diagnose::edit::rewrite::only;
 use crate::model::spec::{Node, Spec};
-use crate::wire;
 
 /// The longest line that a diff shows, in bytes.
 const MAX_LINE: usize = 240;
 
 /// A change to one line of YAML or JSON.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edit {
     /// The line.
     pub span: Span,
@@ -21,9 +22,7 @@ pub struct Edit {
     change: Change,
 }
 
-wire! { struct Edit { span, key, change } }
-
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Change {
     /// Removes the line.
     Remove,
@@ -34,8 +33,6 @@ enum Change {
     /// Adds a sibling with this key and value.
     Add(String, String),
 }
-
-wire! { enum Change { Remove, Value(old, new), Key(new), Add(key, value) } }
 
 impl Edit {
     /// The lines that replace the user's line. `None` if it does not hold the field exactly once, or is too long to show.

@@ -1,13 +1,14 @@
 //! What a rule found, with its evidence.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::edit::Edit;
 use crate::model::object_ref::{NODE, ObjectRef};
-use crate::wire;
 
 /// The severity of a finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Severity {
     /// Worth knowing.
     Info,
@@ -17,10 +18,8 @@ pub enum Severity {
     Critical,
 }
 
-wire! { enum Severity { Info, Warning, Critical } }
-
 /// The confidence in a finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Confidence {
     /// One of several explanations.
     Possible,
@@ -30,10 +29,8 @@ pub enum Confidence {
     Certain,
 }
 
-wire! { enum Confidence { Possible, Likely, Certain } }
-
 /// A line of the user's text that proves something.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Evidence {
     /// Where.
     pub span: Span,
@@ -41,10 +38,8 @@ pub struct Evidence {
     pub note: Phrase,
 }
 
-wire! { struct Evidence { span, note } }
-
 /// A command to run next.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Step {
     /// The command, with real names filled in.
     pub command: String,
@@ -56,10 +51,8 @@ pub struct Step {
     pub safe: bool,
 }
 
-wire! { struct Step { command, place, purpose, safe } }
-
 /// Where a command is run.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Place {
     /// Wherever kubectl works.
     Kubectl,
@@ -67,22 +60,18 @@ pub enum Place {
     Node(String),
 }
 
-wire! { enum Place { Kubectl, Node(name) } }
-
 /// How a sentence names the node of a [`Place`]. `NODE` stands for one whose name the text does not show.
 pub(crate) fn node_in_words(node: &str) -> Phrase {
     if node == NODE { crate::phrase!("the affected node", "相关节点") } else { Phrase::untranslated(node) }
 }
 
 /// Evidence that cannot be empty, so that no finding lacks it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     first: Evidence,
     rest: Vec<Evidence>,
     edits: Vec<Edit>,
 }
-
-wire! { struct Proof { first, rest, edits } }
 
 impl Proof {
     /// A proof that starts with one line.
@@ -128,7 +117,7 @@ impl Proof {
 }
 
 /// A statement about the cluster with its evidence.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     /// The rule's id.
     pub rule: String,
@@ -151,8 +140,6 @@ pub struct Finding {
     /// The lines that prove it.
     pub evidence: Proof,
 }
-
-wire! { struct Finding { rule, severity, confidence, subject, also, title, why, fix, next, evidence } }
 
 impl Finding {
     /// Begins a critical finding; by default it is certain and about the cluster.

@@ -1,5 +1,7 @@
 //! How new output changes earlier findings.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order;
@@ -12,13 +14,13 @@ use crate::model::health::Health;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
-use crate::{phrase, wire};
+use crate::phrase;
 
 /// How many objects of an earlier finding are looked up in the new findings.
 const MAX_COMPARED_OBJECTS: usize = 16;
 
 /// The outcome for an earlier finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Outcome {
     /// A line now proves it.
     Confirmed,
@@ -36,10 +38,8 @@ pub enum Outcome {
     Unseen,
 }
 
-wire! { enum Outcome { Confirmed, Explained, Refuted, Over, Found, Seen, Unseen } }
-
 /// An earlier finding and its outcome, with the evidence for both.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
     /// The outcome.
     pub outcome: Outcome,
@@ -53,18 +53,14 @@ pub struct Answer {
     pub after: Evidence,
 }
 
-wire! { struct Answer { outcome, was, now, before, after } }
-
 /// One further output, and what it made of what was said before it; nothing, if it settles nothing.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Round {
     /// The first of its texts, by number.
     pub source: u32,
     /// What became of earlier statements, the gravest first.
     pub answers: Vec<Answer>,
 }
-
-wire! { struct Round { source, answers } }
 
 /// The outcomes for the critical and warning findings of `before`. New texts are the sources from `first_new` on; findings that they
 /// neither prove nor contradict are left out.

@@ -1,11 +1,12 @@
 //! An incident: findings joined by cause and effect.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Confidence, Severity, Step};
-use crate::wire;
 
 /// A root cause with its effects.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Incident {
     /// Index of the root finding in the report.
     pub root: usize,
@@ -29,8 +30,6 @@ pub struct Incident {
     pub settle: Vec<Step>,
 }
 
-wire! { struct Incident { root, effects, severity, confidence, headline, hit, still_works, at_risk, alternatives, settle } }
-
 impl Incident {
     /// Its findings by their indices, cause before effect.
     pub fn findings(&self) -> impl Iterator<Item = usize> + '_ {
@@ -39,7 +38,7 @@ impl Incident {
 }
 
 /// A finding that follows from another of the same incident.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Effect {
     /// Index of the finding in the report.
     pub finding: usize,
@@ -48,5 +47,3 @@ pub struct Effect {
     /// Why it follows.
     pub because: Phrase,
 }
-
-wire! { struct Effect { finding, cause, because } }

@@ -1,5 +1,7 @@
 //! Errors in the text that nothing explains. They are always shown.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 #[doc(hidden)]
@@ -7,10 +9,10 @@ use crate::base::kind::Kind;
 pub use crate::compat::statements::{is_over, unexplained};
 use crate::diagnose::finding::{Evidence, Step};
 use crate::model::object_ref::ObjectRef;
-use crate::{phrase, wire};
+use crate::phrase;
 
 /// An error in the text without a known meaning.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unexplained {
     /// What it is about; the cluster if unknown.
     pub subject: ObjectRef,
@@ -23,8 +25,6 @@ pub struct Unexplained {
     /// Commands that show more.
     pub next: Vec<Step>,
 }
-
-wire! { struct Unexplained { subject, message, count, evidence, next } }
 
 impl Unexplained {
     /// `Reported: no known_hosts entry for git.example.com`

@@ -1,13 +1,14 @@
 //! The answer to "Can it reach …?", as the inspector shows it.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::diagnose::reach::{Hop, Outcome, reach};
 use crate::model::cluster::Cluster;
-use crate::wire;
 
 /// Whether one workload can connect to another.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Connection {
     /// The answer in one line, or why the question was not understood.
     pub title: Phrase,
@@ -19,10 +20,8 @@ pub struct Connection {
     pub assumptions: Vec<Phrase>,
 }
 
-wire! { struct Connection { title, passes, checks, assumptions } }
-
 /// One thing that a connection needs.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Check {
     /// What is checked: "Service port".
     pub name: Phrase,
@@ -33,8 +32,6 @@ pub struct Check {
     /// The line that shows it.
     pub line: Option<Span>,
 }
-
-wire! { struct Check { name, passes, reason, line } }
 
 /// Follows a connection. Both ends are written as for [`reach`].
 pub fn connection(cluster: &Cluster, from: &str, to: &str) -> Connection {

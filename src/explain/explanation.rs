@@ -1,14 +1,15 @@
 //! The explanation of a selected part, as the page shows it.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::diagnose::finding::{Evidence, Step};
 use crate::explain::article::Article;
 use crate::explain::inspection::Inspection;
 use crate::model::part::PartId;
-use crate::wire;
 
 /// The content of the details panel for one part.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
     /// The part that is explained.
     pub part: PartId,
@@ -34,10 +35,8 @@ pub struct Explanation {
     pub inspection: Inspection,
 }
 
-wire! { struct Explanation { part, title, subtitle, article, state, evidence, flags, findings, next, what_if, inspection } }
-
 /// An explained flag.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FlagNote {
     /// Without dashes.
     pub flag: String,
@@ -57,10 +56,8 @@ pub struct FlagNote {
     pub remark: Option<Phrase>,
 }
 
-wire! { struct FlagNote { flag, field, value, evidence, meaning, default, verdict, remark } }
-
 /// The verdict on a flag's value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Verdict {
     /// A risk or a mistake.
     Bad,
@@ -71,5 +68,3 @@ pub enum Verdict {
     /// Neither.
     Plain,
 }
-
-wire! { enum Verdict { Bad, Notable, Good, Plain } }

@@ -8,6 +8,8 @@ pub mod selection;
 mod start;
 mod way;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order;
@@ -19,10 +21,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::report::Report;
-use crate::wire;
 
 /// Things that belong together, under a title.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
     /// What they are.
     pub title: Phrase,
@@ -32,10 +33,8 @@ pub struct Group {
     pub items: Vec<Item>,
 }
 
-wire! { struct Group { title, form, items } }
-
 /// How the items of a group stand to each other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
     /// Steps that follow each other; at most one of them has more to say than its notes.
     Steps,
@@ -47,10 +46,8 @@ pub enum Form {
     Tiles,
 }
 
-wire! { enum Form { Steps, Way, Cards, Tiles } }
-
 /// How something is, as far as the text shows it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum State {
     /// Done, or well.
     Done,
@@ -64,10 +61,8 @@ pub enum State {
     NotShown,
 }
 
-wire! { enum State { Done, Failed, Look, Waits, NotShown } }
-
 /// A step, an object, or a number of objects.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
     /// How it is.
     pub state: State,
@@ -86,8 +81,6 @@ pub struct Item {
     /// What stands behind it, or took its place.
     pub then: Vec<Self>,
 }
-
-wire! { struct Item { state, name, notes, why, line, run, about, then } }
 
 impl Item {
     fn new(state: State, name: Phrase) -> Self {

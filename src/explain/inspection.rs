@@ -1,13 +1,14 @@
 //! The facts, events, logs and source lines of a selected part, as the inspector lists them.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::wire;
 
 /// What the text shows of a part, field by field.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Inspection {
     /// The objects that the part stands for.
     pub objects: Vec<ObjectRef>,
@@ -31,10 +32,8 @@ pub struct Inspection {
     pub targets: Vec<String>,
 }
 
-wire! { struct Inspection { objects, status, is_down, shows_start, sections, events, logs, sources, caller, targets } }
-
 /// Facts under one heading.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FactSection {
     /// The heading.
     pub title: Phrase,
@@ -44,10 +43,8 @@ pub struct FactSection {
     pub items: Vec<Value>,
 }
 
-wire! { struct FactSection { title, fields, items } }
-
 /// A named fact.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Field {
     /// Its name.
     pub name: Phrase,
@@ -55,10 +52,8 @@ pub struct Field {
     pub values: Vec<Value>,
 }
 
-wire! { struct Field { name, values } }
-
 /// A value, which may lead to another part.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Value {
     /// The value.
     pub text: Phrase,
@@ -70,10 +65,8 @@ pub struct Value {
     pub link: Option<PartId>,
 }
 
-wire! { struct Value { text, note, tone, link } }
-
 /// Whether a value is as it should be, the worst first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Tone {
     /// Broken.
     Bad,
@@ -86,10 +79,8 @@ pub enum Tone {
     Good,
 }
 
-wire! { enum Tone { Bad, Warning, Plain, Good } }
-
 /// An event.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventRow {
     /// Whether its type is `Warning`.
     pub is_warning: bool,
@@ -103,10 +94,8 @@ pub struct EventRow {
     pub span: Span,
 }
 
-wire! { struct EventRow { is_warning, reason, details, message, span } }
-
 /// Consecutive lines of the text.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Excerpt {
     /// Whose they are; may be empty.
     pub title: String,
@@ -117,8 +106,6 @@ pub struct Excerpt {
     /// The place at which the whole text opens.
     pub span: Span,
 }
-
-wire! { struct Excerpt { title, first, last, span } }
 
 impl Value {
     pub(super) fn new(text: impl Into<Phrase>) -> Self {

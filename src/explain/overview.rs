@@ -1,15 +1,16 @@
 //! Facts about the whole cluster, each with its place in the text; shown while no part is selected.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::Certainty;
 use crate::model::products;
 use crate::text;
-use crate::wire;
 
 /// One fact.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fact {
     /// What it is about: "Pod network".
     pub label: Phrase,
@@ -22,8 +23,6 @@ pub struct Fact {
     /// Its place in the text, if it is a single line.
     pub span: Option<Span>,
 }
-
-wire! { struct Fact { label, value, inferred, sign, span } }
 
 /// The most changes that are listed.
 const CHANGES: usize = 12;

@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-
 /// How states that tell of trouble end, or are written: whole words of a line.
 const STATES: &[&str] = &[
     "BackOff",

@@ -20,6 +20,8 @@ mod wires;
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 use crate::layout::architecture::gather::notes;
 use crate::layout::architecture::nodes::names;
 use crate::layout::canvas::Canvas;
@@ -33,14 +35,14 @@ use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::spec::Form;
+use crate::phrase;
 use crate::report::Report;
-use crate::{phrase, wire};
 
 /// The narrowest room that is laid out, in CSS pixels.
 const MIN_WIDTH: u32 = 300;
 
 /// The room for a diagram, and what it must show in full.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DiagramRequest {
     /// The width of the room, in CSS pixels.
     pub width: u32,
@@ -61,8 +63,6 @@ pub struct DiagramRequest {
     /// The pods that a failure displaces, each with a node on which its replacement could start.
     pub moves: Vec<(ObjectRef, String)>,
 }
-
-wire! { struct DiagramRequest { width, height, incident, objects, parts, namespace, opened, only_focus, moves } }
 
 /// The chip that folds everything that the user has opened.
 pub fn close_chip() -> PartId {

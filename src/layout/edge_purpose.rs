@@ -1,9 +1,9 @@
 //! What an edge between two parts is for. Knows no words.
 
-use crate::wire;
+use serde::{Deserialize, Serialize};
 
 /// The purpose of an edge.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EdgePurpose {
     /// kubectl sends commands to the cluster.
     Command,
@@ -18,5 +18,3 @@ pub enum EdgePurpose {
     /// A Service distributes connections to its pods.
     Spread,
 }
-
-wire! { enum EdgePurpose { Command, Request, Store, Agree, Route(path), Spread } }

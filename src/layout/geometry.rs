@@ -1,8 +1,9 @@
 //! Points, sizes and rectangles in the scene's own units (CSS pixels at zoom 1). y grows downwards.
 
-use crate::wire;
+use serde::{Deserialize, Serialize};
+
 /// A point.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Point {
     /// To the right.
     pub x: f32,
@@ -10,10 +11,8 @@ pub struct Point {
     pub y: f32,
 }
 
-wire! { struct Point { x, y } }
-
 /// A width and a height.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Size {
     /// Width.
     pub w: f32,
@@ -21,10 +20,8 @@ pub struct Size {
     pub h: f32,
 }
 
-wire! { struct Size { w, h } }
-
 /// An upright rectangle.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Rect {
     /// Left edge.
     pub x: f32,
@@ -35,8 +32,6 @@ pub struct Rect {
     /// Height.
     pub h: f32,
 }
-
-wire! { struct Rect { x, y, w, h } }
 
 impl Rect {
     /// The right edge.

@@ -1,10 +1,11 @@
 //! Describes the wanted picture. Equal requests have equal answers.
 
+use serde::{Deserialize, Serialize};
+
 use crate::model::part::PartId;
-use crate::wire;
 
 /// What to draw, and how.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LayoutRequest {
     /// Which picture.
     pub picture: Picture,
@@ -15,8 +16,6 @@ pub struct LayoutRequest {
     /// Whether the window is as narrow as a phone's. Then a single node stays one column wide.
     pub narrow: bool,
 }
-
-wire! { struct LayoutRequest { picture, grouping, toggled, narrow } }
 
 /// The group in [`LayoutRequest::toggled`] that names the only namespace to draw. Being there, it is part of the page's address.
 pub(crate) const ONLY: &str = "only";
@@ -36,7 +35,7 @@ pub(crate) fn only_namespace(toggled: &[PartId]) -> Option<&str> {
 }
 
 /// The pictures of a cluster.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Picture {
     /// The components of the cluster and their connections.
     #[default]
@@ -51,10 +50,8 @@ pub enum Picture {
     Timeline,
 }
 
-wire! { enum Picture { Architecture, Nodes, Traffic, Workloads, Timeline } }
-
 /// Criteria for grouping nodes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Grouping {
     /// Control plane or worker, and other roles.
     #[default]
@@ -68,8 +65,6 @@ pub enum Grouping {
     /// The container runtime.
     Runtime,
 }
-
-wire! { enum Grouping { Role, Zone, Pool, Version, Runtime } }
 
 impl Grouping {
     /// All, in the order of the menu.

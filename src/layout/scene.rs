@@ -3,14 +3,15 @@
 mod caption;
 
 pub use self::caption::{Caption, Fineness};
+use serde::{Deserialize, Serialize};
+
 use crate::base::kind::Kind;
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
-use crate::wire;
 
 /// A picture: parts in painting order (parents before children) and the edges between them.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Scene {
     /// Width and height of everything.
     pub size: Size,
@@ -19,8 +20,6 @@ pub struct Scene {
     /// Edges, drawn above groups and below cards.
     pub edges: Vec<Edge>,
 }
-
-wire! { struct Scene { size, parts, edges } }
 
 impl Scene {
     /// How many SVG elements it takes to draw it.
@@ -35,7 +34,7 @@ impl Scene {
 }
 
 /// One part.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Part {
     /// Its identity, stable between runs.
     pub id: PartId,
@@ -59,8 +58,6 @@ pub struct Part {
     pub cells: Option<Cells>,
 }
 
-wire! { struct Part { id, parent, rect, shape, health, presence, captions, objects, focusable, cells } }
-
 impl Part {
     /// Whether it is that object's own part, and does not merely list it.
     pub(crate) fn is(&self, object: &ObjectRef) -> bool {
@@ -73,7 +70,7 @@ impl Part {
 }
 
 /// Squares in rows, one for each object, because hundreds of thousands of pods as separate parts would be too many.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cells {
     /// Upper left corner of the first square.
     pub at: Point,
@@ -84,8 +81,6 @@ pub struct Cells {
     /// The object and health of each square, in order.
     pub of: Vec<(ObjectRef, Health)>,
 }
-
-wire! { struct Cells { at, columns, pitch, of } }
 
 impl Cells {
     /// Size of a square relative to the distance.
@@ -117,7 +112,7 @@ impl Cells {
 }
 
 /// The shape of a part.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Shape {
     /// A large rounded area.
     Group,
@@ -163,15 +158,8 @@ pub enum Shape {
     Label,
 }
 
-wire! {
-    enum Shape {
-        Group, Section, Card, Client, Endpoint, Gauge { members, alive, needed }, Note, Tile, Meter { permille }, Lane, Mark, Tick, Band, Chip,
-        Callout, Label
-    }
-}
-
 /// Health, best first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Health {
     /// Healthy.
     #[default]
@@ -184,10 +172,8 @@ pub enum Health {
     Broken,
 }
 
-wire! { enum Health { Ok, Unknown, Look, Broken } }
-
 /// How a part is known.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Drawn {
     /// Seen in the text.
     #[default]
@@ -200,10 +186,8 @@ pub enum Drawn {
     NotShown,
 }
 
-wire! { enum Drawn { Seen, Inferred, Absent, NotShown } }
-
 /// An edge between two parts.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Edge {
     /// The first part.
     pub from: PartId,
@@ -218,5 +202,3 @@ pub struct Edge {
     /// Its purpose and port, shown on request.
     pub purpose: Option<Caption>,
 }
-
-wire! { struct Edge { from, to, points, health, label, purpose } }

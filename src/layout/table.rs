@@ -5,6 +5,8 @@ mod cells;
 mod filter;
 mod sort;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order;
@@ -14,13 +16,12 @@ use crate::layout::table::cells::{Item, columns, item, items, kinds};
 use crate::layout::table::sort::Key;
 use crate::model::part::PartId;
 use crate::report::Report;
-use crate::wire;
 
 /// More rows than this are not sent at once.
 const MOST: u32 = 400;
 
 /// Which rows are wanted.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RowsRequest {
     /// Objects of which kind; of none, or of one that the text does not show, the first that it shows.
     pub kind: Option<Kind>,
@@ -36,8 +37,6 @@ pub struct RowsRequest {
     pub to: u32,
 }
 
-wire! { struct RowsRequest { kind, sort, descending, filter, from, to } }
-
 impl RowsRequest {
     /// Whether another request is for the same rows in the same order, though perhaps for others of them.
     pub fn is_like(&self, other: &Self) -> bool {
@@ -47,7 +46,7 @@ impl RowsRequest {
 }
 
 /// Rows, and what they are rows of.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rows {
     /// The kinds that the text shows, with how many objects of each.
     pub kinds: Vec<(Kind, u32)>,
@@ -63,10 +62,8 @@ pub struct Rows {
     pub rows: Vec<Row>,
 }
 
-wire! { struct Rows { kinds, kind, columns, total, from, rows } }
-
 /// A column.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Column {
     /// Its heading, as kubectl has it.
     pub title: String,
@@ -74,10 +71,8 @@ pub struct Column {
     pub width: u32,
 }
 
-wire! { struct Column { title, width } }
-
 /// One object.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
     /// What is explained when it is chosen.
     pub part: PartId,
@@ -88,8 +83,6 @@ pub struct Row {
     /// The worst finding about it; empty for none.
     pub finding: Phrase,
 }
-
-wire! { struct Row { part, health, cells, finding } }
 
 /// The rows of a report, with the order that was made last: scrolling lists and sorts nothing anew.
 #[derive(Default)]

@@ -10,6 +10,8 @@ mod spread;
 
 use std::borrow::Cow;
 
+use serde::{Deserialize, Serialize};
+
 use crate::ingest::link_format::named::Named;
 use crate::link::excerpt::kept::Kept;
 use crate::link::excerpt::needless::Needless;
@@ -17,7 +19,6 @@ use crate::link::excerpt::objects::Objects;
 use crate::link::excerpt::plain::Plain;
 use crate::link::excerpt::spread::Spread;
 use crate::report::{BlockReport, Report};
-use crate::wire;
 
 /// Takes a line: number of the source, number of the line, its text.
 pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
@@ -29,7 +30,7 @@ const LONG: usize = 1_000;
 const HOST_PROMPT: &str = "root@";
 
 /// How much of a healthy cluster goes along.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Detail {
     /// Everything.
     #[default]
@@ -39,8 +40,6 @@ pub enum Detail {
     /// The same for nodes, and only those pods that the incidents touch.
     Incidents,
 }
-
-wire! { enum Detail { Whole, ReportSummary, Incidents } }
 
 /// The texts, and the new places of the blocks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

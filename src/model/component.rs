@@ -1,10 +1,11 @@
 //! The role of a pod in its cluster, and how certain that is.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
-use crate::wire;
 
 /// What a component does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
     /// kube-apiserver.
     ApiServer,
@@ -48,13 +49,6 @@ pub enum Role {
     Management,
     /// Anything else that was recognised.
     AddOn,
-}
-
-wire! {
-    enum Role {
-        ApiServer, Etcd, ControllerManager, Scheduler, CloudControllerManager, KubeProxy, Cni, CniController, Dns, Metrics, Storage,
-        Ingress, LoadBalancer, Mesh, Monitoring, Logging, Delivery, Security, Autoscaling, Management, AddOn
-    }
 }
 
 impl Role {

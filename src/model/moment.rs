@@ -5,16 +5,17 @@ mod events;
 mod nodes;
 mod pods;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::base::time::Stamp;
 use crate::model::cluster::Cluster;
 use crate::model::log_fact::{Level, LogFact};
 use crate::model::object_ref::ObjectRef;
-use crate::wire;
 
 /// What happened.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum MomentKind {
     /// An event, by its reason.
     Event(String),
@@ -36,12 +37,6 @@ pub enum MomentKind {
     Log(String),
     /// The last renewal of a node's lease.
     Renewed,
-}
-
-wire! {
-    enum MomentKind {
-        Event(reason), Created, Deleted, Restarted, Started(name), Ended(name, reason), Condition(kind, status), Changed(field), Log(id), Renewed
-    }
 }
 
 /// How serious it was.

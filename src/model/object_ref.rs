@@ -2,9 +2,10 @@
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::kind::Kind;
 use crate::base::strings::without_generated;
-use crate::wire;
 
 /// The placeholder for a pod whose name was not copied, as in the usage of kubectl (`kubectl logs POD`). Real names have no capitals.
 pub const POD: &str = "POD";
@@ -16,7 +17,7 @@ pub(crate) const CONTAINER_NAME: &str = "CONTAINER";
 pub const NAME: &str = "NAME";
 
 /// Kind, namespace and name: what identifies an object in one cluster.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ObjectRef {
     /// The kind.
     pub kind: Kind,
@@ -25,8 +26,6 @@ pub struct ObjectRef {
     /// Its name.
     pub name: String,
 }
-
-wire! { struct ObjectRef { kind, namespace, name } }
 
 impl ObjectRef {
     /// The name with its namespace, if known: `shop/cart`.

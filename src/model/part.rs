@@ -1,11 +1,12 @@
 //! The parts of a cluster that pictures draw, the panel explains and links select.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::time::Stamp;
 use crate::model::object_ref::ObjectRef;
-use crate::wire;
 
 /// A selectable part. In a link it is written as `node/worker-1`, `pod/kube-system/etcd-a`, `ghost/etcd/cp-3`, `quorum`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum PartId {
     /// The user with kubectl.
     Kubectl,
@@ -55,13 +56,6 @@ pub enum PartId {
     },
 }
 
-wire! {
-    enum PartId {
-        Kubectl, Endpoint, Quorum, Node(name), Section { of, section }, Pod(object), Component { product, node }, Product(id), NotShown, Group { by, name },
-        Moment { of, from, to, lasting }
-    }
-}
-
 impl PartId {
     /// The links from a Service to its pods. In a list of parts, it says that the pods of the list are behind this Service.
     pub(crate) fn backends(service: &ObjectRef) -> Self {
@@ -70,7 +64,7 @@ impl PartId {
 }
 
 /// A titled area.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Section {
     /// Control-plane components of a node.
     ControlPlane,
@@ -81,5 +75,3 @@ pub enum Section {
     /// Pods whose node is unknown.
     ClusterServices,
 }
-
-wire! { enum Section { ControlPlane, EveryNode, Workloads, ClusterServices } }

@@ -1,10 +1,11 @@
 //! Corrections by the user. They take precedence over the text.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::time::Stamp;
-use crate::wire;
 
 /// A correction. Empty fields are read from the text.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CorrectedFields {
     /// The plural name of the resource.
     pub resource: Option<String>,
@@ -18,10 +19,8 @@ pub struct CorrectedFields {
     pub ignored: bool,
 }
 
-wire! { struct CorrectedFields { resource, namespace, at, cluster, ignored } }
-
 /// A correction and the block it is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Correction {
     /// Name of the source.
     pub source: String,
@@ -30,5 +29,3 @@ pub struct Correction {
     /// What was said.
     pub told: CorrectedFields,
 }
-
-wire! { struct Correction { source, line, told } }

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::base::time::Clock;
@@ -11,7 +13,6 @@ use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
 use crate::parse::unit::UnitReport;
-use crate::wire;
 
 /// What is known before a block is read.
 #[derive(Clone, Debug, Default)]
@@ -91,7 +92,7 @@ pub trait Sink {
 }
 
 /// How certain the recognition of a block is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum MatchCertainty {
     /// Several formats match.
     Guessed,
@@ -100,8 +101,6 @@ pub enum MatchCertainty {
     /// The format is clear.
     Certain,
 }
-
-wire! { enum MatchCertainty { Guessed, Likely, Certain } }
 
 /// A recognised part.
 #[derive(Clone, Debug, PartialEq, Eq)]

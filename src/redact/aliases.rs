@@ -1,13 +1,15 @@
 //! Names and addresses → pseudonyms that keep their relations: the same name is the same one everywhere, `etcd-cp-1` still belongs to `cp-1`.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Text;
 use crate::base::order::Map;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
-use crate::{text, wire};
+use crate::text;
 
 /// What is to be hidden beside secrets.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "four switches of the user")]
 pub struct HideOptions {
     /// IP addresses.
@@ -19,8 +21,6 @@ pub struct HideOptions {
     /// Image registries.
     pub registries: bool,
 }
-
-wire! { struct HideOptions { addresses, hosts, namespaces, registries } }
 
 /// The names that a text is known to hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct Names {
 }
 
 /// What was replaced.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AliasKind {
     /// A secret.
     Secret(Secret),
@@ -53,8 +53,6 @@ pub enum AliasKind {
     /// A workload.
     Workload,
 }
-
-wire! { enum AliasKind { Secret(kind), Address, Host, Namespace, Registry, Workload } }
 
 impl AliasKind {
     /// Its name; of a secret only that it is one, its kind has words of its own.
@@ -71,7 +69,7 @@ impl AliasKind {
 }
 
 /// One line of the preview.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replacement {
     /// What it is.
     pub kind: AliasKind,
@@ -82,8 +80,6 @@ pub struct Replacement {
     /// How often.
     pub count: u32,
 }
-
-wire! { struct Replacement { kind, was, is, count } }
 
 /// Words that tell nothing of whoever uses them; many also stand in kubectl's own output, where they must stay.
 const COMMON: &str = " admin api app application apps argocd auth backend build cache ci cluster com config control-plane controlplane core data database db \

@@ -1,11 +1,13 @@
 //! The kinds of secrets, with their words, and where one was found.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
+use crate::phrase;
 use crate::redact::MASK;
-use crate::{phrase, wire};
 
 /// What kind of secret it is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Secret {
     /// A private key, as PEM or in base64.
     PrivateKey,
@@ -26,8 +28,6 @@ pub enum Secret {
     /// An e-mail address.
     Mail,
 }
-
-wire! { enum Secret { PrivateKey, Password, Token, SecretData, Data, Output, ConfigData, Env, Mail } }
 
 impl Secret {
     /// All of them, the gravest first.
@@ -74,7 +74,7 @@ impl Secret {
 }
 
 /// How many secrets of a kind a text holds.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     /// The kind.
     pub kind: Secret,
@@ -83,8 +83,6 @@ pub struct Tally {
     /// The lines of the first of them, 1-based.
     pub lines: Vec<u32>,
 }
-
-wire! { struct Tally { kind, count, lines } }
 
 /// So many lines are named for each kind.
 const LINES: usize = 20;

@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 
-
 /// Strings to mask. Each is replaced by a word that is also valid as a name (`masked1`, `masked2`, …), so that the text stays readable for
 /// the parser and different objects keep different names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

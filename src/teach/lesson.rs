@@ -3,12 +3,13 @@
 //! Both are made from what the text shows: a step without material asks for its command, and a question is asked only if the text
 //! has exactly one answer.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::span::Span;
 use crate::diagnose::finding::{self, Evidence};
 use crate::model::part::PartId;
 use crate::text;
-use crate::wire;
 
 mod case;
 mod parts;
@@ -20,7 +21,7 @@ pub use questions::{every_question, questions};
 pub use steps::steps;
 
 /// A part of the course.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Chapter {
     /// The nodes and their two halves.
     Nodes,
@@ -37,8 +38,6 @@ pub enum Chapter {
     /// What the outputs tell together.
     Reading,
 }
-
-wire! { enum Chapter { Nodes, Components, ApiServer, Pods, Network, Failure, Reading } }
 
 impl Chapter {
     /// All, in the order of the course.
@@ -59,7 +58,7 @@ impl Chapter {
 }
 
 /// One screen of the guided lesson.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     /// Kebab-case, unique in a lesson, the same for every cluster: `node-roles`, `etcd`.
     pub id: String,
@@ -87,8 +86,6 @@ pub struct Step {
     pub run: Option<finding::Step>,
 }
 
-wire! { struct Step { id, chapter, title, screen, rows, notes, lit, lost, drawn, covered, read_on, run } }
-
 impl Step {
     /// Whether its screen is a question with answers to choose from.
     pub fn is_vote(&self) -> bool {
@@ -102,7 +99,7 @@ impl Step {
 }
 
 /// Some rows of a pasted list.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rows {
     /// The list; its first line names the columns.
     pub head: Option<Span>,
@@ -112,10 +109,8 @@ pub struct Rows {
     pub more: u32,
 }
 
-wire! { struct Rows { head, rows, more } }
-
 /// The trainer's notes on a step.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notes {
     /// What to ask the class.
     pub ask: Phrase,
@@ -127,10 +122,8 @@ pub struct Notes {
     pub minutes: u32,
 }
 
-wire! { struct Notes { ask, mistake, point_at, minutes } }
-
 /// An answer that the class sees only when the trainer uncovers it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Covered {
     /// One or two sentences.
     pub text: Phrase,
@@ -140,10 +133,8 @@ pub struct Covered {
     pub evidence: Vec<Evidence>,
 }
 
-wire! { struct Covered { text, brief, evidence } }
-
 /// How hard a question is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Level {
     /// The answer stands in one line.
     Read,
@@ -153,10 +144,8 @@ pub enum Level {
     Conclude,
 }
 
-wire! { enum Level { Read, Know, Conclude } }
-
 /// A multiple-choice question about the pasted cluster. The same text always gives the same choices in the same order.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
     /// Unique in a set, and what a stored answer is kept by: the kind, and where one kind can ask about several objects, `/` and which.
     pub id: String,
@@ -178,10 +167,8 @@ pub struct Question {
     pub read_on: String,
 }
 
-wire! { struct Question { id, chapter, level, ask, choices, correct, because, evidence, read_on } }
-
 /// One answer to choose.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// The answer.
     pub text: Phrase,
@@ -190,8 +177,6 @@ pub struct Choice {
     /// A click on any of these parts of the picture chooses it; empty if it is no part.
     pub parts: Vec<PartId>,
 }
-
-wire! { struct Choice { text, why, parts } }
 
 impl Covered {
     /// An answer with the lines that show it.

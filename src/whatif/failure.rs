@@ -1,5 +1,7 @@
 //! What can fail, and the words for it: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::{self, Set};
@@ -9,10 +11,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::model::query::pods::list_names;
 use crate::phrase;
-use crate::wire;
 
 /// A kind of failure.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum What {
     /// A node loses power.
     Power,
@@ -40,18 +41,14 @@ pub enum What {
     Pod,
 }
 
-wire! { enum What { Power, CutOff, Zone, Drain, Etcd, ApiServer, Scheduler, Controllers, Balancer, Network, Dns, Pod } }
-
 /// One failure.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Failure {
     /// Of which kind.
     pub what: What,
     /// Of which node, zone or pod; empty where there is but one.
     pub of: String,
 }
-
-wire! { struct Failure { what, of } }
 
 /// The words for each kind; the first is the one that is written.
 const WORDS: &[(What, &[&str])] = &[

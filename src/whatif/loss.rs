@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{Set};
+use crate::base::order::Set;
 use crate::diagnose::command::command;
 use crate::diagnose::hanging::of_stateful_set;
 use crate::explain::words::span_of;

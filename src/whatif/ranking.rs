@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -12,10 +14,9 @@ use crate::whatif::loss::{Lost, loss, lost, outcome};
 use crate::whatif::pod::alone;
 use crate::whatif::situation::{Known, Situation};
 use crate::whatif::users::Tier;
-use crate::wire;
 
 /// A single failure that takes something down.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
     /// What fails.
     pub failure: Failure,
@@ -26,8 +27,6 @@ pub struct Point {
     /// The same as numbers.
     pub loss: Loss,
 }
-
-wire! { struct Point { failure, enough, outcome, loss } }
 
 /// How bad a failure is; the fields are compared in order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -9,7 +9,7 @@ mod relations;
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{Map};
+use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::tell;

@@ -1,5 +1,7 @@
 //! The texts of a picture, as values.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
@@ -8,10 +10,9 @@ use crate::layout::request::Grouping;
 use crate::model::component::Role;
 use crate::model::moment::MomentKind;
 use crate::model::part::Section;
-use crate::wire;
 
 /// The content of a caption. The painter puts it into words in the user's language.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Caption {
     /// A name from the text, in full.
     Name(String),
@@ -180,24 +181,8 @@ pub enum Caption {
     Words(Phrase),
 }
 
-wire! {
-    enum Caption {
-        Name(name), Product(id), ProductCount(id, pods), Verbatim(cell), Restarts(count, ago), StatusRestarts(status, count),
-        ReadyOf(ready, all), Role(role), Section(section), NodeLine { ip, roles, version }, Quorum { members, alive, needed, spare },
-        ExpectedAbsent, NamespaceNotPasted, PlacedByCounting, NodeNotShown, EndpointKind { balanced }, Refused, More(count),
-        OnlyNamespaces(names), NotPasted(kind), NodesReady(all, ready), NoValue(of), PodsReady(ready, all), Trouble(cell), Taint(first, more),
-        CpuRequests(percent), MemoryRequests(percent), PodsOf(count, most), PodsWaiting(count), PodsUnplaced(count), CapacityNotShown,
-        Happened(what), Times(count), Ago(secs), Between(first, last), Clock(at, fineness),
-        TimeAxis { uneven, clock }, FirstSign { headline, before },
-        Fold(folded), NamespaceNotTold, Workloads(count), Services(count),
-        Completed(done, all), Rollout, Revision(newer), ScaledToZero, Suspended, StaticPods, BarePod, OwnerNotShown, Scales { least, most, now },
-        Disruptions(count), Headless, NoEndpoints, Addresses(count), PodsNotShown, BackendsNotShown, NodePort(ports), BehindHint, Talks { what, port, told },
-        Words(text)
-    }
-}
-
 /// The format of a time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Fineness {
     /// `2025-11-20`.
     Day,
@@ -206,5 +191,3 @@ pub enum Fineness {
     /// `03:21:30`.
     Second,
 }
-
-wire! { enum Fineness { Day, Minute, Second } }

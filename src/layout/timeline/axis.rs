@@ -1,7 +1,6 @@
 //! Maps seconds ago to positions from left to right: with a single scale if that keeps everything apart, else in sections with different
 //! scales, so that a picture can show both last week and the last hour.
 
-
 /// Length of the axis.
 pub const WIDTH: f32 = 920.0;
 pub const DAY: i64 = 86_400;

@@ -144,9 +144,7 @@ fn same(a: &(Near, Observed), b: &(Near, Observed)) -> bool {
 pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change>) -> Vec<Observation> {
     let mut seen: Vec<(Near, Observed)> = near(&seen).into_iter().zip(seen).collect();
     let place = |it: &Observed| (parts.source(it.part), it.at);
-    seen.sort_by(|(near, a), (other, b)| {
-        near.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b)))
-    });
+    seen.sort_by(|(near, a), (other, b)| near.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b))));
     let later = later(&seen, parts);
     let mut merged = Vec::with_capacity(seen.len());
     let mut rest = seen.into_iter().peekable();

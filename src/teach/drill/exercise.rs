@@ -1,6 +1,8 @@
 //! A drill that is being played: the question, hints by degree, what is said to an answer, and the solution with its proof.
 //! Everything is worked out from the texts of the drill, so nothing of it has to be sent along.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
 use crate::base::time::age;
@@ -14,10 +16,10 @@ use crate::teach::drill::answer::Outcome;
 use crate::teach::drill::choices::{Choice, Facts, NOTHING, OWN, choices};
 use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::typed::commands;
-use crate::{phrase, text, wire};
+use crate::{phrase, text};
 
 /// What the trainee is told at first.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Briefing {
     /// The title.
     pub title: Phrase,
@@ -29,10 +31,8 @@ pub struct Briefing {
     pub hints: usize,
 }
 
-wire! { struct Briefing { title, situation, choices, hints } }
-
 /// The answer to a command, as the page shows it.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
     /// What is printed.
     pub text: String,
@@ -44,10 +44,8 @@ pub struct Reply {
     pub found: bool,
 }
 
-wire! { struct Reply { text, note, failed, found } }
-
 /// What is said to an answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Judgement {
     /// It is the cause.
     Right,
@@ -56,8 +54,6 @@ pub enum Judgement {
     /// Nothing says so.
     Wrong,
 }
-
-wire! { enum Judgement { Right, Effect, Wrong } }
 
 impl Judgement {
     /// What the trainee reads.
@@ -71,7 +67,7 @@ impl Judgement {
 }
 
 /// The solution.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Solution {
     /// The cause in a line.
     pub cause: Phrase,
@@ -84,8 +80,6 @@ pub struct Solution {
     /// The fewest commands that show these lines.
     pub way: Vec<String>,
 }
-
-wire! { struct Solution { cause, why, fix, proof, way } }
 
 /// See the module.
 #[derive(Debug)]

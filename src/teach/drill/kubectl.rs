@@ -23,7 +23,7 @@ mod top;
 mod warning;
 
 use crate::base::kind::Kind;
-use crate::base::order::{Map};
+use crate::base::order::Map;
 use crate::ingest::link_format::named::Named;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

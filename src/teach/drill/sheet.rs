@@ -1,14 +1,15 @@
 //! All that is said about a drill beside the answers to commands: to its maker, who checks it before it is sent, and to the page that plays it.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::model::query::workload::workload_name;
 use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Briefing, Exercise, Judgement, Solution};
-use crate::wire;
 
 /// See the module.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sheet {
     /// What the trainee is told at first.
     pub briefing: Briefing,
@@ -21,8 +22,6 @@ pub struct Sheet {
     /// The solution.
     pub solution: Solution,
 }
-
-wire! { struct Sheet { briefing, hints, judgements, places, solution } }
 
 impl Sheet {
     /// That of an exercise.
@@ -74,15 +73,13 @@ impl Exercise {
 }
 
 /// A drill that was opened.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opened {
     /// Why it cannot be played.
     pub flaw: Option<Phrase>,
     /// What there is to say about it, if it can.
     pub sheet: Option<Sheet>,
 }
-
-wire! { struct Opened { flaw, sheet } }
 
 impl Opened {
     /// One that cannot be played.
@@ -92,15 +89,13 @@ impl Opened {
 }
 
 /// A drill that was made, ready to be sent.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Made {
     /// The payload of its link.
     pub payload: String,
     /// What its maker can check.
     pub sheet: Sheet,
 }
-
-wire! { struct Made { payload, sheet } }
 
 impl Made {
     /// Packs a drill, with a question of its maker's own if that is not empty.

@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
-use crate::base::order::{Map};
+use crate::base::order::Map;
 use crate::compare::comparison::Trend;
 use crate::layout::diagram::arrivals::is_arrival;
 use crate::layout::scene::Part;

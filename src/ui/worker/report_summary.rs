@@ -3,6 +3,8 @@
 
 use std::borrow::Cow;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::Phrase;
 use crate::compare::comparison::Comparison;
 use crate::diagnose::diagnosis::Diagnosis;
@@ -13,13 +15,12 @@ use crate::model::cluster::Cluster;
 use crate::model::moment::all_moments;
 use crate::report::{Report, SourceReport, understood};
 use crate::whatif::ranking::{MOST, Point, single_points};
-use crate::wire;
 
 /// How many incidents get an age. Each takes a search through the events.
 const MAX_DATED_INCIDENTS: usize = 20;
 
 /// A report without its cluster: borrowed from the report where it is written, owned where it is read.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportSummary<'a> {
     /// What was read, input by input, in the order given.
     pub sources: Cow<'a, [SourceReport]>,
@@ -51,13 +52,6 @@ pub struct ReportSummary<'a> {
     pub namespaces: Vec<String>,
     /// The namespaces of the objects on the timeline, sorted; `None` for objects without one. Empty if the timeline is.
     pub timeline_namespaces: Vec<Option<String>>,
-}
-
-wire! {
-    struct ReportSummary<'a> {
-        sources, diagnosis, rounds, compared, facts, clusters, handles, called, shown, weak, empty, incident_ages, newest_time, namespaces,
-        timeline_namespaces
-    }
 }
 
 impl<'a> ReportSummary<'a> {

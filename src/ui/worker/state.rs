@@ -4,6 +4,8 @@ use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::ops::ControlFlow;
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::span::Span;
 use crate::base::visible::reveal_for_page;
@@ -45,13 +47,12 @@ use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
-use crate::wire;
 
 /// A line longer than this is cut for the screen: a whole JSON file can be one line.
 const SHOWN_CHARS: usize = 4_000;
 
 /// How the inputs are to be looked at.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnalysisOptions {
     /// What the user says of blocks.
     pub corrections: Vec<Correction>,
@@ -66,8 +67,6 @@ pub struct AnalysisOptions {
     /// Whether the window is as narrow as a phone's.
     pub narrow: bool,
 }
-
-wire! { struct AnalysisOptions { corrections, dismissals, cluster, older, turned, narrow } }
 
 /// The inputs of the page and the report on them.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! The outcome of a drain: what users lose, then the verdict.
 
 use crate::base::i18n::Phrase;
-use crate::base::order::{Set};
+use crate::base::order::Set;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;

@@ -2,7 +2,7 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{Set};
+use crate::base::order::Set;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;

@@ -1,6 +1,6 @@
 //! `--sort-by`: the fields that people sort by, read from the cells that show them.
 
-use crate::base::order::{Map};
+use crate::base::order::Map;
 use crate::base::time::parse_age;
 use crate::teach::drill::pasted::Sighting;
 
