@@ -67,7 +67,7 @@ pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
 pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_>> {
     let mut by_pod: Map<ObjectRef, (&Event, MountProblem)> = Map::new();
     for (at, event) in cluster.events.iter().enumerate() {
-        let Some(of) = event.sort() else { continue };
+        let Some(of) = sort(event) else { continue };
         let Some(id) = about(cluster, at, event).filter(|id| still(cluster, id, event)) else { continue };
         let best = by_pod.slot(id, || (event, of));
         let rank = |it: &Event, of: MountProblem| (of == MountProblem::TimedOut, it.age_secs.unwrap_or(i64::MAX));

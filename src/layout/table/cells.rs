@@ -96,10 +96,10 @@ fn of_others(items: &[Item<'_>]) -> Vec<String> {
         false => 1,
         true => 2 + usize::from(name.starts_with("metadata.")),
     };
-    let best = counts.keys().map(|name| name.sort()).min().unwrap_or(0);
+    let best = counts.keys().map(|name| sort(name)).min().unwrap_or(0);
     let own = |name: &str| !matches!(name, "NAME" | "NAMESPACE" | "Name" | "Namespace" | "metadata.name" | "metadata.namespace");
     let mut names: Vec<(usize, &str)> =
-        counts.iter().filter(|(name, _)| name.sort() == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
+        counts.iter().filter(|(name, _)| sort(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
     names.sort();
     names.truncate(MOST);
     // AGE ends a row, as kubectl has it.

@@ -64,7 +64,7 @@ pub fn gather<'a>(report: &'a Ranked<'a>) -> Map<&'a str, Paths<'a>> {
         way(report, it, paths);
     }
     for paths in spaces.values_mut() {
-        paths.sort();
+        sort(paths);
     }
     spaces
 }
