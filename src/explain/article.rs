@@ -1,8 +1,6 @@
 //! An article: general information about a component, a kind or a state.
 
 use crate::base::i18n::Text;
-use crate::explain::articles::article;
-use crate::wire::{Reader, Wire};
 
 /// A short article.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,15 +17,4 @@ pub struct Article {
     pub check: Text,
     /// What happens without it; for a state, if nothing is done.
     pub without: Text,
-}
-
-/// Encoded as the id alone, since both sides have the articles. Empty for `None`.
-impl Wire for Option<&'static Article> {
-    fn write(&self, out: &mut Vec<u8>) {
-        self.map_or_else(String::new, |it| it.id.to_owned()).write(out);
-    }
-
-    fn read(from: &mut Reader<'_>) -> Self {
-        article(&String::read(from))
-    }
 }

@@ -18,6 +18,7 @@ pub struct Explanation {
     /// One line below it: "expected, absent · stacked control plane".
     pub subtitle: Phrase,
     /// General information about it.
+    #[serde(with = "article_id")]
     pub article: Option<&'static Article>,
     /// Its state in this cluster, in sentences.
     pub state: Vec<Phrase>,
@@ -67,4 +68,21 @@ pub enum Verdict {
     Good,
     /// Neither.
     Plain,
+}
+
+/// Serialises an article as its id, since the page and the worker both have all articles.
+pub(crate) mod article_id {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    use crate::explain::article::Article;
+    use crate::explain::articles;
+
+    #[allow(clippy::ref_option, clippy::ref_option_ref, reason = "serde passes a reference to the field")]
+    pub fn serialize<S: Serializer>(article: &Option<&'static Article>, serializer: S) -> Result<S::Ok, S::Error> {
+        article.map(|it| it.id).serialize(serializer)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<&'static Article>, D::Error> {
+        Ok(Option::<String>::deserialize(deserializer)?.and_then(|id| articles::article(&id)))
+    }
 }
