@@ -5,3 +5,4 @@ pub(crate) mod catalogue;
 pub(crate) mod commands;
 pub(crate) mod paths;
 pub(crate) mod statements;
+pub mod wire;

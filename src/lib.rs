@@ -10,7 +10,6 @@ pub mod catalogue;
 pub mod export;
 pub mod link;
 pub mod teach;
-pub mod wire;
 
 pub mod compare;
 mod compat;
@@ -28,3 +27,5 @@ pub mod whatif;
 
 #[doc(hidden)]
 pub use crate::compat::paths::root::*;
+#[doc(hidden)]
+pub use crate::compat::wire;
