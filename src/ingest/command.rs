@@ -1,5 +1,6 @@
 //! A command line as typed: its words, and the commands that its output was piped through.
 
+use crate::base::shell;
 use crate::base::span::Span;
 
 /// Programs whose output Porthole may read.
@@ -79,7 +80,7 @@ impl Command {
         let several = simple(typed);
         let told = |text: &&str| words(text).iter().find(|word| !is_wrapper(word)).is_some_and(|word| is_tool(word));
         let one = several.iter().copied().find(told).or(several.first().copied()).unwrap_or_default();
-        let mut parts = split_outside_quotes(one, '|').into_iter();
+        let mut parts = shell::split(one, '|').into_iter();
         let words = words(parts.next().unwrap_or_default());
         Self { text: typed.to_owned(), words, pipes: parts.map(|pipe| pipe.trim().to_owned()).filter(|it| !it.is_empty()).collect(), span }
     }
@@ -87,32 +88,18 @@ impl Command {
 
 /// The commands of a line: `date; kubectl get pods`, `cd x && kubectl get pods`.
 pub fn simple(typed: &str) -> Vec<&str> {
-    split_outside_quotes(typed, ';').into_iter().flat_map(|part| part.split(" && ")).map(str::trim).filter(|it| !it.is_empty()).collect()
+    shell::split(typed, ';').into_iter().flat_map(|part| part.split(" && ")).map(str::trim).filter(|it| !it.is_empty()).collect()
 }
 
 /// Splits at `separator` outside of quotes.
 pub fn split_outside_quotes(text: &str, separator: char) -> Vec<&str> {
-    let mut parts = Vec::new();
-    let (mut start, mut quote) = (0, None);
-    for (at, c) in text.char_indices() {
-        match (quote, c) {
-            (None, '\'' | '"') => quote = Some(c),
-            (Some(open), c) if open == c => quote = None,
-            (None, c) if c == separator => {
-                parts.push(text.get(start..at).unwrap_or_default());
-                start = at + c.len_utf8();
-            }
-            _ => {}
-        }
-    }
-    parts.push(text.get(start..).unwrap_or_default());
-    parts
+    shell::split(text, separator)
 }
 
 /// The words of a command without quotes, up to a redirection, `;`, `&&` or a comment.
 fn words(text: &str) -> Vec<String> {
     let mut res = Vec::new();
-    for word in split_outside_quotes(text, ' ') {
+    for word in shell::split(text, ' ') {
         let word = word.trim();
         if word.is_empty() {
             continue;

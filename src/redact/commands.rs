@@ -1,5 +1,6 @@
 //! Secrets in what is typed at a prompt: after short flags, as last argument, on their way through a pipe.
 
+use crate::base::shell;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{is_harmless_value, secret_of_key};
 use crate::redact::loose::extent;
@@ -196,27 +197,15 @@ pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
     } else {
         text.get(from..to).is_some_and(|it| it.ends_with('\\')) && after.starts_with(' ')
     };
-    if goes_on { (from, shell(text, at, |c| c == ' ')) } else { (from, to) }
+    if goes_on { (from, unquoted_end(text, at, |c| c == ' ')) } else { (from, to) }
 }
 
 /// Where a simple command ends.
 pub(super) fn command_end(text: &str, from: usize) -> usize {
-    shell(text, from, |c| matches!(c, '|' | ';' | '&'))
+    unquoted_end(text, from, |c| matches!(c, '|' | ';' | '&'))
 }
 
-/// The first character outside of quotes that ends something.
-fn shell(text: &str, from: usize, ends: impl Fn(char) -> bool) -> usize {
-    let rest = text.get(from..).unwrap_or_default();
-    let (mut quote, mut escaped) = (None, false);
-    for (at, c) in rest.char_indices() {
-        match (quote, c) {
-            _ if escaped => escaped = false,
-            (None | Some('"'), '\\') => escaped = true,
-            (Some(open), _) if open == c => quote = None,
-            (None, '"' | '\'') if rest.get(at + 1..).is_some_and(|it| it.contains(c)) => quote = Some(c),
-            (None, _) if ends(c) => return from + at,
-            _ => {}
-        }
-    }
-    text.len()
+/// The offset of the first unquoted terminator at or after `from`, or the end of the text.
+fn unquoted_end(text: &str, from: usize, is_terminator: impl Fn(char) -> bool) -> usize {
+    shell::find_unquoted(text.get(from..).unwrap_or_default(), is_terminator).map_or(text.len(), |at| from + at)
 }
