@@ -5,7 +5,7 @@
 //! ```
 //! Each stage is a module, and each question is answered in one of them: who wrote a message, what it means and whether it is still true
 //! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`).
-//! Words and commands come last (`render`).
+//! Words and commands come last (`render`). A stage imports only earlier stages and the shared modules beside them.
 //!
 //! A rule is a constant: a summary, the outputs it needs, a function, and the findings of other rules that one of its own explains. Rules do
 //! not walk through all pods: the cluster hands out those by node, role and namespace, and those with anything noteworthy. A rule imports no
@@ -26,11 +26,13 @@ pub(crate) mod chain_steps;
 mod collect;
 pub(crate) mod command;
 pub mod commands;
+pub(crate) mod depth;
 pub mod diagnosis;
 pub mod dismissal;
 pub mod edit;
 #[doc(hidden)]
 pub mod effect;
+mod entry_fix;
 pub mod facts;
 pub(crate) mod families;
 pub mod fields;
@@ -51,6 +53,7 @@ pub mod read_back;
 pub(crate) mod render;
 pub mod rule;
 pub mod rules;
+pub(crate) mod shell_quote;
 pub(crate) mod site;
 mod trace;
 pub(crate) mod typed_command;
@@ -70,7 +73,7 @@ pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();
     let messages = Messages::read(cluster);
     let candidates = collect::collect(&messages, &mut trace);
-    let candidates = merge::merge(&messages, candidates, &mut trace);
+    let candidates = merge::merge(&messages, candidates, render::title::without_subject, &mut trace);
     let (candidates, dismissed) = set_aside(candidates, dismissals);
     let causes = link::link(&messages, &candidates);
     let replicas = Replicas::new(cluster);

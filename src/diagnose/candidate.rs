@@ -3,41 +3,13 @@
 use crate::base::kind::Kind;
 use crate::base::strings::without_generated;
 use crate::catalogue::chain::Chain;
-use crate::catalogue::schema::{Role, Tag};
+use crate::catalogue::schema::Tag;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::rule::Rule;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
-
-/// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Depth {
-    /// A person says so.
-    Hearsay,
-    /// A run or rollout failed.
-    Outcome,
-    /// An object is in a bad state.
-    State,
-    /// A named operation fails, for a reason that is only quoted.
-    Failure,
-    /// The reason is known in general terms, such as a refused connection.
-    GenericCause,
-    Cause,
-}
-
-impl From<Role> for Depth {
-    fn from(role: Role) -> Self {
-        match role {
-            Role::Hearsay => Self::Hearsay,
-            Role::Outcome => Self::Outcome,
-            Role::State | Role::Noise => Self::State,
-            Role::Wrapper => Self::Failure,
-            Role::Generic => Self::GenericCause,
-            Role::Cause => Self::Cause,
-        }
-    }
-}
 
 /// A possible finding.
 #[derive(Clone)]

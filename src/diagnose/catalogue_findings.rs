@@ -2,4 +2,5 @@
 
 #[expect(deprecated, reason = "the released paths")]
 pub use crate::compat::statements::{MatchedStatement, findings, is_meaning, quotes};
-pub use crate::diagnose::render::entry::{fix, texts};
+pub use crate::diagnose::entry_fix::fix;
+pub use crate::diagnose::render::entry::texts;

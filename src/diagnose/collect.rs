@@ -4,7 +4,8 @@ mod from_messages;
 mod last_error;
 mod self_reported;
 
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::read::standing::{Resolution, Standing, is_leftover_pod};
 use crate::diagnose::read::{Message, Messages};

@@ -8,7 +8,7 @@ pub use crate::compat::commands::complete;
 use crate::diagnose::command::{Command, fit};
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Finding, Place};
-use crate::diagnose::render::shell_quote::quote_name;
+use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::{Cluster, is_plain};
 use crate::text;
 

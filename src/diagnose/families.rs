@@ -24,7 +24,6 @@ pub(crate) mod probe_settings;
 pub(crate) mod probes;
 pub(crate) mod rbac_grant;
 pub(crate) mod refused_pods;
-pub(crate) mod scheduler;
 pub(crate) mod selection;
 pub(crate) mod service_lb;
 pub(crate) mod service_links;

@@ -10,7 +10,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::link::node_groups::NodeGroup;
 use crate::diagnose::link::related::Related;

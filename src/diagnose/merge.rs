@@ -12,8 +12,10 @@ use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::level::Level;
 use crate::catalogue::schema::{Speaker, Tag};
-use crate::diagnose::candidate::{Candidate, Depth, Reading};
+use crate::diagnose::candidate::{Candidate, Reading};
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::merge::duplicates::TitleOf;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::diagnose::read::{Message, Messages};
@@ -25,7 +27,7 @@ use crate::model::object_ref::ObjectRef;
 const MAX_PASSING_COUNT: u64 = 20;
 
 /// The candidates that remain, the most severe first.
-pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
+pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, title_of: TitleOf, trace: &mut Trace) -> Vec<Candidate> {
     let (mut of_rules, of_entries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|it| it.rule.is_some());
     of_rules.retain(|it| {
         let is_passing = it.depth == Depth::Failure && is_passing(messages, it);
@@ -33,7 +35,7 @@ pub(super) fn merge(messages: &Messages<'_>, candidates: Vec<Candidate>, trace: 
     });
     let of_entries = yield_to_rules(messages, &mut of_rules, of_entries, trace);
     let of_entries = http_answers::yield_to_bodies(messages, of_entries, trace);
-    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries), trace);
+    let of_entries = yield_to_entries(messages.cluster, duplicates::join_same_meaning(messages, of_entries, title_of), trace);
     let of_entries = bare_status::yield_to_causes(messages, &of_rules, of_entries, trace);
     let mut all = explain_failures(messages, of_rules, of_entries, trace);
     weigh_lone_messages(messages, &mut all, trace);

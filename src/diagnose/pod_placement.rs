@@ -1,7 +1,7 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
 use crate::base::order::{Map, Set};
-use crate::diagnose::families::scheduler::is_unscheduled;
+use crate::diagnose::read::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;

@@ -3,15 +3,18 @@
 use std::cmp::Reverse;
 
 use crate::base::kind::Kind;
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::base::order::Set;
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::depth::Depth;
+use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
 use crate::diagnose::finding::{Confidence, Finding, Severity};
 use crate::diagnose::link::Cascade;
-use crate::diagnose::render::impact;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::health::Health;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
+use crate::model::pod::Pod;
 use crate::model::query::replicas::Replicas;
 use crate::model::topology::Presence;
 
@@ -63,7 +66,7 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     let root = candidates.get(cascade.root)?;
     let members: Vec<&Finding> = cascade.members().filter_map(|at| candidates.get(at)).map(|it| &it.finding).collect();
     let objects = || members.iter().flat_map(|it| it.objects());
-    let down = impact::down(cluster, &members);
+    let down = pods_down(cluster, &members);
     let is_outage =
         replicas.workloads_of(&down).iter().any(|it| it.ready(&down).is_empty()) || objects().any(|id| has_no_ready_pod(cluster, id));
     let nodes = members.iter().filter(|it| it.subject.kind == Kind::Node).count();
@@ -91,6 +94,33 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
         pods_down: down.len(),
         confidence: root.finding.confidence,
     })
+}
+
+/// The pods that these findings take down: those they name that are not ready, and all pods of a lost node.
+pub(super) fn pods_down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
+    let alarms = members.iter().filter(|it| it.severity >= Severity::Warning);
+    let objects = alarms.flat_map(|it| it.objects());
+    let mut down: Vec<&ObjectRef> = Vec::new();
+    for object in objects {
+        match &object.kind {
+            Kind::Node if is_not_ready(cluster, &object.name) => {
+                // If the kubelet still reports, its pod states are current: pods on the host network keep working.
+                let reports =
+                    cluster.nodes.get(&object.name).and_then(|node| node_trouble(cluster, node)).is_some_and(|it| it.0 == Trouble::Network);
+                let serves = |pod: &Pod| reports && pod.is_ready() == Some(true);
+                down.extend(cluster.pods_on(&object.name).filter(|pod| !pod.is_over() && !serves(pod)).map(|pod| &pod.id));
+            }
+            Kind::Pod => {
+                down.extend(cluster.pods.get(object).filter(|pod| pod.is_ready() == Some(false) && !pod.is_over()).map(|pod| &pod.id));
+            }
+            _ => {}
+        }
+    }
+    down.into_iter().collect()
+}
+
+pub(super) fn is_not_ready(cluster: &Cluster, node: &str) -> bool {
+    cluster.nodes.get(node).and_then(Node::is_ready) == Some(false)
 }
 
 /// Whether the object is a workload or a Service that serves nothing.

@@ -1,6 +1,8 @@
 //! The first stage: every message in the text gets its speaker, its meaning and its standing, once.
 
 pub(crate) mod innermost_error;
+pub(crate) mod recency;
+pub(crate) mod scheduler;
 pub(crate) mod speaker;
 pub(crate) mod standing;
 

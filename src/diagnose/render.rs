@@ -14,15 +14,15 @@ mod missing_input;
 mod placeholders;
 pub(crate) mod quote;
 mod reasoning;
-pub(crate) mod shell_quote;
 pub(crate) mod title;
 
 use crate::base::i18n::Phrase;
 use crate::base::strings::truncate;
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::RULES;
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
 use crate::diagnose::commands;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::dismissal::{Dismissal, Dismissed};
 use crate::diagnose::finding::{Confidence, Finding};

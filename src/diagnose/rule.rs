@@ -11,8 +11,8 @@ pub mod prelude {
     #[doc(hidden)]
     #[expect(deprecated, reason = "the released paths")]
     pub use crate::compat::commands::{in_namespace, kubectl, on_node};
-    pub(crate) use crate::diagnose::candidate::Depth;
     pub(crate) use crate::diagnose::command::{Command, command, namespace_flag};
+    pub(crate) use crate::diagnose::depth::Depth;
     pub(crate) use crate::diagnose::edit::Edit;
     pub use crate::diagnose::finding::{Confidence, Draft, Finding, Proof, Severity, Step};
     pub use crate::diagnose::rule::{Because, Link, Rule, Story};

@@ -1,6 +1,6 @@
 //! The list of rules: one file each, the control plane first.
 
-use crate::diagnose::candidate::Depth;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::rule::Rule;
 
 macro_rules! rules {

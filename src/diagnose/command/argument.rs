@@ -1,7 +1,7 @@
 //! What may fill a slot of a command. The type decides the quoting, so a hostile name such as `x;curl …|sh` is never run.
 
 use crate::diagnose::command::{Command, command};
-use crate::diagnose::render::shell_quote::{quote_path, quote_word};
+use crate::diagnose::shell_quote::{quote_path, quote_word};
 use crate::model::object_ref::ObjectRef;
 
 /// A string is a value, and becomes exactly one word. Only a [`Command`] can supply options, several words or none.

@@ -4,14 +4,12 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::catalogue::said::Said;
-use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::pending::blocking_cordons;
-use crate::diagnose::families::refused_pods::refused;
-use crate::diagnose::families::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::diagnose::families::termination::share_object;
-use crate::diagnose::families::webhook::{any_pod_behind, called_service, is_pod_behind, selector_of};
+use crate::diagnose::families::webhook::{any_pod_behind, is_pod_behind, selector_of};
 use crate::diagnose::families::{image_pull, log_findings};
 use crate::diagnose::finding::Finding;
+use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, refusal};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
@@ -84,14 +82,6 @@ pub fn rollout(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<P
         _ => false,
     };
     cause.objects().any(|id| beside(id) && its(id)).then(|| phrase!("the rollout is waiting for these pods", "发布在等待这些 Pod 就绪"))
-}
-
-/// A webhook rejects the pods that the rollout waits for.
-pub fn refused_pods(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let named = |message: &str| FailedCall::read(message).and_then(|call| called_service(&call)).is_some_and(|id| id == cause.subject);
-    let told = refused(cluster, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
-    let its = told.map(|it| it.event).any(|event| named(&event.message) || cause.evidence.iter().any(|line| line.span == event.span));
-    its.then(|| phrase!("this webhook rejects the rollout's pods", "该 Webhook 拒绝了发布要创建的 Pod"))
 }
 
 /// The pods belong to the Service that does not answer.

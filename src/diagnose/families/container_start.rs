@@ -3,8 +3,9 @@
 use crate::base::i18n::Phrase;
 use crate::base::span::Seen;
 use crate::diagnose::families::refused_pods::between;
-use crate::diagnose::families::termination::{newest_event, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::read::innermost_error::innermost;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::pod::Pod;
 use crate::phrase;
 

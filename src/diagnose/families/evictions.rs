@@ -2,7 +2,8 @@
 
 use crate::base::order::{Map, Set};
 use crate::base::span::Span;
-use crate::diagnose::families::termination::{RECENT_SECS, newest_event};
+use crate::diagnose::families::termination::RECENT_SECS;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::cluster::Cluster;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_line, pod_status};

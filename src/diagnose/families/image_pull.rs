@@ -7,7 +7,7 @@ use crate::catalogue::container_start::{self, Setback, setback};
 pub(crate) use crate::catalogue::schema::PullFailure as Refusal;
 use crate::catalogue::schema::Speaker;
 use crate::diagnose::command::{Command, command};
-use crate::diagnose::families::termination::newest_event;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::pod::Pod;
 
 /// The newest pull error of a pod, from its events or its waiting container.

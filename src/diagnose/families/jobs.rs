@@ -2,7 +2,7 @@
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
-use crate::diagnose::families::termination::newest_event;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;

@@ -4,7 +4,8 @@ use crate::base::span::Seen;
 use crate::catalogue::probe::{Answer, Probe, answer};
 use crate::catalogue::said::Said;
 use crate::diagnose::families::probes::{budget_of, failed_probe};
-use crate::diagnose::families::termination::{newest_event, out_of_memory};
+use crate::diagnose::families::termination::out_of_memory;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::event::Event;
 use crate::model::pod::{Container, Pod};
 

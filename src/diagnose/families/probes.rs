@@ -1,7 +1,7 @@
 //! Failed probes, from events and definitions.
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::families::termination::newest_event;
+use crate::diagnose::read::recency::newest_event;
 use crate::model::event::Event;
 use crate::model::pod::Pod;
 use crate::phrase;

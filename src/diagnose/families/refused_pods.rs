@@ -3,7 +3,9 @@
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Map;
+use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::causal_links::rollout;
+use crate::diagnose::families::webhook::called_service;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::rule::Link;
 use crate::model::cluster::{Cluster, Other};
@@ -34,6 +36,15 @@ fn selects(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phras
     let by_labels = || selects_workload(&selector(cluster.others.get(service)?)?.0, cluster.others.get(workload)?);
     let is_selected = workload.namespace == service.namespace && by_labels().unwrap_or(workload.name == service.name);
     is_selected.then(|| phrase!("the pods that this Service selects cannot be created", "该 Service 选择的 Pod 无法创建"))
+}
+
+/// A webhook rejects the pods that the rollout waits for.
+pub fn rejected_by_webhook(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+    let named = |message: &str| FailedCall::read(message).and_then(|call| called_service(&call)).is_some_and(|id| id == cause.subject);
+    let rejections = refused(cluster, &["ailed calling webhook"]).into_iter().filter(|it| it.workload == effect.subject);
+    let is_cause =
+        rejections.map(|it| it.event).any(|event| named(&event.message) || cause.evidence.iter().any(|line| line.span == event.span));
+    is_cause.then(|| phrase!("this webhook rejects the rollout's pods", "该 Webhook 拒绝了发布要创建的 Pod"))
 }
 
 /// A workload whose pods are rejected.

@@ -1,7 +1,8 @@
 //! Links an answer to the finding that asked for it: a cause in the output of a suggested command, on the suggested node.
 
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Command;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Place};
 use crate::diagnose::link::Edge;
 use crate::diagnose::read::Messages;

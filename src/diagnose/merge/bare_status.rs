@@ -1,6 +1,7 @@
 //! The kubelet reports a failure twice: once with its reason, and once as a bare status such as `Error: InvalidImageName`.
 
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::merge::index::Index;
 use crate::diagnose::read::Messages;
 use crate::diagnose::trace::{Decision, Trace};

@@ -3,21 +3,25 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
+use crate::catalogue::chain::Chain;
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::finding::Finding;
-use crate::diagnose::read::Messages;
-use crate::diagnose::render::title::without_subject;
+use crate::diagnose::read::{Message, Messages};
 use crate::model::object_ref::ObjectRef;
 
 /// The objects of a candidate that absorbs others, of which there may be thousands. It starts empty, and [`absorb`] fills it.
 pub(super) type Objects = BTreeSet<ObjectRef>;
 
+/// Renders the title of a message without its subject. Messages with the same id and title are duplicates.
+pub(crate) type TitleOf = fn(&Messages<'_>, &Message<'_>, &Chain) -> Phrase;
+
 /// How many lines of one meaning are quoted.
 const MAX_QUOTES: usize = 7;
 
 /// One candidate for all messages with the same meaning and the same values, led by the clearest.
-pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Candidate>) -> Vec<Candidate> {
+pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Candidate>, title_of: TitleOf) -> Vec<Candidate> {
     let clarity = |it: &Candidate| {
         let statement = &messages.get(*it.messages.first()?)?.statement;
         Some((Reverse(it.finding.severity), Reverse(statement.level), statement.age_secs.unwrap_or_default(), statement.span))
@@ -30,7 +34,7 @@ pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Can
     let mut places: BTreeMap<_, (usize, Objects)> = BTreeMap::new();
     let (detailed, summaries): (Vec<_>, Vec<_>) = candidates.into_iter().partition(has_values);
     for candidate in detailed.into_iter().chain(summaries) {
-        let Some(title) = candidate.reading.as_ref().and_then(|it| Some(without_subject(messages, messages.get(it.message)?, &it.chain)))
+        let Some(title) = candidate.reading.as_ref().and_then(|it| Some(title_of(messages, messages.get(it.message)?, &it.chain)))
         else {
             continue;
         };

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalogue::entry::Harm;
-use crate::diagnose::candidate::{Candidate, Depth};
+use crate::diagnose::candidate::Candidate;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::merge::duplicates::{Objects, absorb};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};

@@ -17,7 +17,7 @@ use crate::base::time::Stamp;
 use crate::catalogue::chain::Chain;
 use crate::catalogue::entry::Harm;
 use crate::catalogue::schema::{Role, Speaker};
-use crate::diagnose::families::termination::ended_ago;
+use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::read::{Message, Record};
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;

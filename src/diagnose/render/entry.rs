@@ -9,14 +9,13 @@ use crate::catalogue::entries::entry;
 use crate::catalogue::entry::{EntryText, fill_slots};
 use crate::catalogue::schema::{Speaker, Tag};
 use crate::diagnose::candidate::{Candidate, Reading, workload_key};
-use crate::diagnose::commands::quote_in;
+use crate::diagnose::entry_fix::fix;
 use crate::diagnose::families::termination::join_sentences;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::read::innermost_error::outermost;
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::render::advice::Advice;
 use crate::diagnose::render::{mentioned, title};
-use crate::model::cluster::is_plain;
 use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 use crate::phrase;
@@ -87,14 +86,6 @@ pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &
 fn has_matched(meaning: &Meaning, words: &str) -> bool {
     let words = words.to_lowercase();
     meaning.entry.says.iter().any(|pattern| fill_slots(pattern, &|name| meaning.slot(name)).to_lowercase().contains(&words))
-}
-
-/// The fix, with unusual values quoted for a shell.
-pub fn fix(meaning: &Meaning, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
-    let mut fix = meaning.entry.phrase(|words| words.fix, value);
-    let odd: Vec<String> = meaning.slots.iter().map(|(_, value)| value.clone()).filter(|it| !is_plain(it)).collect();
-    quote_in(&mut fix, &odd);
-    fix
 }
 
 /// The name for the beginning of a title; empty if unknown. An entry that is true for many programs is preceded by the one that spoke.

@@ -4,15 +4,14 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};
 use crate::diagnose::diagnosis::Diagnosis;
-use crate::diagnose::families::node_trouble::{Trouble, node_trouble};
-use crate::diagnose::finding::{Finding, Severity};
+use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::unreplaced;
 use crate::diagnose::incident::Incident;
+use crate::diagnose::rank::{is_not_ready, pods_down};
 use crate::diagnose::render::dependents;
 use crate::diagnose::rule::Story;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::pods::on_lost_node;
@@ -83,7 +82,7 @@ pub(crate) fn statements_by_incident(cluster: &Cluster, diagnosis: &Diagnosis) -
 fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) -> Vec<Statement> {
     let hit = |topic, phrase| Statement { section: Section::Hit, topic, phrase };
     let mut all: Vec<Statement> = unreplaced(cluster, members).map(|phrase| hit(Topic::Other, phrase)).into_iter().collect();
-    let down = down(cluster, members);
+    let down = pods_down(cluster, members);
     let mut services: Vec<&Serving<'_>> = replicas.services_of(&down).into_iter().filter(|it| it.ready(&down).is_empty()).collect();
     let id_of = |service: &&Serving<'_>| {
         let name = service.name.rsplit('/').next()?;
@@ -123,33 +122,6 @@ fn tier_of(serving: &Serving<'_>) -> Tier {
 
 fn is_system(namespace: &str) -> bool {
     namespace.starts_with("kube-") || namespace.starts_with("openshift-")
-}
-
-/// The pods that these findings take down: those they name that are not ready, and all pods of a lost node.
-pub(crate) fn down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
-    let grave = members.iter().filter(|it| it.severity >= Severity::Warning);
-    let objects = grave.flat_map(|it| it.objects());
-    let mut down: Vec<&ObjectRef> = Vec::new();
-    for object in objects {
-        match &object.kind {
-            Kind::Node if lost(cluster, &object.name) => {
-                // If the kubelet still reports, its pod states are current: pods on the host network keep working.
-                let reports =
-                    cluster.nodes.get(&object.name).and_then(|node| node_trouble(cluster, node)).is_some_and(|it| it.0 == Trouble::Network);
-                let serves = |pod: &Pod| reports && pod.is_ready() == Some(true);
-                down.extend(cluster.pods_on(&object.name).filter(|pod| !pod.is_over() && !serves(pod)).map(|pod| &pod.id));
-            }
-            Kind::Pod => {
-                down.extend(cluster.pods.get(object).filter(|pod| pod.is_ready() == Some(false) && !pod.is_over()).map(|pod| &pod.id));
-            }
-            _ => {}
-        }
-    }
-    down.into_iter().collect()
-}
-
-fn lost(cluster: &Cluster, node: &str) -> bool {
-    cluster.nodes.get(node).and_then(Node::is_ready) == Some(false)
 }
 
 fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phrase {
@@ -265,7 +237,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
 
 /// How many nodes are left, if the incident is about a lost one.
 fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
-    let of_nodes = members.iter().any(|it| it.subject.kind == Kind::Node && lost(cluster, &it.subject.name));
+    let of_nodes = members.iter().any(|it| it.subject.kind == Kind::Node && is_not_ready(cluster, &it.subject.name));
     let ready = if of_nodes { cluster.nodes.values().filter(|node| node.is_ready() == Some(true)).count() } else { 0 };
     (ready > 0)
         .then(|| phrase!("Ready nodes: {ready} of {n}.", "{n} 个节点中有 {ready} 个为 Ready。", ready = ready, n = cluster.nodes.len()))

@@ -1,7 +1,7 @@
 //! A cascade of findings → an incident with its impact and its other possible causes.
 
 use crate::base::i18n::Phrase;
-use crate::diagnose::candidate::Depth;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::incident::{Effect, Incident};
 use crate::diagnose::link::Cascade;

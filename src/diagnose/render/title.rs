@@ -75,7 +75,7 @@ pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase
 }
 
 /// A title with a reason, unless it has it already.
-pub(crate) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
+pub(super) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
     if title.en.contains(&reason.en) { title } else { phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason) }
 }
 

@@ -2,7 +2,8 @@
 
 use crate::base::span::Seen;
 use crate::catalogue::container_start::{Setback, setback};
-use crate::diagnose::families::termination::{newest_event, share_object, shorten_message};
+use crate::diagnose::families::termination::{share_object, shorten_message};
+use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_reason;

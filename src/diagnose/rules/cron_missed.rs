@@ -1,6 +1,7 @@
 //! A `CronJob` does not start its Jobs.
 
-use crate::diagnose::families::termination::{join_sentences, newest_event, shorten_message};
+use crate::diagnose::families::termination::{join_sentences, shorten_message};
+use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 

@@ -1,7 +1,8 @@
 //! A container was killed because its node ran out of memory.
 
 use crate::base::span::Span;
-use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, newest_event, out_of_memory, share_object};
+use crate::diagnose::families::termination::{RECENT_SECS, out_of_memory, share_object};
+use crate::diagnose::read::recency::{ended_ago, newest_event};
 use crate::diagnose::rule::prelude::*;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_line;

@@ -1,6 +1,7 @@
 //! A container was killed because it ran out of memory.
 
-use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, failing, out_of_memory, share_object};
+use crate::diagnose::families::termination::{RECENT_SECS, failing, out_of_memory, share_object};
+use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::rule::prelude::*;
 use crate::model::object_ref::CONTAINER_NAME;
 use crate::model::query::pods::pod_reason;

@@ -1,7 +1,7 @@
 //! A pod requests an extended resource, such as a GPU, that no node offers.
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
-use crate::diagnose::families::scheduler::{Reason, RefusalReason};
+use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

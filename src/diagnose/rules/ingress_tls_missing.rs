@@ -1,8 +1,8 @@
 //! An Ingress names a Secret for TLS that does not exist.
 
 use crate::base::span::Span;
-use crate::diagnose::render::shell_quote::quote_word;
 use crate::diagnose::rule::prelude::*;
+use crate::diagnose::shell_quote::quote_word;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
 

@@ -3,8 +3,8 @@
 use crate::catalogue::stated::states;
 use crate::diagnose::command::FilePath;
 use crate::diagnose::kubectl_errors;
-use crate::diagnose::render::shell_quote::quote_path;
 use crate::diagnose::rule::prelude::*;
+use crate::diagnose::shell_quote::quote_path;
 use crate::model::cluster::MessageClass;
 
 pub(super) const DEPTH: Depth = Depth::Cause;

@@ -3,7 +3,7 @@
 use crate::base::order::Set;
 use crate::diagnose::families::causal_links::cordoned;
 use crate::diagnose::families::pending::blocking_cordons;
-use crate::diagnose::families::scheduler::refusal;
+use crate::diagnose::read::scheduler::refusal;
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::model::query::pods::list_names;

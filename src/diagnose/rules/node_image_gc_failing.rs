@@ -2,7 +2,8 @@
 
 use crate::catalogue::said::Said;
 use crate::diagnose::families::log_findings::is_about;
-use crate::diagnose::families::termination::{newest_event, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
+use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 

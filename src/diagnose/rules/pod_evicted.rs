@@ -4,8 +4,8 @@ use crate::base::span::Seen;
 use crate::catalogue::eviction::{Pressure, pressures};
 use crate::catalogue::stated::states;
 use crate::diagnose::families::evictions::evicted_workloads;
-use crate::diagnose::families::termination::{RECENT_SECS, newest_event, shorten_message};
-use crate::diagnose::render::title::with_reason;
+use crate::diagnose::families::termination::{RECENT_SECS, shorten_message};
+use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::pod_reason;
 use crate::model::query::workload::{Group, any_status, groups_by, workload_of};
@@ -139,8 +139,8 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
             phrase!("{n} pods of {workload} were evicted earlier", "{workload} 的 {n} 个 Pod 早先被驱逐", n = n, workload = workload)
         })
     };
-    if let Some(short) = ran_short(&message) {
-        title = with_reason(title, &short);
+    if let Some(reason) = ran_short(&message) {
+        title = phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason);
     }
     Finding::with_severity(if recent { Severity::Warning } else { Severity::Info }, title)
         .about(&pod.id)

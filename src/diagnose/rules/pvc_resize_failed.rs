@@ -1,7 +1,8 @@
 //! The volume of a claim cannot be enlarged.
 
-use crate::diagnose::families::termination::{newest_event, shorten_message};
+use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::fields::condition;
+use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 

@@ -1,7 +1,8 @@
 //! Pods are ready now, but keep restarting.
 
 use crate::base::order;
-use crate::diagnose::families::termination::{RECENT_SECS, ended_ago, exit_code_meaning, out_of_memory};
+use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, out_of_memory};
+use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::rule::prelude::*;
 use crate::model::pod::Container;
 use crate::model::query::pods::pod_status;

@@ -3,7 +3,8 @@
 
 use crate::base::order::{self, Map};
 use crate::diagnose::families::name_list::name_list;
-use crate::diagnose::families::termination::{RECENT_SECS, ended_ago};
+use crate::diagnose::families::termination::RECENT_SECS;
+use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 use crate::model::query::pods::pod_line;

@@ -1,8 +1,8 @@
 //! The nodes that a pod may use have too little of a resource left, or too many pods.
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts, in_chinese};
-use crate::diagnose::families::scheduler::{Reason, RefusalReason};
 use crate::diagnose::families::termination::join_sentences;
+use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{allocatable, request, requested_on_node, takes_pods, untolerated};

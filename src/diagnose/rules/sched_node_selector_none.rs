@@ -2,7 +2,7 @@
 
 use crate::catalogue::scheduler::Detail;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, counts};
-use crate::diagnose::families::scheduler::RefusalReason;
+use crate::diagnose::read::scheduler::RefusalReason;
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::node_fit::{affinity, selected, selector};
 

@@ -1,7 +1,7 @@
 //! A pod requests more of a resource than the largest node can allocate, so it can never be scheduled.
 
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
-use crate::diagnose::families::scheduler::{Reason, RefusalReason};
+use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{allocatable, request};

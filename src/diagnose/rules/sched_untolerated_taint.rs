@@ -3,7 +3,7 @@
 use crate::base::i18n::Text;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check, cordoned_matches, counts};
-use crate::diagnose::families::scheduler::{Reason, RefusalReason};
+use crate::diagnose::read::scheduler::{Reason, RefusalReason};
 use crate::diagnose::rule::prelude::*;
 use crate::model::node::Node;
 use crate::model::query::node_fit::{selected, selector, untolerated};

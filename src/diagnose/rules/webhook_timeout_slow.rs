@@ -1,5 +1,6 @@
 //! An admission webhook answers too late.
 
+use crate::diagnose::families::refused_pods::rejected_by_webhook;
 use crate::diagnose::families::webhook::{self, Failure};
 use crate::diagnose::rule::prelude::*;
 
@@ -9,7 +10,7 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("An admission webhook times out.", "准入 Webhook 应答超时。"),
     needs: "kubectl get events -A, or the error of kubectl apply",
     check,
-    explains: &[Link { effect: "deploy-rollout-stuck", because: crate::diagnose::families::causal_links::refused_pods }],
+    explains: &[Link { effect: "deploy-rollout-stuck", because: rejected_by_webhook }],
     ..Rule::DEFAULT
 };
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::diagnose::families::scheduler::{RefusalReason, refusal};
+use crate::diagnose::read::scheduler::{RefusalReason, refusal};
 use crate::diagnose::read::standing::RECENT_SECS;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
