@@ -32,7 +32,7 @@ use crate::report::Report;
 /// Draws the requested picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     match request.picture {
-        Picture::Architecture => architecture::layout(report, request),
+        Picture::Architecture => diagram::layout(report, request),
         Picture::Nodes => nodes::layout(report, request),
         Picture::Traffic => traffic::layout(report, request),
         Picture::Workloads => workloads::layout(report, request),

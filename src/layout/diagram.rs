@@ -31,6 +31,7 @@ use crate::layout::diagram::fit::{Band, Stack};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::geometry::{Rect, Size};
 use crate::layout::health::Ranked;
+use crate::layout::request::LayoutRequest;
 use crate::layout::scene::{Caption, Drawn, Health, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
@@ -40,6 +41,9 @@ use crate::report::Report;
 
 /// The narrowest room that is laid out, in CSS pixels.
 const MIN_WIDTH: u32 = 300;
+/// The widths for a diagram without a viewport, such as one that is saved to a file.
+const DEFAULT_WIDTH: u32 = 1200;
+const PHONE_WIDTH: u32 = 390;
 
 /// The room for a diagram, and what it must show in full.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +71,17 @@ pub struct DiagramRequest {
 /// The chip that folds everything that the user has opened.
 pub fn close_chip() -> PartId {
     group("close", "")
+}
+
+/// Draws the diagram without a height limit, with the first incident on top in each band.
+pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
+    draw(report, &diagram_request(request))
+}
+
+/// The request that [`layout`] draws.
+pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
+    let (width, namespace) = (if request.narrow { PHONE_DEFAULT_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
+    DiagramRequest { width, incident: Some(0), namespace, ..DiagramRequest::default() }
 }
 
 /// Draws the cluster for a room. Text is 12 pixels high when the scene's width is scaled to the room's, or larger if there is room to spare.

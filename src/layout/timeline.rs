@@ -74,7 +74,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
 
 fn draw(canvas: &mut Canvas, lane: &Lane, place: usize, axis: &Axis, end: Stamp) {
     let Some(rect) = canvas.part(place).map(|it| it.rect) else { return };
-    for mark in marks::marks(lane, axis, end) {
+    for mark in marks::marks(&lane.id, &lane.moments, axis, end) {
         let at = Rect { x: LEFT + mark.x - marks::SIZE / 2.0, y: rect.y + mark.y(), w: mark.w + marks::SIZE, h: marks::SIZE };
         canvas.add(Some(place), at, Shape::Mark, &mark.card);
     }

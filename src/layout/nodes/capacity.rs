@@ -2,7 +2,6 @@
 
 use crate::base::kind::Kind;
 use crate::layout::health::Ranked;
-use crate::layout::nodes::tile::count_pods;
 use crate::layout::scene::{Caption, Health};
 use crate::model::node::Node;
 use crate::model::quantity::milli;
@@ -55,5 +54,5 @@ fn meter(report: &Ranked<'_>, node: &Node, resource: &'static str) -> Option<Met
 fn running(report: &Ranked<'_>, node: &Node) -> Option<i64> {
     let cluster = &report.cluster;
     let pods = || cluster.pods_on(&node.id.name).filter(|pod| !pod.has_finished()).count();
-    cluster.scope.covers_all(&Kind::Pod).then(|| i64::from(count_pods(pods())) * 1000)
+    cluster.scope.covers_all(&Kind::Pod).then(|| i64::from(u32::try_from(pods()).unwrap_or(u32::MAX)) * 1000)
 }

@@ -7,7 +7,7 @@ use crate::diagnose::finding::Finding;
 use crate::layout::card::Card;
 use crate::layout::measure::mono_ems;
 use crate::layout::request::LayoutRequest;
-use crate::layout::scene::{Caption, Health};
+use crate::layout::scene::Caption;
 use crate::layout::spaces::is_wanted;
 use crate::layout::timeline::axis::Axis;
 use crate::layout::timeline::marks;
@@ -28,7 +28,7 @@ pub struct Lane {
 impl Lane {
     /// Its height.
     pub fn height(&self, axis: &Axis, end: Stamp) -> f32 {
-        let tracks = marks::marks(self, axis, end).iter().map(|it| it.track + 1).max().unwrap_or(1);
+        let tracks = marks::marks(&self.id, &self.moments, axis, end).iter().map(|it| it.track + 1).max().unwrap_or(1);
         (12.0 + tracks as f32 * marks::TRACK).max(40.0)
     }
 
@@ -38,7 +38,7 @@ impl Lane {
         let kind = id.kind.name();
         let detail = id.namespace.as_ref().map_or_else(|| kind.to_owned(), |namespace| format!("{kind} · {namespace}"));
         let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
-        let health = self.moments.iter().map(|it| health(it.grade)).max().unwrap_or_default();
+        let health = self.moments.iter().map(|it| marks::health(it.grade)).max().unwrap_or_default();
         Card { health, objects: vec![id.clone()], ..Card::new(part, vec![Caption::Name(fitting(&id.name)), Caption::Verbatim(detail)]) }
     }
 }
@@ -53,15 +53,6 @@ fn fitting(name: &str) -> String {
     let head: String = letters.iter().take(MOST - 12).collect();
     let tail: String = letters.iter().skip(letters.len() - 11).collect();
     format!("{head}…{tail}")
-}
-
-/// The health shown for an event.
-pub fn health(grade: Grade) -> Health {
-    match grade {
-        Grade::Normal => Health::Ok,
-        Grade::Warning => Health::Look,
-        Grade::Failure => Health::Broken,
-    }
 }
 
 /// The lanes, most relevant first, and how many are left out: objects of incidents, cause before effect; then by warnings.

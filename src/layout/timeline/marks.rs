@@ -2,10 +2,10 @@
 
 use crate::base::time::Stamp;
 use crate::layout::card::Card;
-use crate::layout::scene::Caption;
+use crate::layout::scene::{Caption, Health};
 use crate::layout::timeline::axis::Axis;
-use crate::layout::timeline::lanes::{Lane, health};
-use crate::model::moment::Moment;
+use crate::model::moment::{Grade, Moment};
+use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
 /// Size of a point.
@@ -43,11 +43,11 @@ struct Group<'a> {
     of: Vec<&'a Moment>,
 }
 
-/// The marks of a lane, sorted by time.
-pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
+/// The marks in an object's lane, sorted by time.
+pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) -> Vec<Mark> {
     let place = |at: Stamp| axis.x(end.0 - at.0);
     let long = |it: &&Moment| place(it.to) - place(it.from) >= SHORTEST;
-    let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = lane.moments.iter().partition(long);
+    let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = moments.iter().partition(long);
     points.sort_by(|a, b| a.to.cmp(&b.to));
     let mut heaps: Vec<Group<'_>> = Vec::new();
     for moment in points {
@@ -79,7 +79,7 @@ pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
     }
     let heaps = heaps.into_iter().map(|it| (0, it));
     let spans = rows.into_iter().enumerate().flat_map(|(row, spans)| spans.into_iter().map(move |it| (row + first_row, it)));
-    let mut marks: Vec<Mark> = heaps.chain(spans).filter_map(|(track, group)| mark(lane, group, track, end)).collect();
+    let mut marks: Vec<Mark> = heaps.chain(spans).filter_map(|(track, group)| mark(object, group, track, end)).collect();
     // If two spans start and end together, one represents both.
     let mut have: Vec<PartId> = Vec::new();
     marks.retain(|it| {
@@ -93,7 +93,7 @@ pub fn marks(lane: &Lane, axis: &Axis, end: Stamp) -> Vec<Mark> {
 }
 
 /// A single mark for neighbouring entries, with the worst of them as its caption.
-fn mark(lane: &Lane, group: Group<'_>, track: usize, end: Stamp) -> Option<Mark> {
+fn mark(object: &ObjectRef, group: Group<'_>, track: usize, end: Stamp) -> Option<Mark> {
     let worst = group.of.iter().max_by_key(|it| it.grade)?;
     let (from, to) = (group.of.iter().map(|it| it.from).min()?, group.of.iter().map(|it| it.to).max()?);
     let mut captions = vec![Caption::Happened(worst.what.clone())];
@@ -105,7 +105,16 @@ fn mark(lane: &Lane, group: Group<'_>, track: usize, end: Stamp) -> Option<Mark>
     }
     let lasting = group.right > group.x;
     captions.push(if lasting { Caption::Between(end.0 - from.0, end.0 - to.0) } else { Caption::Ago(end.0 - to.0) });
-    let id = PartId::Moment { of: lane.id.clone(), from, to, lasting };
+    let id = PartId::Moment { of: object.clone(), from, to, lasting };
     let card = Card { health: health(worst.grade), ..Card::new(id, captions) };
     Some(Mark { x: group.x, w: group.right - group.x, track, card })
+}
+
+/// The health shown for an event.
+pub fn health(grade: Grade) -> Health {
+    match grade {
+        Grade::Normal => Health::Ok,
+        Grade::Warning => Health::Look,
+        Grade::Failure => Health::Broken,
+    }
 }

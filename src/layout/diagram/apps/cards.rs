@@ -130,3 +130,8 @@ pub(super) fn target(report: &Ranked<'_>, link: &Link) -> Option<Card> {
     }
     Some(card)
 }
+
+/// Whether every namespace gets this object by itself.
+pub(super) fn is_given(id: &ObjectRef) -> bool {
+    ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
+}

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::base::i18n::{Phrase, Text};
+use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::strings::truncate;
 use crate::layout::card::Card;
-use crate::layout::diagram::apps::cards::target;
-use crate::layout::diagram::apps::links::is_given;
-use crate::layout::diagram::apps::rows::{NEEDS, Row, SERVICE, WORKLOAD};
+use crate::layout::diagram::apps::cards::{is_given, target};
+use crate::layout::diagram::apps::row::{Field, NEEDS, Row, SERVICE, WORKLOAD};
 use crate::layout::diagram::chips::{SMALL, words};
 use crate::layout::health::Ranked;
 use crate::layout::measure::ems;
@@ -26,9 +25,6 @@ const MAX_LINES_PER_FIELD: usize = 4;
 const MAX_VALUE_CHARS: usize = 240;
 /// The part of a card's width that its fields cannot use.
 const FIELD_MARGINS: f32 = 28.0;
-
-/// A label and its value.
-pub(super) type Field = (Text, String);
 
 /// The part that stands for the pods of a Service that was pasted alone.
 pub(super) fn unseen_pods() -> PartId {

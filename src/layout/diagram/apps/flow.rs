@@ -3,7 +3,8 @@
 use crate::base::i18n::Text;
 use crate::layout::canvas::Canvas;
 use crate::layout::card::Card;
-use crate::layout::diagram::apps::rows::{Namespace, Row};
+use crate::layout::diagram::apps::namespaces::Namespace;
+use crate::layout::diagram::apps::row::Row;
 use crate::layout::diagram::apps::{details, order};
 use crate::layout::diagram::chips::{
     GAP, HEADING, HIGH, NARROW, PAD, SMALL, column_width, folded, grid, group, height_with_fields, more_width, per_row, words,

@@ -3,9 +3,9 @@
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
 use crate::layout::card::Card;
-use crate::layout::diagram::apps::cards::ends;
+use crate::layout::diagram::apps::cards::{ends, is_given};
 use crate::layout::diagram::apps::details::{selects_unseen_pods, unseen_pods};
-use crate::layout::diagram::apps::rows::Row;
+use crate::layout::diagram::apps::row::Row;
 use crate::layout::diagram::chips::{group, words};
 use crate::layout::diagram::focus::Focus;
 use crate::layout::diagram::wires::{Wire, part_of};
@@ -91,11 +91,6 @@ pub(super) fn suspect<'a>(focus: &Focus<'_>, holder: &[ObjectRef], links: &'a [L
     let mut all = links.iter().filter(|it| it.relation == Relation::Needs && kinds.contains(&it.wanted.kind) && !is_given(&it.wanted));
     let first = all.next()?;
     all.all(|it| it.wanted == first.wanted).then_some(first)
-}
-
-/// Whether every namespace gets this object by itself.
-pub(super) fn is_given(id: &ObjectRef) -> bool {
-    ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
 }
 
 fn port(link: &Link) -> Option<&str> {

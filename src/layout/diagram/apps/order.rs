@@ -1,6 +1,6 @@
 //! Orders the rows of a namespace so that callers are next to the Services that they call.
 
-use crate::layout::diagram::apps::rows::{Row, SERVICE};
+use crate::layout::diagram::apps::row::{Row, SERVICE};
 
 /// The search tries every move of a row, so it is limited to this many rows.
 const MAX_ROWS: usize = 12;

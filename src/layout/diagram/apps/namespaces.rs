@@ -7,9 +7,9 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::layout::card::Card;
 use crate::layout::diagram::addons::is_infrastructure;
-use crate::layout::diagram::apps::cards::{ends, object, pods_of, target, workload};
-use crate::layout::diagram::apps::details::Field;
-use crate::layout::diagram::apps::links::{callout, is_given, suspect};
+use crate::layout::diagram::apps::cards::{ends, is_given, object, pods_of, target, workload};
+use crate::layout::diagram::apps::links::{callout, suspect};
+use crate::layout::diagram::apps::row::{ENTRY, NEEDS, Row, SERVICE, WORKLOAD};
 use crate::layout::diagram::apps::row_index::RowIndex;
 use crate::layout::diagram::chips::{folded, group, words};
 use crate::layout::diagram::focus::Focus;
@@ -25,56 +25,10 @@ use crate::model::pod::Pod;
 use crate::model::topology::Presence;
 use crate::phrase;
 
-pub(super) const ENTRY: usize = 0;
-pub(super) const SERVICE: usize = 1;
-pub(super) const WORKLOAD: usize = 2;
-pub(super) const NEEDS: usize = 3;
 /// The most cards above each other in one lane of a row.
 const MAX_STACKED: usize = 3;
 /// The most rows of a namespace that get their dependencies.
 const MAX_ROWS: usize = 160;
-
-/// A workload with the objects around it. Any lane may be empty.
-#[derive(Clone, Default)]
-pub(super) struct Row {
-    pub lanes: [Vec<Card>; 4],
-    /// Both ends of its broken reference.
-    pub callout: Option<Card>,
-    /// Its rank in the focus.
-    pub rank: Option<usize>,
-    /// The objects that its workload calls.
-    pub calls: Vec<ObjectRef>,
-    /// What its cards show if there is room to spare.
-    pub fields: BTreeMap<PartId, Vec<Field>>,
-    /// Further cards for that case, each with its lane.
-    pub spare: Vec<(usize, Card)>,
-}
-
-impl Row {
-    /// A copy that has the first `count` spare cards in their lanes.
-    pub fn with_spare(&self, count: usize) -> Self {
-        let mut row = self.clone();
-        for (lane, card) in self.spare.iter().take(count) {
-            row.push(*lane, card.clone());
-        }
-        row
-    }
-
-    pub fn cards(&self) -> impl Iterator<Item = &Card> {
-        self.lanes.iter().flatten()
-    }
-
-    /// Whether it has more than one card, and so needs a line of its own.
-    pub fn is_flow(&self) -> bool {
-        self.cards().nth(1).is_some() || self.callout.is_some()
-    }
-
-    fn push(&mut self, lane: usize, card: Card) {
-        if let Some(cards) = self.lanes.get_mut(lane) {
-            cards.push(card);
-        }
-    }
-}
 
 pub(super) struct Namespace {
     /// Empty if it is unknown.
