@@ -80,7 +80,7 @@ pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
 
 /// The request that [`layout`] draws.
 pub(crate) fn diagram_request(request: &LayoutRequest) -> DiagramRequest {
-    let (width, namespace) = (if request.narrow { PHONE_DEFAULT_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
+    let (width, namespace) = (if request.narrow { PHONE_WIDTH } else { DEFAULT_WIDTH }, request.namespace().map(str::to_owned));
     DiagramRequest { width, incident: Some(0), namespace, ..DiagramRequest::default() }
 }
 
