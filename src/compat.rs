@@ -3,6 +3,7 @@
 pub(crate) mod architecture;
 pub(crate) mod catalogue;
 pub(crate) mod commands;
+pub mod fields;
 pub(crate) mod paths;
 pub(crate) mod statements;
 pub mod wire;

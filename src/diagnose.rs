@@ -35,7 +35,6 @@ pub mod effect;
 mod entry_fix;
 pub mod facts;
 pub(crate) mod families;
-pub mod fields;
 pub mod finding;
 pub mod follow_up;
 pub mod glance;

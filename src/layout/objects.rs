@@ -2,7 +2,6 @@
 //! Knows their fields in each output format; knows no geometry.
 
 use crate::base::kind::Kind;
-use crate::diagnose::fields;
 use crate::layout::scene::Health;
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
@@ -33,8 +32,8 @@ pub fn controller_of(it: &Other) -> Option<(Kind, &str)> {
     if let Some((kind, name)) = it.field(&["Controlled By"]).and_then(|it| it.value.split_once('/')) {
         return Some((Kind::parse(kind), name));
     }
-    let kind = fields::field_text(it, "metadata.ownerReferences.0.kind")?;
-    Some((Kind::parse(kind), fields::field_text(it, "metadata.ownerReferences.0.name")?))
+    let kind = &it.fields.get("metadata.ownerReferences.0.kind")?.value;
+    Some((Kind::parse(kind), it.fields.get("metadata.ownerReferences.0.name")?.value.as_str()))
 }
 
 /// The image of a pod's first regular container, without registry and digest.

@@ -2,7 +2,6 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::termination::join_sentences;
-use crate::diagnose::fields::condition;
 use crate::diagnose::kubectl_errors;
 use crate::diagnose::rule::prelude::*;
 use crate::model::cluster::MessageClass;
@@ -34,7 +33,7 @@ const METRICS: Because = |_, cause, _| {
 };
 
 const LEFT: Because = |cluster, _, effect| {
-    let stated = condition(cluster.others.get(&effect.subject)?, "NamespaceDeletionDiscoveryFailure").filter(|it| it.status == "True");
+    let stated = cluster.others.get(&effect.subject)?.condition("NamespaceDeletionDiscoveryFailure").filter(|it| it.status == "True");
     stated.map(|_| phrase!("this API's objects in the namespace cannot be listed", "无法列出命名空间中属于该 API 的对象"))
 };
 

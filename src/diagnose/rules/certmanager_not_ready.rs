@@ -2,7 +2,6 @@
 
 use crate::base::i18n::Text;
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
-use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -130,7 +129,7 @@ fn refused(it: &Other) -> Option<Finding> {
 
 fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     let secret = secret(it)?;
-    let stated = condition(it, "Ready");
+    let stated = it.condition("Ready");
     let cell = it.fields.get("READY").map(|it| (it.value.as_str(), it.span));
     let (ready, span) = cell.or_else(|| stated.as_ref().map(|it| (it.status, it.span)))?;
     // Where only this object is shown, its own time stamps are the only clock.

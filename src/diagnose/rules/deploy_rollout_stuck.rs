@@ -2,7 +2,6 @@
 
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
-use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::{on_lost_node, pod_line, pod_status};
 use crate::model::query::services::is_zero;
@@ -21,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 /// Source: kubernetes.io, "Deployments": progressDeadlineSeconds is 600 by default.
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let of_objects = cluster.others.values().filter(|it| it.id.kind == Kind::Deployment && !is_zero(it)).filter_map(|it| {
-        let stuck = condition(it, "Progressing").filter(|it| it.reason == "ProgressDeadlineExceeded")?;
+        let stuck = it.condition("Progressing").filter(|it| it.reason == "ProgressDeadlineExceeded")?;
         Some(finding(cluster, &it.id, Some(it), Proof::new(stuck.span, phrase!("no progress within the deadline", "在期限内没有进展"))))
     });
     let mut res: Vec<Finding> = of_objects.collect();
@@ -113,7 +112,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     if let Some((_, _, span)) = counts {
         evidence = evidence.and(span, phrase!("desired and available replicas", "期望与可用的副本数"));
     }
-    let refused = shown.and_then(|it| condition(it, "ReplicaFailure")).filter(|it| it.status == "True");
+    let refused = shown.and_then(|it| it.condition("ReplicaFailure")).filter(|it| it.status == "True");
     let serving = match counts {
         Some((wanted, available, _)) if available > 0 => phrase!(
             "Available replicas, including old ones: {available} of {wanted}. The Deployment is still serving, but the new \
@@ -143,7 +142,7 @@ fn finding(cluster: &Cluster, id: &ObjectRef, shown: Option<&Other>, mut evidenc
     };
     let of = namespace_flag(id);
     let selector = shown
-        .and_then(|it| field_text(it, "Selector"))
+        .and_then(|it| it.fields.get("Selector").map(|field| field.value.as_str()))
         .filter(|it| !it.contains(' '))
         .map_or_else(Command::default, |labels| command!(" -l {labels}", labels));
     Finding::with_severity(

@@ -1,7 +1,6 @@
 //! A `HorizontalPodAutoscaler` cannot read a metric, or its target does not exist.
 
 use crate::base::span::Span;
-use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
 
@@ -111,15 +110,15 @@ fn blind(cluster: &Cluster) -> Vec<Blind> {
         let young = field("AGE").and_then(|it| crate::base::time::parse_age(&it.value)).is_some_and(|it| it < GRACE_SECS);
         // Scaled to zero: no pod has a metric.
         let off = field("REPLICAS").or(field("status.currentReplicas")).is_some_and(|it| it.value == "0")
-            || condition(hpa, "ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");
+            || hpa.condition("ScalingActive").is_some_and(|it| it.reason == "ScalingDisabled");
         let text = ["TARGETS", "Metrics", "Conditions"].into_iter().filter_map(field);
         // Below `Metrics:` each metric has a line of its own.
         let each = hpa.fields.iter().filter(|(key, _)| key.starts_with("Metrics.")).map(|(_, it)| it);
         let unknown = each.chain(text.clone()).find(|it| it.value.contains("<unknown>")).map(|it| it.span);
-        let inactive = condition(hpa, "ScalingActive").filter(|it| it.status == "False" && it.reason != "ScalingDisabled");
+        let inactive = hpa.condition("ScalingActive").filter(|it| it.status == "False" && it.reason != "ScalingDisabled");
         let span: Option<Span> = inactive.as_ref().map(|it| it.span).or(unknown);
         // Without a target it reads no metric.
-        let lost = condition(hpa, "AbleToScale").is_some_and(|it| it.status == "False" && it.reason == "FailedGetScale");
+        let lost = hpa.condition("AbleToScale").is_some_and(|it| it.status == "False" && it.reason == "FailedGetScale");
         let missing = || without_target(cluster, hpa).is_some();
         if off || lost || has_lost_target(&hpa.id) || missing() || text.clone().next().is_some() && span.is_none() {
             continue;

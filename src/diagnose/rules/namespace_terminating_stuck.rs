@@ -2,7 +2,6 @@
 
 use crate::base::time::Stamp;
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
-use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -24,7 +23,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
         return None;
     }
     let name = it.id.name.as_str();
-    let stated = |kind: &str| condition(it, kind).filter(|it| it.status == "True");
+    let stated = |kind: &str| it.condition(kind).filter(|it| it.status == "True");
     let mut evidence = Proof::new(state.span, phrase!("being deleted", "它正在被删除"));
     let discovery = stated("NamespaceDeletionDiscoveryFailure");
     let told = discovery.as_ref().is_some();

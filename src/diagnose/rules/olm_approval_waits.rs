@@ -1,7 +1,6 @@
 //! OLM has a new version of an operator ready, and waits for someone to approve it.
 
 use crate::base::span::Span;
-use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -31,7 +30,7 @@ fn plan(it: &Other) -> Option<Span> {
 
 // Source: operator-framework/api, pkg/operators/v1alpha1/subscription_types.go.
 fn subscription(it: &Other) -> Option<Span> {
-    condition(it, "InstallPlanPending").filter(|it| it.status == "True" && it.reason == "RequiresApproval").map(|it| it.span)
+    it.condition("InstallPlanPending").filter(|it| it.status == "True" && it.reason == "RequiresApproval").map(|it| it.span)
 }
 
 fn finding(it: &Other, line: Span) -> Finding {

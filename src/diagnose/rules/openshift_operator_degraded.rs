@@ -2,7 +2,6 @@
 
 use crate::base::span::Span;
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::fields::{condition, field_text};
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Cause;
@@ -50,13 +49,14 @@ const ROUTE: Because = |cluster, cause, effect| {
 /// A column of the table, or the condition of the object.
 fn state<'a>(it: &'a Other, kind: &str) -> Option<(&'a str, Span)> {
     let cell = it.fields.get(kind.to_ascii_uppercase().as_str()).map(|seen| (seen.value.as_str(), seen.span));
-    cell.or_else(|| condition(it, kind).map(|it| (it.status, it.span)))
+    cell.or_else(|| it.condition(kind).map(|it| (it.status, it.span)))
 }
 
 /// The message: the last column of the table, or that of the failing condition.
 fn message(it: &Other) -> Option<&str> {
-    let wrong = |kind, bad| condition(it, kind).filter(|it| it.status == bad).map(|it| it.message);
-    let told = field_text(it, "MESSAGE").or_else(|| wrong("Degraded", "True")).or_else(|| wrong("Available", "False"));
+    let wrong = |kind, bad| it.condition(kind).filter(|it| it.status == bad).map(|it| it.message);
+    let column = it.fields.get("MESSAGE").map(|field| field.value.as_str());
+    let told = column.or_else(|| wrong("Degraded", "True")).or_else(|| wrong("Available", "False"));
     told.filter(|it| !it.is_empty())
 }
 
@@ -64,7 +64,7 @@ fn message(it: &Other) -> Option<&str> {
 fn pool(it: &Other) -> Option<Finding> {
     let name = it.id.name.as_str();
     let (_, span) = state(it, "Degraded").filter(|(value, _)| *value == "True")?;
-    let node = condition(it, "NodeDegraded").map(|it| it.message).filter(|it| !it.is_empty());
+    let node = it.condition("NodeDegraded").map(|it| it.message).filter(|it| !it.is_empty());
     Some(
         Finding::warning(phrase!("Machine config pool {name} is degraded", "机器配置池 {name} 已降级", name = name))
             .about(&it.id)

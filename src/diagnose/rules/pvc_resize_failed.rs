@@ -1,7 +1,6 @@
 //! The volume of a claim cannot be enlarged.
 
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::fields::condition;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
 use crate::model::event::Event;
@@ -23,7 +22,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The disk has grown, and its file system waits for a pod. Source: external-resizer, `FileSystemResizePending`.
 fn half_way(claim: &Other) -> Option<Finding> {
-    let stated = condition(claim, "FileSystemResizePending").filter(|it| it.status == "True")?;
+    let stated = claim.condition("FileSystemResizePending").filter(|it| it.status == "True")?;
     let (name, of) = (claim.id.name.as_str(), namespace_flag(&claim.id));
     Some(
         Finding::info(phrase!(

@@ -2,7 +2,6 @@
 
 use crate::diagnose::families::refused_pods::{Refused, refused, workload};
 use crate::diagnose::families::termination::shorten_message;
-use crate::diagnose::fields::condition;
 use crate::diagnose::rule::prelude::*;
 
 pub(super) const DEPTH: Depth = Depth::Failure;
@@ -41,7 +40,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The condition reports that pods are refused, but the text lacks the event of the `ReplicaSet` that has the reason.
 fn stated(it: &Other) -> Option<Finding> {
-    let stated = condition(it, "ReplicaFailure").filter(|it| it.status == "True" && it.message.is_empty())?;
+    let stated = it.condition("ReplicaFailure").filter(|it| it.status == "True" && it.message.is_empty())?;
     let name = it.id.name.as_str();
     Some(
         Finding::critical(phrase!("{name} cannot create pods", "{name} 无法再创建 Pod：创建请求失败", name = name))
