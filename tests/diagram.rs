@@ -8,7 +8,7 @@ use porthole::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use porthole::model::part::PartId;
 use porthole::report::Report;
 
-use crate::drawn::holds::check_diagram;
+use crate::drawn::invariants::check_diagram;
 use crate::drawn::many::many;
 use crate::support::fixture::fixture;
 use crate::support::{corpus, read, session};

@@ -1,11 +1,11 @@
 //! The picture of workloads: what it keeps at any size, and small cases.
 
-use crate::drawn::holds;
+use crate::drawn::invariants;
 use crate::drawn::pasted;
 use crate::drawn::print;
 use crate::support::read;
 
-use holds::check;
+use invariants::check;
 use pasted::cluster;
 use porthole::base::kind::Kind;
 use porthole::layout::architecture::gather::PARTS_CAP;

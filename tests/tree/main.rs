@@ -1,7 +1,7 @@
 //! JSON and YAML as trees: every construct that kubectl prints or people write, what is left over, and that nothing before a cut is lost.
 
 mod constructs;
-mod cuts;
 mod json;
-mod judged;
 mod support;
+mod truncated;
+mod yaml;

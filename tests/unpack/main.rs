@@ -2,7 +2,7 @@
 //! The crates `tar`, `zip` and `flate2` make the archives; what ours lists is what theirs list.
 
 mod dumps;
-mod judged;
+mod properties;
 mod reading;
 mod refused;
 mod support;

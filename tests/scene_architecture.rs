@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::drawn::clusters;
-use crate::drawn::holds::check_diagram;
+use crate::drawn::invariants::check_diagram;
 use crate::drawn::print;
 use crate::support::seed::{SEED, report};
 

@@ -1,6 +1,5 @@
 //! Pictures for other programs: a hostile paste stays text in each of them, and what is drawn is there.
 
-#[path = "drawings/well_formed.rs"]
 mod well_formed;
 
 use porthole::base::i18n::Lang;
