@@ -1,4 +1,5 @@
-//! Checks the catalogue against its schema, and writes it as the JSON that the programs embed. Samples and sources are left out: no program reads them.
+//! Checks the catalogue against its schema, and writes it as the JSON that the programs embed. Samples and sources are left out: no program
+//! reads them.
 
 use std::path::Path;
 use std::process::ExitCode;

@@ -1,7 +1,7 @@
-//! What the sentences of programs mean: the catalogue, and the search for all of it in one pass over a text.
+//! The catalogue of known messages, and the search for all of its patterns in one pass over a text.
 //!
-//! An entry is data (`catalogue/entries/*.yaml`): the wordings of a sentence, what it means, what to do and what to run next, in both
-//! languages. Nothing here knows where a sentence stood: an event, a log, a chat.
+//! An entry is data (`catalogue/entries/*.yaml`): the patterns of a message, its explanation, a fix and the commands to run next, in both
+//! languages. Matching does not depend on whether the message came from an event, a log or a chat.
 
 pub(crate) mod argo;
 pub(crate) mod chain;
@@ -33,57 +33,56 @@ use crate::catalogue::finder::Finder;
 use crate::catalogue::level::Level;
 use crate::catalogue::wording::Wording;
 
-/// Stands for a program where a text is somebody's own words: `my pod is in CrashLoopBackOff`. Only entries that name it hold for these
-/// alone; whatever programs say may be quoted in them.
+/// The pseudo-program for text that a person wrote: `my pod is in CrashLoopBackOff`. Entries that name it match only such text. Other
+/// entries can match it too, because people quote programs.
 pub const PEOPLE: &str = "people";
 
-/// What is known of a sentence besides its words.
+/// What is known about a message besides its text.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Circumstances<'a> {
-    /// The program that said it, where the text tells.
+    /// The program that wrote the message, if known.
     pub program: Option<&'a str>,
-    /// The reason of its event, likewise.
+    /// The reason of the event that carries the message, if any.
     pub reason: Option<&'a str>,
-    /// How bad the program says it is.
+    /// The log level of the message.
     pub level: Level,
 }
 
-/// An entry of the catalogue that a sentence matches, with what stood in its slots.
+/// An entry that matches a message, with the values of its slots.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meaning {
-    /// The entry.
     pub entry: &'static Entry,
-    /// Slots by name, in the order of the wording.
+    /// Slot names and values, in pattern order.
     pub slots: Vec<(&'static str, String)>,
 }
 
 impl Meaning {
-    /// What stood in a slot.
+    /// The value of a slot.
     pub fn slot(&self, name: &str) -> Option<String> {
         self.slots.iter().find(|(slot, _)| *slot == name).map(|(_, value)| value.clone())
     }
 }
 
-/// All that the catalogue knows of a sentence.
+/// The result of looking up a message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KnownSentence {
-    /// What it means.
+    /// The best matching entry that has an id.
     pub meaning: Option<Meaning>,
-    /// What rules call it, if one asks for such lines; else empty. Entries without a word for the reader have a say here, too.
+    /// The signal by which rules refer to the message, or empty. It can come from an entry without user-facing text.
     pub sign: &'static str,
 }
 
-/// What a sentence means: of several entries the one whose wording matches most of it.
+/// The meaning of a message. If several entries match, the longest literal match wins.
 pub fn find(text: &str, circumstances: Circumstances<'_>) -> Option<Meaning> {
     look_up(text, circumstances).meaning
 }
 
-/// What a sentence means, and what rules call it.
+/// The meaning and the signal of a message.
 pub fn look_up(text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
     finder().find(text, circumstances)
 }
 
-/// Where a text has the fixed words of entries, as byte ranges.
+/// The byte ranges of a text that match the literal parts of entries.
 pub(crate) fn fixed_words(text: &str) -> Vec<(&'static Entry, Range<usize>)> {
     finder().fixed_words(text)
 }
@@ -93,12 +92,12 @@ fn finder() -> &'static Finder {
     FINDER.get_or_init(|| Finder::new(entries::entries()))
 }
 
-/// The slots of a wording, by name.
+/// The names of the slots in a pattern.
 pub fn slot_names(wording: &'static str) -> Vec<&'static str> {
     Wording::new(wording).names().collect()
 }
 
-/// The words of a wording that are looked for first.
+/// The literal of a pattern that the search looks for first.
 pub fn anchor(wording: &'static str) -> String {
     Wording::new(wording).anchor().to_owned()
 }

@@ -1,8 +1,8 @@
-//! Text → records and issues. Knows what kubectl prints; does not know what a record means to the cluster.
+//! Text → records and issues. Knows what kubectl prints, but not what a record means for the cluster.
 //!
-//! [`reader`] asks the formats, in the order of `formats!`, which of them begins at the line ahead. A format takes lines until they are no
-//! longer its own and sends records, borrowed from the text, to a sink. A command holds for what stands below it. What the user says of a block
-//! ([`correction`]) counts before what the text seems to say; lines that no format knows are shown ([`unrecognised`]).
+//! [`reader`] tries the formats in the order of `formats!` at each line. A format consumes lines for as long as they belong to it, and
+//! sends records that borrow from the text to a sink. A command applies to the output below it. The user's corrections ([`correction`])
+//! override what is detected, and lines that no format recognises are reported ([`unrecognised`]).
 
 mod boundary;
 pub mod cell;

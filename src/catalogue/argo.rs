@@ -5,7 +5,7 @@
 pub(crate) enum SyncEvent<'a> {
     /// A sync to this revision succeeded.
     Synced(&'a str),
-    /// It was in sync, and now differs from its repository.
+    /// The Application was in sync, and now differs from its repository.
     Drifted,
 }
 

@@ -12,7 +12,7 @@ use crate::catalogue::{Circumstances, Meaning, finder};
 /// The meaning of a message.
 #[derive(Clone, Debug)]
 pub(crate) struct Chain {
-    /// The entry that speaks for the message: the wrapper if there is one, else the cause itself.
+    /// The entry that represents the message: the wrapper if there is one, else the cause itself.
     pub outer: Meaning,
     /// The cause inside a wrapper.
     pub inner: Option<Meaning>,
@@ -42,12 +42,12 @@ impl Chain {
         self.inner.as_ref().unwrap_or(&self.outer)
     }
 
-    /// The wrapper knows what its failure costs, and a critical cause is critical anywhere.
+    /// The wrapper sets the severity, unless the cause is both specific and critical.
     pub(crate) fn harm(&self) -> Harm {
         if self.cause().entry.harm == Harm::Critical && !self.cause().entry.general { Harm::Critical } else { self.outer.entry.harm }
     }
 
-    /// Whether it rests only on words that many programs use in many senses.
+    /// Whether only fallback entries matched.
     pub(crate) fn is_vague(&self) -> bool {
         self.outer.entry.general && self.cause().entry.general
     }
@@ -62,7 +62,7 @@ pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
     let (all, normalised) = finder().find_all(text, context.circumstances);
     let fits = |it: &Match| it.meaning.entry.is_true_for(context.speaker);
     let (mut excluded, all): (Vec<Match>, Vec<Match>) = all.into_iter().partition(|it| it.is_excluded);
-    // `unless` keeps a generic cause from speaking alone for the lines of known programs. It is still the cause inside their wrappers.
+    // `unless` keeps a generic cause from explaining the lines of known programs on its own. It is still the cause inside their wrappers.
     excluded.retain(|it| role(it) == Role::Generic && !it.meaning.entry.general && fits(it));
     let (fitting, others): (Vec<Match>, Vec<Match>) = all.into_iter().partition(fits);
     let is_for_other_speaker = fitting.is_empty();
@@ -81,7 +81,7 @@ pub(crate) fn read(text: &str, context: Context<'_>) -> Option<Chain> {
     Some(Chain { outer: meaning(outer), inner: inner.map(meaning), target, is_for_other_speaker })
 }
 
-/// A harmless clause never speaks for a line that has a fault in another clause of the same list.
+/// If the lead match is harmless, prefers a fault in another clause of the same list.
 fn worst_clause<'a>(lead: &'a Match, matches: &'a [Match], text: &str) -> &'a Match {
     if is_alarm(lead.meaning.entry) {
         return lead;
@@ -95,7 +95,7 @@ fn worst_clause<'a>(lead: &'a Match, matches: &'a [Match], text: &str) -> &'a Ma
     heaviest(matches.iter().filter(|it| is_alarm(it.meaning.entry)).filter(is_listed_apart)).unwrap_or(lead)
 }
 
-/// The longest match is a generic cause: a specific cause beside it says more, and a wrapper before it says what failed.
+/// Resolves a lead match that is a generic cause. A specific cause next to it replaces it; a wrapper before it becomes the outer match.
 fn around_generic<'a>(lead: &'a Match, matches: &'a [Match]) -> (&'a Match, Option<&'a Match>) {
     let beside = || matches.iter().filter(|it| is_alarm(it.meaning.entry) && !overlaps(it, lead));
     if let Some(cause) = heaviest(beside().filter(|it| role(it) == Role::Cause && !it.meaning.entry.general)) {

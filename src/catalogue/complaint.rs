@@ -1,6 +1,6 @@
-//! The words in which programs, and people who write about them, say that something does not work.
+//! Keyword heuristics for failure messages that are not in the catalogue, and for telling people's text from program output.
 
-/// How programs say that something did not work.
+/// Phrases with which programs report a failure.
 const COMPLAINTS: &[&str] = &[
     "failed to ",
     "unable to ",
@@ -45,7 +45,7 @@ const OF_PEOPLE: &[&str] = &["i ", "my ", "we ", "our ", "i'm ", "anyone ", "hi 
 const OF_QUESTIONS: &[&str] = &["please ", "how ", "why "];
 /// The same as `OF_PEOPLE`, in Chinese.
 const OF_PEOPLE_ZH: &[&str] = &["我", "请问", "怎么", "为什么", "求助", "大佬", "吗", "？"];
-/// How people say that something does not work, besides the words of programs.
+/// Words with which people report a failure, in addition to `COMPLAINTS`.
 const TROUBLE: &[&str] = &[
     "error",
     "fail",
@@ -75,35 +75,35 @@ const TROUBLE: &[&str] = &[
     "重启",
 ];
 
-/// How programs say that they do not get on.
+/// Phrases with which programs report that they are waiting or retrying.
 const WAITS: &[&str] = &["waiting for ", "retrying", "time out"];
 
-/// Whether a program's message, whatever level it has, tells of something that did not work, or not yet.
+/// Whether a message reports a failure, a wait or a retry, regardless of its log level.
 pub fn tells_of_failure(message: &str) -> bool {
     let small = message.to_ascii_lowercase();
     COMPLAINTS.iter().chain(WAITS).any(|it| small.contains(it))
 }
 
-/// Whether a line is what a program says when something did not work: it has the signs of one, names between quotes or a chain of colons.
+/// Whether a line looks like a program's error: it has a failure phrase, plus quoted names, a colon or `[error]`.
 pub fn complains(text: &str) -> bool {
     let small = text.to_ascii_lowercase();
     let signs = small.contains(": ") || small.matches(['"', '\'', '`']).count() > 1 || small.contains("[error]");
     signs && !is_of_people(text) && COMPLAINTS.iter().any(|it| small.contains(it))
 }
 
-/// How many words of small letters a line has: a sentence has some, a row of a table hardly.
+/// Counts the lower-case words of a line. A sentence has several, a table row hardly any.
 fn small_words(text: &str) -> usize {
     text.split(' ').filter(|it| it.len() > 1 && it.bytes().all(|byte| byte.is_ascii_lowercase())).count()
 }
 
-/// Whether a line tells in words of a failure: no row of a table, no setting.
+/// Whether a line is a sentence about a failure, rather than a table row or a setting.
 pub fn is_sentence(text: &str) -> bool {
     let small = text.to_ascii_lowercase();
     let words = small_words(text);
     words > 2 && COMPLAINTS.iter().any(|it| small.contains(it))
 }
 
-/// Whether a line is what a person says.
+/// Whether a person wrote the line.
 pub fn is_of_people(text: &str) -> bool {
     let small = text.to_ascii_lowercase();
     let has = |text: &str, words: &[&str]| text.split_inclusive(' ').any(|word| words.contains(&word));
@@ -118,13 +118,13 @@ pub fn is_of_people(text: &str) -> bool {
         || !is_logged && (has(head, OF_QUESTIONS) || head.contains(is_other_script))
 }
 
-/// Words with which people introduce what a program said.
+/// Words with which people introduce a quoted message.
 const SAYS: &[&str] = &[
     "say", "said", "error", "get", "got", "give", "answer", "report", "show", "trace", "log", "message", "fail", "with", "is", "see",
     "throw", "return", "print",
 ];
 
-/// What somebody quotes of a program: words between quotes, and right before them a word that says so.
+/// The program message that a person quotes after an introducing word such as "says".
 pub fn reported(text: &str) -> Option<&str> {
     let introduced = |before: &str| {
         let before = before.trim_end_matches(|c: char| !c.is_alphanumeric() && c != '=' && c != '>' && c != '.');
@@ -140,13 +140,13 @@ pub fn reported(text: &str) -> Option<&str> {
     introduced(text.split_once(said)?.0).then_some(said)
 }
 
-/// Whether a line may be talk about a state: the state alone, or words around it; no row of a table, no message of a program.
+/// Whether a line may be an informal mention of a state, alone or in a sentence, rather than a table row or a program's message.
 pub fn is_talk(text: &str) -> bool {
     let words = small_words(text);
     !text.contains(' ') || words > 1 && !text.contains(": ") && !text.contains("  ")
 }
 
-/// What stands between quotes in a line: there people put what a program said. Of several quotations the first that tells of a failure.
+/// The quoted text in a line. If there are several quotations, the first that reports a failure.
 pub fn quoted(text: &str) -> Option<&str> {
     [('`', '`'), ('“', '”'), ('"', '"'), ('「', '」'), ('\'', '\'')].into_iter().find_map(|(open, close)| {
         let (_, rest) = text.split_once(open)?;
@@ -156,7 +156,7 @@ pub fn quoted(text: &str) -> Option<&str> {
     })
 }
 
-/// Whether somebody says in a sentence that something is wrong, without a word that would tell what.
+/// Whether a line is a sentence that reports a problem, however vaguely.
 pub fn speaks_of_trouble(text: &str) -> bool {
     let small = text.to_ascii_lowercase();
     let sentence = text.split_whitespace().count() > 3 || !text.is_ascii();

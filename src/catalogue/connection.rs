@@ -41,7 +41,7 @@ impl Failure {
         CAUSES.into_iter().filter_map(found).max_by_key(|(at, _)| *at).or_else(|| found(Self::Deadline)).map(|(_, failure)| failure)
     }
 
-    /// Go's words for it.
+    /// The text of the error in Go.
     pub(crate) fn words(self) -> &'static str {
         match self {
             Self::Refused => "connection refused",

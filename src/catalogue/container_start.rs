@@ -1,4 +1,4 @@
-//! The grammar of the kubelet's `Failed` and `BackOff` events, whose reasons do not tell which step of a container's start they are about.
+//! The grammar of the kubelet's `Failed` and `BackOff` events, whose reasons do not show which step of a container's start they are about.
 //! Source: kubernetes/kubernetes, `pkg/kubelet/images` and `pkg/kubelet/kuberuntime`.
 
 /// Why a container does not start.

@@ -1,4 +1,4 @@
-//! The catalogue: one YAML file for each area in the folder `catalogue`, checked and embedded by `build.rs`.
+//! Loads the catalogue: one YAML file for each area in the folder `entries`, checked and embedded by `build.rs`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -29,7 +29,7 @@ pub fn entries() -> &'static [Entry] {
     &ENTRIES
 }
 
-/// The entry of an id.
+/// The entry with this id or alias.
 pub fn entry(id: &str) -> Option<&'static Entry> {
     ENTRIES.get(*BY_ID.get(id)?)
 }
@@ -39,7 +39,7 @@ impl Entry {
         DEFINITIONS.get(*BY_ID.get(self.id)?)
     }
 
-    /// Its role. An entry that declares none is taken for a cause.
+    /// Defaults to `Role::Cause`.
     pub(crate) fn role(&self) -> Role {
         self.definition().and_then(|it| it.role).unwrap_or(Role::Cause)
     }

@@ -3,7 +3,7 @@
 use crate::base::i18n::{Lang, Phrase};
 use crate::catalogue::wording::is_chinese;
 
-/// What it does to the cluster when a program says so.
+/// How severe a matched message is for the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Harm {
     /// Something is broken.
@@ -17,50 +17,47 @@ pub enum Harm {
     None,
 }
 
-/// What one sentence, in any of its wordings, means.
+/// The meaning of one message, with all the patterns that match it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a switch of the catalogue")]
 pub struct Entry {
-    /// Kebab-case. Stored with what a reader has dismissed, and printed: it never changes. Empty where only rules make something of it.
+    /// Kebab-case. It is printed and stored with dismissals, so it never changes. Empty if the entry only provides a signal for rules.
     pub id: &'static str,
-    /// What rules call lines that say it; empty where none asks.
+    /// The signal by which rules refer to matching lines, or empty.
     pub sign: &'static str,
-    /// Rules, or other entries, that say the same and more: if one of them speaks, this one is silent.
+    /// Space-separated ids of the rules or entries that supersede this one. If one of them has a finding, this entry has none.
     pub rule: &'static str,
-    /// How bad it is.
     pub harm: Harm,
-    /// Whether the kubelet or k3s cannot run while it says so: once its node is Ready, that is over.
+    /// Whether the error prevents the kubelet or k3s from running. If so, it is over once the node is Ready.
     pub fatal: bool,
-    /// Beginnings of the names of programs that say it; empty: any.
+    /// Name prefixes of the programs that write the message. Empty means any program.
     pub by: Vec<&'static str>,
-    /// Whether the program has to be known.
+    /// Whether the entry matches only if the program is known.
     pub known: bool,
-    /// Whether it holds only where no other entry does: its words are those of many programs.
+    /// Whether this is a fallback: many programs use its words, so it applies only if no other entry does.
     pub general: bool,
-    /// Reasons of events that it has; empty: any.
+    /// The event reasons that the entry applies to. Empty means any reason.
     pub reason: Vec<&'static str>,
-    /// Whether lines that call themselves information say it as well.
+    /// Whether the entry also matches lines at level info.
     pub info: bool,
-    /// The wordings, as written in the catalogue.
+    /// The patterns, as written in the catalogue.
     pub says: Vec<&'static str>,
-    /// Words that the sentence must not have.
+    /// Words that the message must not contain.
     pub not: Vec<&'static str>,
-    /// English.
     pub en: EntryText,
-    /// 简体中文.
     pub zh: EntryText,
-    /// The next commands.
+    /// The commands to run next.
     pub next: Vec<Command>,
-    /// Sentences as programs print them; a test sends each through the search.
+    /// Sample messages. Empty in the embedded catalogue, which omits them.
     pub sample: Vec<&'static str>,
 }
 
-/// The words of an entry in one language, with `{slots}`.
+/// The texts of an entry in one language, with `{slots}`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct EntryText {
     /// What is wrong, in one line, without the object's name.
     pub title: &'static str,
-    /// What it means.
+    /// The explanation.
     pub why: &'static str,
     /// What to do.
     pub fix: &'static str,
@@ -69,18 +66,18 @@ pub struct EntryText {
 /// A command that an entry suggests, with `{slots}`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Command {
-    /// As typed.
+    /// The command line.
     pub run: &'static str,
-    /// What it tells, in English; empty: what the verb of kubectl tells.
+    /// The English caption. If empty, the default caption of the kubectl verb is used.
     pub en: &'static str,
-    /// 简体中文.
+    /// The Chinese caption.
     pub zh: &'static str,
     /// Whether it runs on a node.
     pub on_node: bool,
 }
 
 impl Entry {
-    /// The words in one language.
+    /// The texts in one language.
     pub fn text_in(&self, lang: Lang) -> &EntryText {
         match lang {
             Lang::En => &self.en,
@@ -88,19 +85,19 @@ impl Entry {
         }
     }
 
-    /// A text of it in both languages, with the slots filled in.
+    /// One of the texts in both languages, with the slots filled in.
     pub fn phrase(&self, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
         Phrase { en: fill_slots(part(&self.en), value), zh: close_up(&fill_slots(part(&self.zh), value)) }
     }
 
-    /// Whether its texts make sense without that slot.
+    /// Whether the texts never use this slot without a default.
     pub fn can_do_without(&self, slot: &str) -> bool {
         let texts = [&self.en, &self.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
         !texts.flat_map(slots).any(|(name, other_words)| name == slot && !other_words)
     }
 }
 
-/// Replaces each `{slot}` by its value; `{slot|other words}` by the other words where there is none.
+/// Replaces each `{slot}` with its value. `{slot|default}` uses the default if there is no value.
 pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> String {
     let mut out = String::with_capacity(template.len() + 32);
     let mut rest = template;
@@ -126,12 +123,12 @@ pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> Str
     out
 }
 
-/// Whether a value is more than stray punctuation. The root path, a wildcard and the marks that stand in for a value count.
+/// Whether a value is more than stray punctuation. The root path, a wildcard and placeholders count.
 fn has_content(value: &str) -> bool {
     value.chars().any(|c| c.is_alphanumeric() || matches!(c, '/' | '*' | '…' | '\u{1}'))
 }
 
-/// A Chinese text without the blanks that stood around a name where other Chinese words now stand.
+/// Removes spaces between Chinese characters. They appear when a slot meant for a Latin name is filled with Chinese text.
 fn close_up(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
@@ -144,7 +141,7 @@ fn close_up(text: &str) -> String {
     out
 }
 
-/// The slots that a template uses: each with whether it has other words where there is no value.
+/// The slots that a template uses, each with whether it has a default.
 pub fn slots(template: &str) -> impl Iterator<Item = (&str, bool)> {
     let slot = |part: &'_ str| -> Option<usize> { part.find('}') };
     template.split('{').skip(1).filter_map(move |part| part.get(..slot(part)?)).filter_map(|slot| {

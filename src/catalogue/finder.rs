@@ -1,4 +1,4 @@
-//! Looks for every wording of the catalogue in one pass over a text.
+//! Searches a text for every pattern of the catalogue in one pass.
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -14,22 +14,22 @@ use crate::catalogue::level::Level;
 use crate::catalogue::wording::{Matched, Wording, folded};
 use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
 
-/// So many bytes of a wording are looked for first: more makes the automaton larger and hardly rarer in its hits.
+/// Longer anchors make the automaton larger but hardly more selective.
 const ANCHOR: usize = 20;
 
-/// Shorter fixed words only join slots.
+/// Shorter literals are only separators between slots.
 const MIN_FIXED_BYTES: usize = 4;
 
 /// The weight of an entry whose program has to be known.
 const OF_ONE: usize = 1_000;
 
-/// The catalogue, ready to be looked for.
+/// The compiled patterns of the catalogue.
 pub struct Finder {
     automaton: Option<NFA>,
-    /// By pattern of the automaton.
+    /// Indexed by the automaton's pattern id.
     wordings: Vec<(&'static Entry, Wording)>,
-    /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, whose patterns are the
-    /// wordings with these indexes.
+    /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, stored here with the indexes of
+    /// its patterns.
     for_info: OnceLock<(Option<DFA>, Vec<usize>)>,
 }
 
@@ -41,7 +41,7 @@ impl Finder {
         Self { automaton: automaton.ok(), wordings, for_info: OnceLock::new() }
     }
 
-    /// What a text means: of several entries the one that fixes most of its words.
+    /// The best meaning and the best signal for a text. The heaviest match wins.
     pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
         let mut known = KnownSentence::default();
         let wordings = self.candidates(text, circumstances.level);
@@ -76,7 +76,7 @@ impl Finder {
         (with_id.filter_map(|(entry, wording)| search.matches(entry, wording, circumstances)).collect(), search.text)
     }
 
-    /// The fixed words of all specific wordings in a text, whoever wrote it, as byte ranges of that text.
+    /// The literals of all non-fallback patterns that match a text, for any program, as byte ranges of that text.
     pub fn fixed_words(&self, text: &str) -> Vec<(&'static Entry, Range<usize>)> {
         let Some(search) = self.search(text) else { return Vec::new() };
         let small = folded(text);
@@ -95,13 +95,13 @@ impl Finder {
         found
     }
 
-    /// A text with the wordings whose anchor is in it; `None` if there are none.
+    /// Prepares a search with the patterns whose anchor occurs in the text; `None` if there are none.
     fn search(&self, text: &str) -> Option<Search<'_>> {
         let wordings = self.candidates(text, Level::Unknown);
         (!wordings.is_empty()).then(|| Search::new(text, wordings))
     }
 
-    /// The wordings that can apply at a level and whose anchor is in a text.
+    /// The patterns that can apply at a level and whose anchor occurs in the text.
     fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Wording)> {
         match level {
             Level::Debug => Vec::new(),
@@ -146,13 +146,13 @@ pub struct Match {
     pub meaning: Meaning,
     /// Of several matches, the heaviest is the most specific.
     pub weight: usize,
-    /// The byte range of each piece of fixed words.
+    /// The byte range of each literal.
     pub literals: Vec<(usize, usize)>,
     /// Whether the text has one of the entry's `unless` words.
     pub is_excluded: bool,
 }
 
-/// A normalised text and the wordings that may match it.
+/// A normalised text and the patterns that may match it.
 struct Search<'a> {
     text: String,
     /// The text, folded.
@@ -170,7 +170,7 @@ impl<'a> Search<'a> {
                 text = [kept, rest].concat();
             }
         }
-        // Where a post cuts off the reason, it cuts off the colon before it as well.
+        // A quote that omits the reason usually omits the colon before it too.
         let text = with_quoted_urls(text + ": ");
         Self { small: folded(&text), text, wordings }
     }
@@ -198,7 +198,7 @@ fn weight_in(entry: &Entry, wording: &Wording, circumstances: Circumstances<'_>)
     weight(entry, wording) + usize::from(!entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it)))
 }
 
-/// What one program says in its own sense counts before longer words of any.
+/// An entry that is specific to one program outweighs longer patterns that apply to any program.
 fn weight(entry: &Entry, wording: &Wording) -> usize {
     match entry {
         Entry { general: true, .. } => 1,
@@ -207,10 +207,10 @@ fn weight(entry: &Entry, wording: &Wording) -> usize {
     }
 }
 
-/// Whether an entry can be meant where a sentence stood.
+/// Whether an entry applies to this program, event reason and level.
 fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
     let Circumstances { program, reason, level } = circumstances;
-    // What runs all parts in one process says what they say.
+    // k3s and similar distributions log for every component.
     let all = |it: &str| ["k3s", "rke2", "k0s", "kubelite", "microk8s"].iter().any(|name| it.starts_with(name));
     let said_by = |it: &str| all(it) || it == PEOPLE && !entry.known || entry.by.iter().any(|by| it.starts_with(by));
     level != Level::Debug
@@ -219,7 +219,7 @@ fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
         && (entry.reason.is_empty() || reason.is_none_or(|it| entry.reason.contains(&it)))
 }
 
-/// A text as its program meant it: without the quoting of its carrier, with single blanks between its words.
+/// Normalises a message: removes the escaping of logs and JSON, straightens quotes and collapses whitespace.
 fn plain(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     let mut chars = text.chars();
@@ -252,7 +252,7 @@ fn plain(text: &str) -> String {
     }
 }
 
-/// Programs built with Go before 1.14 write the address of a request that failed without quotes: `Get https://a: EOF`. As the others do.
+/// Quotes the URL in `Get https://a: EOF`. Go does so only since 1.14, and the patterns expect the quotes.
 fn with_quoted_urls(mut text: String) -> String {
     let mut from = 0;
     while let Some(at) = text.as_bytes().get(from..).and_then(|rest| memmem::find(rest, b" http")).map(|at| from + at + 1) {

@@ -1,19 +1,15 @@
-//! How bad a program says it is.
+//! Log levels.
 
-/// How loud a sentence is.
+/// The level at which a program logged a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// It does not say.
+    /// The message has no level.
     #[default]
     Unknown,
-    /// For those who look for faults in the program.
     Debug,
-    /// All is well.
     Info,
-    /// Worth a look.
     Warning,
-    /// Something failed.
     Error,
-    /// The program ends.
+    /// The program exits.
     Fatal,
 }

@@ -1,8 +1,8 @@
-//! What rules ask a message about, by the entries of the catalogue that say it.
+//! Facts that rules check a message for, each defined by entries of the catalogue.
 
 use crate::catalogue::{Circumstances, finder};
 
-/// A fact that a message may state, in any of the wordings that the catalogue has for it.
+/// A fact that a message may state, in any of the catalogue's patterns for it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Said {
     /// The runtime is slow to list containers, but not down.
@@ -19,17 +19,17 @@ pub(crate) enum Said {
     AttachedElsewhere,
     /// The node lacks the CSI driver of a volume.
     DriverMissing,
-    /// The kubelet gave up waiting for the volumes of a pod.
+    /// The kubelet timed out waiting for the volumes of a pod.
     MountTimedOut,
     BgpDown,
-    /// An autoscaler finds no request to compute a utilization from.
+    /// An autoscaler has no resource request to compute a utilization from.
     RequestMissing,
     /// The connection of a probe was refused or timed out.
     ProbeUnanswered,
 }
 
 impl Said {
-    /// Whether a message states it, whatever else it says.
+    /// Whether a message states this fact, whatever else it says.
     pub(crate) fn is_in(self, message: &str) -> bool {
         Self::first_in(&[self], message).is_some()
     }

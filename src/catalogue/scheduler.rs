@@ -57,7 +57,7 @@ pub(crate) struct Reason<'a> {
     pub nodes: u32,
     pub what: RefusalReason,
     pub detail: Option<Detail>,
-    /// In the scheduler's words, without the number. For quoting only.
+    /// The scheduler's text, without the number. For quoting only.
     pub words: &'a str,
     /// The resource or the key of the taint.
     name: Option<&'a str>,
@@ -82,7 +82,7 @@ impl<'a> Reason<'a> {
 
 /// One message of the scheduler.
 pub(crate) struct Summary<'a> {
-    /// Of how many nodes; `None` if unknown.
+    /// The total number of nodes, if known.
     pub of: Option<u32>,
     /// In the order of the text.
     pub reasons: Vec<Reason<'a>>,
@@ -162,7 +162,7 @@ pub(crate) fn read(message: &str) -> Summary<'_> {
 fn reasons(words: &str) -> Vec<Reason<'_>> {
     let mut out: Vec<Reason<'_>> = Vec::new();
     for part in words.split(", ") {
-        // `1 node(s) had taint {…}, that the pod didn't tolerate`: the tail of the one before.
+        // `1 node(s) had taint {…}, that the pod didn't tolerate`: this continues the previous reason.
         if part.starts_with("that the pod") {
             continue;
         }
@@ -193,7 +193,7 @@ fn reason(nodes: u32, words: &str) -> Reason<'_> {
 
 /// The reason that a text begins with, and the word after it. Only the beginning counts, so names that users chose change nothing.
 fn clause(text: &str) -> Option<(RefusalReason, Option<Detail>, Option<&str>)> {
-    // Carriers write the apostrophe of `didn't` in several ways.
+    // The apostrophe of `didn't` varies between copies.
     let is_lead_in = |word: &&str| *word == "node(s)" || word.starts_with("didn") || word.parse::<u32>().is_ok();
     let predicate = text.split_whitespace().take(MAX_CLAUSE_WORDS).skip_while(is_lead_in);
     CLAUSES.iter().find_map(|(beginning, what, detail)| {

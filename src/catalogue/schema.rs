@@ -1,4 +1,5 @@
-//! The schema of the catalogue's YAML files, documented in `docs/meanings.md`. `build.rs` shares this file and rejects whatever does not fit.
+//! The schema of the catalogue's YAML files, documented in `docs/meanings.md`. `build.rs` shares this file and rejects whatever does not
+//! fit.
 
 use std::fmt;
 

@@ -1,7 +1,7 @@
 //! The grammar of the API server's errors as kubectl prints them: `Error from server (REASON): MESSAGE (VERB RESOURCE NAME)`.
 //! Source: kubernetes/kubectl, `pkg/cmd/util/helpers.go`; kubernetes/apimachinery, `NewGenericServerResponse`.
 
-/// Whether kubectl passes on an answer of the API server, which it has therefore reached.
+/// Whether kubectl relays a response of the API server, which proves that the server is reachable.
 pub(crate) fn is_answer(message: &str) -> bool {
     message.starts_with("Error from server")
 }

@@ -1,13 +1,13 @@
-//! Asks a message for one entry of the catalogue, also where another entry would speak for it.
+//! Matches a message against specific entries of the catalogue, even if another entry would match it better.
 
 use crate::catalogue::{Circumstances, Meaning, finder};
 
-/// Whether a message has a wording of the entry.
+/// Whether a message matches a pattern of the entry.
 pub(crate) fn states(id: &str, message: &str) -> bool {
     matches_of(&[id], message).next().is_some()
 }
 
-/// What stands in a slot of one of these entries.
+/// The value of a slot in a match of one of these entries.
 pub(crate) fn slot(ids: &[&str], name: &str, message: &str) -> Option<String> {
     matches_of(ids, message).find_map(|it| it.slot(name))
 }

@@ -1,55 +1,53 @@
-//! One wording of a sentence: fixed words with slots between them.
+//! A pattern of the catalogue: literals with slots between them.
 //!
-//! `Failed to pull image "{image}": … not found`: `{image}` is one word, `{reason...}` any words, `…` any words that are not kept.
+//! In `Failed to pull image "{image}": … not found`, `{image}` captures one word and `…` skips any text. `{reason...}` captures any text.
 
 use memchr::memmem;
 
-/// What may stand between two pieces of fixed words.
+/// What may appear between two literals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Gap {
-    /// One word, under this name.
+    /// One word, captured under this name.
     Word(&'static str),
-    /// Any words, under this name; none for `…`.
+    /// Any text, captured under this name; `None` for `…`.
     Any(Option<&'static str>),
-    /// One word under this name, then any words: `{image} …`.
+    /// One captured word, then any text: `{image} …`.
     First(&'static str),
-    /// Any words, then one under this name: `… {image}`.
+    /// Any text, then one captured word: `… {image}`.
     Last(&'static str),
 }
 
-/// A wording that can be looked for.
+/// A parsed pattern.
 #[derive(Clone, Debug)]
 pub struct Wording {
-    /// The fixed words, in small letters.
+    /// Folded with [`folded`].
     literals: Vec<String>,
-    /// What stands before each of them, and after the last.
+    /// The gap before each literal, and one after the last.
     gaps: Vec<Option<Gap>>,
-    /// Whether a text may have no other words.
+    /// Whether the pattern starts with `^`, so that the text must have no other words.
     alone: bool,
 }
 
-/// Where a text matches a wording.
+/// A match of a pattern.
 #[derive(Clone, Debug)]
 pub struct Matched {
     pub slots: Vec<(&'static str, String)>,
-    /// The byte range of each piece of fixed words.
+    /// The byte range of each literal.
     pub literals: Vec<(usize, usize)>,
 }
 
-/// Fewer bytes of fixed words do not identify a line that was cut.
+/// A shorter prefix of a literal does not identify a truncated line.
 const MIN_CUT_LITERAL: usize = 24;
 
-/// Stand for braces while a wording is read.
+/// Placeholders for escaped braces while a pattern is parsed.
 const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
-/// What a text puts around a quotation.
 const QUOTES: [char; 3] = ['"', '\'', '`'];
-/// Signs around a word that are not part of it.
+/// Punctuation that is trimmed from a captured word.
 const AROUND: &[char] = &['"', '\'', '`', ',', ';', '(', ')', '[', ']', '<', '>', '“', '”', '‘', '’', '。', '，'];
 
 impl Wording {
-    /// Reads a wording of the catalogue.
     pub fn new(text: &'static str) -> Self {
-        // `{{` is a brace of the sentence itself.
+        // `{{` is a literal brace.
         let text = if text.contains("{{") {
             let open = [BRACES[0], "{"].concat();
             let close = ["}", BRACES[1]].concat();
@@ -63,7 +61,7 @@ impl Wording {
         loop {
             let next = rest.find(['{', '…']);
             let (literal, after) = next.and_then(|at| rest.split_at_checked(at)).unwrap_or((rest, ""));
-            // Blanks around what stands for any words may be missing in the text.
+            // The spaces around `…` are optional in the text.
             let literal = if matches!(gap, Some(Gap::Any(None) | Gap::First(_))) { literal.trim_start() } else { literal };
             let literal = if after.starts_with('…') { literal.trim_end() } else { literal };
             if !literal.is_empty() {
@@ -94,19 +92,18 @@ impl Wording {
         Self { literals, gaps, alone }
     }
 
-    /// How much of a sentence it fixes.
+    /// The total length of the literals.
     pub fn weight(&self) -> usize {
         self.literals.iter().map(String::len).sum()
     }
 
-    /// The bytes that are looked for first: the longest fixed words without signs that carriers write in other ways.
+    /// The literal to search for first: the longest run without quotes, backslashes or line breaks, whose spelling varies between formats.
     pub fn anchor(&self) -> &str {
         let pieces = self.literals.iter().flat_map(|it| it.split(['"', '\'', '\\', '\n', '`']));
         pieces.map(str::trim).max_by_key(|it| it.len()).unwrap_or_default()
     }
 
-    /// The slots with what stands in them, if a text says it. `small` is `text` folded, of the same length. The last words may be cut off:
-    /// then their slot is empty.
+    /// Matches a text. `lower` is the folded `text`, of the same length. A trailing slot is empty if the text was truncated before it.
     pub fn read(&self, text: &str, small: &str) -> Option<Matched> {
         let first = self.literals.first()?;
         if self.alone {
@@ -121,7 +118,7 @@ impl Wording {
         None
     }
 
-    /// The rest of its last fixed words, if a text ends in the middle of them. `small` is folded.
+    /// The rest of the last literal, if the text ends in the middle of it. `lower` is folded.
     pub fn completion(&self, small: &str) -> Option<&str> {
         let last = self.literals.last()?;
         (MIN_CUT_LITERAL..last.len())
@@ -131,7 +128,7 @@ impl Wording {
             .map(|it| it.1)
     }
 
-    /// Finds the fixed words from the one at `next` on, behind those that are found.
+    /// Matches the literals from index `next` on, after those already in `places`. Backtracks on failure.
     fn rest(&self, small: &str, next: usize, places: &mut Vec<(usize, usize)>) -> bool {
         let (Some(literal), Some((_, from))) = (self.literals.get(next), places.last().copied()) else { return true };
         let Some(behind) = small.get(from..) else { return false };
@@ -187,7 +184,6 @@ impl Wording {
         Some(slots)
     }
 
-    /// The names of its slots.
     pub fn names(&self) -> impl Iterator<Item = &'static str> {
         self.gaps.iter().flatten().filter_map(|gap| match gap {
             Gap::Word(name) | Gap::First(name) | Gap::Last(name) | Gap::Any(Some(name)) => Some(*name),
@@ -196,19 +192,19 @@ impl Wording {
     }
 }
 
-/// A text in which capital letters and the kind of quotes make no difference, of the same length.
+/// Lower-cases ASCII letters and turns all quotes into `"`. The length stays the same.
 pub fn folded(text: &str) -> String {
     let fold = |byte: u8| if matches!(byte, b'\'' | b'`') { b'"' } else { byte.to_ascii_lowercase() };
     String::from_utf8(text.bytes().map(fold).collect()).unwrap_or_default()
 }
 
-/// Whether a text has only these words, at most behind a time or a colon: `bash: Killed`.
+/// Whether a text consists of these words, optionally after a timestamp or a colon: `bash: Killed`.
 fn is_alone(text: &str, words: &str) -> bool {
     let Some(before) = text.trim_end_matches([':', ' ']).strip_suffix(words).map(str::trim_end) else { return false };
     before.ends_with(':') || before.bytes().all(|byte| !byte.is_ascii_alphabetic() || matches!(byte, b't' | b'z'))
 }
 
-/// Whether a name ends there: at a blank, or where Chinese words begin.
+/// Whether a character ends a name: whitespace, or Chinese text.
 fn is_edge(c: char) -> bool {
     c.is_whitespace() || is_chinese(c)
 }
@@ -218,14 +214,14 @@ pub fn is_chinese(c: char) -> bool {
     matches!(c, '\u{2e80}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
 }
 
-/// What stands before the quote that ends a quotation; quotes within it come in pairs.
+/// The text before the quote that closes the enclosing quotation. Nested quotes come in pairs.
 fn unquoted(text: &str) -> &str {
     let closes = |at: usize| text.get(at + 1..).is_none_or(|rest| !rest.starts_with(char::is_alphanumeric));
     let end = text.match_indices(QUOTES).enumerate().find(|(count, (at, _))| count % 2 == 0 && closes(*at));
     end.and_then(|(_, (at, _))| text.get(..at)).unwrap_or(text)
 }
 
-/// A word without the signs around it. A bracket that has its partner in the word belongs to it.
+/// Trims punctuation from a word. A closing bracket stays if the word contains the opening one.
 fn word(text: Option<&str>) -> &str {
     let mut word = text.unwrap_or_default().trim_start_matches(AROUND);
     // `error:db.shop`, but not `::1`.
@@ -256,7 +252,7 @@ mod tests {
 
     #[test]
     fn slots_are_what_stands_between_the_fixed_words() {
-        /// A wording, a text, and the slots that it has there.
+        /// A pattern, a text, and the expected slots.
         type Case = (&'static str, &'static str, Option<&'static [(&'static str, &'static str)]>);
         let cases: &[Case] = &[
             (

@@ -4,10 +4,10 @@ use crate::base::span::Span;
 use crate::model::cluster::Other;
 use crate::model::quantity::milli;
 
-/// An autoscaler that is at its maximum and wants more.
+/// An autoscaler that is at its maximum and needs more replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AtMost<'a> {
-    /// Its maximum.
+    /// The maximum number of replicas.
     pub most: &'a str,
     /// The metric above its target, `cpu: 95%/70%`; empty if only the condition shows it.
     pub above: String,

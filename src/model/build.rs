@@ -76,7 +76,7 @@ pub struct Builder {
     program: String,
     /// The position in `seen` of the program of the first command.
     first_program: Option<usize>,
-    /// Whether the texts tell of one moment after the other.
+    /// Whether the texts are successive snapshots.
     successive: bool,
     /// Whether reading stopped early, so that a dump may lack namespaces.
     pub(crate) is_partial: bool,
@@ -84,12 +84,12 @@ pub struct Builder {
 }
 
 impl Builder {
-    /// An empty one. Where the texts are successive, pods that a newer list leaves out are over.
+    /// If the texts are successive snapshots, pods that a newer list omits count as deleted.
     pub fn new(successive: bool) -> Self {
         Self { successive, ..Self::default() }
     }
 
-    /// An empty one that ignores everything once the budget is closed.
+    /// A builder that ignores everything once the budget is closed.
     pub(crate) fn with_budget(budget: Rc<Budget>) -> Self {
         Self { budget, ..Self::default() }
     }
@@ -256,7 +256,7 @@ impl Builder {
     }
 }
 
-/// The object that something is about. Cluster-scoped kinds never get a namespace, whatever was printed.
+/// Builds an object reference. Cluster-scoped kinds never get a namespace, whatever was printed.
 fn id(resource: &str, namespace: Option<&str>, name: &str) -> ObjectRef {
     let kind = if matches!(resource, "pods" | "Pod") { Kind::Pod } else { Kind::parse(resource) };
     let namespace = namespace.filter(|_| kind.namespaced() != Some(false)).map(str::to_owned);

@@ -10,7 +10,6 @@ use crate::model::pod::{Pod, Ratio, Restarts};
 /// A field whose value changed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Change {
-    /// The object.
     pub object: ObjectRef,
     /// The field, as kubectl names it: `STATUS`, `RESTARTS`, `spec.replicas`.
     pub field: String,
@@ -82,7 +81,7 @@ impl Changes<'_> {
     }
 }
 
-/// Whether a field changes all the time, or is named after its position in a list without a fixed order.
+/// Whether a field is volatile, or is named after its position in a list without a fixed order.
 fn passes(field: &str) -> bool {
     let parts = || field.split('.');
     matches!(

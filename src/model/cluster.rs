@@ -30,7 +30,6 @@ pub struct Cluster {
     pub access: Vec<(String, String)>,
     /// Nodes, by name.
     pub nodes: Map<String, Node>,
-    /// Pods.
     pub pods: Pods,
     /// Objects of every other kind: cells or fields as printed.
     pub others: Map<ObjectRef, Other>,
@@ -70,7 +69,7 @@ pub struct Cluster {
     pub on_node: Map<String, Vec<usize>>,
     /// The pods with a role, by index.
     pub of_role: Map<Role, Vec<usize>>,
-    /// The pods that do not simply run and are ready, by index. In a large cluster these are few.
+    /// The indices of the noteworthy pods: all but those that are simply running and ready. In a large cluster these are few.
     pub told: Vec<usize>,
     /// Names that a shell would not take as a single word, longest first; commands quote them. Kubernetes allows them for hardly any kind,
     /// so usually the text was tampered with.
@@ -103,7 +102,7 @@ impl Cluster {
         self.pods_at(self.of_role.get(&role).map_or(&[], Vec::as_slice))
     }
 
-    /// The pods that do not simply run and are ready, in order. Any problem is among them.
+    /// All pods but those that are simply running and ready, in order. Any pod with a problem is among them.
     pub fn noteworthy_pods(&self) -> impl Iterator<Item = &Pod> {
         self.pods_at(&self.told)
     }
@@ -184,11 +183,9 @@ impl Cluster {
 pub struct Endpoint {
     /// The service as printed: `Kubernetes control plane`, `CoreDNS`.
     pub what: String,
-    /// The URL.
     pub url: String,
     /// Host of the URL, without port.
     pub host: String,
-    /// Port of the URL.
     pub port: Option<u16>,
 }
 
@@ -201,9 +198,7 @@ pub struct KubectlMessage {
     pub resource: Option<String>,
     /// The namespace of the command.
     pub namespace: Option<String>,
-    /// Its text.
     pub text: String,
-    /// The line.
     pub span: Span,
 }
 
@@ -212,9 +207,7 @@ pub struct KubectlMessage {
 pub struct Check {
     /// `etcd`, `poststarthook/rbac/bootstrap-roles`.
     pub name: String,
-    /// Whether it passed.
     pub passed: bool,
-    /// The line.
     pub span: Span,
 }
 
@@ -225,16 +218,15 @@ pub struct Inference {
     pub value: String,
     /// How certain it is.
     pub certainty: Certainty,
-    /// The evidence.
+    /// The evidence in words.
     pub sign: Phrase,
-    /// Its line.
+    /// The lines that support it.
     pub evidence: Vec<Span>,
 }
 
 /// An object whose kind has no type of its own.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Other {
-    /// Its id.
     pub id: ObjectRef,
     /// Fields by column header or `describe` key, as printed; for API objects by path (`spec.replicas`).
     pub fields: Map<String, Seen<String>>,

@@ -7,15 +7,10 @@ use crate::base::i18n::Phrase;
 /// What a component does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Role {
-    /// kube-apiserver.
     ApiServer,
-    /// etcd.
     Etcd,
-    /// kube-controller-manager.
     ControllerManager,
-    /// kube-scheduler.
     Scheduler,
-    /// cloud-controller-manager.
     CloudControllerManager,
     /// kube-proxy or its replacement.
     KubeProxy,
@@ -35,9 +30,7 @@ pub enum Role {
     LoadBalancer,
     /// Service mesh.
     Mesh,
-    /// Monitoring.
     Monitoring,
-    /// Logging.
     Logging,
     /// `GitOps` and CI.
     Delivery,
@@ -118,7 +111,6 @@ pub enum Certainty {
 pub struct Recognised {
     /// The product's id in the catalogue, such as `kube-apiserver` or `coredns`.
     pub product: String,
-    /// Its role.
     pub role: Role,
     /// How it is deployed.
     pub placement: Placement,

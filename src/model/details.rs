@@ -68,7 +68,7 @@ impl Fields {
         if unread.is_some() { Self { unread, ..Self::default() } } else { make(value, places).into() }
     }
 
-    /// A field. Rules ask every pod for fields that few have. If the kept text does not contain the key, nothing is extracted.
+    /// Looks up a field. Rules query every pod for fields that few have, so nothing is extracted if the kept text lacks the key.
     pub fn get(&self, path: &str) -> Option<&Seen<String>> {
         let unread = self.unread.as_ref().filter(|_| self.made.get().is_none());
         if unread.is_some_and(|it| it.lacks(path)) { None } else { (**self).get(path) }
@@ -115,7 +115,7 @@ impl Fields {
 }
 
 impl Unread {
-    /// Whether the text certainly lacks such a key. Only API keys, which start in lower case, and texts without escapes can tell.
+    /// Whether the text certainly lacks the key. This is only decidable for API keys, which start in lower case, in text without escapes.
     fn lacks(&self, path: &str) -> bool {
         let text = self.kept.text.as_bytes();
         let key = path.split('.').next().unwrap_or_default();
@@ -124,7 +124,7 @@ impl Unread {
 
     fn read(&self) -> Map<String, Seen<String>> {
         let mut tree = Tree::default();
-        // Broken JSON breaks at the same place again.
+        // Invalid JSON fails at the same place as in the first read.
         let _ = json::read(&self.kept.text, self.from, self.line, FILTER, &mut tree);
         let mut made = tree.root(&self.kept.text).map(|value| (self.make)(value, &Straight(self.kept.begin))).unwrap_or_default();
         hide::fields(&mut made);

@@ -13,7 +13,6 @@ pub struct Event {
     pub kind: String,
     /// Such as `Unhealthy`.
     pub reason: String,
-    /// What happened.
     pub message: String,
     /// When it was last seen, if the text gives a time.
     pub last: Option<Stamp>,
@@ -25,6 +24,5 @@ pub struct Event {
     pub count: Option<u64>,
     /// The source: `kubelet`, `default-scheduler`.
     pub source: Option<String>,
-    /// The line.
     pub span: Span,
 }

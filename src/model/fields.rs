@@ -14,7 +14,6 @@ pub struct ObjectCondition<'a> {
     pub reason: &'a str,
     /// The message; empty if unknown.
     pub message: &'a str,
-    /// The line.
     pub span: Span,
 }
 

@@ -1,7 +1,7 @@
 //! The dependency graph: every reference between the pasted objects, each resolved, broken or not pasted.
 //!
-//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve its three sorts of rows. Diagnosis follows
-//! broken links from effect to cause, and `dependents` follows them the other way.
+//! `references` is the table of what refers to what. `names`, `selectors` and `calls` resolve the three kinds of references. Diagnosis
+//! follows broken links from effect to cause, and `dependents` follows them the other way.
 
 mod address;
 mod calls;
@@ -31,7 +31,7 @@ use crate::model::spec::{ManifestNotes, Spec, may_be_same_namespace};
 pub struct Graph {
     /// Sorted by kind, name and namespace.
     specs: Vec<Spec>,
-    /// The index of the spec that stands for the pods of each controller or bare pod.
+    /// The index of the spec that represents the pods of each controller or bare pod.
     templates: BTreeMap<ObjectRef, usize>,
     /// The distinct values of `templates`, sorted.
     workloads: Vec<usize>,
@@ -65,7 +65,7 @@ impl Graph {
         Self { links, incoming, ..graph }
     }
 
-    /// A controller's template stands for its pods. Without it, the first pod stands for its siblings.
+    /// A controller's template represents its pods. Without a template, the first pod represents its siblings.
     fn find_workloads(&mut self, cluster: &Cluster) {
         let with_pods = self.specs.iter().enumerate().filter(|(_, it)| it.pod_spec().is_some());
         let (pods, controllers): (Vec<_>, Vec<_>) = with_pods.partition(|(_, it)| it.id.kind == Kind::Pod);
@@ -79,7 +79,7 @@ impl Graph {
         self.workloads.sort_unstable();
     }
 
-    /// Every object, except pods that only a table shows or whose sibling stands for them.
+    /// Every object, except pods that only a table shows or that a sibling represents.
     pub(crate) fn specs(&self) -> &[Spec] {
         &self.specs
     }
@@ -110,7 +110,7 @@ impl Graph {
         self.workloads.iter().filter_map(|at| self.specs.get(*at))
     }
 
-    /// The spec among [`Self::workloads`] that stands for a pod or a controller.
+    /// The spec among [`Self::workloads`] that represents a pod or a controller.
     pub(crate) fn workload_of(&self, cluster: &Cluster, id: &ObjectRef) -> Option<&Spec> {
         let of = |id: &ObjectRef| self.specs.get(*self.templates.get(id)?);
         let by_name = || {
@@ -123,7 +123,7 @@ impl Graph {
         of(id).or_else(|| controller(cluster.pods.get(id)?).map_or_else(by_name, |owner| of(&owner)))
     }
 
-    /// The pods in the text that a workload stands for.
+    /// The pods in the text that belong to a workload.
     pub(crate) fn pods_of<'a>(&'a self, cluster: &'a Cluster, workload: &'a Spec) -> impl Iterator<Item = &'a Pod> {
         let stem = cluster.pods.get(&workload.id).and_then(controller).map_or_else(|| workload.id.name.clone(), |it| it.name);
         let pods = cluster.pods_starting(workload.id.namespace.as_deref(), &stem);

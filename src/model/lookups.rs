@@ -166,7 +166,7 @@ impl Cluster {
     }
 }
 
-/// Where a name stands among those that begin with `prefix`.
+/// Compares a name with a prefix; `Equal` if the name begins with it.
 fn by_prefix(name: &str, prefix: &str) -> Ordering {
     if name.starts_with(prefix) { Ordering::Equal } else { name.cmp(prefix) }
 }

@@ -44,7 +44,7 @@ pub enum MomentKind {
 pub enum Grade {
     /// Normal operation.
     Normal,
-    /// Worth a look.
+    /// Suspicious.
     Warning,
     /// Something was killed, failed, or stopped responding.
     Failure,
@@ -57,17 +57,14 @@ pub struct Moment {
     pub from: Stamp,
     /// When it was last seen.
     pub to: Stamp,
-    /// What happened.
     pub what: MomentKind,
-    /// How serious it was.
     pub grade: Grade,
     /// How often.
     pub count: u64,
     /// The original text.
     pub message: String,
-    /// The line.
     pub span: Span,
-    /// Whether it only says since when everything has been fine. Objects with nothing else are left out.
+    /// Whether the moment only marks the start of a healthy state. Objects with no other moments are left out.
     pub still: bool,
 }
 
@@ -77,7 +74,7 @@ impl Moment {
         Self { from: at, to: at, what, grade, count: 1, message: String::new(), span, still: false }
     }
 
-    /// Since when something has been fine.
+    /// The start of a healthy state.
     fn still(at: Stamp, what: MomentKind, span: Span) -> Self {
         Self { still: true, ..Self::at(at, what, Grade::Normal, span) }
     }
@@ -93,7 +90,7 @@ pub fn moments_of(cluster: &Cluster, id: &ObjectRef) -> Vec<Moment> {
     gather(cluster, Some(id)).into_iter().flat_map(|(_, moments)| moments).collect()
 }
 
-/// The history of every object that has more than a time since when it has been fine.
+/// The history of every object that has more than the start of a healthy state.
 pub fn all_moments(cluster: &Cluster) -> Vec<(ObjectRef, Vec<Moment>)> {
     gather(cluster, None)
 }

@@ -33,9 +33,7 @@ pub struct Node {
     pub runtime: Option<Seen<String>>,
     /// Taints, as `key=value:effect`; `None` if no text shows them.
     pub taints: Option<Vec<Seen<String>>>,
-    /// Labels.
     pub labels: Map<String, String>,
-    /// Annotations.
     pub annotations: Map<String, String>,
     /// Conditions by type.
     pub conditions: Map<String, Seen<Condition>>,

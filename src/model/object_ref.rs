@@ -19,11 +19,9 @@ pub const NAME: &str = "NAME";
 /// Kind, namespace and name: what identifies an object in one cluster.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ObjectRef {
-    /// The kind.
     pub kind: Kind,
     /// The namespace; `None` for cluster-scoped objects, or if unknown.
     pub namespace: Option<String>,
-    /// Its name.
     pub name: String,
 }
 
@@ -53,12 +51,11 @@ impl ObjectRef {
         Self { kind, namespace: None, name: name.into() }
     }
 
-    /// Stands for the whole cluster, or the access to it.
+    /// The reference for the whole cluster, or for access to it.
     pub fn cluster() -> Self {
         Self::cluster_scoped(Kind::Cluster, "cluster")
     }
 
-    /// A node.
     pub fn node(name: impl Into<String>) -> Self {
         Self::cluster_scoped(Kind::Node, name)
     }

@@ -14,7 +14,6 @@ pub enum PartId {
     Endpoint,
     /// The etcd members with their quorum.
     Quorum,
-    /// A node.
     Node(String),
     /// A row inside another part ("control plane", "on every node", "cluster services").
     Section {
@@ -45,7 +44,6 @@ pub enum PartId {
     },
     /// What happened to an object between two times.
     Moment {
-        /// The object.
         of: ObjectRef,
         /// The earlier time.
         from: Stamp,

@@ -35,9 +35,7 @@ pub struct Pod {
     pub ip: Option<Seen<String>>,
     /// The object that controls it.
     pub owner: Option<Seen<ObjectRef>>,
-    /// Labels.
     pub labels: Map<String, String>,
-    /// Annotations.
     pub annotations: Map<String, String>,
     /// Containers, in the order of the text.
     pub containers: Vec<Container>,
@@ -56,14 +54,12 @@ pub struct Pod {
 pub struct Ratio {
     /// How many are ready.
     pub ready: u32,
-    /// The total.
     pub total: u32,
 }
 
 /// The RESTARTS cell: `65301 (118s ago)`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Restarts {
-    /// The number of restarts.
     pub count: u64,
     /// Seconds between the last restart and the output, if known.
     pub last_ago_secs: Option<i64>,
@@ -72,9 +68,7 @@ pub struct Restarts {
 /// A container of a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Container {
-    /// Its name.
     pub name: String,
-    /// Whether it is an init container.
     pub init: bool,
     /// Whether it is a sidecar: an init container that keeps running beside the others.
     pub sidecar: bool,
@@ -90,7 +84,6 @@ pub struct Container {
     pub reason: Option<Seen<String>>,
     /// The message of the state.
     pub message: Option<Seen<String>>,
-    /// Whether it is ready.
     pub ready: Option<Seen<bool>>,
     /// Whether it has passed its startup probe, if known.
     pub up: Option<bool>,
@@ -123,9 +116,8 @@ pub struct Condition {
     pub status: String,
     /// The reason, a single word.
     pub reason: Option<String>,
-    /// The message.
     pub message: Option<String>,
-    /// Since when.
+    /// The time of the last transition.
     pub since: Option<Stamp>,
 }
 
@@ -152,7 +144,7 @@ impl Pod {
         Some(ready.value.total > 0 && ready.value.ready == ready.value.total)
     }
 
-    /// Whether it has ended for good. Such a pod needs no resources and serves no requests.
+    /// Whether the pod has terminated permanently. Such a pod needs no resources and serves no requests.
     pub fn has_finished(&self) -> bool {
         let again = self.restarts.as_ref().is_some_and(|it| it.value.count > 0);
         let status = self.status.as_ref().map_or("", |it| it.value.as_str());
@@ -172,12 +164,12 @@ impl Pod {
         }
     }
 
-    /// Whether it should no longer run: it has ended, or is being deleted.
+    /// Whether the pod has finished or is being deleted.
     pub fn is_over(&self) -> bool {
         self.has_finished() || self.deleted.is_some() || self.status.as_ref().is_some_and(|it| it.value.starts_with("Terminating"))
     }
 
-    /// Whether it is healthy, if known.
+    /// Whether the pod is healthy, if known.
     pub fn is_well(&self) -> Option<bool> {
         let status = self.status.as_ref().map(|it| it.value.as_str());
         if matches!(status, Some("Completed" | "Succeeded")) {

@@ -1,5 +1,5 @@
-//! The pods of a cluster, sorted. They are boxed, because there may be hundreds of thousands of nearly a kilobyte each, and inserting would
-//! move them.
+//! The pods of a cluster, in a sorted vector so that indices can refer to them by position. They are boxed because each takes nearly a
+//! kilobyte, and inserting would otherwise move hundreds of thousands of them.
 
 use crate::base::order::{Entries, Entry};
 use crate::model::object_ref::ObjectRef;

@@ -9,7 +9,6 @@ pub struct Product {
     pub id: &'static str,
     /// Its name, the same in all languages.
     pub name: &'static str,
-    /// Its role.
     pub role: Role,
     /// How it is deployed.
     pub placement: Placement,

@@ -1,7 +1,4 @@
-//! The catalogue of products, parsed once from a text table. Knows names, not clusters.
-//!
-//! It is text because 250 structs of slices would consist mostly of pointers, which compress
-//! worst of all data in the page.
+//! The catalogue of products, parsed once from the table in `products.txt`.
 
 use std::sync::OnceLock;
 

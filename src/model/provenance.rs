@@ -4,7 +4,7 @@ use crate::base::span::Span;
 use crate::base::time::Clock;
 use crate::model::unit::Unit;
 
-/// The circumstances of everything that was read about a cluster.
+/// The provenance of everything that was read about a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Provenance {
     /// Sorted by start.

@@ -1,4 +1,4 @@
-//! Pods that failed and were replaced. Their objects remain until someone deletes them, but they are no present fault.
+//! Pods that failed and were replaced. Their objects remain until someone deletes them, but they are not a current fault.
 
 use std::cmp::Ordering;
 
@@ -6,7 +6,7 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
-/// Within this time, the failure of a pod may still be going on: its node is still short, or its replicas were created with it.
+/// Within this time, a pod's failure may still be ongoing: its node may still be under pressure, or its replicas were created with it.
 const RECENT_SECS: i64 = 600;
 
 impl Pod {

@@ -17,7 +17,6 @@ pub enum Reach {
 /// A pasted list.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Listing {
-    /// The kind.
     pub kind: Kind,
     /// The namespaces.
     pub reach: Reach,

@@ -18,7 +18,6 @@ use crate::model::pod_in::pod_in;
 /// Where a message comes from. It decides which command would reveal more.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Carrier {
-    /// An event.
     Event,
     /// A condition, or the state of a container.
     Status,
@@ -31,7 +30,6 @@ pub enum Carrier {
 /// A message of a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Statement<'a> {
-    /// Its text.
     pub text: &'a str,
     /// The program, if known.
     pub program: Option<&'a str>,
@@ -39,9 +37,7 @@ pub struct Statement<'a> {
     pub reason: Option<&'a str>,
     /// The field of the object's own state that it comes from, with its value: the condition `Ready`, the column `PHASE`.
     pub state: Option<(&'a str, &'a str)>,
-    /// Its level.
     pub level: Level,
-    /// The object.
     pub object: Option<ObjectRef>,
     /// The namespace of the command, if the message may name an object in it.
     pub namespace: Option<&'a str>,
@@ -51,7 +47,6 @@ pub struct Statement<'a> {
     pub age_secs: Option<i64>,
     /// Where it comes from.
     pub carrier: Carrier,
-    /// The line.
     pub span: Span,
 }
 
@@ -69,7 +64,7 @@ impl Statement<'_> {
     }
 }
 
-/// Ends of conditions that report a problem when True. All others do when False, except for those of nodes: see `is_bad`.
+/// Suffixes of conditions that report a problem when True. All others do when False, except for those of nodes: see `is_bad`.
 const BAD: &[&str] = &[
     "Degraded",
     "Stalled",

@@ -7,7 +7,6 @@ use crate::model::object_ref::ObjectRef;
 /// How etcd runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EtcdLayout {
-    /// Unknown.
     #[default]
     Unknown,
     /// A member on every control-plane node, as a static pod.
@@ -51,13 +50,9 @@ impl Presence {
 pub struct ControlPlaneNode {
     /// The name of the node.
     pub node: String,
-    /// kube-apiserver there.
     pub api_server: Presence,
-    /// etcd there.
     pub etcd: Presence,
-    /// kube-controller-manager there.
     pub controller_manager: Presence,
-    /// kube-scheduler there.
     pub scheduler: Presence,
 }
 
@@ -113,6 +108,6 @@ pub struct Topology {
     pub etcd_evidence: Vec<Span>,
     /// The quorum; `None` if members cannot be counted.
     pub quorum: Option<Quorum>,
-    /// Whether control-plane nodes also run workloads (there are no others, or such pods were seen there).
+    /// Whether all nodes are control-plane nodes, which then run the workloads too; `None` if unknown.
     pub converged: Option<bool>,
 }

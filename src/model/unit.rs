@@ -103,7 +103,7 @@ impl Unit {
         if stopped > started && (was_asked || failed.max(restarted).is_none()) {
             return Some((Activity::Stopped, stopped?));
         }
-        // A start by hand may have fixed it. An automatic restart is no recovery.
+        // A manual start may have fixed it. An automatic restart is not a recovery.
         if started > failed && restarted <= failed.max(stopping) {
             return None;
         }

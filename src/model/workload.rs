@@ -14,14 +14,12 @@ pub struct Replicas {
     pub updated: Option<u64>,
     /// Created, whether ready or not, if known.
     pub created: Option<u64>,
-    /// The line.
     pub span: Span,
 }
 
 /// The result of a Job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome<'a> {
-    /// It completed.
     Complete,
     /// It failed: the controller's reason, empty if unknown, and the line.
     Failed(&'a str, Span),
@@ -85,8 +83,8 @@ impl Other {
         if let Some(status) = status.filter(|it| it.value == "Failed") {
             return Some(Outcome::Failed("", status.span));
         }
-        // No pod is running and there were more failures than allowed, so it has given up.
-        // Older releases do not print the limit. Exactly seven failures are what the default of six leads to.
+        // No pod is running and there were more failures than allowed, so the Job has failed. Older releases do not print the limit, but
+        // exactly seven failures match the default of six.
         let limit = self.field_number(&["Backoff Limit"]).or((failed == Some(7)).then_some(6))?;
         let over = failed? > limit && active == Some(0);
         over.then_some(Outcome::Failed("BackoffLimitExceeded", pods?.span))

@@ -1,6 +1,6 @@
-//! A value that several things share.
+//! Tracks whether a series of items all have the same name.
 
-/// The name that all things so far share.
+/// The name that all items so far share.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Common {
     /// Nothing was seen yet.
@@ -13,7 +13,7 @@ pub enum Common {
 }
 
 impl Common {
-    /// Notes one more thing's name.
+    /// Records the name of one more item.
     pub fn note(&mut self, name: Option<&str>) {
         *self = match std::mem::take(self) {
             Self::Nothing => Self::One(name.map(str::to_owned)),

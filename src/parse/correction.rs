@@ -19,13 +19,13 @@ pub struct CorrectedFields {
     pub ignored: bool,
 }
 
-/// A correction and the block it is about.
+/// A correction and the block that it applies to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Correction {
     /// Name of the source.
     pub source: String,
     /// First line of the block, 1-based.
     pub line: u32,
-    /// What was said.
+    /// The corrected values.
     pub told: CorrectedFields,
 }

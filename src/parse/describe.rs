@@ -1,4 +1,4 @@
-//! What `kubectl describe` prints: its keys, its objects, and how its indentation is found again.
+//! The output of `kubectl describe`: its keys, its objects, and the repair of lost indentation.
 
 mod damage;
 pub mod keys;

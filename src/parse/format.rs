@@ -115,7 +115,7 @@ pub struct Part {
     pub namespace: Option<String>,
     /// Objects, rows, events or lines.
     pub rows: u32,
-    /// In words: "26 pods".
+    /// A description for the user: "26 pods".
     pub taken_for: Phrase,
     /// Lines that were not recognised, or not for certain.
     pub issues: Vec<Issue>,
@@ -141,7 +141,7 @@ pub trait Format: Sync {
 pub enum Opened {
     /// Line by line.
     Lines(Box<dyn Reading>),
-    /// The text as it stands.
+    /// From the raw text, without splitting it into lines.
     Text(Box<dyn TextReading>),
 }
 

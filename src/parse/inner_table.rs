@@ -10,7 +10,7 @@ use crate::parse::table::header::words_apart;
 /// A table whose header and rows are the children of a field.
 #[derive(Clone, Debug)]
 pub struct InnerTable<'a> {
-    /// Header and the character at which its column begins.
+    /// The start position, in characters, and the title of each column.
     columns: Vec<(usize, &'a str)>,
     rows: &'a [Field],
     /// Whether all gaps were reduced to one space.
@@ -21,7 +21,6 @@ pub struct InnerTable<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InnerRow<'a> {
     cells: Vec<(&'a str, &'a str)>,
-    /// The line.
     pub span: Span,
 }
 
@@ -38,7 +37,7 @@ impl<'a> InnerTable<'a> {
         let Some((head, rows)) = children.split_first() else { return Self { columns: Vec::new(), rows: &[], squeezed: false } };
         let mut columns = words_apart(&head.raw, 2);
         let squeezed = columns.len() == 1;
-        // Old releases set two headers only one space apart; none of these has two words.
+        // Old releases separate some headers by a single space. None of their headers has two words.
         if squeezed || head.raw.contains("FirstSeen") {
             columns = words_apart(&head.raw, 1);
         }

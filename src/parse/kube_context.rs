@@ -113,7 +113,7 @@ mod tests {
             let mut asked = KubectlCommand::parse(&command);
             home.read_prompt(line);
             if let Some(whole) = home.add_selection(&mut asked, &command) {
-                // What is handed on says it without what stood before.
+                // The expanded command must parse to the same selection without the earlier lines.
                 let whole = KubectlCommand::parse(&Command::parse(&whole, Span::default()));
                 assert_eq!(KubectlCommand { access: Vec::new(), ..whole }, asked);
             }

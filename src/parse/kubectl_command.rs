@@ -14,7 +14,7 @@ pub struct KubectlCommand {
     pub verb: String,
     /// Resources, by their plural names: `["pods", "services"]`.
     pub resources: Vec<String>,
-    /// Object names typed.
+    /// The object names in the command.
     pub names: Vec<String>,
     /// The namespace of `-n`.
     pub namespace: Option<String>,
@@ -36,7 +36,7 @@ pub struct KubectlCommand {
     pub context: Option<String>,
     /// The flags that select cluster and user, with their values as typed: see [`ACCESS`].
     pub access: Vec<(String, String)>,
-    /// The program with this output, if it is not kubectl or the like.
+    /// The program, if it is known to print something other than kubectl output.
     pub foreign: Option<String>,
 }
 
@@ -185,7 +185,7 @@ impl KubectlCommand {
         if matches!(asked.verb.as_str(), "get" | "describe" | "top" | "delete" | "edit") {
             asked.read_objects(plain);
         } else if matches!(asked.verb.as_str(), "logs" | "log") {
-            // `logs POD`, `logs deployment/web`, of old releases `logs POD CONTAINER`.
+            // `logs POD`, `logs deployment/web`, and in old releases `logs POD CONTAINER`.
             let mut plain = plain.map(str::to_owned);
             let pod = plain.next().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned());
             asked.names.extend(pod);
@@ -251,7 +251,7 @@ impl KubectlCommand {
         self.may_show_kubectl() || self.verb == "template"
     }
 
-    /// Whether it follows the logs of several pods, as a program of its own or as a plugin of kubectl.
+    /// Whether the command follows the logs of several pods, as a standalone program or as a kubectl plugin.
     pub(crate) fn is_tail(&self) -> bool {
         TAILS.contains(&self.program.as_str()) || matches!(self.verb.as_str(), "stern" | "tail")
     }

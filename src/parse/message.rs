@@ -53,7 +53,7 @@ const CLASSES: &[(MessageClass, &[&str])] = &[
             "no context exists with the name",
         ],
     ),
-    // Go's network library only has the answer of the proxy to CONNECT.
+    // Go's network library reports only the proxy's response to CONNECT.
     (
         MessageClass::Proxy,
         &[
@@ -112,7 +112,7 @@ pub fn classify(line: &str) -> Option<(MessageClass, Option<&str>)> {
     Some((class, None))
 }
 
-/// `E1123 20:54:37.003297   10174 memcache.go:265] "Unhandled Error" err="couldn't get …"`: what kubectl logs of its own tries.
+/// `E1123 20:54:37.003297   10174 memcache.go:265] "Unhandled Error" err="couldn't get …"`: kubectl's own log of its retries.
 fn of_client(line: &str) -> Option<&str> {
     let (head, rest) = line.split_once("] ")?;
     let own = ["memcache.go:", "request.go:", "discovery.go:", "round_trippers.go:"].iter().any(|file| head.contains(file));

@@ -8,11 +8,10 @@ use crate::parse::inner_table::InnerTable;
 pub struct Field {
     /// Before the colon; empty for list items such as a container's arguments.
     pub key: String,
-    /// After the colon, or the whole item; further lines of the same value follow as children without a key.
+    /// The text after the colon, or the whole item. Further lines of the same value are children without a key.
     pub value: String,
-    /// Its line.
     pub span: Span,
-    /// What is indented below.
+    /// The lines indented below this one.
     pub children: Vec<Self>,
     /// The line as printed, for tables inside.
     pub raw: String,
@@ -88,7 +87,7 @@ pub fn of_mount(event: &str, line: &str) -> bool {
     let told = ["Mounting command:", "Mounting arguments:", "Output:"].iter().any(|begin| line.starts_with(begin));
     let more = !["Normal ", "Warning ", "```"].iter().any(|begin| line.starts_with(begin)) && !line.is_empty();
     let printed = event.contains("Output:") && more;
-    // Its long arguments may be broken at the edge of a window.
+    // A window may have wrapped the long arguments.
     let broken = event.contains("Mounting arguments:") && !event.contains("Output:") && !line.is_empty();
     event.contains("ount failed: ") && (told || printed || broken) || event.contains("rbd output: ") && more
 }
@@ -127,7 +126,7 @@ fn close(open: &mut Vec<Open>, top: &mut Vec<Field>, keep: usize) {
     }
 }
 
-/// `Key:  value` or `Key:`; list items (`--flag=a:b`, `/path from x`, `Warning  Failed …`) are no keys.
+/// Splits `Key:  value` or `Key:`. List items (`--flag=a:b`, `/path from x`, `Warning  Failed …`) are not keys.
 fn key_value(text: &str) -> Option<(&str, &str)> {
     let (key, value) = text.split_once(':')?;
     let plain = key.starts_with(|c: char| c.is_alphanumeric()) && !key.contains("  ") && !key.contains('=') && key.len() <= 63;

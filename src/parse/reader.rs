@@ -38,9 +38,8 @@ pub struct Read {
     pub lines: (u32, u32),
     /// The command above it, as typed.
     pub command: Option<String>,
-    /// The same with the context and namespace from earlier commands.
+    /// The command with the context and namespace from earlier commands added.
     pub whole: Option<String>,
-    /// Its format.
     pub part: Part,
 }
 
@@ -71,7 +70,7 @@ struct Reader<'a> {
     command: Option<Rc<str>>,
     /// Whether nothing was read since the command.
     just_typed: bool,
-    /// Whether a blank line came last.
+    /// Whether the previous line was blank.
     apart: bool,
     home: KubeContext,
     /// The host in the prompt that is being read.
@@ -100,7 +99,7 @@ enum Step {
 }
 
 impl Reader<'_> {
-    /// Every step consumes text, whatever a format does, so that reading always ends.
+    /// Every iteration consumes text, whatever a format does, so the loop always terminates.
     fn run(&mut self, window: &mut Window<'_>) {
         loop {
             let look = window.look();
@@ -136,7 +135,7 @@ impl Reader<'_> {
         if let Some(taken) = self.yaml_comments(look) {
             return Step::Lines(taken);
         }
-        // A prompt of two lines has the context in its first.
+        // A two-line prompt has the context on its first line.
         if look.text(0).contains(['⎈', '☸']) && prompted(look.text(0)).is_none() && prompted(look.text(1)).is_some() {
             self.home.read_prompt(look.text(0));
             return Step::Lines(1);
@@ -247,7 +246,7 @@ impl Reader<'_> {
         let here = window.raw().1.line;
         let within = !window.at_line_start();
         if within {
-            // The rest of its last line was typed there.
+            // Any text after the object on its last line is not part of it.
             let look = window.look();
             if !look.text(0).trim().is_empty() {
                 part.issues.push(Issue { span: look.span(0), message: left_out() });

@@ -37,7 +37,7 @@ pub enum Record<'a> {
     Check(Check<'a>),
     /// A log line with a meaning.
     Log(LogLine<'a>),
-    /// The last log line was repeated so many times.
+    /// The last log line was repeated this many times.
     LogAgain(u64),
     /// A log has been read.
     LogRead(LogRead<'a>),
@@ -58,7 +58,7 @@ pub struct Listed<'a> {
     pub whole: bool,
     /// How many objects it has.
     pub rows: u32,
-    /// All of it.
+    /// The whole list.
     pub span: Span,
 }
 
@@ -73,9 +73,9 @@ pub struct Row<'a> {
     pub name: &'a str,
     /// The headers.
     pub columns: &'a [Column],
-    /// The row's text; of a wrapped row its lines joined.
+    /// The text of the row, with wrapped lines joined.
     pub text: &'a str,
-    /// The cells in it, in the order of the headers.
+    /// The byte range of each cell in `text`, in column order.
     pub cells: &'a [Cell],
     /// The line or lines.
     pub span: Span,
@@ -118,12 +118,12 @@ pub struct Described {
     pub span: Span,
 }
 
-/// Tells spans of places in a tree.
+/// Maps places in a tree to spans in the input.
 pub trait Places {
     /// The span of a value.
     fn span(&self, place: Place) -> Span;
 
-    /// Where the text begins in which places count, if it is read as it stands: a part of it can then be read again later.
+    /// The span at which the parsed text begins, if it is raw input. A part of it can then be read again later.
     fn begin(&self) -> Option<Span> {
         None
     }
@@ -138,16 +138,16 @@ pub struct Object<'a> {
     pub namespace: Option<&'a str>,
     /// `metadata.name`.
     pub name: &'a str,
-    /// All of it.
+    /// The whole object.
     pub value: Value<'a>,
     /// Its metadata: below that key, or next to the other keys in dumps of kubectl 1.8.
     pub metadata: Value<'a>,
-    /// Where its values stand.
+    /// Maps its values to spans.
     pub places: &'a dyn Places,
 }
 
 impl Object<'_> {
-    /// Where a value stands in the text.
+    /// The span of a value in the input.
     pub fn span(self, value: Value<'_>) -> Span {
         self.places.span(value.place())
     }
@@ -173,39 +173,33 @@ pub struct EventLine<'a> {
     pub reason: &'a str,
     /// `42s (x5 over 50s)`.
     pub age: &'a str,
-    /// The source.
+    /// The component that reported the event.
     pub from: &'a str,
-    /// What.
     pub message: &'a str,
-    /// The line.
     pub span: Span,
 }
 
 /// `CoreDNS is running at https://…`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address<'a> {
-    /// What runs there.
+    /// The name of the component.
     pub what: &'a str,
-    /// The URL.
     pub url: &'a str,
-    /// The line.
     pub span: Span,
 }
 
 /// Errors and notices of kubectl.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message<'a> {
-    /// Which.
     pub class: MessageClass,
-    /// The text of the line.
+    /// The text of the message.
     pub text: &'a str,
     /// The namespace that an empty list names.
     pub namespace: Option<&'a str>,
-    /// The line.
     pub span: Span,
 }
 
-/// The meaning of a message.
+/// The category of a kubectl message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MessageClass {
     /// No resources found.
@@ -230,7 +224,7 @@ pub enum MessageClass {
     Kubeconfig,
     /// The proxy of this machine refused the request, or is down itself.
     Proxy,
-    /// The program that should give kubectl its credentials is missing or failed.
+    /// The credential plugin is missing or failed.
     CredentialPlugin,
     /// Not allowed.
     Forbidden,
@@ -257,11 +251,10 @@ pub enum MessageClass {
 /// A version of a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Version<'a> {
-    /// Whether it is the API server's, not kubectl's own.
+    /// Whether this is the version of the API server rather than of kubectl.
     pub server: bool,
     /// `v1.36.2`.
     pub version: &'a str,
-    /// The line.
     pub span: Span,
 }
 
@@ -270,9 +263,7 @@ pub struct Version<'a> {
 pub struct Check<'a> {
     /// `etcd`, `poststarthook/rbac/bootstrap-roles`.
     pub name: &'a str,
-    /// Whether it passed.
     pub passed: bool,
-    /// The line.
     pub span: Span,
 }
 
@@ -281,15 +272,13 @@ pub struct Check<'a> {
 pub struct LogLine<'a> {
     /// Whose log it is.
     pub of: LogOf<'a>,
-    /// What it means: the id of a signature; empty for a warning or error without one.
+    /// The signal or the id of the matching catalogue entry; empty for a warning or error without one.
     pub signature: &'static str,
-    /// Its level.
     pub level: Level,
     /// Its time, if the line has one.
     pub at: Option<crate::base::time::Stamp>,
     /// The message, without time and level.
     pub message: &'a str,
-    /// The line.
     pub span: Span,
 }
 

@@ -1,6 +1,6 @@
 //! Skims text that is evidently not kubectl output.
 //!
-//! Trying every format at a line takes as long as reading a hundred lines of a log. After many lines in vain, the formats are tried
+//! Trying every format at a line takes as long as reading a hundred lines of a log. After many unrecognised lines, the formats are tried
 //! only at lines that clearly begin output or report an error.
 
 use crate::ingest::window::Lookahead;

@@ -61,7 +61,7 @@ const MAX_REPORTS: usize = 200;
 /// A service that keeps crashing is active for at most this long.
 const JUST_STARTED_SECS: u32 = 15;
 
-/// Words of a unit's end. The first match counts.
+/// Phrases that show how a unit exited. The first match counts.
 const ENDS: &[(&str, UnitState)] = &[
     ("oom-kill", UnitState::OutOfMemory),
     ("OOM killer", UnitState::OutOfMemory),
@@ -81,7 +81,7 @@ const ENDS: &[(&str, UnitState)] = &[
     ("entered failed state", UnitState::Exited),
 ];
 
-/// Before version 250, the lines `Started …` and `Stopped …` have only the description of a unit. Words of it, and the unit.
+/// Before version 250, the lines `Started …` and `Stopped …` have only the description of a unit. This maps part of it to the unit.
 const DESCRIPTIONS: &[(&str, &str)] = &[
     ("kubelet", "kubelet"),
     ("kubernetes node agent", "kubelet"),
@@ -212,7 +212,7 @@ pub(crate) fn active_state(text: &str) -> Option<UnitState> {
     }
 }
 
-/// How a unit ended, unless it was asked to: SIGTERM and status 0 are a normal stop.
+/// How a unit exited abnormally. SIGTERM and status 0 are a normal stop.
 fn end(text: &str) -> Option<UnitState> {
     let has_error = text.contains("code=exited") && !text.contains("status=0");
     ENDS.iter().find(|(words, _)| text.contains(words)).map(|(_, state)| *state).or(has_error.then_some(UnitState::Exited))

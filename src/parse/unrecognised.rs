@@ -27,7 +27,6 @@ pub struct Unrecognised {
 }
 
 impl Unrecognised {
-    /// None yet.
     pub fn new(context: &Context) -> Self {
         Self {
             lines: (0, 0),
@@ -40,7 +39,7 @@ impl Unrecognised {
         }
     }
 
-    /// One more line: the first in sight.
+    /// Adds the first line ahead.
     pub fn line(&mut self, look: Lookahead<'_>) {
         let span = look.span(0);
         if self.count == 0 {

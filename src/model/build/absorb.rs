@@ -21,7 +21,7 @@ fn take_map<K: Ord, V>(have: &mut Map<K, V>, new: Map<K, V>) {
 }
 
 impl Container {
-    /// Notes that it was seen ready.
+    /// Marks the container as running and ready.
     fn is_up_again(&mut self, span: Span) {
         self.state = Some(Seen::new("Running".to_owned(), span));
         self.ready = Some(Seen::new(true, span));
@@ -63,7 +63,7 @@ impl Pod {
         if !new.containers.is_empty() {
             self.containers = new.containers;
         } else if let Some(span) = all_ready {
-            // A row of a table says nothing of each container, except when all are ready.
+            // A table row has no state for each container, but `2/2` shows that all are ready.
             self.containers.iter_mut().filter(|it| !it.init).for_each(|it| it.is_up_again(span));
             for name in ["Ready", "ContainersReady"] {
                 if let Some(condition) = self.conditions.get_mut(name) {

@@ -29,7 +29,7 @@ pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
     for it in seen.iter_mut() {
         let Observation::Log(log) = &mut it.what else { continue };
         let Some(path) = parts.get(it.part).map(|part| &*part.context.path) else { continue };
-        // What the lines or the command say has priority.
+        // An owner from the lines or the command takes priority.
         let told = |name: &str| !path.contains(name) || log.namespace.is_some() && !of(&pods, name).is_empty();
         if log.name.as_deref().is_some_and(told) {
             continue;
@@ -82,7 +82,7 @@ fn only_pod_of<'a>(pods: &'a [ObjectRef], workload: &str) -> Option<&'a ObjectRe
     own.next().is_none().then_some(first)
 }
 
-/// Whether a name that is not listed is that of a pod all the same. People number their files too, but from 1.
+/// Whether an unlisted name still looks like that of a pod. People number their files too, but they start at 1.
 fn is_pod_name(name: &str, pods: &[ObjectRef]) -> bool {
     let Some((rest, last)) = name.rsplit_once('-') else { return false };
     if stateful_set(name).is_some() {

@@ -1,4 +1,4 @@
-//! The distribution that installed the cluster, by the traces each one leaves.
+//! Detects the distribution that installed the cluster, from the traces that each one leaves.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::span::Span;
@@ -9,7 +9,7 @@ use crate::model::pod::Pod;
 use crate::phrase;
 use crate::text;
 
-/// A trace on a node: where to look, and for what.
+/// A distribution, and the test for its trace on a node.
 type NodeSign = (&'static str, fn(&Node) -> bool);
 
 fn version_has(node: &Node, mark: &str) -> bool {
@@ -24,7 +24,7 @@ fn provided(node: &Node, scheme: &str) -> bool {
     node.fields.get("spec.providerID").is_some_and(|it| it.value.starts_with(scheme))
 }
 
-/// Source: the recognition table given to the project (rules.md 3.9), after Troubleshoot's `distribution.go`.
+/// Source: Troubleshoot's `distribution.go`.
 const NODE_SIGNS: &[NodeSign] = &[
     ("k3s", |node| version_has(node, "+k3s")),
     ("rke2", |node| version_has(node, "+rke2") || labelled(node, "rke2.io/")),
@@ -192,7 +192,7 @@ fn by_node_names(cluster: &Cluster) -> Option<Inference> {
     })
 }
 
-/// The sign that comes first in the list decides. All pods are looked at once: there may be hundreds of thousands.
+/// The first sign in the list that matches wins. There may be hundreds of thousands of pods, so they are scanned only once.
 fn by_pods(cluster: &Cluster) -> Option<Inference> {
     let mut found: [Option<Span>; POD_SIGNS.len()] = [None; POD_SIGNS.len()];
     for pod in cluster.pods.values() {

@@ -68,7 +68,7 @@ pub(super) fn described_event(row: &InnerRow<'_>, object: Option<&ObjectRef>) ->
     }
 }
 
-/// The events of a table. Where the text ends within the last message, an earlier event that begins with the same words stands for it.
+/// Repairs a truncated last event: if an earlier event's message begins with the same words, the two are merged.
 pub(super) fn whole(mut events: Vec<Event>) -> Vec<Event> {
     if let Some((last, before)) = events.split_last_mut()
         && let Some(same) = before.iter_mut().rev().find(|it| it.reason == last.reason && begins(&it.message, &last.message))
@@ -79,7 +79,7 @@ pub(super) fn whole(mut events: Vec<Event>) -> Vec<Event> {
     events
 }
 
-/// Whether a message goes on after the words of a shorter one, which are more than a few.
+/// Whether `cut` is a proper prefix of the message, and long enough to identify it.
 fn begins(message: &str, cut: &str) -> bool {
     cut.len() > 8 && message.len() > cut.len() && message.starts_with(cut)
 }

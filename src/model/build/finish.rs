@@ -35,7 +35,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     forget(&mut seen, &mut parts, &doubles);
     nameless_node::name(&mut seen);
     by_path::name(&mut seen, &parts);
-    // A table that learns its namespace from a description tells it to another table of the same pods.
+    // A table that gets its namespace from a description can pass it on to another table of the same pods.
     if name_spaces(&mut seen) {
         name_spaces(&mut seen);
     }
@@ -96,7 +96,7 @@ fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &Set<u32>) {
     }
 }
 
-/// Finds the namespaces of objects from tables that do not print them, and says whether it found any.
+/// Fills in the namespaces of objects from tables that do not print them. Returns whether it found any.
 fn name_spaces(seen: &mut [Observed]) -> bool {
     let mut known = Namespaces::default();
     for (part, id) in seen.iter().filter_map(|it| Some((it.part, it.what.id()?))) {
@@ -105,7 +105,7 @@ fn name_spaces(seen: &mut [Observed]) -> bool {
     for id in seen.iter().filter_map(|it| it.what.object()) {
         known.add_namespaced(id);
     }
-    // `kubectl logs web-1 -n shop` tells the namespace of a table that was pasted without its command.
+    // `kubectl logs web-1 -n shop` reveals the namespace of a table that was pasted without its command.
     for it in seen.iter() {
         if let Observation::Log(log) = &it.what
             && let (Some(namespace), Some(name)) = (&log.namespace, &log.name)
@@ -171,7 +171,7 @@ fn dumps(parts: &Parts, at: usize) -> Vec<Span> {
     found
 }
 
-/// Counts the age and the last restart of a pod from an API object from the newest time in the whole text.
+/// Recomputes the age and the last restart of a pod from an API object, relative to the newest time in the whole text.
 fn count_from(pod: &mut Pod, now: Stamp) {
     if pod.printed_age_secs().is_some() {
         return;
@@ -187,7 +187,7 @@ fn count_from(pod: &mut Pod, now: Stamp) {
 /// Fills in what can be derived from the observations.
 fn complete(cluster: &mut Cluster) {
     nameless::name(cluster);
-    // A table without NODE does not tell where a pod runs; the description of its node does.
+    // A table without NODE does not show where a pod runs, but the description of its node does.
     for (name, node) in &cluster.nodes {
         for it in &node.pods {
             if let Some(pod) = cluster.pods.get_mut(&it.value).filter(|pod| pod.node.is_none()) {

@@ -1,4 +1,4 @@
-//! Pods that are no more: a newer list leaves them out. What was said of them is past, and must not be told of the cluster as it is.
+//! Drops pods that a newer list no longer contains, so that their past state is not reported as current.
 
 use std::cmp::Ordering;
 
@@ -44,7 +44,7 @@ fn gone(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
             if order.unwrap_or_else(|| old.part.cmp(&new.part)) != Ordering::Less {
                 continue;
             }
-            // `kubectl get pods` of another namespace is not the same list again, nor is any list of another cluster.
+            // A list of another namespace or another cluster is not a rerun of the same list.
             let same_place = old.pods.keys().any(|it| new.pods.contains_key(*it));
             let again = order.is_some() && (same_place || new.listing.reach != Reach::Unknown);
             let missing = old.pods.iter().filter(|(id, _)| covers(new.listing, id) && !new.pods.contains_key(*id));
@@ -83,7 +83,7 @@ fn lists(seen: &[Observed]) -> Vec<List<'_>> {
     });
     let mut lists: Vec<List<'_>> =
         complete.map(|(part, listing)| List { part, listing, pods: Map::default(), healthy: Map::default() }).collect();
-    // One list tells of nothing that is gone.
+    // It takes two lists to show that a pod is gone.
     if lists.len() < 2 {
         return Vec::new();
     }
@@ -111,7 +111,7 @@ fn covers(listing: &Listing, pod: &ObjectRef) -> bool {
     }
 }
 
-/// The workloads of which the new list has pods that the old one has not, with the age of the youngest.
+/// The workloads that have pods in the new list but not in the old one, with the age of the youngest such pod.
 fn fresh<'a>(old: &List<'_>, new: &List<'a>) -> Map<(Option<&'a str>, &'a str), i64> {
     let mut fresh = Map::default();
     for (id, age) in new.pods.iter().filter(|(id, _)| !old.pods.contains_key(**id)) {

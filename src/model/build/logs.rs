@@ -160,7 +160,7 @@ impl Logs {
     /// How each fact is spread over its log, sorted by first line.
     pub fn series(&self) -> Vec<Series> {
         let lasted = |group: &Group| match group.series.last? {
-            // A program that still says it has been saying it since it started.
+            // The clock counts from the start of the program, so assume that the message has repeated since then.
             Clock::Uptime(secs) => Some(secs),
             last => last.since(group.since?),
         };

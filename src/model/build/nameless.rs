@@ -91,7 +91,7 @@ pub(super) fn name(cluster: &mut Cluster) {
             // A table of a single namespace does not print it.
             let same = |it: &&ObjectRef| it.kind == id.kind && it.name == id.name && (it.namespace.is_none() || id.namespace.is_none());
             let id = cluster.pods.keys().find(same).cloned().unwrap_or(id);
-            // For an object that appears nowhere else, the newest event is its current state: nobody copies a problem that is over.
+            // If the object appears nowhere else, its newest event counts as current, because people paste problems that are ongoing.
             let shown = cluster.pods.get(&id).is_some_and(|pod| pod.status.is_some());
             let newest = events.iter().filter_map(|it| it.age_secs).min().filter(|_| !shown).unwrap_or_default();
             for event in cluster.events.iter_mut().skip(from).take(count) {
@@ -161,7 +161,7 @@ fn named(cluster: &Cluster, event: &Event) -> Option<ObjectRef> {
     scheduled_pod(message)
 }
 
-/// What a pod waits for, to compare its STATUS with its events.
+/// The stage at which a pod is stuck, to compare its STATUS with its events.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Sort {
     Node,

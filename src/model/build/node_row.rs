@@ -37,7 +37,7 @@ pub(super) fn read(node: &mut Node, row: Row<'_>) {
             node.conditions.insert(kind.to_owned(), Seen::new(condition, row.span));
         }
     }
-    // `--show-labels` tells pool and zone. `cell` returns nothing for a cut cell, so labels are never incomplete.
+    // `--show-labels` shows the pool and the zone. `cell` returns nothing for a truncated cell, so labels are never incomplete.
     for (key, value) in row.cell("LABELS").into_iter().flat_map(|it| it.split(',')).filter_map(|pair| pair.split_once('=')) {
         node.labels.insert(key.to_owned(), value.to_owned());
     }

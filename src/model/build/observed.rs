@@ -25,7 +25,6 @@ pub(super) struct Observed {
     pub part: u32,
     /// Its position in the order of all texts.
     pub at: u32,
-    /// What was seen.
     pub what: Observation,
 }
 
@@ -83,13 +82,13 @@ impl Observation {
         }
     }
 
-    /// How often it was restarted, and how long ago last: both only grow until the next restart.
+    /// The restart count and the seconds since the last restart. As a pair, they only grow over time.
     fn restarts(&self) -> (u64, Option<i64>) {
         let Self::Pod(it) = self else { return (0, None) };
         it.restarts.as_ref().map_or((0, None), |it| (it.value.count, it.value.last_ago_secs))
     }
 
-    /// When a container of it ended last, after so many restarts.
+    /// The restart count and the time of the latest container termination.
     fn ended(&self) -> Option<(u64, Stamp)> {
         let Self::Pod(it) = self else { return None };
         let last = it.containers.iter().filter_map(|it| it.last_finished.as_ref()).map(|it| it.value).max()?;
@@ -169,7 +168,7 @@ pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change
     merged
 }
 
-/// Which of two sources was printed later, by the ages of objects that both show: the second one if the result is positive.
+/// For two sources, which one was printed later, by the ages of the objects that both show. Positive means the second.
 type Later = Map<(u64, u64), i64>;
 
 /// How many sources of an object are compared to order them.
@@ -208,7 +207,7 @@ type Age = (Option<Stamp>, Option<i64>, u64);
 fn by_time(same: &mut Vec<Observed>, parts: &Parts, later: &Later) {
     let created = same.iter().find_map(|it| it.what.created());
     let ended = order::set(same.iter().filter_map(|it| it.what.ended()));
-    // If the time of its creation or of its last end is known, an age gives the time. Ages in days give it only to the day.
+    // Given the time of creation or of the last termination, an age yields the time of the output. Ages in days are only accurate to a day.
     let instant = |it: &Observed| {
         let by_age = created.zip(it.what.age()).map(|(created, age)| Stamp(created.0 + age));
         let (count, ago) = it.what.restarts();
@@ -232,7 +231,7 @@ fn by_time(same: &mut Vec<Observed>, parts: &Parts, later: &Later) {
         // Without timestamps, the ages of all objects decide, not only those of this one.
         match told.filter(|_| a.0.is_none() || b.0.is_none()) {
             Some(later) => 0.cmp(&later),
-            // Who runs a command again pastes it later.
+            // The output of a rerun command is pasted later.
             None if (a.0, a.1) == (b.0, b.1) => parts.repeated(part(before), part(after)).unwrap_or_else(|| a.cmp(b)),
             None => a.cmp(b),
         }

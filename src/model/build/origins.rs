@@ -16,7 +16,7 @@ const ARCHIVES: [&str; 5] = [".zip", ".tar", ".tgz", ".gz", ".xz"];
 pub(super) fn origins(parts: &Parts, cluster: usize) -> Vec<Origin> {
     let many_files = parts.all.iter().map(|part| part.first.source).collect::<BTreeSet<_>>().len() > MAX_CHOSEN_FILES;
     let mut own: Vec<&Part> = parts.all.iter().filter(|part| part.cluster == cluster).collect();
-    // A dump that was saved without its command: the nodes, and logs between markers.
+    // A dump that was saved without its command has a list of nodes, and logs between markers.
     let sources = |test: fn(&Part) -> bool| -> BTreeSet<_> {
         own.iter().filter(|part| !part.context.command_seen && test(part)).map(|part| part.first.source).collect()
     };

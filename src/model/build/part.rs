@@ -11,7 +11,6 @@ use crate::parse::format::Context;
 use crate::parse::objects::of_path::is_of_dump;
 use crate::parse::record::Object;
 
-/// A part.
 #[derive(Clone, Debug)]
 pub(super) struct Part<C = Context> {
     /// Its first line.
@@ -45,7 +44,6 @@ impl<C> Part<C> {
 }
 
 impl Part {
-    /// A new part.
     pub fn new(first: Span, context: &Context) -> Self {
         Self {
             first,
@@ -81,7 +79,6 @@ impl Part {
         Some(at)
     }
 
-    /// Notes a node.
     pub fn node(&mut self, name: &str) {
         if self.nodes.len() < NAMES && self.nodes.last().is_none_or(|last| last != name) {
             self.nodes.push(name.to_owned());

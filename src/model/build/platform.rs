@@ -10,7 +10,6 @@ use crate::model::component::{Certainty, Role};
 use crate::model::products::product;
 use crate::phrase;
 
-/// Fills in the platform.
 pub(super) fn platform(cluster: &mut Cluster) {
     // The server's answer to `kubectl version` is the best evidence. Otherwise use images and kubelets.
     let told = cluster.version.take().and_then(|it| Some(Seen::new(plain_version(&it.value)?, it.span)));

@@ -114,7 +114,7 @@ pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
             pod.containers.extend(statuses.into_iter().map(|status| container(it, status, Some(status), init, part, None)));
         }
     }
-    // A vector makes room for four, each nearly a kilobyte.
+    // A vector reserves room for four containers, and each takes nearly a kilobyte.
     pod.containers.shrink_to_fit();
     if let Some(status) = status {
         let phase = of_status("phase");

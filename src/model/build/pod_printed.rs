@@ -41,7 +41,7 @@ fn failed(it: &Container) -> bool {
     it.exit_code.as_ref().is_some_and(|it| it.value != 0)
 }
 
-/// Restarts, and when the run before the last one ended.
+/// A restart count, and the time of the latest termination.
 #[derive(Clone, Copy, Default)]
 struct Again(u64, Option<Stamp>);
 
@@ -52,7 +52,7 @@ impl Again {
     }
 }
 
-/// The state of a pod whose init containers have not finished, and the number of those that have.
+/// The STATUS of a pod whose init containers have not finished. Also counts ready sidecars and restarts.
 fn initialising(pod: &Pod, ready: &mut usize, all: &mut Again, sidecars: &mut Again) -> Option<Seen<String>> {
     let inits: Vec<&Container> = pod.containers.iter().filter(|it| it.init).collect();
     for (at, init) in inits.iter().enumerate() {

@@ -105,8 +105,8 @@ fn etcd_layout(cluster: &Cluster, nodes: &[String], has_pods: bool) -> (EtcdLayo
     (layout, evidence)
 }
 
-/// Members are counted only if each one is either seen or known to be missing: all nodes are listed, or all pods that
-/// reveal them. A cut or filtered list cannot tell how many there are.
+/// Members are counted only if each one is either seen or known to be missing: all nodes are listed, or all pods that reveal them. A
+/// truncated or filtered list does not show how many there are.
 fn quorum(cluster: &Cluster, control_plane: &[ControlPlaneNode], etcd: EtcdLayout) -> Option<Quorum> {
     let all_known = cluster.scope.covers_all(&Kind::Node) || cluster.scope.covering(&Kind::Pod, Some(NAMESPACE)).is_some();
     if etcd != EtcdLayout::Stacked || !all_known || control_plane.iter().any(|it| it.etcd == Presence::NotShown) {
@@ -121,7 +121,7 @@ fn quorum(cluster: &Cluster, control_plane: &[ControlPlaneNode], etcd: EtcdLayou
     Some(Quorum::new(count(control_plane.len()), count(alive)))
 }
 
-/// Whether control-plane nodes also run workloads: certain if there are no other nodes, or if such pods were seen there.
+/// Whether all nodes are control-plane nodes, which must then run the workloads too. `None` without a complete list of nodes.
 fn converged(cluster: &Cluster, control_plane: &[String]) -> Option<bool> {
     if control_plane.is_empty() || !cluster.scope.covers_all(&Kind::Node) {
         return None;

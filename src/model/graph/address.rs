@@ -44,7 +44,8 @@ impl<'a> Address<'a> {
         words(text).filter_map(Self::parse)
     }
 
-    /// The hosts that well-known clients are given in a command: `pg_isready -h db -p 5432`, `nc -z db 5432`. Each comes with the index of its word.
+    /// The hosts that well-known clients are given in a command: `pg_isready -h db -p 5432`, `nc -z db 5432`. Each comes with the index of
+    /// its word.
     pub(super) fn of_clients(words: &[&'a str]) -> Vec<(usize, Self)> {
         let mut found = Vec::new();
         for (at, program) in words.iter().enumerate() {

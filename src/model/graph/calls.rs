@@ -1,4 +1,4 @@
-//! Calls between workloads: addresses in variables and arguments, and the objects that they stand for.
+//! Calls between workloads: addresses in variables and arguments, and the objects that they resolve to.
 //! Source: kubernetes.io, "DNS for Services and Pods".
 
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ pub(super) fn addresses(cluster: &Cluster, graph: &Graph) -> BTreeMap<String, Ob
 }
 
 impl Graph {
-    /// The pasted Service, node or pod that a host stands for in a namespace.
+    /// The pasted Service, node or pod that a host resolves to in a namespace.
     pub(crate) fn resolve<'a>(&'a self, cluster: &'a Cluster, namespace: Option<&str>, address: &Address<'_>) -> Option<&'a ObjectRef> {
         if address.is_ip() {
             let has_ip = |pod: &&crate::model::pod::Pod| !pod.has_finished() && pod.ip.as_ref().is_some_and(|it| it.value == address.host);

@@ -49,7 +49,7 @@ pub(crate) enum State {
     Resolved,
     /// The target is not in the text, which proves nothing.
     NotPasted,
-    /// A placeholder stands on one end.
+    /// One end is a placeholder.
     Undecided,
     Broken(Break),
 }

@@ -1,6 +1,7 @@
 //! Resolves references by name.
 //!
-//! A name that finds nothing is a fault only if a complete list lacks it, or if an evident counterpart is left unused: a pair of loose ends.
+//! A name that finds nothing is a fault only if a complete list lacks it, or if an evident counterpart is left unused: a pair of loose
+//! ends.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +14,7 @@ use crate::model::graph::similar::{edit_distance, is_similar};
 use crate::model::object_ref::ObjectRef;
 use crate::model::spec::{Form, Node, Spec, is_placeholder, may_be_same_namespace};
 
-/// Among more candidates than this, none is evident.
+/// With more candidates than this, no match is obvious.
 const MAX_CANDIDATES: usize = 200;
 
 /// The references that the table finds, still unresolved.
@@ -64,7 +65,7 @@ fn split_namespace<'a>(holder: &Spec, kind: &Kind, name: &'a str) -> Option<(Opt
     }
 }
 
-/// Whether every cluster has it, or it is no object.
+/// Whether the target exists in every cluster, or is not an API object.
 fn is_built_in(id: &ObjectRef) -> bool {
     let name = id.name.as_str();
     name.is_empty()
@@ -152,7 +153,7 @@ fn keys_of(spec: &Spec) -> Vec<&str> {
 /// Finds the unused counterpart of a name that leads nowhere.
 struct LooseEnds<'a> {
     graph: &'a Graph,
-    /// The targets of all links. A Service that is routed to may still lack its caller, so its uses are told apart.
+    /// The targets of all links. Services are recorded with the relation, because one that is routed to may still lack its caller.
     used: BTreeSet<(ObjectRef, Option<Relation>)>,
     by_namespace: BTreeMap<(&'a str, Option<&'a str>), Vec<&'a Spec>>,
 }

@@ -81,7 +81,8 @@ impl Direction {
         policy.root.select(if self == Self::Ingress { "spec.ingress.*" } else { "spec.egress.*" })
     }
 
-    /// The field that makes a policy isolate pods in this direction. Without `policyTypes`, Ingress always applies, and Egress if it has rules.
+    /// The field that makes a policy isolate pods in this direction. Without `policyTypes`, Ingress always applies, and Egress if it has
+    /// rules.
     pub(crate) fn declared_in(self, policy: &Spec) -> Option<&Node> {
         let types = policy.root.select("spec.policyTypes.*");
         match self {

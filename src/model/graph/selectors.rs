@@ -12,7 +12,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::spec::{Form, Node, Selector, Spec, may_be_same_namespace};
 
-/// Among more candidates than this, none is evident.
+/// With more candidates than this, no match is obvious.
 const MAX_CANDIDATES: usize = 200;
 
 /// Labels that a controller adds to the pods it creates from a template.
@@ -123,7 +123,7 @@ fn queries<'a>(graph: &'a Graph, kind: &Kind) -> Vec<Query<'a>> {
     let rows = BY_SELECTOR.iter().filter(|row| row.kind == kind.name());
     let all = rows.flat_map(|row| graph.of_kind(row.from).iter().filter_map(|holder| Some((holder, holder.root.at(row.path)?))));
     let all = all.map(|(holder, field)| Query { holder, field, selector: Selector::new(field) });
-    // Unlike any other, the empty selector of a Service selects nothing: its endpoints are kept by hand.
+    // Unlike any other, the empty selector of a Service selects nothing: its endpoints are managed manually.
     all.filter(|it| it.holder.id.kind != Kind::Service || !it.selector.is_empty() && !it.holder.is_external_name()).collect()
 }
 
@@ -148,7 +148,7 @@ fn match_all<'a>(queries: &[Query<'_>], members: &[Member<'a>]) -> Vec<Vec<Membe
     type Label<'a> = Option<(&'a str, &'a str)>;
     let mut index: BTreeMap<Label<'_>, BTreeMap<Option<&str>, Vec<usize>>> = BTreeMap::new();
     for (at, query) in queries.iter().enumerate() {
-        // The label that fewest selectors so far begin with keeps the lists short.
+        // Index by the label with the fewest selectors so far, which keeps the lists short.
         let pairs = query.selector.pairs.iter().filter(|it| !ADDED_LABELS.contains(&it.key.as_str()));
         let is_local = query.holder.root.at("spec.namespaceSelector").is_none();
         let namespace = query.holder.namespace().filter(|it| is_local && !crate::model::spec::is_placeholder(it));
@@ -245,7 +245,7 @@ impl<'a> LooseEnds<'a> {
         list.map_or(State::NotPasted, |it| State::Broken(Break::Missing(it.span)))
     }
 
-    /// How many signs say that a selector means this member. Two make it evident.
+    /// Scores how likely the selector was meant for this member. Two points make it evident.
     fn affinity(&self, query: &Query<'_>, member: Member<'_>, is_only_pair: bool) -> usize {
         let name = member.id().workload().1;
         let differing = query.selector.pairs.iter().filter(|it| member.label(&it.key) != it.text());

@@ -1,6 +1,6 @@
 //! Whether one name was evidently meant for another.
 
-/// Words that say what kind of object something is, and so do not tell two names apart.
+/// Words that name a kind of object, and so do not distinguish two names.
 const KIND_WORDS: [&str; 20] = [
     "svc",
     "service",

@@ -1,4 +1,4 @@
-//! The history of nodes: conditions, creation, and the leases by which they prove to be alive.
+//! The history of nodes: conditions, creation, and lease renewals.
 
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;

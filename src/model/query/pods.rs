@@ -1,4 +1,4 @@
-//! Lookups and commands that several rules share.
+//! Queries about single pods that several rules share.
 
 use crate::base::span::Span;
 #[doc(hidden)]
@@ -61,7 +61,7 @@ pub fn command_line(pod: &Pod) -> Option<Span> {
     command.first().map(|it| it.span)
 }
 
-/// The names of a list, at most three and then a count that reads in both languages: `a, b, c +2`.
+/// At most three names, followed by a count that works in both languages: `a, b, c +2`.
 pub fn list_names<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let all: Vec<&str> = names.collect();
     let shown = all.get(..all.len().min(3)).unwrap_or_default().join(", ");

@@ -47,7 +47,8 @@ impl Node {
         path.split('.').try_fold(self, Self::get)
     }
 
-    /// All values at a path in which `*` is every child and `a|b` either key: `spec.rules.*.http.paths.*`. An empty path is the node itself.
+    /// All values at a path in which `*` is every child and `a|b` either key: `spec.rules.*.http.paths.*`. An empty path is the node
+    /// itself.
     pub(crate) fn select(&self, path: &str) -> Vec<&Self> {
         path.split('.').filter(|step| !step.is_empty()).fold(vec![self], |nodes, step| {
             if step == "*" {
@@ -66,7 +67,7 @@ impl Node {
         }
     }
 
-    /// A scalar that can be compared: it is no placeholder, and was not masked.
+    /// A scalar that can be compared: it is not a placeholder, and was not masked.
     pub(crate) fn literal(&self) -> Option<&str> {
         self.text().filter(|it| !is_placeholder(it))
     }

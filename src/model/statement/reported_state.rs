@@ -13,7 +13,7 @@ const CHECKS: &[&str] = &["READY", "AVAILABLE", "HEALTHY", "SYNCED", "SUCCEEDED"
 const STATES: &[&str] = &["PHASE", "STATUS", "STATE", "HEALTH", "HEALTH STATUS", "ROBUSTNESS", "status.phase", "status.state"];
 /// Columns and fields with the reason.
 const REASONS: &[&str] = &["MESSAGE", "ERROR", "REASON", "STATUS", "status.message", "status.reason", "status.error"];
-/// Parts of words that report a problem.
+/// Substrings of states that report a problem.
 const WRONG: &[&str] = &[
     "fail",
     "error",

@@ -291,7 +291,7 @@ pub fn is_heartbeats(text: &str) -> bool {
     text.trim_start().starts_with("Type") && text.contains("LastHeartbeatTime")
 }
 
-/// `Key` of a line `Key:  value` that stands at the left edge, capitalised as describe does.
+/// Splits a line `Key:  value` whose key is unindented and capitalised, as `describe` prints it.
 pub fn split_key(text: &str) -> Option<(&str, &str)> {
     if !text.starts_with(|c: char| c.is_ascii_uppercase()) {
         return None;

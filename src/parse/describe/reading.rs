@@ -23,10 +23,9 @@ use crate::phrase;
 /// Longer blocks are not treated as objects.
 const MOST_LINES: usize = 200_000;
 
-/// What a program that mounts prints is shorter.
+/// How many lines back to look for the event that the output of a failed mount continues.
 const MOUNT_LINES: usize = 12;
 
-/// Descriptions that are being read.
 pub struct DescribeReading {
     context: Context,
     /// The indentation of the first line, and thus of all lines.
@@ -41,13 +40,13 @@ pub struct DescribeReading {
     names: Common,
     namespaces: Common,
     span: Span,
-    /// Whether the values of a ConfigMap or Secret go on.
+    /// Set while the data section of a ConfigMap or Secret is being skipped.
     data: Option<Data>,
     /// The first sign of a damaged copy.
     damage: Option<Issue>,
 }
 
-/// Of a ConfigMap, whose values are printed, or of a Secret, which only shows sizes.
+/// A data section: a ConfigMap prints its values, a Secret only their sizes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Data {
     Values,
@@ -61,7 +60,7 @@ impl Data {
         head.then_some(if sizes { Self::Sizes } else { Self::Values })
     }
 
-    /// Whether the first line ahead is one of the values. Behind those of a ConfigMap its events are told.
+    /// Whether the first line ahead is still data. The values of a ConfigMap end at its events.
     fn goes_on(self, look: Lookahead<'_>) -> bool {
         let text = look.text(0).trim_end();
         match self {
@@ -71,13 +70,13 @@ impl Data {
     }
 }
 
-/// What stands at the left edge without a colon, with a table below it.
+/// Whether a line is an unindented heading without a colon, with a table below it.
 fn is_section(text: &str) -> bool {
     matches!(text.trim_end(), "Resource Quotas" | "Resource Limits" | "No resource quota." | "No LimitRange resource.")
 }
 
 impl DescribeReading {
-    /// From an object's name on, or from somewhere inside a description.
+    /// Starts at an object's name, or in the middle of a description.
     pub fn new(look: Lookahead<'_>, context: &Context) -> Self {
         let text = look.text(0);
         let fragment = !begins_object(look, indent(text));
@@ -119,7 +118,7 @@ impl DescribeReading {
         if header(text).is_some() || heading(text).is_some() || text.trim_start().starts_with(['{', '`']) {
             return false;
         }
-        // Rows of a table at the left edge (quotas, limits, data), or a value that a mail program broke, or lines that were stripped.
+        // Rows of an unindented table (quotas, limits, data), a value that a mail program wrapped, or lines that lost their indentation.
         let row = words_apart(text, 2).len() > 1 || text.trim_start().starts_with("==");
         let ahead = |at: usize| look.text(at);
         row || (at + 1..look.len())
@@ -224,7 +223,7 @@ impl Reading for DescribeReading {
     }
 
     fn is_inside_object(&self, look: Lookahead<'_>) -> bool {
-        // Arguments of a container stand two levels below its name.
+        // The arguments of a container are indented two levels below its name.
         !self.lines.is_empty() && indent(look.text(0)) >= self.base + 4
     }
 
@@ -271,7 +270,7 @@ impl DescribeReading {
     }
 }
 
-/// Yields the meaningful fields of an object without a name. Events are yielded separately.
+/// Emits the fields of a nameless object that match the catalogue. Events are emitted separately.
 fn tell_fields(fields: &[Field], sink: &mut dyn Sink) {
     for field in fields.iter().filter(|it| it.key != "Events") {
         if field.value.contains(' ') {
@@ -301,7 +300,7 @@ fn quotas(it: &Described) -> Vec<Described> {
     found
 }
 
-/// Whether an object's description begins at the first line ahead, which is to be indented so far.
+/// Whether an object's description begins at the first line ahead, with the indentation `base`.
 pub fn begins_object(look: Lookahead<'_>, base: usize) -> bool {
     let text = look.text(0);
     let Some(value) = text.trim_start().strip_prefix("Name:") else { return false };
@@ -310,17 +309,16 @@ pub fn begins_object(look: Lookahead<'_>, base: usize) -> bool {
     let second = |at: usize| {
         split_key(look.text(at).trim_start()).is_some_and(|(name, _)| SECOND.contains(&name)) && indent(look.text(at)) <= base + 1
     };
-    // A volume's name is followed by `Optional`, and may stand close before keys of the object.
+    // A volume's name is followed by `Optional`, and keys of the object may follow soon after.
     let volume = split_key(look.text(1).trim_start()).is_some_and(|(name, _)| name == "Optional");
     plain && !volume && (second(1) || second(2))
 }
 
-/// The indentation of a line.
 pub fn indent(text: &str) -> usize {
     text.len() - text.trim_start().len()
 }
 
-/// What the description of one named object is taken for.
+/// The label for the description of one named object.
 pub(crate) fn description_of(name: &str) -> Phrase {
     phrase!("describe output for {name}", "{name} 的详细信息", name = name)
 }

@@ -2,7 +2,7 @@
 
 use crate::parse::describe::keys::{CONTAINER, STATE, TOP, split_key};
 
-/// Sections that end only at one of these keys: what is inside has keys that also stand at the left edge.
+/// Sections that end only at one of these keys, because they contain keys that also occur at the top level.
 const ENDS: &[(&str, &[&str])] = &[
     ("Volumes", &["QoS Class", "Node-Selectors", "Tolerations", "Events"]),
     ("Pod Template", &["Conditions", "OldReplicaSets", "NewReplicaSet", "Events", "Volume Claims"]),
@@ -16,7 +16,7 @@ const ENDS: &[(&str, &[&str])] = &[
     ("Events", &[]),
 ];
 
-/// Whether so many lines of one object, of which the deepest is indented so far, have lost their indentation.
+/// Whether the lines of one object have lost their indentation. `base` is that of the first line.
 pub fn is_flat(lines: &[String], base: usize) -> bool {
     let deepest = lines.iter().map(|line| line.len() - line.trim_start().len()).max().unwrap_or(0);
     let sections =
@@ -34,13 +34,13 @@ pub fn unflatten(lines: &[String]) -> Vec<String> {
 
 #[derive(Default)]
 struct Depths {
-    /// The section at the left edge that is open, if it has an end of its own.
+    /// The open top-level section, if it is one of `ENDS`.
     section: Option<&'static (&'static str, &'static [&'static str])>,
     in_containers: bool,
-    /// A key without value is open, at this depth.
+    /// The depth of the open key without a value.
     open: Option<usize>,
     after_state: bool,
-    /// Whether labels or annotations go on.
+    /// Whether a list of labels or annotations may continue.
     list: bool,
 }
 
@@ -69,7 +69,7 @@ impl Depths {
             self.open = (value.is_empty() && !self.after_state).then_some(2);
             return 2;
         }
-        // A word with a colon and nothing after it that is no key of a container is the name of one.
+        // A single word with a colon and no value that is not a container's key is the name of a container.
         if value.is_empty() && !name.contains(' ') {
             self.open = None;
             self.after_state = false;

@@ -1,5 +1,5 @@
-//! What the user answers in a word where no output settles a question. It stands below the command, so that whatever keeps, shares or
-//! undoes a paste does so with an answer.
+//! The user's yes or no to a question that no output settles. It is written below the command like any output, so that saving, sharing and
+//! undo need no special case.
 //!
 //! ```text
 //! $ ls /var/lib/etcd/member
@@ -10,14 +10,13 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::phrase;
 
-/// Answers in a word.
 pub const FORMAT: Answer = Answer;
 
-/// See the module.
+/// The entry in `formats!`.
 #[derive(Clone, Copy, Debug)]
 pub struct Answer;
 
-/// Whether it is a yes; `None` if the line is no answer.
+/// Whether the answer is yes; `None` if the line is not an answer.
 fn said(line: &str) -> Option<bool> {
     match line.trim().strip_prefix("Porthole: ")? {
         "yes" => Some(true),

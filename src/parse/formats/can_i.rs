@@ -17,7 +17,7 @@ use crate::parse::record::{Level, LogLine, LogOf, Message, MessageClass, Record}
 use crate::parse::table::header::header;
 use crate::phrase;
 
-/// What kubectl prints about itself rather than about the cluster.
+/// Output about kubectl itself rather than about the cluster.
 pub const FORMAT: Shapes = Shapes(SHAPES);
 
 /// Outputs whose lines are only counted.

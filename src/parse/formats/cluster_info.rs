@@ -11,7 +11,6 @@ use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Address, Record};
 use crate::phrase;
 
-/// Addresses of cluster services.
 pub const FORMAT: ClusterInfo = ClusterInfo;
 
 /// The entry in `formats!`.

@@ -16,7 +16,6 @@ use crate::parse::table::custom::meaning::Meaning;
 use crate::parse::table::custom::translate::translate;
 use crate::parse::table::header::Column;
 
-/// Custom columns.
 pub(crate) const FORMAT: CustomColumns = CustomColumns;
 
 /// The entry in `formats!`.
@@ -47,7 +46,7 @@ struct Rows {
     context: Context,
     is_at_header: bool,
     count: u32,
-    /// Whether no row is missing.
+    /// Whether the list is complete.
     whole: bool,
     span: Span,
 }

@@ -19,7 +19,6 @@ use crate::parse::describe::keys::{CONTAINER, STATE, TOP, is_heartbeats, split_k
 use crate::parse::describe::reading::{DescribeReading, begins_object, indent};
 use crate::parse::format::{Context, Format, Opened};
 
-/// Described objects.
 pub const FORMAT: Describe = Describe;
 
 /// The entry in `formats!`.
@@ -80,7 +79,7 @@ fn is_fragment(look: Lookahead<'_>, context: &Context) -> bool {
         found.filter(|(name, _)| TOP.contains(name) || CONTAINER.contains(name) || STATE.contains(name)).map(|(name, _)| name)
     };
     let Some(first) = known(0) else { return false };
-    // `kubectl describe … | grep` or `| tail`: the command tells what the lines are.
+    // `kubectl describe … | grep` or `| tail`: the command identifies the lines.
     if context.asked.verb == "describe" {
         return true;
     }
@@ -93,7 +92,7 @@ fn is_fragment(look: Lookahead<'_>, context: &Context) -> bool {
     // Indented lines below a key without a value are its content.
     let inner = lines().filter(|at| known(*at).is_none() && indent(look.text(*at)) > indent(look.text(0))).count();
     let others = lines().count() - keys - inner;
-    // Either a section with its table, or mostly keys.
+    // Either a section with its table, or lines that are nearly all keys.
     let section = matches!(first, "Events" | "Conditions") && look.text(0).trim_end().ends_with(':') && {
         let head = look.text(1).trim_start().to_ascii_lowercase();
         ["type ", "firstseen"].iter().any(|word| head.starts_with(word))

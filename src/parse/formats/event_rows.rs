@@ -16,7 +16,6 @@ use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
 use crate::parse::table::counted::count_phrase;
 
-/// Events without their object.
 pub const FORMAT: EventRows = EventRows;
 
 /// The entry in `formats!`.
@@ -110,7 +109,7 @@ impl Reading for Events {
             }
             let is_framed = inside_frame(look.as_it_stands(lines)).is_some();
             let more = goes_on(&whole, look.text(lines));
-            // A window breaks lines in mid-word: all but the last are as long as it is wide.
+            // A window wraps lines in mid-word, so all but the last have its full width.
             wide = !is_framed && length(lines - 1) == length(0) && (wide || more && length(lines) == length(0));
             match (wide, more) {
                 (true, _) => whole.push_str(look.text(lines)),
@@ -139,7 +138,8 @@ fn inside_frame(line: &str) -> Option<&str> {
     Some(line.trim().strip_suffix(BARS)?.trim_start_matches(BARS))
 }
 
-/// What joins a framed line to the one above, if that reaches the edge. A frame has one blank of padding, and cuts in mid-word.
+/// The separator between a framed line and the one above, if that one reaches the edge. A frame has one space of padding and wraps in
+/// mid-word.
 fn cut_by_frame(above: &str, line: &str) -> Option<&'static str> {
     let (above, line) = (inside_frame(above)?, inside_frame(line)?);
     match above.len() - above.trim_end().len() {

@@ -1,5 +1,5 @@
-//! Output of other programs in a paste. It is named but not read, except for some lines of kubeadm, etcdctl, crictl and docker, which are treated
-//! like log lines.
+//! Output of other programs in a paste. It is named but not read, except for some lines of kubeadm, etcdctl, crictl and docker, which are
+//! treated like log lines.
 //!
 //! ```text
 //! CONTAINER ID   IMAGE     COMMAND   CREATED         STATUS         PORTS   NAMES
@@ -38,7 +38,6 @@ use machine::Machine;
 use sign::Sign;
 use status::States;
 
-/// Output of other programs.
 pub const FORMAT: Foreign = Foreign;
 
 /// The entry in `formats!`.
@@ -124,7 +123,7 @@ struct Output {
     release: Release,
     units: UnitReader,
     states: States,
-    /// How many of its lines meant something.
+    /// The number of records emitted.
     told: u32,
 }
 
@@ -193,7 +192,7 @@ impl Output {
         sink.record(Record::Log(LogLine { of, signature: "", level: Level::Error, at: None, message, span }));
     }
 
-    /// How many blank lines stand between the output and more of it; 0 if it ends here.
+    /// The number of blank lines before the output continues; 0 if it ends here.
     fn over_blanks(&self, look: Lookahead<'_>) -> usize {
         let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 0 };
         let more = look.from(next);
@@ -203,7 +202,7 @@ impl Output {
     }
 
     fn ends(&self, look: Lookahead<'_>) -> bool {
-        // The values of a chart may look like any output, and a dry run goes on below them.
+        // The values of a chart may look like any output, and a dry run continues below them.
         if self.release.is_dry_run() && self.release.in_values() {
             return false;
         }

@@ -3,7 +3,6 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
 
-/// Rows without a header.
 pub const FORMAT: Headless = Headless;
 
 /// The entry in `formats!`.

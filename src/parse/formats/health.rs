@@ -12,7 +12,6 @@ use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Check, Record};
 use crate::phrase;
 
-/// Health checks.
 pub const FORMAT: Health = Health;
 
 /// The entry in `formats!`.
@@ -25,7 +24,7 @@ pub const ENDS: &[&str] = &["readyz", "livez", "healthz"];
 /// A line without the words that kubectl puts before a failing server's answer.
 fn bare(line: &str) -> &str {
     let line = line.trim();
-    // Rules out nearly every line.
+    // A cheap test first, which rules out nearly every line.
     let error = line.starts_with("Error from server").then(|| line.split_once("an error on the server (\""));
     error.flatten().map_or(line, |(_, answer)| answer)
 }

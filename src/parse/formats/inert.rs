@@ -32,7 +32,7 @@ enum Output {
 /// Paths of the API server that answer with plain text about its own workings.
 const DEBUG_PAGES: &[&str] = &["/debug/", "/flagz", "/statusz"];
 
-/// Whether the command asks the API server for a path.
+/// Whether the command is `kubectl get --raw`.
 pub(crate) fn is_raw(context: &Context) -> bool {
     context.asked.verb == "get" && context.typed.text.contains(" --raw")
 }

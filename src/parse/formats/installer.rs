@@ -108,7 +108,7 @@ struct Run {
 impl Run {
     fn emit(&self, failure: &FailedCommand<'_>, span: Span, sink: &mut dyn Sink) {
         let FailedCommand { tool, host, command, output, .. } = failure;
-        // The answer of `systemctl is-active` is the state of that unit.
+        // The output of `systemctl is-active` is the state of that unit.
         let state = output.trim_start_matches("Active: ");
         if let Some(unit) = units_of(command).first().filter(|_| active_state(state).is_some()) {
             let mut units = UnitReader::on_host(host.unwrap_or_default());

@@ -10,7 +10,6 @@ use crate::parse::log::line::is_json_log;
 use crate::parse::objects::json_lines::JsonLines;
 use crate::parse::objects::json_text::JsonText;
 
-/// JSON.
 pub const FORMAT: Json = Json;
 
 /// The entry in `formats!`.

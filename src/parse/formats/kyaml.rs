@@ -23,7 +23,6 @@ use crate::parse::objects::yaml_comments::is_filler;
 use crate::parse::record::Places;
 use crate::phrase;
 
-/// KYAML.
 pub(crate) const FORMAT: Kyaml = Kyaml;
 
 /// The entry in `formats!`.
@@ -130,7 +129,7 @@ impl Reading for KyamlLines {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let text = look.text(0).trim();
         let before = self.depth;
-        // Each list is a part of its own.
+        // Each list is a separate part.
         let goes_on = if before == 0 { !self.objects.list && begins_object(look) } else { self.belongs(text) };
         if !goes_on {
             return 0;

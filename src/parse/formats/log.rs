@@ -11,7 +11,6 @@ use crate::parse::format::{Context, Format, Opened};
 use crate::parse::log::begin::{LogEvidence, detect_log};
 use crate::parse::log::reading::LogReading;
 
-/// Logs.
 pub const FORMAT: Log = Log;
 
 /// The entry in `formats!`.

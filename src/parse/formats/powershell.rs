@@ -1,4 +1,4 @@
-//! An error of a program as Windows PowerShell shows it: behind the program's name, wrapped, and with lines about the script below it.
+//! An error of a program as Windows PowerShell shows it: after the program's name, wrapped, and followed by lines about the script.
 //!
 //! ```text
 //! kubectl : Error from server (NotFound): pods "web-1" not
@@ -33,7 +33,7 @@ fn is_trailer(line: &str) -> bool {
     rest.is_some_and(|rest| ["~~~", "CategoryInfo ", "FullyQualifiedErrorId "].iter().any(|it| rest.starts_with(it)))
 }
 
-/// The error as the program wrote it, and the number of lines up to and with its place.
+/// The error as the program wrote it, and the number of lines up to and including the script position.
 fn error(look: Lookahead<'_>) -> Option<(String, usize)> {
     let (program, first) = look.text(0).split_once(' ')?;
     let first = first.strip_prefix(": ").filter(|_| matches!(program.trim_end_matches(".exe"), "kubectl" | "oc" | "helm" | "k"))?;

@@ -1,7 +1,7 @@
 //! Messages of programs that were copied alone or quoted in a text, such as an error in a chat.
 //!
 //! ```text
-//! since this morning I get `Failed to pull image "shop/web:1.4.3": … not found` again and again
+//! since this morning I get `Failed to pull image "shop/web:1.4.3": … not found` on every deploy
 //! ```
 
 use std::rc::Rc;
@@ -23,7 +23,6 @@ use crate::phrase;
 /// Messages of programs. Not in `formats!`: it is tried only for lines that no format recognises.
 pub const FORMAT: Sentence = Sentence;
 
-/// The format.
 #[derive(Clone, Copy, Debug)]
 pub struct Sentence;
 
@@ -155,7 +154,7 @@ pub fn emit_sentence(text: &str, span: Span, sink: &mut dyn Sink) {
     }
 }
 
-/// Emits that someone reports a problem without a known message. Authors who describe it in their own words are not quoted.
+/// Emits a vague report of a problem. The text is kept only if it reads like a program's message, not like the author's own words.
 pub fn trouble(look: Lookahead<'_>, sink: &mut dyn Sink) {
     let text = look.text(0).trim();
     let message = if is_of_people(text) || !is_sentence(text) { "" } else { truncate(text) };

@@ -13,7 +13,6 @@ use crate::parse::message::{classify, describe_message, is_notice};
 use crate::parse::record::{Message, MessageClass, Record};
 use crate::phrase;
 
-/// Errors and notices.
 pub const FORMAT: ServerMessage = ServerMessage;
 
 /// The entry in `formats!`.

@@ -10,7 +10,6 @@ use crate::parse::format::{Context, Format, Opened};
 use crate::parse::table::header::header;
 use crate::parse::table::reading::TableReading;
 
-/// Tables.
 pub const FORMAT: Table = Table;
 
 /// The entry in `formats!`.

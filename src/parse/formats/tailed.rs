@@ -20,7 +20,6 @@ use crate::parse::log::words::describe_log;
 use crate::phrase;
 use prefix::{Container, Known, announced, is_kubetail_banner, split};
 
-/// Logs of several pods.
 pub(crate) const FORMAT: Tailed = Tailed;
 
 /// The entry in `formats!`.

@@ -49,7 +49,7 @@ const WAITS: [&str; 5] = ["waiting for ", "waiting on ", "waiting until ", "watc
 
 /// What an output waits for.
 struct Wait {
-    /// As the tool words it.
+    /// The awaited thing, in the tool's words.
     what: String,
     /// `job/migrate`, if it is an object of a known kind.
     object: Option<String>,

@@ -72,7 +72,7 @@ fn tool<'a>(look: Lookahead<'a>, context: &'a Context) -> Option<&'a str> {
     if let Some(tool) = advised.filter(|it| was_typed || !relays && matches!(*it, "kubectl" | "oc" | "helm" | "docker")) {
         return Some(tool);
     }
-    // Of the usual tools, only kubectl begins the error with a small letter.
+    // Of the usual tools, only kubectl writes `error:` in lower case.
     if typed.is_empty() {
         return (look.text(0).starts_with("error: ") && of_path(&context.path).is_none()).then_some("kubectl");
     }

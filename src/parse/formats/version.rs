@@ -11,7 +11,6 @@ use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
 use crate::parse::record::{Record, Version};
 use crate::phrase;
 
-/// Versions of kubectl and of the server.
 pub const FORMAT: Versions = Versions;
 
 /// The entry in `formats!`.
@@ -56,7 +55,7 @@ fn version(line: &str) -> Option<(Whose, &str)> {
     (number.starts_with(|c: char| c.is_ascii_digit()) && number.contains('.')).then_some((if own { Whose::Other } else { whose }, value))
 }
 
-/// The first line ahead with the lines it was wrapped into, and their number.
+/// The first line ahead joined with its wrapped continuation, and the number of lines.
 fn whole(look: Lookahead<'_>) -> (String, usize) {
     let mut text = look.text(0).to_owned();
     let mut lines = 1;

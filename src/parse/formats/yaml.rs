@@ -14,7 +14,6 @@ use crate::parse::objects::answer::holds_error;
 use crate::parse::objects::yaml_lines::{YamlLines, split_yaml_key};
 use crate::parse::objects::yaml_manifest::is_mistyped_key;
 
-/// YAML.
 pub const FORMAT: Yaml = Yaml;
 
 /// The entry in `formats!`.

@@ -34,7 +34,7 @@ const ENOUGH: u8 = 2;
 const AHEAD: usize = 6;
 /// How many unformatted lines a program may print before its log begins.
 const LEAD: usize = 8;
-/// Tools that show logs. Other output of these tools' relatives is not a log.
+/// Tools that can show logs. The output of any other foreign tool is not a log.
 const VIEWERS: &[&str] = &["journalctl", "systemctl", "crictl", "docker", "nerdctl", "podman"];
 /// Source files of kubectl whose klog lines appear in the middle of its output.
 const OF_KUBECTL: &[&str] = &[

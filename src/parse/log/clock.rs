@@ -16,7 +16,7 @@ pub fn matches_pattern(text: &str, pattern: &str) -> bool {
 }
 
 const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-/// Patterns for date and time, with their length.
+/// Patterns for date and time, for [`matches_pattern`].
 const DATES: [&str; 5] = ["9999-99-99*99:99:99", "9999/99/99*99:99:99", "9999.99.99 99:99:99", "99/99/99 99:99:99", "99-AAA-9999 99:99:99"];
 
 /// Splits a text after the date and time at its start, including fraction and zone.
@@ -50,7 +50,7 @@ pub fn syslog_chinese(text: &str) -> Option<(&str, &str)> {
     (matches_pattern(day, DATE)).then(|| text.split_at_checked(after_fraction(text, cut + DATE.len()))).flatten()
 }
 
-/// Splits a text after an RFC 1123-like date as `dmesg -T` writes it: `Tue Nov 23 20:00:00 2026`.
+/// Whether a text begins with a date as `dmesg -T` writes it: `Tue Nov 23 20:00:00 2026`.
 pub fn weekday(text: &str) -> bool {
     matches_pattern(text, "AAA AAA _9 99:99:99 9999")
 }

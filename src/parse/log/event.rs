@@ -19,7 +19,6 @@ const CALLER: usize = 30;
 /// A Warning event in a log.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Logged<'a> {
-    /// Its reason.
     pub reason: &'a str,
     /// Its message, after the object it is about: `Pod/shop/web-1 …`.
     pub message: String,

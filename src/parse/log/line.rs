@@ -24,7 +24,6 @@ pub enum Body {
 pub struct Line<'a> {
     /// How typical the line is of a log. 2: nothing else looks like this; 1: hardly anything else does; 0: only the time was recognised.
     pub weight: u8,
-    /// Its level.
     pub level: Level,
     /// The time, as written.
     pub time: &'a str,

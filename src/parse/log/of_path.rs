@@ -2,10 +2,10 @@
 
 use crate::base::strings::is_generated;
 
-/// What a path tells about a log.
+/// The owner of a log, according to its path.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OfPath<'a> {
-    /// Whether only a log has this name in this place. Otherwise the content decides as well.
+    /// Whether the path alone proves that the file is a log. Otherwise the content decides as well.
     pub sure: bool,
     /// The pod's namespace.
     pub namespace: Option<&'a str>,
@@ -15,7 +15,7 @@ pub struct OfPath<'a> {
     pub program: Option<&'a str>,
 }
 
-/// What a path tells about a log; `None` if it does not look like a log's.
+/// The owner of a log according to its path; `None` if the path does not look like that of a log.
 pub fn of_path(path: &str) -> Option<OfPath<'_>> {
     // A cheap test first, because this runs for every unrecognised line.
     if !path.contains("log") && !path.contains("journald") {
@@ -110,7 +110,7 @@ pub fn of_path(path: &str) -> Option<OfPath<'_>> {
 
 /// Endings of most namespaces from which Rancher's collector takes pods.
 const SYSTEM: &str = "-system-";
-/// Characters of a container id.
+/// The length of a container id.
 const ID: usize = 64;
 
 /// A name up to the five random characters that the API server appends to generated names: `web-7d9b774848-ml9x9` in

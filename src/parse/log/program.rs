@@ -61,7 +61,7 @@ const NAMED: &[&str] = &[
 /// Names with the same beginning that belong to other programs.
 const NOT: &[&str] = &["etcd-operator", "etcd-guard", "etcd-quorum-guard", "kube-apiserver-operator", "kube-apiserver-guard"];
 
-/// The program that wrote a line, if it can be told.
+/// The program that wrote a line, if its source file identifies it.
 pub fn program_of_line(line: &Line<'_>) -> Option<&'static str> {
     let caller = match line.body {
         Body::Klog => klog::split_klog(line.rest)?.0.split(':').next()?,

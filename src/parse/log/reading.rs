@@ -25,7 +25,7 @@ use crate::parse::unit::UnitReader;
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
 const AHEAD: usize = 8;
 
-/// In a log this short, every line was pasted on purpose, whatever its level.
+/// In a log of at most this many lines, every line was pasted on purpose, whatever its level.
 const FEW: u32 = 12;
 /// The same limit if the pod or program is known, because then the log was requested.
 const FEW_ASKED: u32 = 60;
@@ -42,13 +42,12 @@ enum Last {
     None,
     /// A blank line.
     Blank,
-    /// A line without a meaning.
+    /// A line that produced no record.
     Said,
-    /// A line with a meaning.
+    /// A line that produced a record.
     Told,
 }
 
-/// A log that is being read.
 pub struct LogReading {
     how: LogEvidence,
     context: Context,
@@ -56,19 +55,19 @@ pub struct LogReading {
     rows: u32,
     last: Last,
     ended: bool,
-    /// The level of the last formatted line. Lines that continue it are no worse.
+    /// The level of the last formatted line. Its continuation lines inherit it if it is harmless.
     level: Level,
-    /// Where a terminal cut its lines.
+    /// The width at which a terminal wrapped the lines.
     edge: Edge,
     buffer: String,
     /// The times of the first and last line, as written.
     times: (String, String),
     span: Option<Span>,
-    /// Whether any line had a meaning.
+    /// Whether any line produced a record.
     told: bool,
-    /// The last line that reports a failure without being logged as one.
+    /// The last line that reports a failure below level warning.
     quiet: Option<(String, Span)>,
-    /// The last lines without a meaning, while they repeat one message.
+    /// The trailing lines without a record, as long as they repeat one message.
     run: Run,
     /// The last line that has a log format.
     last_line: String,
@@ -116,7 +115,7 @@ impl LogReading {
         self.tell(text, &Line { host: "", ..line }, span, sink);
     }
 
-    /// Up to how many lines count as pasted on purpose.
+    /// The maximum length of a log in which every line counts as pasted on purpose.
     fn few(&self) -> u32 {
         if self.how == LogEvidence::Asked { FEW_ASKED } else { FEW }
     }
@@ -151,7 +150,7 @@ impl LogReading {
             || shape_follows(look)
     }
 
-    /// Whether the first line ahead is one of a tool that another format reads, although it looks like a log line.
+    /// Whether the first line ahead looks like a log line but is tool output that another format reads.
     fn ends_at_tool(&self, look: Lookahead<'_>) -> bool {
         let is_of_tool = self.how == LogEvidence::Shape && self.rows <= MAX_LINES_FOR_RUNS && self.owner.name.is_none();
         is_of_tool && (installer::FORMAT.matches(look, &self.context) || unfinished::FORMAT.matches(look, &self.context))

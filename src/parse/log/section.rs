@@ -4,7 +4,7 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::log::line::line;
 
-/// Pod, namespace and container from a start marker: `==== START logs for container etcd of pod kube-system/etcd-1 ====`.
+/// Namespace, pod and container from a start marker: `==== START logs for container etcd of pod kube-system/etcd-1 ====`.
 pub fn section_start(text: &str) -> Option<(&str, &str, &str)> {
     let inside = text.trim().strip_prefix("==== START logs for container ")?;
     let (container, pod) = inside.trim_end_matches([' ', '=']).split_once(" of pod ")?;

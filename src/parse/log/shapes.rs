@@ -43,7 +43,7 @@ pub fn read_inner<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) {
     }
 }
 
-/// Stores what was recognised. Values from outer formats win.
+/// Stores what was recognised. The weight only grows, and an unknown level keeps that of the outer format.
 fn note<'a>(line: &mut Line<'a>, weight: u8, level: Level, rest: &'a str) {
     line.weight = line.weight.max(weight);
     line.level = if level == Level::Unknown { line.level } else { level };

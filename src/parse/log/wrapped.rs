@@ -1,4 +1,4 @@
-//! Lines of logs that a terminal or chat broke.
+//! Rejoins log lines that a terminal or chat wrapped.
 
 use crate::ingest::window::Lookahead;
 use crate::parse::log::line::line;
@@ -51,10 +51,10 @@ pub(super) const GOES_ON: &[&str] = &[
 pub struct Edge(Option<usize>);
 
 impl Edge {
-    /// The first line ahead, which has the format of a log, joined with what stands below it; and how many lines that are.
+    /// Joins the log line ahead with its wrapped continuation. Returns the text and the number of lines.
     pub fn joined(&mut self, look: Lookahead<'_>) -> Option<(String, usize)> {
         let width = self.0.unwrap_or(look.text(0).len());
-        // A blank at the edge is not copied.
+        // A space at the edge is lost when a line is copied.
         let full = |at: usize| (width.saturating_sub(1)..=width).contains(&look.text(at).len());
         // A complete JSON record was not cut, whatever its length.
         let complete = look.text(0).starts_with('{') && look.text(0).ends_with('}');

@@ -1,4 +1,4 @@
-//! Data that is not an API object: the Status of a refused request, the answer of a program, the state of a container without its pod,
+//! Data that is not an API object: the Status of a rejected request, a program's response, the state of a container without its pod, and
 //! conditions without their object.
 
 use crate::base::tree::{Sort, Value};
@@ -14,7 +14,7 @@ use crate::parse::record::{Described, Level, LogLine, LogOf, Message, Places, Re
 /// Maximum depth of nested values.
 const DEEPEST: usize = 12;
 
-/// Yields its meaning and returns the number of records.
+/// Emits the records for such a value and returns their number.
 pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) -> u32 {
     let text = |key: &str| value.get(key).and_then(Value::str);
     if text("kind") == Some("Status") {
@@ -43,7 +43,7 @@ pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sin
     found.close(value, context, sink)
 }
 
-/// A warning or an error of a log in JSON, printed over several lines.
+/// The level and message of a pretty-printed JSON log record, if it is a warning or worse.
 fn record(value: Value<'_>) -> Option<(Level, String)> {
     let text = |keys: &[&str]| keys.iter().find_map(|key| value.get(key)?.str()).filter(|it| !it.is_empty());
     let level = text(&["level", "severity", "lvl", "levelname"]).and_then(level_of_field).filter(|it| *it >= Level::Warning)?;
@@ -55,12 +55,12 @@ fn record(value: Value<'_>) -> Option<(Level, String)> {
     (!said.is_empty()).then_some((level, said))
 }
 
-/// Whether a field of a status holds an error by its name.
+/// Whether the name of a status field shows that it holds an error.
 pub(crate) fn holds_error(key: &str) -> bool {
     ["failureMessage", "errorMessage", "lastError", "failureReason"].contains(&key)
 }
 
-/// Whether a value is the state of a container, as the API has it.
+/// Whether a value is a container state as defined by the API.
 fn is_state(value: Value<'_>) -> bool {
     ["terminated", "waiting", "running"].iter().any(|key| value.get(key).is_some_and(|it| it.sort() == Sort::Map))
         || value.get("exitCode").and(value.get("reason")).is_some()
@@ -70,7 +70,7 @@ fn is_state(value: Value<'_>) -> bool {
 struct Found<'a> {
     /// Fields of containers, as in a description.
     containers: Vec<Field>,
-    /// Those of init containers.
+    /// The same for init containers.
     inits: Vec<Field>,
     /// Fields of the pod, as in a description.
     state: Vec<Field>,
@@ -105,7 +105,7 @@ impl Found<'_> {
                 self.conditions.extend(value.get(key).and_then(|it| self.field(name, it)));
             }
         }
-        // A pod that failed as a whole says why beside its phase.
+        // A pod that failed as a whole has the reason next to its phase.
         let of_pod = ["hostIP", "podIP", "qosClass"].iter().any(|key| value.get(key).is_some());
         let ended = of_pod && value.get("phase").and_then(Value::str) == Some("Failed");
         let failed = ended || value.get("phase").and(value.get("reason")).is_some();
@@ -123,7 +123,7 @@ impl Found<'_> {
         }
     }
 
-    /// A sentence that means something, whoever said it; 0 if it means nothing.
+    /// Emits a string that reports a failure or matches the catalogue. Returns the number of records, 0 or 1.
     fn sentence(&self, text: &str, value: Value<'_>, sink: &mut dyn Sink) -> u32 {
         let meaning = find(text, Circumstances::default()).map(|it| it.entry).filter(|it| it.harm != Harm::None);
         let failed = reports_failure(text) || holds_error(value.key());
@@ -143,13 +143,13 @@ impl Found<'_> {
         Some(Field { key: name.to_owned(), value: text, span: self.places.span(value.place()), ..Field::default() })
     }
 
-    /// The keys of a description for those of the API.
+    /// Converts a container status to the fields that `kubectl describe` would print.
     fn container(&self, value: Value<'_>) -> Field {
         let mut children = Vec::new();
         for (key, name) in [("image", "Image"), ("restartCount", "Restart Count")] {
             children.extend(value.get(key).and_then(|it| self.field(name, it)));
         }
-        // A state may stand alone, also without the word above it.
+        // The value may be the state itself, without `state` or `lastState` around it.
         let alone = value.get("state").is_none() && value.get("lastState").is_none();
         for (name, state) in [("State", value.get("state")), ("Last State", value.get("lastState").or(Some(value).filter(|_| alone)))] {
             let Some(state) = state else { continue };

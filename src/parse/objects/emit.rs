@@ -1,4 +1,4 @@
-//! Objects in a tree → records, whatever they were wrapped in.
+//! Converts parsed JSON or YAML to records, unwrapping lists, watch events and Ansible results.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -21,10 +21,10 @@ const DEEPEST: usize = 4;
 /// How many objects without a kind or name are reported.
 const MAX_ISSUES: usize = 5;
 
-/// What has been read of a run of objects.
+/// The state of a run of objects that is being read.
 #[derive(Debug, Default)]
 pub struct Objects {
-    /// How many.
+    /// The number of objects read.
     pub count: u32,
     resources: Common,
     namespaces: Common,
@@ -36,19 +36,19 @@ pub struct Objects {
     pub issues: Vec<Issue>,
     /// Whether objects are missing, because the list was cut or continues elsewhere.
     pub incomplete: bool,
-    /// Whether the whole is a list, not single objects.
+    /// Whether the input is a list rather than single objects.
     pub list: bool,
     versions: u32,
-    /// Records from values that are not objects.
+    /// The number of records from values that are not objects.
     told: u32,
-    /// Contexts of kubectl's own configuration.
+    /// The number of contexts, if the input is a kubeconfig.
     contexts: Option<u32>,
     /// The kind of a list without items.
     empty: Option<String>,
 }
 
 impl Objects {
-    /// Takes a value: an object, or a list of them. `list_kind` is the kind of the list it stands in.
+    /// Emits an object or a list of objects. `list_kind` is the kind of the enclosing list.
     pub fn take(&mut self, value: Value<'_>, list_kind: Option<&str>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) {
         self.take_at(value, list_kind, places, context, sink, DEEPEST);
     }
@@ -112,13 +112,13 @@ impl Objects {
         }
     }
 
-    /// Whether an item of a list has a name and nothing that tells its kind: the list may name it behind its items.
+    /// Whether a list item has a name but no recognisable kind. It must then wait for the kind of the list, which may follow the items.
     pub fn awaits(value: Value<'_>, context: &Context) -> bool {
         let told = context.told.as_ref().is_some_and(|told| told.resource.is_some());
         !told && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
     }
 
-    /// Whether no value of any sort has been read.
+    /// Whether no value has been read.
     pub(super) fn is_empty(&self) -> bool {
         self.count == 0 && self.other == 0
     }
@@ -130,7 +130,7 @@ impl Objects {
         self.kinds.note(kind, namespace);
     }
 
-    /// `kubectl version -o json`, `kubectl config view`, or a value that is no object of the API.
+    /// Handles `kubectl version -o json`, `kubectl config view`, and any other value that is not an API object.
     fn no_object(&mut self, value: Value<'_>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) {
         if value.get("kind").and_then(Value::str) == Some("Config")
             && let Some(contexts) = value.get("contexts")
@@ -165,7 +165,7 @@ impl Objects {
         }
     }
 
-    /// A list that the server gave in pieces says where the next one begins.
+    /// Marks the list as incomplete if it has a `continue` token for the next page.
     pub fn goes_on_elsewhere(&mut self, list: Value<'_>) {
         let more = list.at("metadata.continue").and_then(Value::str);
         self.incomplete |= more.is_some_and(|it| !it.is_empty());
@@ -191,7 +191,7 @@ impl Objects {
         if self.list
             && let Some(resource) = &resource
         {
-            // Objects of several namespaces are listed by `-A` only.
+            // Only `-A` lists objects of several namespaces.
             let namespace = self.namespaces.one().or_else(|| of_path::namespace(&context.path));
             let listed = Listed { resource, has_namespaces: several, namespace, whole: !self.incomplete, rows: self.count, span };
             sink.record(Record::Listed(listed));
@@ -238,7 +238,7 @@ fn wrapped(value: Value<'_>) -> Option<Value<'_>> {
     Some(inner).filter(|it| !is_deleted && (is_object(*it) || it.sort() == Sort::List && it.children().next().is_some_and(is_object)))
 }
 
-/// What kubectl's own configuration is called.
+/// The label for a kubeconfig.
 pub fn configuration(contexts: u32) -> Phrase {
     phrase!("{n} kubeconfig ‹context|contexts›", "kubectl 配置中的上下文：{n} 个", n = contexts)
 }

@@ -1,4 +1,4 @@
-//! JSON that someone quoted, numbered or coloured: read from its cleaned lines.
+//! Reads JSON that was quoted, numbered or coloured, from its cleaned lines.
 
 use crate::base::span::Span;
 use crate::base::tree::json::documents::{Documents, Step};
@@ -12,7 +12,6 @@ use crate::parse::objects::json_text::{FILTER, broken, cut_off};
 use crate::parse::objects::lines::Lines;
 use crate::parse::record::Places as _;
 
-/// JSON line by line.
 pub struct JsonLines {
     context: Context,
     objects: Objects,
@@ -24,7 +23,6 @@ pub struct JsonLines {
 }
 
 impl JsonLines {
-    /// Begins.
     pub fn new(context: &Context) -> Self {
         Self {
             context: context.clone(),
@@ -83,7 +81,7 @@ impl Reading for JsonLines {
         }
         self.span = if self.span == Span::default() { look.span(0) } else { self.span.to(look.span(0)) };
         self.lines.push(look);
-        // An object ends with a brace; looking at each line again would take a time that grows with the square of its length.
+        // Parse only at lines that can end an object. Parsing at every line would take quadratic time.
         if look.text(0).trim_end().ends_with(['}', ']', ',']) && look.text(0).contains(['}', ']']) {
             self.run(sink);
         }

@@ -20,7 +20,7 @@ const STEP: usize = 128 * 1024;
 /// etcd rejects objects above 1.5 MB, so anything larger is not an API object.
 const LARGEST: usize = 64 * 1024 * 1024;
 
-/// A program's answer that is worth a look as text.
+/// Longer invalid JSON is not searched for known messages.
 const LONGEST_ANSWER: usize = 4_000;
 
 /// JSON that begins at the first line ahead.
@@ -31,12 +31,11 @@ pub struct JsonText {
     tree: Tree,
     span: Span,
     list_kind: Option<String>,
-    /// Items whose kind is not known yet, each with its place.
+    /// Items whose kind is not known yet, each with its span.
     waiting: Vec<(String, Span)>,
 }
 
 impl JsonText {
-    /// Begins.
     pub fn new(context: &Context) -> Self {
         Self {
             context: context.clone(),
@@ -49,7 +48,7 @@ impl JsonText {
         }
     }
 
-    /// Reads what is at hand; `true` when the part has ended.
+    /// Reads the buffered text. Returns `true` when the part has ended.
     fn step(&mut self, window: &mut Window<'_>, sink: &mut dyn Sink) -> bool {
         let (text, base) = window.raw();
         if self.span == Span::default() {
@@ -87,9 +86,9 @@ impl JsonText {
                     }
                 }
                 Step::ListEnd => {
-                    // An empty list has no item to say that it is one.
+                    // An empty list has no item that would have set this flag.
                     self.objects.list |= self.objects.is_empty();
-                    // What follows is a list of its own.
+                    // Whatever follows is a separate list.
                     self.list_kind = self.documents.head().kind.clone();
                     self.end(sink);
                     self.objects.incomplete |= self.documents.head().goes_on;
@@ -124,7 +123,7 @@ impl JsonText {
         }
     }
 
-    /// Takes what is in the tree.
+    /// Emits the value in the tree.
     fn take(&mut self, text: &str, places: &dyn Places, sink: &mut dyn Sink) {
         if let Some(value) = self.tree.root(text) {
             let kind = self.documents.head().kind.clone().filter(|_| self.objects.list);
@@ -132,7 +131,7 @@ impl JsonText {
         }
     }
 
-    /// Takes the items that waited for the kind of their list.
+    /// Emits the items that were waiting for the kind of their list.
     fn end(&mut self, sink: &mut dyn Sink) {
         for (text, span) in std::mem::take(&mut self.waiting) {
             let _ = read(&text, 0, 0, FILTER, &mut self.tree);
@@ -140,7 +139,7 @@ impl JsonText {
         }
     }
 
-    /// The text ended inside an object. Keeps complete objects, and the certain fields of this one.
+    /// Handles a text that ends inside an object: keeps the complete objects, and the complete fields of the last one.
     fn cut(&mut self, window: &mut Window<'_>, sink: &mut dyn Sink) {
         let (text, base) = window.raw();
         let places = Straight(base);
@@ -151,7 +150,7 @@ impl JsonText {
             self.objects.issues.push(Issue { span: places.span(end), message: cut_off() });
         }
         if let Some((start, line)) = inside {
-            // Whatever is read of it: a field that was cut, or all that follows, is missing.
+            // The read fails at the cut, but leaves the fields before it in the tree.
             let _ = read(text, start, line, FILTER, &mut self.tree);
             self.tree.drop_unfinished();
             self.take(text, &places, sink);
@@ -184,7 +183,7 @@ impl TextReading for JsonText {
     }
 }
 
-/// Places in text that is read as it stands, and begins there.
+/// Maps places to spans in raw text that begins at the given span.
 pub struct Straight(pub Span);
 
 impl Places for Straight {

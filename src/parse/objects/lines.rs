@@ -8,7 +8,6 @@ use crate::parse::record::Places;
 /// Cleaned lines as one text.
 #[derive(Debug, Default)]
 pub struct Lines {
-    /// The text.
     pub text: String,
     spans: Vec<Span>,
 }
@@ -21,18 +20,16 @@ impl Lines {
         self.spans.push(look.span(0));
     }
 
-    /// Forgets them.
     pub fn clear(&mut self) {
         self.text.clear();
         self.spans.clear();
     }
 
-    /// Whether there are none.
     pub fn is_empty(&self) -> bool {
         self.spans.is_empty()
     }
 
-    /// Forgets so many bytes and lines in front.
+    /// Removes the given number of bytes and lines from the front.
     pub fn drop_front(&mut self, bytes: usize, lines: usize) {
         self.text.drain(..bytes.min(self.text.len()));
         self.spans.drain(..lines.min(self.spans.len()));
@@ -43,7 +40,7 @@ impl Lines {
         self.spans.get(at).copied().unwrap_or_else(|| self.last())
     }
 
-    /// The last one.
+    /// The span of the last line.
     pub fn last(&self) -> Span {
         self.spans.last().copied().unwrap_or_default()
     }
@@ -51,7 +48,7 @@ impl Lines {
 
 impl Places for Lines {
     fn span(&self, place: Place) -> Span {
-        // Of a text below its key the first line tells, not the key: `message: |-`.
+        // For a block scalar (`message: |-`), point at its first line rather than at the key.
         let line = self.text.get(place.start..).and_then(|rest| rest.split('\n').next()).filter(|_| place.end > 0).unwrap_or_default();
         let below = matches!(line.rsplit(' ').next(), Some("|" | "|-" | "|+" | ">" | ">-" | ">+"));
         self.spans.get(place.line + usize::from(below)).copied().unwrap_or_else(|| self.last())

@@ -1,4 +1,4 @@
-//! A List with objects of several kinds, as `kubectl get pvc,sc -o yaml` prints it. It is a whole list of each of them.
+//! A List with objects of several kinds, as `kubectl get pvc,sc -o yaml` prints it. It counts as a complete list of each kind.
 
 use crate::base::order::Map;
 use crate::base::span::Span;

@@ -50,7 +50,7 @@ const FILES: &[(&str, &str)] = &[
     ("leases", "Lease"),
 ];
 
-/// The kind that the fields tell, else the file's path.
+/// The kind according to the fields, else according to the file's path.
 pub fn kind_by_shape(value: Value<'_>, path: &str) -> Option<&'static str> {
     // Any data may have one of these keys. Only events of old dumps have no metadata.
     let known = ["metadata", "spec", "status", "involvedObject"].iter().any(|key| value.get(key).is_some());

@@ -1,4 +1,4 @@
-//! YAML line by line: documents, and of a list each item by itself.
+//! Reads YAML line by line. Each document, and each item of a list, is parsed separately.
 
 use crate::base::span::Span;
 use crate::base::tree::{Place, Tree, yaml};
@@ -18,21 +18,20 @@ use crate::phrase;
 /// How many invalid lines are reported one by one.
 const MOST_ISSUES: usize = 5;
 
-/// YAML that is being read.
 pub struct YamlLines {
     context: Context,
     objects: Objects,
     tree: Tree,
-    /// The lines of the document or item at hand.
+    /// The lines of the current document or item.
     lines: Lines,
-    /// How far the document is indented.
+    /// The indentation of the document.
     base: usize,
-    /// How far the items of the list at hand are indented.
+    /// The indentation of the items of the current list; `usize::MAX` between `items:` and the first item.
     items: Option<usize>,
     list_kind: Option<String>,
     /// Items whose kind is not known yet.
     waiting: Vec<Lines>,
-    /// In a block scalar: how far its key is indented.
+    /// Inside a block scalar, the indentation of its key.
     block: Option<usize>,
     span: Span,
     fragment: bool,
@@ -61,7 +60,7 @@ impl YamlLines {
         }
     }
 
-    /// Whether the first line ahead goes on with the document.
+    /// Whether a line belongs to the document.
     fn belongs(&self, text: &str) -> bool {
         let depth = indent(text);
         let inner = text.trim_start();
@@ -72,7 +71,7 @@ impl YamlLines {
         (depth == self.base && (split_yaml_key(inner).is_some_and(is_of_object) || dash || inner.starts_with('#'))) || is_mark(text)
     }
 
-    /// Whether a line ahead goes on with the document, if only as a key with a typo.
+    /// Like `belongs`, but also accepts a mistyped key.
     fn continues(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
         self.belongs(text) || self.items.is_none() && indent(text) == self.base && is_mistyped_key(text, look.text(1))
@@ -149,7 +148,7 @@ impl YamlLines {
         self.lines.clear();
     }
 
-    /// Ends a document: what waited for its kind has it now, or never will.
+    /// Ends a document, and emits the items that were waiting for the kind of their list.
     fn end(&mut self, sink: &mut dyn Sink) {
         self.flush(false, sink);
         for lines in std::mem::take(&mut self.waiting) {
@@ -158,7 +157,7 @@ impl YamlLines {
         }
     }
 
-    /// Notes what the line says of the list it is in; whether it begins an item.
+    /// Updates the state of the list from a line, and flushes the previous item if the line ends it.
     fn list(&mut self, text: &str, sink: &mut dyn Sink) {
         let depth = indent(text);
         let inner = text.trim_start();
@@ -184,7 +183,7 @@ impl YamlLines {
         }
         if self.items.is_none() && depth == self.base && inner.trim_end() == "items:" {
             self.objects.list = true;
-            // Keys before the items say what the list is; they are no object.
+            // Keys before the items describe the list, not an object.
             self.lines.clear();
             self.items = Some(usize::MAX);
         } else if self.items == Some(usize::MAX) && dash {
@@ -218,13 +217,13 @@ impl Reading for YamlLines {
         if !self.is_in_block(text) {
             self.block = None;
         }
-        // Of several lists each has a kind of its own, which stands behind its items.
+        // Each list is a separate part, because it has its own kind, which follows its items.
         if is_mark(text) && self.objects.list {
             return 0;
         }
         self.span = self.span.to(look.span(0));
         if is_mark(text) {
-            // `...` ends a document, but people write it for what they left out.
+            // `...` ends a document, but people also write it to mark an omission.
             self.is_interrupted = text.starts_with('.') && !self.lines.is_empty();
             self.end(sink);
             (self.items, self.list_kind) = (None, None);
@@ -239,7 +238,7 @@ impl Reading for YamlLines {
         }
         self.check_indentation(look);
         if self.objects.list && self.items.is_none() {
-            // Keys of the list behind its items.
+            // Keys of the list after its items.
             return 1;
         }
         if self.items != Some(usize::MAX) {
@@ -277,15 +276,15 @@ impl Reading for YamlLines {
     }
 }
 
-/// `key` and value of a line of a map, as far as it is plain.
+/// Splits a line of a map into key and value, if the key is a simple one.
 pub fn split_yaml_key(inner: &str) -> Option<(&str, &str)> {
     let (key, value) = inner.split_once(':')?;
     let plain = !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "-_./\"'".contains(c));
     (plain && (value.is_empty() || value.starts_with([' ', '\t', '\r']))).then_some((key, value))
 }
 
-/// Whether a key at the left edge is one of an object: those have small letters and, but for a few, no sentence beside them. `Error: …` and
-/// `curl: (6) …` are what some program says below it.
+/// Whether an unindented key belongs to an object. Such keys start in lower case, and only a few have a sentence as their value. `Error: …`
+/// and `curl: (6) …` are the output of another program.
 fn is_of_object((key, value): (&str, &str)) -> bool {
     let value = value.trim();
     let sentence = value.contains(' ') && !value.starts_with(['"', '\'', '[', '{', '|', '>', '#', '&', '*', '!']);

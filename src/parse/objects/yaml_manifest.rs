@@ -1,4 +1,4 @@
-//! What limits the check of a YAML document: syntax errors, omissions, template actions and Kustomize.
+//! Finds what limits the checks on a YAML document: syntax errors, omissions, template actions and Kustomize.
 
 use crate::base::tree::Value;
 use crate::ingest::clean::indent;

@@ -110,7 +110,7 @@ impl<'a> Checker<'a> {
         is_sentence || follows_blank && (is_capitalised || matches!(key, "apiVersion" | "kind" | "error"))
     }
 
-    /// The reason why the current line, `text`, is no key although one is expected.
+    /// Explains why the current line, `text`, is not a key although one is expected.
     fn not_a_key(&self, text: &str) -> Stop {
         let column = self.lines.get(self.at).map_or(0, |line| indent(line));
         let has_block = self.following().next().is_some_and(|(_, next)| indent(next) > column || is_dash(next.trim_start()));

@@ -1,4 +1,4 @@
-//! The possible values of each column. They tell rows from other lines, and separate cells if the gaps were lost.
+//! The possible values of each column. They distinguish rows from other lines, and separate cells if the gaps were lost.
 
 use crate::base::time::parse_age;
 

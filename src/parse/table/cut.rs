@@ -10,7 +10,6 @@ pub type Cell = (usize, usize);
 /// The columns of a table and the values they may have.
 #[derive(Clone, Debug)]
 pub struct Cutter {
-    /// The columns.
     pub columns: Vec<Column>,
     /// The kind of cells of each column.
     pub sorts: Vec<CellKind>,
@@ -48,8 +47,8 @@ impl Cutter {
         }
     }
 
-    /// Lets columns hold any words if a line shows that they do. A custom resource may use the title of a built-in column for another
-    /// type. The positions of the cells and the age prove that the line is a row.
+    /// Relaxes the kind of each column that rejects its cell in this row. A custom resource may use the title of a built-in column for a
+    /// different type. The positions of the cells and the age prove that the line is a row.
     pub(super) fn widen(&mut self, line: &str) {
         let (line, mut cells) = (line.trim_end(), Vec::new());
         let is_row = self.apart == Apart::Place

@@ -73,7 +73,7 @@ fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str
     context.resource().is_none().then_some(shown).flatten().and_then(|it| best(Some(it))).or_else(|| best(context.resource()))
 }
 
-/// The cheapest columns for these lines among the tables of a resource, or of any that can be told from others.
+/// The cheapest columns for these lines among the tables of a resource, or, without one, among those of the distinctive kinds.
 /// `with_labels`: the lines end in columns of `-L` or `--show-labels`.
 fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: &Context) -> Option<(Header, &'static str)> {
     let cells = lines.iter().map(|line| words_apart(line, 2).len()).max().unwrap_or_default();
@@ -87,7 +87,7 @@ fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: 
         // Old releases print fewer wide columns.
         let some = wide.len().min(always.len() + 2);
         for set in [always.as_slice(), wide.as_slice(), wide.get(..some).unwrap_or_default()] {
-            // The command tells whether there is a namespace column.
+            // The command determines whether there is a namespace column.
             let namespaced = Kind::parse(it.resource).namespaced() != Some(false);
             let told = is_asked && context.asked.verb == "get";
             let with: &[bool] = if told { &[context.asked.all_namespaces && namespaced] } else { &[false, true] };

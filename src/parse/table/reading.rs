@@ -23,20 +23,19 @@ use crate::{phrase, text};
 const NAMING: [&str; 3] = ["POD", "NAME", "OBJECT"];
 /// What kubectl prints after the name of the default class.
 const DEFAULT: &str = " (default)";
-/// The table goes on after a line that does not fit if a row follows within this many lines.
+/// The table continues after a line that does not fit if a row follows within this many lines.
 const MISFITS_AHEAD: usize = 2;
 /// Maximum lines of a row.
 const MOST_LINES: usize = 14;
 /// Maximum issues that are listed one by one.
 const MOST_ISSUES: usize = 50;
 
-/// Said of a table without its header.
+/// The issue for a table without its header.
 pub const NO_HEADER: Text = text!(
     "The header is missing. The columns were inferred from their contents, and earlier rows may be missing too.",
     "缺少表头：各列的含义是根据内容推断的，而且这一行之前可能还有缺失的行。",
 );
 
-/// A table that is being read.
 pub struct TableReading {
     context: Context,
     cutter: Cutter,

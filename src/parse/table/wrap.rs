@@ -78,7 +78,7 @@ impl Wrap {
     /// Whether the first line ahead is as long as the terminal is wide and is followed by text that is not a command.
     pub fn continues(&self, look: Lookahead<'_>) -> bool {
         let text = look.text(0);
-        // A space at the edge is lost when a line is copied. Then only the middle of a sentence below shows the wrap.
+        // A space at the edge is lost when a line is copied. Then the only sign of a wrap is that the next line starts in mid-sentence.
         let is_mid_sentence = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.ends_with(':');
         let goes_on = || !look.text(1).contains("  ") && look.text(1).split(' ').next().is_some_and(is_mid_sentence);
         let width = self.width.unwrap_or(self.longest);

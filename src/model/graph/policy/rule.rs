@@ -22,7 +22,7 @@ pub(crate) enum Miss<'a> {
 impl Miss<'_> {
     pub(super) fn distance(self) -> u8 {
         match self {
-            // A rule that opens only DNS to every peer is no attempt to allow another connection.
+            // A rule that opens only DNS to every peer is not an attempt to allow another connection.
             Self::Port(item) if item.text_at("port") == Some("53") => 2,
             Self::Port(_) => 0,
             Self::Peer(_) => 1,

@@ -78,7 +78,7 @@ pub(super) fn failing_container(text: &str) -> Option<String> {
     Some(format!("the runtime lists container «{}» ({}) as {fault}", row.name, row.id))
 }
 
-/// What the rows so far said, newest container first.
+/// The state of a container list, which has the newest container first.
 #[derive(Default)]
 pub struct Containers {
     seen: Vec<(&'static str, bool)>,

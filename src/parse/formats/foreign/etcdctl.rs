@@ -56,7 +56,7 @@ impl Members {
         }
     }
 
-    /// The first row, if no row is that of a leader. This is a fault only if all members were asked.
+    /// The first row, if no row shows a leader. This is a fault only if all members were queried.
     pub(super) fn without_leader(&self) -> Option<Span> {
         self.first.filter(|_| !self.has_leader)
     }

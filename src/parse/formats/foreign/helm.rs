@@ -24,7 +24,8 @@ pub fn helm_table_kind(look: Lookahead<'_>) -> Option<&str> {
     Some(kind.split('(').next().unwrap_or(kind)).filter(|kind| kind.starts_with(|c: char| c.is_ascii_uppercase()))
 }
 
-/// Lists of other programs: program, a part of its header, what is listed. `NAMESPACE` needs a blank or tab: that of Helm 2 ends there.
+/// Lists of other programs: the program, part of its header, and the listed kind. `NAMESPACE` needs a space or tab after it, to exclude the
+/// header of Helm 2, which ends there.
 const LISTS: &[(&str, &str, &str)] =
     &[("helm list", "NAMESPACE ", "Helm release"), ("helm list", "NAMESPACE\t", "Helm release"), ("flux get", "READY ", "Flux resource")];
 

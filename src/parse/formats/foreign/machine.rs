@@ -1,27 +1,27 @@
-//! What `df` and `ls` say is wrong with a machine, in words that the catalogue knows.
+//! Finds faults of a machine in the output of `df` and `ls`, and words them as messages that the catalogue knows.
 
-/// From this share on the kubelet evicts pods by default (`nodefs.available<10%`).
+/// The disk usage in percent at which the kubelet evicts pods by default (`nodefs.available<10%`).
 const FULL: u32 = 90;
 
-/// The programs whose lines are all looked at.
+/// Programs whose output is read in full.
 const READ: &[&str] = &["df", "ls", "systemctl status", "systemctl", "etcdctl"];
 
-/// Whether nothing of a program's output is passed over.
+/// Whether a program's output is read in full.
 pub fn is_read(program: &str) -> bool {
     READ.contains(&program)
 }
 
-/// What the lines above said.
+/// The state from the lines read so far.
 #[derive(Default)]
 pub struct Machine {
-    /// Whether the figures are those of inodes.
+    /// Whether `df` lists inodes rather than space.
     inodes: bool,
-    /// The manifests of the control plane in a listing.
+    /// The manifest files in a listing.
     manifests: Vec<String>,
 }
 
 impl Machine {
-    /// What is wrong according to a line.
+    /// The fault that a line shows, if any.
     pub fn line(&mut self, program: &str, line: &str) -> Option<String> {
         match program {
             "df" => self.disk(line),
@@ -33,7 +33,7 @@ impl Machine {
         }
     }
 
-    /// What is wrong according to all of them: an API server that the kubelet starts here, but no etcd.
+    /// The fault that only the whole listing shows: a static pod manifest for the API server, but none for etcd.
     pub fn end(&self) -> Option<&'static str> {
         let has = |name: &str| self.manifests.iter().any(|it| it == name);
         (has("kube-apiserver.yaml") && !has("etcd.yaml")).then_some("ls: kube-apiserver.yaml is there, etcd.yaml is not")
@@ -45,13 +45,13 @@ impl Machine {
             self.inodes = line.contains("IUse%");
             return None;
         }
-        // Images of software are full by nature.
+        // Read-only images, such as snaps and CD-ROMs, are always full.
         if !line.starts_with("/dev/") || line.starts_with("/dev/loop") || line.starts_with("/dev/sr") {
             return None;
         }
         let mut cells = line.split_whitespace().skip_while(|it| !it.ends_with('%'));
         let (used, path) = (cells.next()?, cells.next()?);
-        // What starts the machine is small, and nothing of the cluster writes there.
+        // The boot partition is small, and the cluster does not write to it.
         let full = used.trim_end_matches('%').parse::<u32>().ok()? >= FULL && !path.starts_with("/boot");
         full.then(|| format!("df: {path} has used {used} of its {}", if self.inodes { "inodes" } else { "space" }))
     }

@@ -28,7 +28,7 @@ fn is_bad(word: &str) -> bool {
     BAD.contains(&lower.as_str()) || lower.ends_with("failed")
 }
 
-/// What the lines above showed.
+/// The state from the lines read so far.
 #[derive(Default)]
 pub(super) struct States {
     /// The offset of the first column with a state.

@@ -16,7 +16,7 @@ const MAX_OUTPUT_BYTES: usize = 700;
 /// The words with which the frames end or begin. Other lines are ruled out quickly.
 const MARKS: [&str; 4] = ["ailed", "FAILED", "exit", "run command"];
 
-/// Entries that know less about a report than its frame shows.
+/// Entries that are less specific than the parsed report.
 const FRAME_ENTRIES: [&str; 2] = ["ansible-task-failed", "installer-step-failed"];
 
 /// A command that an installer ran.
@@ -64,7 +64,7 @@ pub(super) fn failed_command(look: Lookahead<'_>) -> Option<FailedCommand<'_>> {
         return None;
     }
     let mut found = of_ansible(look).or_else(|| FRAMES.iter().find_map(|frame| in_frame(frame, look)))?;
-    // An entry for this very report knows more than the frame.
+    // An entry that matches this specific report is more informative than the frame.
     let entry_of = |text: &str| find(text, Circumstances::default()).map(|it| it.entry);
     let cleaned = look.text(0).trim();
     let specific = entry_of(cleaned).filter(|it| !it.general && !it.is_generic() && !FRAME_ENTRIES.contains(&it.id));
@@ -99,7 +99,7 @@ fn in_frame<'a>(frame: &Frame, look: Lookahead<'a>) -> Option<FailedCommand<'a>>
         }
         rest = after;
     }
-    // KubeKey prints the output below the command. That of kubeadm is read by itself.
+    // KubeKey prints the output below the command. The output of kubeadm is read separately.
     let below = look.text(1).trim().split_once(": Process exited with status").filter(|_| frame.tool == "kk");
     if let Some((output, _)) = below {
         (found.output, found.lines) = (output.to_owned(), 2);

@@ -35,7 +35,7 @@ impl Container {
 pub(crate) struct TailedLine<'a> {
     pub(crate) container: Container,
     pub(crate) message: Cow<'a, str>,
-    /// Whether nothing else has such a prefix.
+    /// Whether the prefix is unambiguous.
     pub(crate) is_certain: bool,
 }
 
@@ -55,14 +55,14 @@ impl Known {
         self.pods.insert(container.pod);
     }
 
-    /// Adds the pod on a line of kubetail's list; returns whether the line is one.
+    /// Adds the pod on a line of kubetail's list. Returns whether the line is such an entry.
     pub(crate) fn add_listed(&mut self, text: &str) -> bool {
         let mut words = text.split_whitespace();
         let container = words.next().and_then(|pod| Container::new(None, pod, words.next())).filter(|_| words.next().is_none());
         container.map(|it| self.add(it)).is_some()
     }
 
-    /// How likely a word is the name of a pod; 0 if it is none.
+    /// How likely a word is to be the name of a pod, from 0 (not at all) to 3.
     fn rank(&self, word: &str) -> u8 {
         if self.pods.contains(word) {
             3
@@ -74,14 +74,14 @@ impl Known {
     }
 }
 
-/// Whether a name ends as those do that controllers give to pods: `web-2x4kz`, `db-0`.
+/// Whether a name has the suffix that a controller gives to its pods: `web-2x4kz`, `db-0`.
 fn is_generated(name: &str) -> bool {
     let is_ordinal = |end: &str| (1..=3).contains(&end.len()) && end.bytes().all(|byte| byte.is_ascii_digit());
     name.starts_with(|c: char| c.is_ascii_lowercase())
         && (has_random_end(name) || name.rsplit_once('-').is_some_and(|(_, end)| is_ordinal(end)))
 }
 
-/// The container that stern begins or ceases to follow: `+ shop web-0 › app`.
+/// The container that stern starts or stops following: `+ shop web-0 › app`.
 pub(crate) fn announced(text: &str) -> Option<Container> {
     let (pod, name) = text.trim().strip_prefix(['+', '-'])?.strip_prefix(' ')?.split_once(" › ")?;
     let (namespace, pod) = pod.split_once(' ').map_or((None, pod), |(namespace, pod)| (Some(namespace), pod));

@@ -51,7 +51,7 @@ pub fn after_time<'a>(rest: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     if syslog::tagged(rest, line, depth) {
         return true;
     }
-    // If the rest matches another format, its level is that of this line, and so is a format that no other line has.
+    // If the rest matches another format, that format supplies the level and the weight.
     if shape(bare, line, depth + 1) && line.weight > 0 {
         return true;
     }

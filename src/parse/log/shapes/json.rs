@@ -72,7 +72,7 @@ impl Seen<'_> {
     }
 }
 
-/// Checks the keys. With `enough`, stops as soon as they identify a log.
+/// Checks the keys. With `stop_early`, stops as soon as they identify a log.
 fn seen(text: &str, enough: bool) -> Seen<'_> {
     let mut seen = Seen::default();
     for (key, value) in Pairs::new(text) {
@@ -102,7 +102,7 @@ fn seen(text: &str, enough: bool) -> Seen<'_> {
 pub struct Pairs<'a>(&'a str);
 
 impl<'a> Pairs<'a> {
-    /// Of a text that begins with a brace.
+    /// `text` must begin with a brace.
     pub fn new(text: &'a str) -> Self {
         Self(text.strip_prefix('{').unwrap_or_default())
     }

@@ -6,9 +6,9 @@ use crate::parse::log::line::Line;
 use crate::parse::log::shapes::{klog, note};
 use crate::parse::record::Level;
 
-/// How many words may stand between the time and the level: a zone, a thread, a process, a logger.
+/// How many words may come between the time and the level: a zone, a thread, a process, a logger.
 const WORDS_BEFORE: usize = 5;
-/// Longer words belong to the message.
+/// Longer text in brackets belongs to the message.
 const LONGEST_GROUP: usize = 80;
 
 /// Parses a line that begins with its level.

@@ -24,7 +24,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
             "msg" | "message" | "caller" => said = true,
             _ => {}
         }
-        // Lines without a fault need nothing more.
+        // The remaining fields are not needed to classify the line.
         if level.is_some() && said {
             break;
         }

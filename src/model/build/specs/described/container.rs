@@ -85,7 +85,7 @@ fn optional(line: &str, span: Span) -> Option<Node> {
 }
 
 fn variable(field: &Field) -> Option<Node> {
-    // The outline takes no name that begins with an underscore for a key.
+    // The outline does not treat a name that begins with an underscore as a key.
     let (name, first) = match field.key.as_str() {
         "" => field.value.split_once(':').filter(|(name, _)| name.starts_with('_'))?,
         name => (name, field.value.as_str()),

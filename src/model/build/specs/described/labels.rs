@@ -23,7 +23,7 @@ fn is_key(key: &str) -> bool {
     !key.is_empty() && key.chars().all(|it| it.is_ascii_alphanumeric() || matches!(it, '-' | '_' | '.' | '/'))
 }
 
-/// `key: value` on each line, or `key=value` in old releases. A long value stands shortened below its key, and is left out.
+/// `key: value` on each line, or `key=value` in old releases. A long value is printed truncated below its key, and is left out.
 pub(super) fn annotations(field: &Field) -> Option<Node> {
     let column = field.raw.len().saturating_sub(field.value.len());
     let further = field.children.iter().filter(|it| indent(&it.raw) == column).map(|it| (it.value.as_str(), it.span));

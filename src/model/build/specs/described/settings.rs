@@ -73,7 +73,7 @@ pub(super) fn budget(fields: &[Field]) -> Option<Node> {
     )
 }
 
-/// The table `Resource  Used  Hard` stands at the left edge.
+/// The table `Resource  Used  Hard` is not indented.
 pub(super) fn quota(fields: &[Field]) -> Option<Node> {
     let hard = fields.iter().filter(|it| it.key.is_empty()).map(|row| {
         let cells: Vec<&str> = row.value.split_whitespace().collect();
