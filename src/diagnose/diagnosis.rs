@@ -1,9 +1,10 @@
 //! The result of all rules for one cluster.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::diagnose::dismissal::Dismissed;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::diagnose::incident::Incident;
@@ -82,7 +83,7 @@ pub struct Gap {
 impl Diagnosis {
     /// The findings in no incident: first those about hardening, then the others.
     pub fn of_no_incident(&self) -> (Vec<usize>, Vec<usize>) {
-        let told = order::set(self.incidents.iter().flat_map(Incident::findings));
+        let told: BTreeSet<_> = self.incidents.iter().flat_map(Incident::findings).collect();
         (0..self.findings.len()).filter(|at| !told.contains(at)).partition(|at| self.posture.contains(at))
     }
 

@@ -1,10 +1,11 @@
 //! How new output changes earlier findings.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Span;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::{Confidence, Evidence, Finding, Severity};
@@ -166,7 +167,7 @@ fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Op
     if pods.is_empty() || pods.iter().any(|it| cluster.pods.get(*it).is_some()) {
         return None;
     }
-    let of = order::set(pods.into_iter().map(ObjectRef::workload));
+    let of: BTreeSet<_> = pods.into_iter().map(ObjectRef::workload).collect();
     let next: Vec<&Pod> = cluster.pods.values().filter(|it| of.contains(&it.id.workload())).collect();
     if next.iter().any(|it| it.is_ready() != Some(true)) {
         return None;

@@ -1,8 +1,9 @@
 //! Pods that are being deleted and do not go: since when, and whether they hang together.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{self, Map, Set};
 use crate::base::span::Span;
 use crate::base::time::parse_age;
 use crate::diagnose::finding::Finding;
@@ -83,10 +84,10 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
     }
     let dated: Vec<(&Pod, Option<(i64, Span)>)> = leaving.into_iter().map(|pod| (pod, dated(cluster, pod))).collect();
     // The workloads by minute; each counts for the next one as well, since ages are rounded.
-    let mut by_minute: Map<i64, Set<(Option<&str>, &str)>> = Map::new();
+    let mut by_minute: BTreeMap<i64, BTreeSet<(Option<&str>, &str)>> = BTreeMap::new();
     for (pod, secs) in dated.iter().filter_map(|(pod, since)| Some((*pod, (*since)?.0))).filter(|(_, secs)| *secs < EXACT_SECS) {
         for minute in [secs / 60, secs / 60 + 1] {
-            by_minute.slot(minute, Set::default).insert((pod.id.namespace.as_deref(), workload_name(pod)));
+            by_minute.entry(minute).or_default().insert((pod.id.namespace.as_deref(), workload_name(pod)));
         }
     }
     let (minute, workloads) = by_minute.iter().map(|(minute, of)| (*minute, of.len())).max_by_key(|(minute, count)| (*count, *minute))?;
@@ -101,14 +102,14 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
     };
     let pods: Vec<&Pod> = dated.iter().filter(same).map(|(pod, _)| *pod).collect();
     let since = dated.iter().filter_map(|(_, since)| *since).find(|(secs, _)| near(*secs))?;
-    let nodes = order::set(pods.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()));
-    let node = nodes.iter().copied().next().filter(|_| pods.iter().all(|pod| pod.node.is_some()));
+    let nodes: BTreeSet<_> = pods.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
+    let node = nodes.first().copied().filter(|_| pods.iter().all(|pod| pod.node.is_some()));
     // With every node in sight and Ready, none was lost.
     let all_ready = !cluster.nodes.is_empty() && cluster.nodes.values().all(|it| it.is_ready() == Some(true));
     if nodes.len() > 1 || node.is_none() && all_ready {
         return None;
     }
-    let apart = order::set(pods.iter().map(|pod| pod.id.namespace.as_deref())).len() > 1;
+    let apart = pods.iter().map(|pod| pod.id.namespace.as_deref()).collect::<BTreeSet<_>>().len() > 1;
     Some(Together { pods, workloads, apart, since, node })
 }
 
@@ -123,7 +124,7 @@ pub fn of_stateful_set(pod: &Pod) -> bool {
 /// The pods of lost nodes that nothing replaces, in words: they are hit the hardest. Where the text does not tell the node, those that
 /// hang together count.
 pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
-    let nodes = order::set(members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()));
+    let nodes: BTreeSet<_> = members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
     let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));
     let together = members.iter().filter(|it| it.rule == "pods-hang-together").flat_map(|it| it.objects());
     let together = together.filter_map(|id| cluster.pods.get(id)).filter(|pod| pod.node.is_none());

@@ -1,6 +1,8 @@
 //! The node of each pod: from its row, or from the name of a static pod.
 
-use crate::base::order::{Map, Set};
+use std::collections::BTreeSet;
+
+use crate::base::order::Map;
 use crate::diagnose::read::scheduler::is_unscheduled;
 use crate::model::cluster::Cluster;
 use crate::model::component::Placement;
@@ -25,7 +27,7 @@ pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let mut nodes: Vec<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();
     nodes.sort();
     nodes.dedup();
-    let all: Set<&str> = nodes.iter().copied().collect();
+    let all: BTreeSet<&str> = nodes.iter().copied().collect();
     let mut placing = Placing { nodes, by_name: Map::new(), waiting: Vec::new(), unplaced: Vec::new() };
     for pod in cluster.pods.values().filter(|it| it.node.is_none()) {
         match static_node(pod, &all) {
@@ -38,7 +40,7 @@ pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
 }
 
 /// The node of a static pod, whose name ends with that of the node.
-fn static_node<'a>(pod: &Pod, nodes: &Set<&'a str>) -> Option<&'a str> {
+fn static_node<'a>(pod: &Pod, nodes: &BTreeSet<&'a str>) -> Option<&'a str> {
     let is_static = pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
     // The longest match comes first.
     let mut ends = pod.id.name.match_indices('-').filter(|_| is_static).filter_map(|(at, _)| pod.id.name.get(at + 1..));

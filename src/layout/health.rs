@@ -2,9 +2,9 @@
 
 mod states;
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use crate::base::order::Set;
 use crate::diagnose::diagnosis::ByObject;
 use crate::diagnose::finding::{Finding, Severity};
 use crate::diagnose::{Trouble, node_trouble};
@@ -63,7 +63,7 @@ impl<'a> Ranked<'a> {
     /// Few pods have findings, so all get their state without any, and those few are corrected afterwards.
     fn all_states(&self) -> PodStates {
         let cluster = &self.cluster;
-        let lost: Set<&str> = cluster.nodes.iter().filter(|(_, node)| is_lost(self, node)).map(|(name, _)| name.as_str()).collect();
+        let lost: BTreeSet<&str> = cluster.nodes.iter().filter(|(_, node)| is_lost(self, node)).map(|(name, _)| name.as_str()).collect();
         let mut states = PodStates::with_capacity(cluster.pods.len());
         for pod in cluster.pods.values() {
             let is_on_lost_node = || pod.node.as_ref().map_or_else(|| is_cut_off(self, pod), |it| lost.contains(it.value.as_str()));

@@ -5,11 +5,12 @@ mod cells;
 mod filter;
 mod sort;
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::layout::health::Ranked;
 use crate::layout::scene::Health;
 use crate::layout::table::cells::{Item, columns, item, items, kinds};
@@ -117,7 +118,7 @@ impl TableData {
         let to = request.to.min(from.saturating_add(MOST)).clamp(from, total);
         let wanted = made.order.get(from as usize..to as usize).unwrap_or_default();
         let items: Vec<Item<'_>> = wanted.iter().filter_map(|at| item(&report.cluster, &made.kind, made.first + at)).collect();
-        let ids = order::set(items.iter().map(Item::id));
+        let ids: BTreeSet<_> = items.iter().map(Item::id).collect();
         let ranked = Ranked::among(report, &|id| ids.contains(id));
         let rows = items.iter().map(|item| row(&ranked, item, &made.columns)).collect();
         Rows { kinds: made.kinds.clone(), kind: Some(made.kind.clone()), columns: made.columns.clone(), total, from, rows }

@@ -8,9 +8,9 @@ pub mod owner;
 pub mod tree;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::layout::card::Card;
 use crate::layout::health::{Ranked, Readiness};
 use crate::layout::request::LayoutRequest;
@@ -30,10 +30,10 @@ const BRANCHES: usize = 8;
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
     let ranked = Ranked::new(report);
     let mut drafts = gather::gather(&ranked);
-    let mut lone: Map<String, Vec<Tree<'_>>> = Map::new();
+    let mut lone: BTreeMap<String, Vec<Tree<'_>>> = BTreeMap::new();
     for (guard, target) in gather::attach_guards(&ranked, &mut drafts) {
         let tree = alone(&ranked, guard, target);
-        lone.slot(guard.id.namespace.clone().unwrap_or_default(), Vec::new).push(tree);
+        lone.entry(guard.id.namespace.clone().unwrap_or_default()).or_default().push(tree);
     }
     let mut all: Vec<(Space, Vec<Tree<'_>>)> = drafts.iter().map(|(name, drafts)| grown(&ranked, name, drafts, &mut lone)).collect();
     all.extend(lone.into_iter().map(|(name, trees)| (space(&name, 0, (0, 0), &trees), trees)));
@@ -64,7 +64,7 @@ fn alone(report: &Ranked<'_>, guard: &crate::model::cluster::Other, target: Opti
     Tree { guards: vec![card], ..Tree::single_card(Filled::without_squares(ghost)) }
 }
 
-fn grown<'a>(report: &Ranked<'_>, name: &str, drafts: &Drafts<'a>, lone: &mut Map<String, Vec<Tree<'a>>>) -> (Space, Vec<Tree<'a>>) {
+fn grown<'a>(report: &Ranked<'_>, name: &str, drafts: &Drafts<'a>, lone: &mut BTreeMap<String, Vec<Tree<'a>>>) -> (Space, Vec<Tree<'a>>) {
     let namespace = (!name.is_empty()).then_some(name);
     let pods = drafts.values().fold((0, 0), |(ready, all), draft: &Draft<'_>| {
         let of_sets = draft.sets.values().flat_map(|it| &it.pods);

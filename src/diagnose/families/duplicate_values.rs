@@ -1,7 +1,8 @@
 //! Values that must be unique for each node, but are not.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
-use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::diagnose::finding::Proof;
 use crate::model::cluster::Cluster;
@@ -45,9 +46,9 @@ pub fn addresses(cluster: &Cluster) -> Values<'_> {
 
 /// The values that several nodes share; `label` is the note for the first line.
 pub fn duplicate_values<'a>(values: Values<'a>, label: fn() -> Phrase) -> Vec<DuplicateValue<'a>> {
-    let mut by_value: Map<&str, Values<'a>> = Map::new();
+    let mut by_value: BTreeMap<&str, Values<'a>> = BTreeMap::new();
     for (node, seen) in values {
-        by_value.slot(seen.value.as_str(), Default::default).push((node, seen));
+        by_value.entry(seen.value.as_str()).or_default().push((node, seen));
     }
     // Redacted values look the same everywhere.
     let real = |value: &str| value.bytes().all(|it| it.is_ascii_hexdigit() || matches!(it, b'.' | b':' | b'/'));

@@ -1,6 +1,7 @@
 //! Pods that a node evicted together.
 
-use crate::base::order::{Map, Set};
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::span::Span;
 use crate::diagnose::families::termination::RECENT_SECS;
 use crate::diagnose::read::recency::newest_event;
@@ -21,21 +22,21 @@ pub struct Wave<'a> {
 }
 
 /// The workloads in such waves, with their namespaces.
-pub fn evicted_workloads(cluster: &Cluster) -> Set<(Option<&str>, String)> {
+pub fn evicted_workloads(cluster: &Cluster) -> BTreeSet<(Option<&str>, String)> {
     waves(cluster).iter().flat_map(|it| &it.pods).map(|(pod, ..)| (pod.id.namespace.as_deref(), workload_of(pod))).collect()
 }
 
 /// The recent waves without a known kind of pressure.
 pub fn waves(cluster: &Cluster) -> Vec<Wave<'_>> {
-    let mut by_node: Map<&str, Vec<(&Pod, i64, Span)>> = Map::new();
-    let mut seen: Set<(Option<&str>, String)> = Set::default();
+    let mut by_node: BTreeMap<&str, Vec<(&Pod, i64, Span)>> = BTreeMap::new();
+    let mut seen: BTreeSet<(Option<&str>, String)> = BTreeSet::new();
     for pod in cluster.noteworthy_pods().filter(|pod| pod_status(pod) == "Evicted") {
         let Some(node) = pod.node.as_ref().filter(|node| !names_pressure(cluster, &node.value)) else { continue };
         // A ReplicaSet may have many evicted pods. One is enough.
         if seen.insert((pod.id.namespace.as_deref(), workload_of(pod)))
             && let Some((ago, line)) = evicted_ago(cluster, pod)
         {
-            by_node.slot(node.value.as_str(), Vec::new).push((pod, ago, line));
+            by_node.entry(node.value.as_str()).or_default().push((pod, ago, line));
         }
     }
     let waves = by_node.into_iter().filter_map(|(node, mut pods)| {

@@ -1,8 +1,9 @@
 //! Log lines for the rules: lines with the same meaning become one finding.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 use crate::base::strings::truncate;
 use crate::catalogue::entry::Harm;
 use crate::diagnose::finding::{Draft, Finding, Proof};
@@ -30,7 +31,7 @@ pub fn line_count(facts: &[&LogFact]) -> u64 {
 
 /// Whose logs, at most three names.
 pub fn log_names(facts: &[&LogFact]) -> String {
-    let mut all: Set<&str> = Set::default();
+    let mut all: BTreeSet<&str> = BTreeSet::new();
     for fact in facts {
         all.insert(fact.name.as_deref().or(fact.program.as_deref()).unwrap_or("etcd"));
     }

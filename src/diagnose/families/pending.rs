@@ -1,8 +1,9 @@
 //! Pods that wait for a node, by workload, and why. Each has one verdict, so that one rule reports it.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::diagnose::command::Command;
 use crate::diagnose::finding::{Confidence, Finding, Proof, Severity, Step};
 use crate::diagnose::read::scheduler::{Reason, Refusal, RefusalReason, is_unscheduled, refusal};
@@ -81,7 +82,7 @@ const EVENT_SECS: i64 = 600;
 
 /// Pods that only appear in the scheduler's events.
 fn unlisted(cluster: &Cluster) -> Vec<Pod> {
-    let mut found: Map<(Option<&str>, String), Pod> = Map::new();
+    let mut found: BTreeMap<(Option<&str>, String), Pod> = BTreeMap::new();
     for event in cluster.events.iter().filter(|it| it.reason == "FailedScheduling" && it.age_secs.is_none_or(|age| age < EVENT_SECS)) {
         let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
         let placed = cluster.events_about(id).any(|it| it.reason == "Scheduled");
@@ -91,7 +92,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
         let pod = Pod { sightings: vec![event.span], ..Pod::new(id.clone()) };
         let workload = workload_of(&pod);
         // All events are kept; the last one counts.
-        let of = found.slot((id.namespace.as_deref(), workload), || pod);
+        let of = found.entry((id.namespace.as_deref(), workload)).or_insert(pod);
         of.events.extend(Some(event.clone()).filter(|_| of.id == *id));
     }
     found.into_values().collect()

@@ -1,5 +1,7 @@
 //! Pods that every node should have, and the nodes that lack them.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
@@ -27,7 +29,7 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     if !(same && told && listed) {
         return None;
     }
-    let with = crate::base::order::set(all.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()));
+    let with: BTreeSet<_> = all.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
     let has = |node: &Node| with.contains(node.id.name.as_str());
     let nodes: Vec<&Node> = cluster.nodes.values().filter(|node| node.is_ready() == Some(true) && usual(node) && !has(node)).collect();
     let few = nodes.len() * 2 < cluster.nodes.len();

@@ -1,8 +1,9 @@
 //! Pods that a controller could not create: `FailedCreate` events by workload.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::families::causal_links::rollout;
 use crate::diagnose::families::webhook::called_service;
@@ -57,10 +58,10 @@ pub struct Refused<'a> {
 
 /// The workloads with an event that contains one of these words, unless they have all their pods by now.
 pub fn refused<'a>(cluster: &'a Cluster, words: &[&str]) -> Vec<Refused<'a>> {
-    let mut found: Map<ObjectRef, &Event> = Map::new();
+    let mut found: BTreeMap<ObjectRef, &Event> = BTreeMap::new();
     for event in cluster.events.iter().filter(|it| it.reason == "FailedCreate" && words.iter().any(|word| it.message.contains(word))) {
         let Some(id) = event.object.as_ref().filter(|id| !complete(cluster, id)) else { continue };
-        let best = found.slot(workload(id), || event);
+        let best = found.entry(workload(id)).or_insert(event);
         if event.age_secs < best.age_secs {
             *best = event;
         }

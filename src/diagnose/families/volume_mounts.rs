@@ -1,8 +1,9 @@
 //! Volumes that pods wait for: unresolved events of attaching and mounting.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::catalogue::mention::mention;
 use crate::catalogue::said::Said;
 use crate::diagnose::finding::Finding;
@@ -65,21 +66,21 @@ pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
 
 /// The pods with one case, by workload.
 pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_>> {
-    let mut by_pod: Map<ObjectRef, (&Event, MountProblem)> = Map::new();
+    let mut by_pod: BTreeMap<ObjectRef, (&Event, MountProblem)> = BTreeMap::new();
     for (at, event) in cluster.events.iter().enumerate() {
         let Some(of) = sort(event) else { continue };
         let Some(id) = about(cluster, at, event).filter(|id| still(cluster, id, event)) else { continue };
-        let best = by_pod.slot(id, || (event, of));
+        let best = by_pod.entry(id).or_insert((event, of));
         let rank = |it: &Event, of: MountProblem| (of == MountProblem::TimedOut, it.age_secs.unwrap_or(i64::MAX));
         if rank(event, of) < rank(best.0, best.1) {
             *best = (event, of);
         }
     }
-    let mut by_workload: Map<(Option<String>, String), Trouble<'_>> = Map::new();
+    let mut by_workload: BTreeMap<(Option<String>, String), Trouble<'_>> = BTreeMap::new();
     for (id, (event, _)) in by_pod.iter().filter(|(_, (_, of))| *of == wanted) {
         let pod = cluster.pods.get(id);
         let workload = pod.map_or_else(|| workload_of(&Pod::new(id.clone())), workload_of);
-        let trouble = by_workload.slot((id.namespace.clone(), workload), || Trouble { id: id.clone(), pod, also: Vec::new(), event });
+        let trouble = by_workload.entry((id.namespace.clone(), workload)).or_insert_with(|| Trouble { id: id.clone(), pod, also: Vec::new(), event });
         let shown = |pod: Option<&Pod>| pod.is_some_and(|it| it.status.is_some());
         if trouble.id != *id {
             // Prefer a pod whose state the text shows.

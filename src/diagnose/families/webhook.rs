@@ -1,8 +1,9 @@
 //! Failed calls of admission webhooks, from events, logs and errors of kubectl.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::span::Span;
 use crate::catalogue::webhook_call::FailedCall;
 use crate::diagnose::command::command;
@@ -77,7 +78,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     let workloads = [Kind::Deployment, Kind::ReplicaSet, Kind::ReplicationController];
     let fields = workloads.iter().flat_map(|kind| cluster.others_of(kind)).flat_map(|it| it.fields.iter());
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
-    let mut res: Map<&str, Failing<'_>> = Map::new();
+    let mut res: BTreeMap<&str, Failing<'_>> = BTreeMap::new();
     for (text, span) in said.chain(recent).chain(logs).chain(conditions) {
         let Some(call) = FailedCall::read(text) else { continue };
         let FailedCall { webhook: name, is_ignored: ignored, error: rest } = call;
@@ -85,7 +86,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
             continue;
         }
         let slot =
-            res.slot(name, || Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
+            res.entry(name).or_insert_with(|| Failing { name, service: None, spans: Vec::new(), ignored, unreachable: rest.contains("no route to host") });
         slot.service = slot.service.take().or_else(|| called_service(&call));
         slot.ignored &= ignored;
         if slot.spans.len() < MAX_LINES {

@@ -1,8 +1,9 @@
 //! What was checked, and what keeps the checks from proving that nothing is wrong.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::catalogue::PEOPLE;
 use crate::diagnose::diagnosis::Limit;
 use crate::diagnose::families::wiring::manifests;
@@ -18,9 +19,9 @@ const MOST: usize = 6;
 
 /// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 log messages`; empty if there is nothing.
 pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
-    let mut kinds: Map<&str, usize> = Map::new();
+    let mut kinds: BTreeMap<&str, usize> = BTreeMap::new();
     for other in cluster.others.values() {
-        *kinds.slot(other.id.kind.name(), || 0) += 1;
+        *kinds.entry(other.id.kind.name()).or_default() += 1;
     }
     let first = [(Kind::Node, cluster.nodes.len()), (Kind::Pod, cluster.pods.len()), (Kind::Event, cluster.events.len())];
     let count = |name: &str, n: usize| Phrase::untranslated(format!("{name} {}", thousands(n as u64)));

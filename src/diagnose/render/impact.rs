@@ -1,8 +1,10 @@
 //! The impact of an incident in words: what is down, what still works, and what one more failure would do.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{Map, Set};
+use crate::base::order::Set;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::unreplaced;
@@ -125,9 +127,9 @@ fn is_system(namespace: &str) -> bool {
 }
 
 fn summary(cluster: &Cluster, workloads: usize, down: &Set<&ObjectRef>) -> Phrase {
-    let mut by_namespace: Map<&str, usize> = Map::new();
+    let mut by_namespace: BTreeMap<&str, usize> = BTreeMap::new();
     for pod in down {
-        *by_namespace.slot(pod.namespace.as_deref().unwrap_or("?"), || 0) += 1;
+        *by_namespace.entry(pod.namespace.as_deref().unwrap_or("?")).or_default() += 1;
     }
     // Without their namespaces, all that is known is how many.
     if by_namespace.keys().all(|it| *it == "?") {

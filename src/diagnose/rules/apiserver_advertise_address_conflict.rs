@@ -1,6 +1,7 @@
 //! Two API servers advertise the same address.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::span::Seen;
 use crate::diagnose::rule::prelude::*;
 use crate::model::component::Role;
@@ -16,10 +17,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut by_address: Map<String, Vec<(&Pod, Seen<String>)>> = Map::new();
+    let mut by_address: BTreeMap<String, Vec<(&Pod, Seen<String>)>> = BTreeMap::new();
     for pod in pods_of(cluster, Role::ApiServer) {
         if let Some(flag) = pod.flag("advertise-address").filter(|it| !matches!(it.value.as_str(), "0.0.0.0" | "::")) {
-            by_address.slot(flag.value.clone(), Default::default).push((pod, flag));
+            by_address.entry(flag.value.clone()).or_default().push((pod, flag));
         }
     }
     by_address.into_iter().filter_map(|(address, pods)| finding(&address, &pods)).collect()

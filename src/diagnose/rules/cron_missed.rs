@@ -1,5 +1,7 @@
 //! A `CronJob` does not start its Jobs.
 
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
@@ -21,7 +23,7 @@ fn missed(event: &Event) -> bool {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let crons = crate::base::order::set(cluster.events.iter().filter(|it| missed(it)).filter_map(|it| it.object.clone()));
+    let crons: BTreeSet<_> = cluster.events.iter().filter(|it| missed(it)).filter_map(|it| it.object.clone()).collect();
     crons.iter().filter_map(|cron| finding(cluster, cron)).collect()
 }
 

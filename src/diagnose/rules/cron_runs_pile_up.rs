@@ -1,6 +1,7 @@
 //! The runs of a `CronJob` do not finish: they pile up, or one of them blocks all later ones.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::span::Span;
 use crate::base::time::{age, parse_age};
 use crate::diagnose::families::jobs::scheduled_run;
@@ -26,7 +27,7 @@ const MIN_BLOCKED_SECS: i64 = 3_600;
 #[derive(Default)]
 struct Runs<'a> {
     /// The unfinished Jobs by the minute of their schedule: name and line.
-    active: Map<u64, (&'a str, Span)>,
+    active: BTreeMap<u64, (&'a str, Span)>,
     /// Their pods.
     pods: Vec<ObjectRef>,
     /// Seconds since the oldest of them began.
@@ -35,12 +36,12 @@ struct Runs<'a> {
     longest_secs: Option<i64>,
 }
 
-fn runs(cluster: &Cluster) -> Map<ObjectRef, Runs<'_>> {
-    let mut all: Map<ObjectRef, Runs<'_>> = cluster.others_of(&Kind::CronJob).map(|it| (it.id.clone(), Runs::default())).collect();
+fn runs(cluster: &Cluster) -> BTreeMap<ObjectRef, Runs<'_>> {
+    let mut all: BTreeMap<ObjectRef, Runs<'_>> = cluster.others_of(&Kind::CronJob).map(|it| (it.id.clone(), Runs::default())).collect();
     let cron_job = |of: &ObjectRef, name: &str| ObjectRef { kind: Kind::CronJob, namespace: of.namespace.clone(), name: name.to_owned() };
     for job in cluster.others_of(&Kind::Job) {
         let Some((name, minute)) = scheduled_run(&job.id.name) else { continue };
-        let runs = all.slot(cron_job(&job.id, name), Runs::default);
+        let runs = all.entry(cron_job(&job.id, name)).or_default();
         let is_suspended = job.field_text(&["STATUS"]) == "Suspended" || job.field_text(&["spec.suspend"]) == "true";
         match job.outcome() {
             Some(Outcome::Complete) => runs.longest_secs = runs.longest_secs.max(parse_age(job.field_text(&["DURATION", "Duration"]))),
@@ -56,9 +57,9 @@ fn runs(cluster: &Cluster) -> Map<ObjectRef, Runs<'_>> {
     for pod in cluster.pods.values().filter(has_minute) {
         let Some((job, _)) = pod.id.name.rsplit_once('-') else { continue };
         let Some((name, minute)) = scheduled_run(job).filter(|_| pod.id.workload().1 != pod.id.name) else { continue };
-        let runs = all.slot(cron_job(&pod.id, name), Runs::default);
+        let runs = all.entry(cron_job(&pod.id, name)).or_default();
         if !pod.has_ended() && !pod.is_over() && !pod_status(pod).is_empty() {
-            runs.active.slot(minute, || (job, pod_line(pod)));
+            runs.active.entry(minute).or_insert_with(|| (job, pod_line(pod)));
             runs.pods.push(pod.id.clone());
             runs.oldest_secs = runs.oldest_secs.max(pod.printed_age_secs());
         } else if pod.is_well() == Some(false) && !runs.pods.iter().any(|id| id.name.starts_with(job)) {

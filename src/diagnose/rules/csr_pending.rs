@@ -1,6 +1,7 @@
 //! Certificate requests wait for approval.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::list_names;
 use crate::model::signing::Signing;
@@ -23,7 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let waiting: Vec<&Other> =
         cluster.others.values().filter(|it| it.id.kind == Kind::CertificateSigningRequest && waits(cluster, it)).collect();
     let Some((first, rest)) = waiting.split_first() else { return Vec::new() };
-    let mut who: Set<&str> = Set::default();
+    let mut who: BTreeSet<&str> = BTreeSet::new();
     let mut evidence = Proof::new(line(first), phrase!("awaiting approval", "它在等待批准"));
     for it in &waiting {
         who.insert(it.requestor());

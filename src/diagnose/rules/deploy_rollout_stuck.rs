@@ -1,5 +1,7 @@
 //! A rollout is stuck: the Deployment exceeded its progress deadline.
 
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::probes::{explain_probe_answer, failed_probe};
 use crate::diagnose::families::termination::{join_sentences, shorten_message};
 use crate::diagnose::rule::prelude::*;
@@ -50,7 +52,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     }
     // A stuck rollout has a running pod that is not ready, so only namespaces with such a pod are searched.
     let slow = cluster.noteworthy_pods().filter(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(false));
-    let namespaces = crate::base::order::set(slow.map(|pod| pod.id.namespace.as_deref()));
+    let namespaces: BTreeSet<_> = slow.map(|pod| pod.id.namespace.as_deref()).collect();
     let pods = namespaces.iter().flat_map(|it| cluster.pods_in(*it)).filter(|pod| replica_set(pod).is_some()).collect();
     for group in groups_by(pods, any_status) {
         let id = ObjectRef { kind: Kind::Deployment, namespace: group.first.id.namespace.clone(), name: workload_of(group.first) };

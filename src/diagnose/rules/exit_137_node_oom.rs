@@ -1,5 +1,7 @@
 //! A container was killed because its node ran out of memory.
 
+use std::collections::BTreeSet;
+
 use crate::base::span::Span;
 use crate::diagnose::families::termination::{RECENT_SECS, out_of_memory, share_object};
 use crate::diagnose::read::recency::{ended_ago, newest_event};
@@ -45,13 +47,11 @@ fn killed<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let nodes = crate::base::order::set(
-        cluster
+    let nodes: BTreeSet<_> = cluster
             .noteworthy_pods()
             .filter(|pod| killed(cluster, pod).is_some())
             .filter_map(|pod| pod.node.as_ref())
-            .map(|it| it.value.as_str()),
-    );
+            .map(|it| it.value.as_str()).collect();
     nodes.iter().filter_map(|node| finding(cluster, node, out(cluster, node)?)).collect()
 }
 

@@ -1,6 +1,7 @@
 //! A pod needs a host port that is in use on every node where it could run.
 
-use crate::base::order::{self, Set};
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::pending::{Stuck, Verdict, Words, check};
 use crate::diagnose::families::service_lb::service_of;
 use crate::diagnose::rule::prelude::*;
@@ -17,10 +18,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// The host ports of a pod: `8080/TCP` in a description, `ports.0.hostPort` in an object.
-fn ports(pod: &Pod) -> Set<&str> {
+fn ports(pod: &Pod) -> BTreeSet<&str> {
     let fields = pod.containers.iter().flat_map(|it| it.fields.iter());
     let own = fields.filter(|(path, _)| *path == "hostPorts" || path.ends_with(".hostPort")).flat_map(|(_, seen)| seen.value.split(", "));
-    order::set(own.map(|it| it.split('/').next().unwrap_or(it)).filter(|it| !matches!(*it, "0" | "<none>" | "")))
+    own.map(|it| it.split('/').next().unwrap_or(it)).filter(|it| !matches!(*it, "0" | "<none>" | "")).collect()
 }
 
 /// k3s sets the host ports of these pods itself, from the ports of a Service.

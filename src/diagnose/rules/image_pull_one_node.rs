@@ -1,6 +1,7 @@
 //! Images cannot be pulled on one node, while the same images run on others.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::rule::prelude::*;
@@ -25,9 +26,9 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let waiting: Vec<&Pod> =
         cluster.noteworthy_pods().filter(|pod| matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull")).collect();
-    let nodes = order::set(waiting.iter().filter_map(|pod| node(pod)));
+    let nodes: BTreeSet<_> = waiting.iter().filter_map(|pod| node(pod)).collect();
     // If two nodes fail, the cause is not in one node.
-    let Some(on) = nodes.iter().next().filter(|_| nodes.len() == 1 && waiting.iter().all(|pod| pod.node.is_some())) else {
+    let Some(on) = nodes.first().filter(|_| nodes.len() == 1 && waiting.iter().all(|pod| pod.node.is_some())) else {
         return Vec::new();
     };
     let elsewhere: Vec<(&Pod, &Pod)> =

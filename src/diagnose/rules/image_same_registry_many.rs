@@ -1,7 +1,7 @@
 //! Pulls from one registry fail for several images: the cause is the registry or the path to it, not the pods.
 
-use crate::base::order;
-use crate::base::order::Map;
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::span::Span;
 use crate::diagnose::families::image_pull::{Refusal, classify_pull_error, image_to_pull, pull_error, registry, registry_check};
 use crate::diagnose::families::termination::share_object;
@@ -51,9 +51,9 @@ fn is_own(why: Refusal) -> bool {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut groups: Map<(String, Option<Refusal>), Vec<Waiting<'_>>> = Map::new();
+    let mut groups: BTreeMap<(String, Option<Refusal>), Vec<Waiting<'_>>> = BTreeMap::new();
     for (pod, (registry, image, why, span)) in cluster.noteworthy_pods().filter_map(|pod| Some((pod, waiting(pod)?))) {
-        groups.slot((registry, why), Vec::new).push((pod, image, span));
+        groups.entry((registry, why)).or_default().push((pod, image, span));
     }
     let errors = |of: &str| groups.keys().filter(|(registry, why)| registry == of && why.is_some()).count();
     let errors: Vec<usize> = groups.keys().map(|(registry, _)| errors(registry)).collect();
@@ -77,14 +77,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 /// Whether the pods were created together in one namespace: then what they share may be a release with wrong names.
 fn rolled_out(pods: &[Waiting<'_>]) -> bool {
     let ages = || pods.iter().filter_map(|(pod, ..)| pod.age_secs.as_ref()).map(|it| it.value);
-    let one_place = order::set(pods.iter().map(|(pod, ..)| pod.id.namespace.as_deref())).len() < 2;
+    let one_place = pods.iter().map(|(pod, ..)| pod.id.namespace.as_deref()).collect::<BTreeSet<_>>().len() < 2;
     one_place && ages().max().zip(ages().min()).is_none_or(|(first, last)| first - last <= TOGETHER_SECS)
 }
 
 /// `told`: whether the text shows the error.
 fn finding(registry: &str, pods: &[Waiting<'_>], told: bool) -> Option<Finding> {
-    let images = order::set(pods.iter().map(|(_, image, _)| image.as_str()));
-    let nodes = order::set(pods.iter().filter_map(|(pod, _, _)| pod.node.as_ref()).map(|it| it.value.as_str()));
+    let images: BTreeSet<_> = pods.iter().map(|(_, image, _)| image.as_str()).collect();
+    let nodes: BTreeSet<_> = pods.iter().filter_map(|(pod, _, _)| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
     let ((_, _, span), rest) = pods.split_first()?;
     if images.len() < MANY {
         return None;
@@ -99,7 +99,7 @@ fn finding(registry: &str, pods: &[Waiting<'_>], told: bool) -> Option<Finding> 
     } else {
         phrase!("the error for each pull", "每次拉取的错误")
     })];
-    if let Some(node) = nodes.iter().next() {
+    if let Some(node) = nodes.first() {
         next.insert(
             usize::from(!told),
             registry_check(registry)

@@ -1,5 +1,7 @@
 //! A Job has failed and is not retried.
 
+use std::collections::BTreeSet;
+
 use crate::base::span::Span;
 use crate::diagnose::families::jobs::{is_complete, job_failure, scheduled_run};
 use crate::diagnose::rule::prelude::*;
@@ -14,7 +16,7 @@ pub(super) const RULE: Rule =
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let jobs = cluster.others.keys().chain(cluster.events.iter().filter_map(|it| it.object.as_ref())).filter(|id| id.kind == Kind::Job);
-    let found = crate::base::order::set(jobs.cloned());
+    let found: BTreeSet<_> = jobs.cloned().collect();
     found
         .iter()
         .filter_map(|job| {

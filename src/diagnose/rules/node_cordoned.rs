@@ -1,6 +1,7 @@
 //! Nodes that were marked as unschedulable.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::causal_links::cordoned;
 use crate::diagnose::families::pending::blocking_cordons;
 use crate::diagnose::read::scheduler::refusal;
@@ -28,7 +29,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     if nodes.is_empty() {
         return Vec::new();
     }
-    let (mut waiting, mut names) = (Vec::new(), Set::default());
+    let (mut waiting, mut names) = (Vec::new(), BTreeSet::new());
     for pod in cluster.noteworthy_pods() {
         let blocking = blocking_cordons(cluster, pod);
         waiting.extend(Some(pod).filter(|_| !blocking.is_empty()));

@@ -1,5 +1,7 @@
 //! A node cannot free disk space by removing images; disk pressure comes next.
 
+use std::collections::BTreeSet;
+
 use crate::catalogue::said::Said;
 use crate::diagnose::families::log_findings::is_about;
 use crate::diagnose::families::termination::shorten_message;
@@ -27,7 +29,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let nodes = crate::base::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
+    let nodes: BTreeSet<_> = cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()).collect();
     nodes.iter().filter_map(|node| finding(cluster, node)).collect()
 }
 

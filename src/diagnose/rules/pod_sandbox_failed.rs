@@ -1,6 +1,7 @@
 //! The network or the pause container of a pod cannot be set up.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::span::Seen;
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::rule::prelude::*;
@@ -19,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut by_place: Map<(&str, Option<&str>, String), Failed<'_>> = Map::new();
+    let mut by_place: BTreeMap<(&str, Option<&str>, String), Failed<'_>> = BTreeMap::new();
     let unlisted = unlisted(cluster);
     for pod in cluster.noteworthy_pods().filter(|pod| waits(pod)).chain(&unlisted) {
         if let Some(event) = pod.events.iter().filter(failed).min_by_key(|it| it.age_secs) {
@@ -27,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             let cause = cause(event);
             let untold = cause.is_empty();
             let of = pod.node.as_ref().filter(|_| !untold).map_or_else(|| workload_of(pod), |it| it.value.clone());
-            by_place.slot((cause, pod.id.namespace.as_deref().filter(|_| untold), of), Default::default).push((pod, event));
+            by_place.entry((cause, pod.id.namespace.as_deref().filter(|_| untold), of)).or_default().push((pod, event));
         }
     }
     by_place.iter().filter_map(|((cause, _, _), pods)| finding(!cause.is_empty(), pods)).collect()
@@ -52,7 +53,7 @@ const EVENT_SECS: i64 = 600;
 
 /// Pods known by their events alone that have not started since.
 fn unlisted(cluster: &Cluster) -> Vec<Pod> {
-    let mut found: Map<ObjectRef, Pod> = Map::new();
+    let mut found: BTreeMap<ObjectRef, Pod> = BTreeMap::new();
     for event in cluster.events.iter().filter(|it| failed(it) && it.age_secs.is_none_or(|age| age < EVENT_SECS)) {
         let Some(id) = event.object.as_ref().filter(|id| id.kind == Kind::Pod && !cluster.pods.contains_key(id)) else { continue };
         let over = |it: &Event| {
@@ -61,7 +62,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
         if cluster.events_about(id).any(over) || cluster.scope.covering(&Kind::Pod, id.namespace.as_deref()).is_some() {
             continue;
         }
-        let pod = found.slot(id.clone(), || Pod { sightings: vec![event.span], ..Pod::new(id.clone()) });
+        let pod = found.entry(id.clone()).or_insert_with(|| Pod { sightings: vec![event.span], ..Pod::new(id.clone()) });
         // `kubelet, w-1`, as the wide list of events names the source.
         let node = event.source.as_deref().and_then(|it| it.strip_prefix("kubelet, "));
         pod.node = pod.node.take().or_else(|| Some(Seen::new(node?.to_owned(), event.span)));

@@ -1,6 +1,7 @@
 //! Pods of several workloads fail on one node, and hardly any elsewhere: what they share is the node.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::log_findings::worst_line;
 use crate::diagnose::families::termination::share_object;
 use crate::diagnose::hanging::of_stateful_set;
@@ -56,7 +57,7 @@ fn fails(cluster: &Cluster, pod: &Pod) -> bool {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let failing: Vec<&Pod> = cluster.noteworthy_pods().filter(|pod| fails(cluster, pod)).collect();
-    let nodes = order::set(failing.iter().map(|pod| pod.node.as_ref().map(|it| it.value.as_str())));
+    let nodes: BTreeSet<_> = failing.iter().map(|pod| pod.node.as_ref().map(|it| it.value.as_str())).collect();
     nodes.iter().filter_map(|node| finding(cluster, &failing, *node)).collect()
 }
 
@@ -71,7 +72,7 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
     // Without its node, only a pod in an unknown state tells of one.
     let here: Vec<&Pod> = failing.iter().filter(|pod| there(pod) && (node.is_some() || is_unknown(pod))).copied().collect();
     let (first, rest) = here.split_first()?;
-    let workloads = order::set(here.iter().map(|pod| (pod.id.namespace.as_deref(), workload_name(pod)))).len();
+    let workloads = here.iter().map(|pod| (pod.id.namespace.as_deref(), workload_name(pod))).collect::<BTreeSet<_>>().len();
     let elsewhere = failing.len() - here.len();
     if workloads < WORKLOADS || elsewhere * 3 > here.len() {
         return None;

@@ -1,5 +1,7 @@
 //! The volume of a claim cannot be enlarged.
 
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::termination::shorten_message;
 use crate::diagnose::read::recency::newest_event;
 use crate::diagnose::rule::prelude::*;
@@ -15,7 +17,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let claims = crate::base::order::set(cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()));
+    let claims: BTreeSet<_> = cluster.events.iter().filter(failed).filter_map(|it| it.object.clone()).collect();
     let failed = claims.iter().filter_map(|claim| finding(cluster, claim));
     failed.chain(cluster.others_of(&Kind::PersistentVolumeClaim).filter_map(half_way)).collect()
 }

@@ -1,6 +1,7 @@
 //! Claims of several workloads wait for volumes of one class, and no event says why: what they share is the provisioner.
 
-use crate::base::order::{self, Map};
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::storage::{pending_claims, pending_event, state_line, storage_class, storage_field, volume_status};
 
@@ -10,10 +11,10 @@ pub(super) const RULE: Rule = Rule {
     summary: text!("Several claims of the same StorageClass are Pending.", "多个 PVC 在等待同一存储类的卷。"),
     needs: "kubectl get pvc -A",
     check: |cluster| {
-        let mut by_class: Map<String, Vec<Other>> = Map::new();
+        let mut by_class: BTreeMap<String, Vec<Other>> = BTreeMap::new();
         for claim in pending_claims(cluster) {
             if let Some(class) = class_that_is_late(cluster, &claim) {
-                by_class.slot(class.to_owned(), Vec::new).push(claim);
+                by_class.entry(class.to_owned()).or_default().push(claim);
             }
         }
         by_class.into_iter().filter_map(|(class, claims)| finding(cluster, &class, &claims)).collect()
@@ -68,7 +69,7 @@ fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> 
     // Without a class, every claim waits for the same: a default one.
     let listed = |kind: &Kind| cluster.scope.covering(kind, None).is_some();
     let alike = class.is_empty() && claims.len() > 1 && !listed(&Kind::StorageClass) && !listed(&Kind::PersistentVolume);
-    let many = !class.is_empty() && claims.len() >= MANY && order::set(claims.iter().map(set)).len() > 1;
+    let many = !class.is_empty() && claims.len() >= MANY && claims.iter().map(set).collect::<BTreeSet<_>>().len() > 1;
     if !(alike || many) || cluster.others_of(&Kind::PersistentVolumeClaim).any(works) {
         return None;
     }

@@ -1,6 +1,7 @@
 //! Pods are ready now, but keep restarting.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::diagnose::families::termination::{RECENT_SECS, exit_code_meaning, out_of_memory};
 use crate::diagnose::read::recency::ended_ago;
 use crate::diagnose::rule::prelude::*;
@@ -62,7 +63,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let alone = |ago: i64, node: Option<&str>| {
         let near = |at: i64| (-MOMENT_SECS..=AFTER_SECS).contains(&(at - ago));
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b);
-        order::set(restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod))).len() < TOGETHER
+        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len() < TOGETHER
     };
     let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MANY && alone(ago, node_of(pod)));
     let by_rate = groups_by(cluster.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);

@@ -1,6 +1,7 @@
 //! Pods of several workloads on one node restarted together: the node or its runtime was restarted.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::base::time::age;
 use crate::diagnose::rule::prelude::*;
 use crate::model::query::pods::{pod_line, pod_status};
@@ -37,7 +38,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
         .iter()
         .filter(|pod| pod.age_secs.as_ref().is_some_and(|it| it.value > latest + WINDOW_SECS) && pod_status(pod) == "Running")
         .count();
-    let workloads = order::set(together.iter().map(|pod| workload_of(pod)));
+    let workloads: BTreeSet<_> = together.iter().map(|pod| workload_of(pod)).collect();
     if workloads.len() < WORKLOADS || together.len() * 4 < older * 3 {
         return None;
     }

@@ -1,7 +1,8 @@
 //! The sandboxes of a node's pods are recreated again and again although their programs do not fail: runtime and kubelet use different
 //! cgroup drivers.
 
-use crate::base::order::{self, Map};
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::termination::RECENT_SECS;
 use crate::diagnose::read::recency::ended_ago;
@@ -33,9 +34,9 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut by_node: Map<&str, Vec<&Pod>> = Map::new();
+    let mut by_node: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.noteworthy_pods().filter(|pod| remade(pod).is_some() || too_often(cluster, pod)) {
-        by_node.slot(pod.node.as_ref().map_or("", |it| it.value.as_str()), Vec::new).push(pod);
+        by_node.entry(pod.node.as_ref().map_or("", |it| it.value.as_str())).or_default().push(pod);
     }
     by_node.iter().filter_map(|(node, pods)| finding(node, pods)).collect()
 }
@@ -75,7 +76,7 @@ fn too_often(cluster: &Cluster, pod: &Pod) -> bool {
 
 fn finding(node: &str, pods: &[&Pod]) -> Option<Finding> {
     let event = pods.iter().find_map(|pod| Some((*pod, remade(pod)?)));
-    if event.is_none() && order::set(pods.iter().map(|pod| workload_of(pod))).len() < WORKLOADS {
+    if event.is_none() && pods.iter().map(|pod| workload_of(pod)).collect::<BTreeSet<_>>().len() < WORKLOADS {
         return None;
     }
     let first = event.map_or_else(|| pods.first().copied(), |(pod, _)| Some(pod))?;

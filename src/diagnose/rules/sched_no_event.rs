@@ -1,6 +1,7 @@
 //! Pods have been Pending for minutes, and no event or condition in the text says why.
 
-use crate::base::order::{Map, Set};
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::pending::pending_groups;
 use crate::diagnose::rule::prelude::*;
@@ -20,10 +21,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut by_namespace: Map<Option<&str>, Vec<&Pod>> = Map::new();
+    let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
     for (group, _) in pending_groups(cluster).into_iter().filter(|(_, told)| told.is_none()) {
         for pod in std::iter::once(group.first).chain(group.rest).filter(|pod| old(cluster, pod)) {
-            by_namespace.slot(pod.id.namespace.as_deref(), Vec::new).push(pod);
+            by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
     }
     by_namespace.into_values().filter_map(|pods| finding(cluster, &pods)).collect()
@@ -59,7 +60,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
         evidence = evidence.and(pod_line(pod), phrase!("the same", "同上"));
     }
     let claims: Vec<_> = storage::pending_claims(cluster).into_iter().filter(|it| it.id.namespace.as_deref() == namespace).collect();
-    let workloads: Set<String> = pods.iter().map(|pod| workload_of(pod)).collect();
+    let workloads: BTreeSet<String> = pods.iter().map(|pod| workload_of(pod)).collect();
     let of_cluster = workloads.len() >= MANY || no_nodes(cluster).is_some();
     let why = if let Some(list) = no_nodes(cluster) {
         evidence = evidence.and(list.span, phrase!("the node list is empty", "节点列表为空")).led_by(list.span);

@@ -1,5 +1,7 @@
 //! A Service has no endpoints, and no broken pod explains it.
 
+use std::collections::BTreeMap;
+
 use crate::base::order::Map;
 use crate::base::span::Span;
 use crate::diagnose::families::log_findings::{current_facts, log_proof};
@@ -21,10 +23,10 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut namespaces: Map<Option<&str>, Neighbours<'_>> = Map::new();
+    let mut namespaces: BTreeMap<Option<&str>, Neighbours<'_>> = BTreeMap::new();
     let shown = cluster.others_of(&Kind::Service).filter_map(|service| {
         let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
-        finding(cluster, service, span, namespaces.slot(service.id.namespace.as_deref(), || Neighbours::new(cluster, service)))
+        finding(cluster, service, span, namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(cluster, service)))
     });
     shown.chain(heard(cluster)).chain(asked(cluster)).collect()
 }

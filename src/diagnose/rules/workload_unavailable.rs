@@ -1,7 +1,8 @@
 //! A Deployment, `StatefulSet` or `DaemonSet` lacks ready pods, and nothing else in the text explains it: its pods are not shown, or were
 //! never created.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::span::Span;
 use crate::diagnose::families::name_list::name_list;
 use crate::diagnose::families::refused_pods::refused;
@@ -39,9 +40,9 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let mut by_namespace: Map<Option<&str>, Vec<Short<'_>>> = Map::new();
+    let mut by_namespace: BTreeMap<Option<&str>, Vec<Short<'_>>> = BTreeMap::new();
     for short in cluster.others.values().filter_map(|it| short(cluster, it)) {
-        by_namespace.slot(short.it.id.namespace.as_deref(), Default::default).push(short);
+        by_namespace.entry(short.it.id.namespace.as_deref()).or_default().push(short);
     }
     by_namespace.values().filter_map(|all| finding(all)).collect()
 }

@@ -1,7 +1,8 @@
 //! The cards of kubectl, the endpoint, the quorum, and the note on what was not pasted.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::compat::architecture::plan;
@@ -74,7 +75,7 @@ pub fn notes(report: &Report) -> Option<Card> {
     if pods.is_empty() && cluster.pods.is_empty() && !cluster.nodes.is_empty() {
         captions.push(Caption::NotPasted(Kind::Pod));
     } else if !pods.is_empty() && pods.iter().all(|it| it.reach != Reach::All) {
-        let names: Set<String> = pods
+        let names: BTreeSet<String> = pods
             .iter()
             .filter_map(|it| match &it.reach {
                 Reach::Namespace(name) => Some(name.clone()),

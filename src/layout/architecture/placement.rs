@@ -1,5 +1,7 @@
 //! Assigns pods to nodes: by their row, by their name, or by counting. Never claims more than the text shows.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};
 use crate::layout::architecture::cards::{self, Detail};
@@ -14,7 +16,7 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::pod_status;
 
 /// Pods grouped by role (unrecognised ones last), product or namespace, and workload.
-type PodsByWorkload<'a> = Map<Key<'a>, Vec<&'a Pod>>;
+type PodsByWorkload<'a> = BTreeMap<Key<'a>, Vec<&'a Pod>>;
 type Key<'a> = (bool, Option<Role>, String, &'a str);
 
 /// Pods by where they are drawn.
@@ -51,7 +53,7 @@ pub fn place(report: &Ranked<'_>, names: &Set<String>, drawn: &Set<&ObjectRef>, 
 /// The same for some pods, which must be sorted.
 pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Pod>, names: &Set<String>, small: &Set<&String>) -> Placed {
     let mut placed = Placed::default();
-    let mut on_nodes: Map<String, PodsByWorkload<'_>> = Map::new();
+    let mut on_nodes: BTreeMap<String, PodsByWorkload<'_>> = BTreeMap::new();
     let mut nowhere = PodsByWorkload::new();
     let mut apart = PodsByWorkload::new();
     for pod in pods {
@@ -61,13 +63,13 @@ pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Po
                 Some(it) => (&mut apart, (false, Some(it.role), it.product.clone(), "")),
                 None => continue,
             },
-            Some(node) => (on_nodes.slot(node, Default::default), key(pod)),
+            Some(node) => (on_nodes.entry(node).or_default(), key(pod)),
             None => {
                 placed.untold |= pod.node.is_none() && pod_status(pod) != "Pending";
                 (&mut nowhere, key(pod))
             }
         };
-        groups.slot(key, Default::default).push(pod);
+        groups.entry(key).or_default().push(pod);
     }
     for (node, groups) in on_nodes {
         for pods in groups.into_values() {
@@ -76,7 +78,7 @@ pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Po
         }
     }
     let nodes: Vec<&String> = report.cluster.nodes.keys().collect();
-    let mut taken = Set::default();
+    let mut taken = BTreeSet::new();
     for ((_, _, product, _), pods) in nowhere {
         if per_node(&pods) && countable(report, &pods, nodes.len()) && taken.insert(product.clone()) {
             for node in &nodes {

@@ -1,7 +1,7 @@
 //! The nodes outside the control plane, each with a square for every pod. A node in focus also shows its kubelet and agents.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::thousands;
 use crate::base::kind::Kind;
@@ -43,7 +43,7 @@ pub(super) struct OnNodes<'a> {
     /// The static pods whose node is only known from their name.
     by_name: BTreeMap<String, Vec<&'a Pod>>,
     /// The pods that the control plane draws.
-    core: Set<&'a ObjectRef>,
+    core: BTreeSet<&'a ObjectRef>,
     placed: Placed,
 }
 
@@ -52,7 +52,8 @@ impl<'a> OnNodes<'a> {
         let cluster = &report.cluster;
         let members = &cluster.topology.control_plane;
         let roles = [Role::ApiServer, Role::Etcd, Role::ControllerManager, Role::Scheduler];
-        let core = order::set(members.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())));
+        let core: BTreeSet<&ObjectRef> =
+            members.iter().flat_map(|it| roles.into_iter().filter_map(|role| it.presence(role)?.pod())).collect();
         let has_no_node = |pod: &&Pod| pod.node.as_ref().is_none_or(|it| it.value.is_empty() || it.value == "<none>");
         let mut pods: Vec<&Pod> = cluster.pods.values().filter(has_no_node).collect();
         let mut by_name: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();

@@ -1,6 +1,7 @@
 //! Report → [`Plan`]: groups, their tiles, and pods without a node. Knows no coordinates.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::diagnose::pod_placement::{Placing, place_pods};
 use crate::layout::card::Card;
 use crate::layout::health::Ranked;
@@ -59,10 +60,10 @@ pub fn plan(report: &Report, request: &LayoutRequest) -> Plan {
     unplaced.retain(|pod| is_shown(pod));
     let rich = Level::for_nodes(names.len()).is_rich();
     names.sort_by(|a, b| compare_names(a, b));
-    let mut groups: Map<(Rank, String), Vec<&str>> = Map::new();
+    let mut groups: BTreeMap<(Rank, String), Vec<&str>> = BTreeMap::new();
     for name in names {
         let value = cluster.nodes.get(name).and_then(|it| node_group::value(it, request.grouping.as_str()));
-        groups.slot(rank(request.grouping, value), Vec::new).push(name);
+        groups.entry(rank(request.grouping, value)).or_default().push(name);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
     groups.sort_by(|((rank, a), _), ((other, b), _)| rank.cmp(other).then_with(|| compare_names(a, b)));

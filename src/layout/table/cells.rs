@@ -1,5 +1,7 @@
 //! What an object shows in each column.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::diagnose::finding::{Finding, Severity};
@@ -84,11 +86,11 @@ pub fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column
 
 /// What was printed of them: headings of tables, else keys of descriptions, else paths of objects; what most of them have.
 fn of_others(items: &[Item<'_>]) -> Vec<String> {
-    let mut counts: Map<&str, usize> = Map::new();
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for item in items.iter().take(SAMPLE) {
         let Item::Other(it) = item else { continue };
         for name in it.fields.keys() {
-            *counts.slot(name.as_str(), || 0) += 1;
+            *counts.entry(name.as_str()).or_default() += 1;
         }
     }
     let sort = |name: &str| match name.contains('.') {

@@ -1,7 +1,8 @@
 //! Chooses and sorts the objects that get a lane.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Finding;
 use crate::layout::card::Card;
@@ -75,13 +76,13 @@ pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
 }
 
 /// The objects of incidents, in the order of cause and effect. If a finding is about hundreds of objects, only a few are used.
-fn places(report: &Report) -> Map<ObjectRef, usize> {
+fn places(report: &Report) -> BTreeMap<ObjectRef, usize> {
     const ALSO: usize = 6;
-    let mut places = Map::new();
+    let mut places = BTreeMap::new();
     for finding in (0..report.diagnosis.incidents.len()).flat_map(|incident| findings(report, incident)) {
         for object in std::iter::once(&finding.subject).chain(finding.also.iter().take(ALSO)) {
             let next = places.len();
-            places.slot(object.clone(), || next);
+            places.entry(object.clone()).or_insert(next);
         }
     }
     places

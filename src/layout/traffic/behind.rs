@@ -1,10 +1,10 @@
 //! The pods behind a Service: by its selector and their labels, else by the addresses of its endpoints. Never claims more than the text
 //! shows.
 
+use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::layout::objects::{controller_of, find_object};
 use crate::model::cluster::Other;
 use crate::model::pod::Pod;
@@ -32,20 +32,20 @@ pub struct Index<'a> {
     report: &'a Report,
     /// Each address with the index of its pod. Sorted on first use: only endpoints need it.
     by_address: OnceLock<Vec<(String, usize)>>,
-    slices: Map<(&'a str, &'a str), Vec<&'a Other>>,
+    slices: BTreeMap<(&'a str, &'a str), Vec<&'a Other>>,
 }
 
 impl<'a> Index<'a> {
     /// Indexes a report.
     pub fn new(report: &'a Report) -> Self {
-        let mut res = Self { report, by_address: OnceLock::new(), slices: Map::new() };
+        let mut res = Self { report, by_address: OnceLock::new(), slices: BTreeMap::new() };
         for it in report.cluster.others.values().filter(|it| it.id.kind == Kind::EndpointSlice) {
             let service = it.fields.get("metadata.labels.kubernetes.io/service-name").map(|it| it.value.as_str());
             let owned = controller_of(it).map(|(_, name)| name);
             // A slice is named after its Service, with five random characters at the end.
             let named = it.id.name.rsplit_once('-').map(|(name, _)| name);
             if let Some(service) = service.or(owned).or(named) {
-                res.slices.slot((it.id.namespace.as_deref().unwrap_or_default(), service), Vec::new).push(it);
+                res.slices.entry((it.id.namespace.as_deref().unwrap_or_default(), service)).or_default().push(it);
             }
         }
         res
