@@ -21,7 +21,9 @@ interface Uint8ArrayConstructor {
 }
 
 /** The module's glue, written by wasm-bindgen. */
-declare var wasm_bindgen: ((options: { module_or_path: WebAssembly.Module }) => Promise<unknown>) & Record<string, (...values: unknown[]) => unknown>;
+declare var wasm_bindgen: ((options: { module_or_path: WebAssembly.Module }) => Promise<unknown>) & {
+  worker_handle(request: Uint8Array, bytes?: Uint8Array, file?: File): Uint8Array[];
+};
 // biome-ignore lint/complexity/noBannedTypes: what Rust calls, each with arguments of its own
 declare var porthole: Record<string, Function>;
 declare var portholePanic: (text: string) => void;

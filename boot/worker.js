@@ -1,7 +1,9 @@
-// The worker's half: runs after the same glue as in the page, with the module that the page compiled.
-// The page posts that module, then calls: [id, name of an exported function, ...arguments].
-// Answers: [id, result], or [id, null, { message, panic }] where panic is the panic's text, or null.
-// While it reads, it also posts [0, bytes read, bytes in total]. No call has that id.
+// The worker's script. It runs after the same glue as the page, and its first message is the module that the page compiled.
+// Requests and responses are encoded as in src/ui/worker/protocol.rs. The messages are:
+//   from the page: [id, request, bytes, file], where an input is attached as either bytes or a file
+//   on success:    [id, [response]] or [id, [response, attachment]]
+//   on failure:    [id, null, { message, panic }], where panic is the location of a panic, or null
+//   on progress:   [0, bytes read, bytes in total]; no request has the id 0
 'use strict';
 let ready;
 let panic = null;
@@ -13,16 +15,17 @@ globalThis.portholeProgress = (read, total) => postMessage([0, read, total], [])
 onmessage = async ({ data }) => {
   if (data instanceof WebAssembly.Module) {
     ready = wasm_bindgen({ module_or_path: data });
-    ready.catch(() => {}); // each call reports it
+    ready.catch(() => {}); // every request reports the failure
     return;
   }
-  const [id, name, ...args] = data;
+  const [id, request, bytes, file] = data;
   try {
     await ready;
-    // A module that panicked has stopped half way: nothing it says from then on can be trusted.
+    // A panic leaves the module in an inconsistent state.
     if (panic !== null) throw new Error('stopped by an earlier panic');
-    const result = wasm_bindgen[name](...args);
-    postMessage([id, result], result instanceof Uint8Array ? [result.buffer] : []);
+    const answer = wasm_bindgen.worker_handle(request, bytes, file);
+    const transfer = answer.map((it) => it.buffer);
+    postMessage([id, answer], transfer);
   } catch (error) {
     postMessage([id, null, { message: String(error?.message ?? error), panic }]);
   }

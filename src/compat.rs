@@ -7,3 +7,5 @@ pub mod fields;
 pub(crate) mod paths;
 pub(crate) mod statements;
 pub mod wire;
+#[cfg(feature = "web")]
+pub(crate) mod worker_exports;

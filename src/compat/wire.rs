@@ -1,11 +1,17 @@
-//! Serialises values for messages between the page and its worker. A leaf: knows nothing.
+//! The released serialisation API, as a thin layer over postcard. The page and its worker use `ui::worker::protocol` instead.
 //!
-//! Both sides run the same build, so the format needs no names or versions, and decoding needs no early exits: invalid bytes give default
-//! values and mark the reader as failed.
+//! The format has no names or versions, so only the build that encoded a value can decode it.
 
 use std::borrow::Cow;
 
-/// A value that can be sent; mostly implemented by [`wire!`](crate::wire).
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::explain::article::Article;
+use crate::explain::articles::article;
+use crate::{base, compare, diagnose, explain, layout, link, model, parse, redact, report, teach, ui, whatif};
+
+/// A value that can be encoded. Implement it with the `wire!` macro.
 pub trait Wire: Sized {
     /// Appends the encoded value.
     fn write(&self, out: &mut Vec<u8>);
@@ -34,112 +40,99 @@ pub struct Reader<'a> {
     failed: bool,
 }
 
-impl<'a> Reader<'a> {
+impl Reader<'_> {
     /// Marks the bytes as invalid. Everything decoded afterwards is zero or empty.
     pub fn fail(&mut self) {
         self.failed = true;
         self.rest = &[];
     }
 
-    fn take(&mut self, count: usize) -> &'a [u8] {
-        if let Some((taken, rest)) = self.rest.split_at_checked(count) {
-            self.rest = rest;
-            return taken;
-        }
-        self.fail();
-        &[]
-    }
-
-    /// One byte.
+    /// Decodes one byte.
     pub fn byte(&mut self) -> u8 {
-        self.take(1).first().copied().unwrap_or_default()
+        self.deserialize()
     }
 
-    /// A number in LEB128: seven bits in each byte, lowest first.
-    fn number(&mut self) -> u64 {
-        let mut number = 0;
-        for shift in (0..64).step_by(7) {
-            let byte = self.byte();
-            number |= u64::from(byte & 0x7f) << shift;
-            if byte < 0x80 {
-                return number;
-            }
+    /// Decodes a value with postcard. If that fails, returns the value that zeros decode to: empty, `None`, or the first variant.
+    #[expect(clippy::expect_used, reason = "does not depend on the input, and is tested for every type")]
+    fn deserialize<T: DeserializeOwned>(&mut self) -> T {
+        if let Ok((value, rest)) = postcard::take_from_bytes(self.rest) {
+            self.rest = rest;
+            return value;
         }
         self.fail();
-        0
+        postcard::from_bytes(&[0; 1024]).expect("zeros are a valid encoding")
     }
 }
 
-fn write_number(mut number: u64, out: &mut Vec<u8>) {
-    while number >= 0x80 {
-        out.push(number.to_le_bytes()[0] | 0x80);
-        number >>= 7;
-    }
-    out.push(number.to_le_bytes()[0]);
+fn serialize(value: &impl Serialize, out: &mut Vec<u8>) {
+    // Writing to a vector only fails for a sequence of unknown length, which none of the types has.
+    out.extend(postcard::to_allocvec(value).unwrap_or_default());
 }
 
-macro_rules! numbers {
-    ($($number:ident),*) => {$(
-        impl Wire for $number {
+/// Implements [`Wire`] through serde for each type, and tests that.
+macro_rules! through_serde {
+    ($($name:ty),* $(,)?) => {
+        // Inline, so that no code is generated unless a caller uses it.
+        $(impl Wire for $name {
+            #[inline]
             fn write(&self, out: &mut Vec<u8>) {
-                // No type that is sent has wider numbers.
-                write_number(u64::try_from(*self).unwrap_or_default(), out);
+                serialize(self, out);
             }
 
+            #[inline]
             fn read(from: &mut Reader<'_>) -> Self {
-                Self::try_from(from.number()).unwrap_or_else(|_| {
-                    from.fail();
-                    0
-                })
+                from.deserialize()
             }
+        })*
+
+        #[test]
+        fn every_type_survives_invalid_bytes() {
+            $(tests::check_invalid_bytes::<$name>();)*
         }
-    )*};
+    };
 }
 
-numbers! { u16, u32, u64, usize }
+through_serde! {
+    bool, u16, u32, u64, usize, i64, f32, String,
+    base::i18n::Phrase, base::kind::Kind, base::span::SourceId, base::span::Span, base::time::Stamp,
+    compare::comparison::Chapter, compare::comparison::Comparison, compare::comparison::Difference, compare::comparison::Field,
+    compare::comparison::KnownBy, compare::comparison::ObjectChange, compare::comparison::OnlyInOne, compare::comparison::Point,
+    compare::comparison::SameCluster, compare::comparison::Trend, compare::comparison::Turn,
+    diagnose::diagnosis::Diagnosis, diagnose::diagnosis::Gap, diagnose::dismissal::Dismissal, diagnose::dismissal::Dismissed,
+    diagnose::finding::Confidence, diagnose::finding::Evidence, diagnose::finding::Finding, diagnose::finding::Place,
+    diagnose::finding::Proof, diagnose::finding::Severity, diagnose::finding::Step, diagnose::follow_up::Answer,
+    diagnose::follow_up::Outcome, diagnose::follow_up::Round, diagnose::incident::Effect, diagnose::incident::Incident,
+    diagnose::unexplained::Unexplained,
+    explain::explanation::Explanation, explain::explanation::FlagNote, explain::explanation::Verdict, explain::incident::Form,
+    explain::incident::Group, explain::incident::Item, explain::incident::State, explain::overview::Fact,
+    layout::edge_purpose::EdgePurpose, layout::geometry::Point, layout::geometry::Rect, layout::geometry::Size, layout::request::Grouping,
+    layout::request::LayoutRequest, layout::request::Picture, layout::scene::Caption, layout::scene::Cells, layout::scene::Drawn,
+    layout::scene::Edge, layout::scene::Fineness, layout::scene::Health, layout::scene::Part, layout::scene::Scene, layout::scene::Shape,
+    layout::table::Column, layout::table::Row, layout::table::Rows, layout::table::RowsRequest,
+    link::Handover, link::excerpt::Detail,
+    model::component::Role, model::moment::MomentKind, model::object_ref::ObjectRef, model::part::PartId, model::part::Section,
+    parse::correction::CorrectedFields, parse::correction::Correction, parse::format::MatchCertainty,
+    redact::aliases::AliasKind, redact::aliases::HideOptions, redact::aliases::Replacement, redact::hit::Secret, redact::hit::Tally,
+    report::BlockReport, report::IssueReport, report::SourceReport,
+    teach::drill::exercise::Briefing, teach::drill::exercise::Judgement, teach::drill::exercise::Reply, teach::drill::exercise::Solution,
+    teach::drill::sheet::Made, teach::drill::sheet::Opened, teach::drill::sheet::Sheet, teach::lesson::Chapter, teach::lesson::Choice,
+    teach::lesson::Covered, teach::lesson::Level, teach::lesson::Notes, teach::lesson::Question, teach::lesson::Rows, teach::lesson::Step,
+    ui::worker::protocol::AnalysisOptions, ui::worker::report_summary::ReportSummary<'_>,
+    whatif::Course, whatif::Fate, whatif::Loss, whatif::Moment, whatif::failure::Failure, whatif::failure::What, whatif::ranking::Point,
+}
 
-impl Wire for i64 {
+/// Encoded as the id, which is empty for `None`.
+impl Wire for Option<&'static Article> {
     fn write(&self, out: &mut Vec<u8>) {
-        self.cast_unsigned().write(out);
+        serialize(&self.map_or("", |it| it.id), out);
     }
 
     fn read(from: &mut Reader<'_>) -> Self {
-        u64::read(from).cast_signed()
+        article(&String::read(from))
     }
 }
 
-impl Wire for f32 {
-    fn write(&self, out: &mut Vec<u8>) {
-        self.to_bits().write(out);
-    }
-
-    fn read(from: &mut Reader<'_>) -> Self {
-        Self::from_bits(u32::read(from))
-    }
-}
-
-impl Wire for bool {
-    fn write(&self, out: &mut Vec<u8>) {
-        out.push(u8::from(*self));
-    }
-
-    fn read(from: &mut Reader<'_>) -> Self {
-        from.byte() != 0
-    }
-}
-
-impl Wire for String {
-    fn write(&self, out: &mut Vec<u8>) {
-        self.len().write(out);
-        out.extend_from_slice(self.as_bytes());
-    }
-
-    fn read(from: &mut Reader<'_>) -> Self {
-        let length = usize::read(from);
-        Self::from_utf8(from.take(length).to_vec()).unwrap_or_default()
-    }
-}
-
+// The containers cannot go through serde, because their items may only implement `Wire`. They have the same encoding as in postcard.
 impl<T: Wire> Wire for Option<T> {
     fn write(&self, out: &mut Vec<u8>) {
         self.is_some().write(out);
@@ -315,14 +308,33 @@ mod tests {
         prop::collection::vec(mark, 0..5)
     }
 
+    pub(super) fn check_invalid_bytes<T: Wire>() {
+        let name = std::any::type_name::<T>();
+        assert!(decode::<T>(&[]).is_none() && decode::<T>(&[0xff; 64]).is_none(), "{name}");
+        let mut reader = Reader { rest: &[], failed: false };
+        let fallback = encode(&T::read(&mut reader));
+        assert!(reader.failed, "{name}");
+        assert_eq!(decode::<T>(&fallback).map(|value| encode(&value)), Some(fallback), "{name}");
+    }
+
+    #[test]
+    fn released_types_round_trip_inside_containers() {
+        let parts = vec![(Some(model::part::PartId::Node("cp-1".to_owned())), base::time::Stamp(-5)), (None, base::time::Stamp(7))];
+        assert_eq!(Ok(encode(&parts)), postcard::to_allocvec(&parts));
+        assert_eq!(decode(&encode(&parts)), Some(parts));
+        for value in [article("quorum"), None] {
+            assert_eq!(decode(&encode(&value)), Some(value));
+        }
+    }
+
     proptest! {
         #[test]
-        fn what_was_written_is_read(marks in marks()) {
+        fn values_round_trip(marks in marks()) {
             prop_assert_eq!(decode::<Vec<Mark>>(&encode(&marks)), Some(marks));
         }
 
         #[test]
-        fn other_bytes_are_no_value_or_another_one(marks in marks(), cut in any::<prop::sample::Index>(), bytes in any::<Vec<u8>>()) {
+        fn truncated_or_padded_bytes_are_rejected(marks in marks(), cut in any::<prop::sample::Index>(), bytes in any::<Vec<u8>>()) {
             let whole = encode(&marks);
             prop_assert_eq!(decode::<Vec<Mark>>(&whole[..cut.index(whole.len())]), None);
             prop_assert_eq!(decode::<Vec<Mark>>(&[whole.as_slice(), &[0]].concat()), None);
@@ -340,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lent_arrives_owned() {
+    fn borrowed_values_are_decoded_as_owned() {
         let names = ["a".to_owned(), "b".to_owned()];
         assert_eq!(decode::<Cow<'static, [String]>>(&encode(&Cow::Borrowed(&names[..]))).as_deref(), Some(&names[..]));
     }

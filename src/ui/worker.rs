@@ -6,7 +6,9 @@ mod comparison;
 pub mod fault;
 #[cfg(feature = "web")]
 pub mod fetch_details;
+pub mod handler;
 mod pictures;
+pub mod protocol;
 pub mod report_summary;
 pub mod state;
 pub mod storable;

@@ -8,19 +8,20 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { address, openPage, paste } from './browser.mjs';
 import { details, language, outputs, part, parts, press, texts, together, wholePicture } from './lesson.mjs';
+import { requestTag } from './requests.mjs';
 
 // Runs in the page before its own scripts: the first worker goes wrong in the given way, at that call, when it has answered
 // so many of them; later workers are sound.
-function breakFirstWorker({ way, call, sound }) {
+function breakFirstWorker({ way, add, call, sound }) {
   const Sound = Worker;
   let workers = 0;
   const calls = {
     // Before the call has returned to the one who made it, which no browser does: a true panic in the page's Rust code.
     'answers early': (worker, [id]) => worker.dispatchEvent(new MessageEvent('message', { data: [id, null] })),
     // What worker.js does on a panic of the module, with a message that quotes the user's text.
-    panics: (worker, [id, , said]) => worker.breakDown(id, said),
+    panics: (worker, [id]) => worker.breakDown(id),
     // An input larger than any memory: a true trap in the module.
-    'runs out of memory': (worker, [id]) => worker.send([id, 'worker_add', 'x', { length: 0xffff_ffff }]),
+    'runs out of memory': (worker, [id]) => worker.send([id, Uint8Array.of(add, 0), { length: 0xffff_ffff }]),
     dies: (worker) => setTimeout(() => worker.dispatchEvent(new ErrorEvent('error', { message: 'out of memory' }))),
     hangs: () => {},
   };
@@ -28,8 +29,8 @@ function breakFirstWorker({ way, call, sound }) {
   globalThis.Worker = class extends Sound {
     #broken = workers++ === 0;
     postMessage(message, transfer) {
-      if (this.#broken && message[1] === 'worker_add') this.text = new TextDecoder().decode(message[3]);
-      if (this.#broken && message[1] === call && sound-- === 0) return calls[way](this, message);
+      if (this.#broken && message[1]?.[0] === add) this.text = new TextDecoder().decode(message[2]);
+      if (this.#broken && message[1]?.[0] === call && sound-- === 0) return calls[way](this, message);
       this.send(message, transfer);
     }
     send(message, transfer) {
@@ -43,7 +44,13 @@ function breakFirstWorker({ way, call, sound }) {
       super.terminate();
     }
   };
-  const panics = 'wasm_bindgen.break_down = (text) => { portholePanic("src/parse/formats/table.rs:12:5"); throw new WebAssembly.RuntimeError(text); };';
+  const panics = `
+    const soundHandle = wasm_bindgen.worker_handle;
+    wasm_bindgen.worker_handle = (request, attached, file) => {
+      if (request !== 'break_down') return soundHandle(request, attached, file);
+      portholePanic('src/parse/formats/table.rs:12:5');
+      throw new WebAssembly.RuntimeError(attached);
+    };`;
   const SoundBlob = Blob;
   globalThis.Blob = class extends SoundBlob {
     constructor(pieces, options) {
@@ -57,8 +64,9 @@ function breakFirstWorker({ way, call, sound }) {
  * @param {string} way
  * @param {import('./browser.mjs').Options & { call?: string, sound?: number }} options
  */
-function broken(t, way, { call = 'worker_analyze', sound = 0, ...options } = {}) {
-  return openPage(t, { ...options, prepare: (context) => context.addInitScript(breakFirstWorker, { way, call, sound }) });
+function broken(t, way, { call = 'Analyze', sound = 0, ...options } = {}) {
+  const fault = { way, add: requestTag('Add'), call: requestTag(call), sound };
+  return openPage(t, { ...options, prepare: (context) => context.addInitScript(breakFirstWorker, fault) });
 }
 
 // No name, address or flag of what was pasted: every word of it that is not ordinary language.
@@ -182,7 +190,7 @@ for (const { lang, read, untold, again, heading } of [
   { lang: 'zh', read: /Porthole 因自身的程序错误而停止/, untold: '读取文本之后，这里才有内容。', again: '重新读取', heading: 'xos-hnbk692u 上的 etcd' },
 ]) {
   test(`the worker panics while it explains a part, in ${lang}: the result stays, and a second reading explains it`, async (t) => {
-    const { page } = await broken(t, 'panics', { call: 'worker_explain', sound: 1, lang });
+    const { page } = await broken(t, 'panics', { call: 'Explain', sound: 1, lang });
     await paste(page, together);
     await wholePicture(page);
     await part(page, parts.quorum[lang]).click();
@@ -207,7 +215,7 @@ for (const { lang, read, untold, again, heading } of [
 }
 
 test('a worker that ends with the reading of a link to a part: the rest of the result is there', async (t) => {
-  const { page } = await broken(t, 'dies', { call: 'worker_explain', url: `${await address('http')}#v=architecture&s=quorum` });
+  const { page } = await broken(t, 'dies', { call: 'Explain', url: `${await address('http')}#v=architecture&s=quorum` });
   await paste(page, together);
   await page.getByRole('alert').filter({ visible: true }).getByRole('heading', { name: 'The analysis stopped unexpectedly' }).waitFor();
   assert.equal(await part(page, parts.quorum.en).getAttribute('aria-pressed'), 'true');

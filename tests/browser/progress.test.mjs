@@ -4,12 +4,13 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { openPage } from './browser.mjs';
 import { large, nodes, pod, pods } from './clusters.mjs';
+import { requestTag } from './requests.mjs';
 
 const LONG = Buffer.from(large(1200));
 const SHORT = Buffer.from(nodes(3) + pods([pod(1, 3, true), pod(2, 3, false)]));
 
 // Runs in the page before its own scripts. While `data-hold` is set, the result of an analysis never arrives, but its progress does.
-function holdResults() {
+function holdResults(analyze) {
   globalThis.Worker = class extends Worker {
     #held = new Set();
     constructor(url) {
@@ -17,7 +18,7 @@ function holdResults() {
       this.addEventListener('message', (event) => this.#held.has(event.data[0]) && event.stopImmediatePropagation());
     }
     postMessage(message, transfer) {
-      if (message[1] === 'worker_analyze' && 'hold' in document.body.dataset) {
+      if (message[1]?.[0] === analyze && 'hold' in document.body.dataset) {
         this.#held.add(message[0]);
         delete document.body.dataset.hold;
       }
@@ -26,7 +27,7 @@ function holdResults() {
   };
 }
 
-const open = (t, lang) => openPage(t, { lang, prepare: (context) => context.addInitScript(holdResults) });
+const open = (t, lang) => openPage(t, { lang, prepare: (context) => context.addInitScript(holdResults, requestTag('Analyze')) });
 const choose = (page, name, buffer) => page.locator('input[type=file]').first().setInputFiles({ name, mimeType: 'text/plain', buffer });
 const hold = (page) => page.evaluate(() => document.body.setAttribute('data-hold', ''));
 

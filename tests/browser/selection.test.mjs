@@ -3,24 +3,26 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, paste, settled } from './browser.mjs';
 import { details, findings, language, openLesson, outputs, part, parts, pointAtLine, press, together, wholePicture } from './lesson.mjs';
+import { requestTag } from './requests.mjs';
 
 const heading = (page, name) => details(page).getByRole('heading', { level: 2, name, exact: true });
 const closed = (page) => details(page).waitFor({ state: 'hidden' });
 
 // Runs in the page before its own scripts: explanations are asked for only when the test lets them be.
-function holdExplanations() {
+function holdExplanations(explain) {
   const Sound = Worker;
   const held = [];
   globalThis.letThrough = () => held.splice(0).map((send) => send()).length;
   globalThis.Worker = class extends Sound {
     postMessage(message, transfer) {
-      if (message[1] === 'worker_explain') held.push(() => super.postMessage(message, transfer));
+      if (message[1]?.[0] === explain) held.push(() => super.postMessage(message, transfer));
       else super.postMessage(message, transfer);
     }
   };
 }
 
-const held = (t) => openLesson(t, { viewport: { width: 1600, height: 900 }, prepare: (context) => context.addInitScript(holdExplanations) });
+const prepareHold = (context) => context.addInitScript(holdExplanations, requestTag('Explain'));
+const held = (t) => openLesson(t, { viewport: { width: 1600, height: 900 }, prepare: prepareHold });
 const letThrough = (page) => page.evaluate(() => letThrough());
 
 test('a part is explained when it is clicked', async (t) => {

@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openPage } from './browser.mjs';
 import { page as pageFile } from '../../scripts/serve.mjs';
+import { requestTag } from './requests.mjs';
 
 for (const scheme of ['http', 'file']) {
   test(`the page starts from ${scheme}, with one request`, async (t) => {
@@ -19,7 +20,7 @@ for (const scheme of ['http', 'file']) {
   test(`a worker of the page answers calls, from ${scheme}`, async (t) => {
     const { page } = await openPage(t, { scheme });
     const answers = await page.evaluate(
-      () =>
+      (reset) =>
         new Promise((resolve) => {
           const worker = porthole.spawnWorker();
           const seen = [];
@@ -29,10 +30,11 @@ for (const scheme of ['http', 'file']) {
               resolve(seen);
             }
           };
-          worker.postMessage([1, 'worker_reset']);
-          worker.postMessage([2, 'no_such_function', 'x']);
-          worker.postMessage([3, 'worker_reset']);
+          worker.postMessage([1, Uint8Array.of(reset)]);
+          worker.postMessage([2, new Uint8Array()]);
+          worker.postMessage([3, Uint8Array.of(reset)]);
         }),
+      requestTag('Reset'),
     );
     assert.deepEqual(
       answers.map((it) => it[0]),
@@ -40,7 +42,7 @@ for (const scheme of ['http', 'file']) {
       'in the order of the calls',
     );
     assert.equal(answers[0].length, 2, JSON.stringify(answers[0]));
-    assert.match(answers[1][2].message, /not a function/);
+    assert.match(answers[1][2].message, /end of buffer/);
     assert.equal(answers[1][2].panic, null);
     assert.equal(answers[2].length, 2, 'a failed call does not end the worker');
   });
@@ -62,13 +64,13 @@ test('the first screen of a laptop shows a result, a command and what can be pas
 });
 
 test('if the preview cannot be drawn, the start page does without it', async (t) => {
-  const failSample = () => {
+  const failSample = (sample) => {
     const post = Worker.prototype.postMessage;
     Worker.prototype.postMessage = function (message, transfer) {
-      post.call(this, message[1] === 'worker_sample' ? [message[0], 'no_such_function'] : message, transfer);
+      post.call(this, message[1]?.[0] === sample ? [message[0], new Uint8Array()] : message, transfer);
     };
   };
-  const { page } = await openPage(t, { prepare: (context) => context.addInitScript(failSample) });
+  const { page } = await openPage(t, { prepare: (context) => context.addInitScript(failSample, requestTag('Sample')) });
   await page.locator('.start').waitFor();
   await page.locator('.start-preview').waitFor({ state: 'detached' });
   await page.locator('[data-example=lesson]').click();

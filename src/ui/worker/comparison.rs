@@ -6,8 +6,8 @@ use crate::compare::compare;
 use crate::compare::comparison::Comparison;
 use crate::report::{Report, SourceReport};
 use crate::session::Session;
+use crate::ui::worker::protocol::AnalysisOptions;
 use crate::ui::worker::report_summary::ReportSummary;
-use crate::ui::worker::state::AnalysisOptions;
 
 /// The other side of a comparison.
 pub(super) struct OtherSide {

@@ -1,12 +1,11 @@
 //! Keeps what was laid out for the current report, so that resizing the window or returning to a view does not visit every pod again.
 
-use crate::layout::architecture::diagram_request;
-use crate::layout::diagram::{DiagramCache, DiagramRequest, draw_cached};
+use crate::layout::diagram::{DiagramCache, DiagramRequest, diagram_request, draw_cached};
 use crate::layout::layout;
 use crate::layout::request::{LayoutRequest, Picture};
 use crate::layout::scene::Scene;
 use crate::report::Report;
-use crate::wire::encode;
+use crate::ui::worker::protocol::{Response, encode};
 
 /// Must be replaced whenever the report changes.
 #[derive(Default)]
@@ -25,13 +24,14 @@ impl Pictures {
         if request.picture == Picture::Architecture { self.diagram(report, &diagram_request(request)) } else { layout(report, request) }
     }
 
-    /// The bytes of `Some(scene)`.
-    pub fn encoded(&mut self, report: &Report, request: &LayoutRequest) -> &[u8] {
-        if self.encoded.iter().all(|(of, _)| of != request) {
-            self.encoded.retain(|(of, _)| of.picture != request.picture);
-            let bytes = encode(&Some(self.scene(report, request)));
-            self.encoded.push((request.clone(), bytes));
+    /// The encoded [`Response::Scene`].
+    pub fn scene_response(&mut self, report: &Report, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
+        if let Some((_, bytes)) = self.encoded.iter().find(|(cached, _)| cached == request) {
+            return Ok(bytes.clone());
         }
-        self.encoded.iter().find(|(of, _)| of == request).map_or(&[], |(_, bytes)| bytes)
+        self.encoded.retain(|(cached, _)| cached.picture != request.picture);
+        let bytes = encode(&Response::Scene(self.scene(report, request)))?;
+        self.encoded.push((request.clone(), bytes.clone()));
+        Ok(bytes)
     }
 }

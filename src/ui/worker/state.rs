@@ -4,13 +4,10 @@ use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
 use std::ops::ControlFlow;
 
-use serde::{Deserialize, Serialize};
-
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::span::Span;
 use crate::base::visible::reveal_for_page;
 use crate::compare::follow_up::Conversation;
-use crate::diagnose::dismissal::Dismissal;
 use crate::explain::connection::{Connection, connection};
 use crate::explain::explanation::Explanation;
 use crate::explain::find::find;
@@ -30,7 +27,6 @@ use crate::link::notes::Notes;
 use crate::link::review::review_text;
 use crate::link::{Handover, ShareInput, aliases, for_file, for_link, masked_secrets};
 use crate::model::object_ref::ObjectRef;
-use crate::parse::correction::Correction;
 use crate::redact::aliases::HideOptions;
 use crate::redact::hit::Tally;
 use crate::redact::masks::Masks;
@@ -43,6 +39,7 @@ use crate::ui::route::parse_part;
 use crate::ui::worker::comparison::OtherSide;
 use crate::ui::worker::masked::MaskedCopy;
 use crate::ui::worker::pictures::Pictures;
+use crate::ui::worker::protocol;
 use crate::ui::worker::report_summary::ReportSummary;
 use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
@@ -51,30 +48,13 @@ use crate::whatif::{self, Course};
 /// A line longer than this is cut for the screen: a whole JSON file can be one line.
 const SHOWN_CHARS: usize = 4_000;
 
-/// How the inputs are to be looked at.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AnalysisOptions {
-    /// What the user says of blocks.
-    pub corrections: Vec<Correction>,
-    /// What the user has dismissed.
-    pub dismissals: Vec<Dismissal>,
-    /// The cluster to show, by its place among those of the text.
-    pub cluster: usize,
-    /// Of two texts that are compared, whether the older is to be shown.
-    pub older: bool,
-    /// Whether the first of them is the newer, where nothing in them tells.
-    pub turned: bool,
-    /// Whether the window is as narrow as a phone's.
-    pub narrow: bool,
-}
-
 /// The inputs of the page and the report on them.
 #[derive(Default)]
 pub struct WorkerState {
     session: Session,
     report: Option<Report>,
     /// How they were looked at last.
-    seen: AnalysisOptions,
+    seen: protocol::AnalysisOptions,
     talk: Conversation,
     book: TableData,
     /// The text to compare with.
@@ -144,7 +124,7 @@ impl WorkerState {
     }
 
     /// What the page shows at once. Reads all inputs, unless only another look at the same is wanted.
-    pub fn analyze(&mut self, wish: AnalysisOptions) -> (ReportSummary<'_>, Scene) {
+    pub fn analyze(&mut self, wish: protocol::AnalysisOptions) -> (ReportSummary<'_>, Scene) {
         self.turn_back();
         self.masked.take();
         self.session.dismiss(wish.dismissals.clone());
@@ -186,9 +166,12 @@ impl WorkerState {
         self.report.as_ref().map(|report| self.pictures.borrow_mut().scene(report, request))
     }
 
-    /// The bytes of [`Self::scene`]. The last scene of each picture is kept.
-    pub fn encoded_scene(&mut self, request: &LayoutRequest) -> Vec<u8> {
-        self.report.as_ref().map_or_else(|| wire::encode(&None::<Scene>), |it| self.pictures.get_mut().encoded(it, request).to_vec())
+    /// [`Self::scene`] as an encoded response. The last one of each view is cached.
+    pub(super) fn scene_response(&mut self, request: &LayoutRequest) -> postcard::Result<Vec<u8>> {
+        match &self.report {
+            Some(report) => self.pictures.get_mut().scene_response(report, request),
+            None => protocol::encode(&protocol::Response::NoReport),
+        }
     }
 
     /// The architecture, laid out for a room; `None` where nothing was read.

@@ -1,0 +1,199 @@
+//! One typed method for each request. `WorkerState` documents the results.
+
+use wasm_bindgen::JsValue;
+
+use crate::base::i18n::{Lang, Phrase};
+use crate::explain::connection::Connection;
+use crate::explain::explanation::Explanation;
+use crate::explain::incident::Group;
+use crate::layout::diagram::DiagramRequest;
+use crate::layout::request::LayoutRequest;
+use crate::layout::scene::Scene;
+use crate::layout::table::{Rows, RowsRequest};
+use crate::link::Handover;
+use crate::model::object_ref::ObjectRef;
+use crate::model::part::PartId;
+use crate::redact::aliases::HideOptions;
+use crate::redact::hit::Tally;
+use crate::teach::drill::exercise::Reply;
+use crate::teach::drill::sheet::{Made, Opened};
+use crate::teach::lesson::{Question, Step};
+use crate::ui::route::part_word;
+use crate::ui::worker::client::{Body, Client, invalid_response};
+use crate::ui::worker::fault::Fault;
+use crate::ui::worker::protocol::{AnalysisOptions, Request, Response};
+use crate::ui::worker::report_summary::ReportSummary;
+use crate::whatif::Course;
+use crate::whatif::failure::Failure;
+
+/// The content of a response of the given variant. Any other variant is an error.
+macro_rules! content {
+    ($variant:ident, $response:expr) => {
+        match $response {
+            Response::$variant(content) => Ok(content),
+            _ => Err(invalid_response()),
+        }
+    };
+}
+
+impl Client {
+    /// Removes all inputs from the worker.
+    pub async fn reset(&self) -> Result<(), Fault> {
+        self.inner.borrow_mut().clear_inputs();
+        self.call(Request::Reset).await.map(drop)
+    }
+
+    /// Sends one input. Bytes are transferred rather than copied; for a file, only the handle is sent.
+    pub async fn add(&self, name: &str, body: Body) -> Result<(), Fault> {
+        self.exchange(Request::Add { name: name.to_owned() }, Some(body)).await.map(drop)
+    }
+
+    /// Starts a comparison: later inputs form the second side.
+    pub async fn aside(&self) -> Result<(), Fault> {
+        // Mark the set as incomplete, so that an interrupted upload restarts.
+        self.inner.borrow_mut().compared_inputs = vec![u32::MAX];
+        self.call(Request::StartComparison).await.map(drop)
+    }
+
+    /// Analyses the inputs and lays out the first scene.
+    pub async fn analyze(&self, options: &AnalysisOptions) -> Result<(ReportSummary<'static>, Scene), Fault> {
+        content!(Analysis, self.call(Request::Analyze(options.clone())).await?)
+    }
+
+    /// Fetches the scene of a view.
+    pub async fn scene(&self, request: &LayoutRequest) -> Result<Scene, Fault> {
+        content!(Scene, self.call(Request::Scene(request.clone())).await?)
+    }
+
+    /// Lays out a scene ahead of time.
+    pub(crate) async fn prepare_scene(&self, request: &LayoutRequest) -> Result<(), Fault> {
+        self.call(Request::PrepareScene(request.clone())).await.map(drop)
+    }
+
+    /// Fetches the architecture diagram, laid out for the requested size.
+    pub async fn diagram(&self, request: &DiagramRequest) -> Result<Scene, Fault> {
+        content!(Scene, self.call(Request::Diagram(request.clone())).await?)
+    }
+
+    /// Fetches the headline and the diagram of a text, without changing the worker's inputs.
+    pub async fn sample(&self, text: &str, request: &DiagramRequest) -> Result<(Phrase, Scene), Fault> {
+        content!(Sample, self.call(Request::Sample { text: text.to_owned(), request: request.clone() }).await?)
+    }
+
+    /// Checks whether a pod or workload can connect to `to`.
+    pub async fn reach(&self, from: &str, to: &str) -> Result<Connection, Fault> {
+        content!(Connection, self.call(Request::Reach { from: from.to_owned(), to: to.to_owned() }).await?)
+    }
+
+    /// Searches for objects.
+    pub async fn find(&self, query: &str) -> Result<Vec<ObjectRef>, Fault> {
+        content!(Objects, self.call(Request::Find { query: query.to_owned() }).await?)
+    }
+
+    /// Fetches rows of the table.
+    pub async fn rows(&self, request: &RowsRequest) -> Result<Rows, Fault> {
+        content!(Rows, self.call(Request::Rows(request.clone())).await?)
+    }
+
+    /// Fetches the explanation of a part.
+    pub async fn explain(&self, part: &PartId) -> Result<Explanation, Fault> {
+        content!(Explanation, self.call(Request::Explain { part: part_word(part) }).await?)
+    }
+
+    /// Fetches the fault view of the incident with this index.
+    pub async fn fault(&self, incident: usize) -> Result<Vec<Group>, Fault> {
+        content!(Fault, self.call(Request::Fault { incident }).await?)
+    }
+
+    /// Simulates failures.
+    #[allow(clippy::ptr_arg, reason = "the signature is released")]
+    pub async fn course(&self, failures: &Vec<Failure>) -> Result<Course, Fault> {
+        content!(Course, self.call(Request::Course(failures.clone())).await?)
+    }
+
+    /// Fetches the steps of the guided lesson.
+    pub async fn steps(&self) -> Result<Vec<Step>, Fault> {
+        content!(Steps, self.call(Request::Steps).await?)
+    }
+
+    /// Fetches a set of questions about the cluster.
+    pub async fn lesson(&self, set: u32) -> Result<Vec<Question>, Fault> {
+        content!(Questions, self.call(Request::Lesson { set }).await?)
+    }
+
+    /// Fetches the number of secrets in each text.
+    pub async fn secrets(&self) -> Result<Vec<Vec<Tally>>, Fault> {
+        content!(Secrets, self.call(Request::Secrets).await?)
+    }
+
+    /// Fetches lines `from..to` of a source.
+    pub async fn lines(&self, source: u32, from: u32, to: u32) -> Result<Vec<String>, Fault> {
+        content!(Lines, self.call(Request::Lines { source, from, to }).await?)
+    }
+
+    /// Fetches the input with this index in the form that may be stored: a `Uint8Array`, or `undefined` if it is too large. `beside`
+    /// selects the second side of a comparison.
+    pub async fn storable(&self, input: u32, beside: bool) -> Result<JsValue, Fault> {
+        let buffers = self.exchange(Request::Storable { input: input as usize, beside }, None).await?;
+        Ok(buffers.get(1))
+    }
+
+    /// Opens a drill.
+    pub async fn drill(&self, payload: &str) -> Result<Opened, Fault> {
+        content!(OpenedDrill, self.call(Request::OpenDrill { payload: payload.to_owned() }).await?)
+    }
+
+    /// Runs a command in a drill.
+    pub async fn drill_ask(&self, payload: &str, command: &str) -> Result<Reply, Fault> {
+        let request = Request::RunDrillCommand { payload: payload.to_owned(), command: command.to_owned() };
+        content!(DrillReply, self.call(request).await?)
+    }
+
+    /// Fetches completions for the last word of a command.
+    pub async fn drill_complete(&self, payload: &str, command: &str) -> Result<Vec<String>, Fault> {
+        let request = Request::CompleteDrillCommand { payload: payload.to_owned(), command: command.to_owned() };
+        content!(Completions, self.call(request).await?)
+    }
+
+    /// Fetches the whole report as JSON or Markdown.
+    pub async fn report(&self, as_json: bool, lang: Lang) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Report { as_json, lang }).await?)
+    }
+
+    /// Fetches a short summary of an incident that ends with `link`.
+    pub async fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Summary { incident, lang, hide, link: link.to_owned() }).await?)
+    }
+
+    /// Packs the inputs for sharing: all of them for a file (`whole`), or an excerpt for a link.
+    pub async fn share(&self, whole: bool, hide: HideOptions) -> Result<Handover, Fault> {
+        content!(Handover, self.call_masked(Request::Share { whole, hide }).await?)
+    }
+
+    /// Fetches the number of occurrences of each mask.
+    pub(crate) async fn mask_counts(&self) -> Result<Vec<usize>, Fault> {
+        content!(MaskCounts, self.call_masked(Request::MaskCounts).await?)
+    }
+
+    /// Fetches the text that a shared file contains.
+    pub(crate) async fn file_text(&self, hide: HideOptions) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::FileText(hide)).await?)
+    }
+
+    /// Creates a drill from the inputs.
+    pub async fn make_drill(&self, question: &str) -> Result<Made, Fault> {
+        content!(MadeDrill, self.call_masked(Request::MakeDrill { question: question.to_owned() }).await?)
+    }
+
+    /// Replaces names and addresses with pseudonyms in a text that was generated from the report.
+    pub async fn disguise(&self, text: &str, hide: HideOptions) -> Result<String, Fault> {
+        content!(Text, self.call_masked(Request::Disguise { text: text.to_owned(), hide }).await?)
+    }
+
+    /// For requests whose result leaves the page. The masks are sent each time, because the worker may have been restarted.
+    async fn call_masked(&self, request: Request) -> Result<Response<'static>, Fault> {
+        let masks = self.masks().texts().to_vec();
+        self.call(Request::SetMasks(masks)).await?;
+        self.call(request).await
+    }
+}

@@ -1,0 +1,146 @@
+//! The messages between the page and its worker, encoded with postcard. Both sides run the same build, so the format has no version.
+//!
+//! Inputs and storable texts can be very large. They travel next to the encoded message, so that the browser can transfer them instead of
+//! copying them; `boot/worker.js` describes the envelope.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use crate::base::i18n::{Lang, Phrase};
+use crate::diagnose::dismissal::Dismissal;
+use crate::explain::connection::Connection;
+use crate::explain::explanation::Explanation;
+use crate::explain::incident::Group;
+use crate::layout::diagram::DiagramRequest;
+use crate::layout::request::LayoutRequest;
+use crate::layout::scene::Scene;
+use crate::layout::table::{Rows, RowsRequest};
+use crate::link::Handover;
+use crate::model::object_ref::ObjectRef;
+use crate::parse::correction::Correction;
+use crate::redact::aliases::HideOptions;
+use crate::redact::hit::Tally;
+use crate::teach::drill::exercise::Reply;
+use crate::teach::drill::sheet::{Made, Opened};
+use crate::teach::lesson::{Question, Step};
+use crate::ui::worker::report_summary::ReportSummary;
+use crate::whatif::Course;
+use crate::whatif::failure::Failure;
+
+/// A message from the page to the worker. Most variants call the method of the same name on `WorkerState`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Request {
+    /// Removes all inputs.
+    Reset,
+    /// Adds the input that is attached to the message.
+    Add { name: String },
+    /// Starts a comparison: later inputs form the second side.
+    StartComparison,
+    Analyze(AnalysisOptions),
+    Scene(LayoutRequest),
+    /// Lays out a scene ahead of time, so that a later [`Self::Scene`] is served from the cache.
+    PrepareScene(LayoutRequest),
+    Diagram(DiagramRequest),
+    /// Analyses a text on its own, without changing the worker's inputs.
+    Sample { text: String, request: DiagramRequest },
+    Reach { from: String, to: String },
+    Find { query: String },
+    Rows(RowsRequest),
+    /// `part` is written as in the page's URL.
+    Explain { part: String },
+    Fault { incident: usize },
+    Course(Vec<Failure>),
+    Steps,
+    Lesson { set: u32 },
+    Secrets,
+    Lines { source: u32, from: u32, to: u32 },
+    /// The text is attached to the response, unless it is too large to store.
+    Storable { input: usize, beside: bool },
+    SetMasks(Vec<String>),
+    MaskCounts,
+    Report {
+        as_json: bool,
+        #[serde(with = "LangDef")]
+        lang: Lang,
+    },
+    Summary {
+        incident: usize,
+        #[serde(with = "LangDef")]
+        lang: Lang,
+        hide: HideOptions,
+        link: String,
+    },
+    Share { whole: bool, hide: HideOptions },
+    FileText(HideOptions),
+    Disguise { text: String, hide: HideOptions },
+    MakeDrill { question: String },
+    /// Every drill request carries the drill's payload, so that a restarted worker can continue it.
+    OpenDrill { payload: String },
+    RunDrillCommand { payload: String, command: String },
+    CompleteDrillCommand { payload: String, command: String },
+}
+
+/// The worker's answer to one [`Request`]. It borrows from the report when it is encoded, and owns its data when it is decoded.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Response<'a> {
+    /// The request has no result.
+    Done,
+    /// The request needs a report, but the worker has none, for example because it was restarted.
+    NoReport,
+    Analysis((ReportSummary<'a>, Scene)),
+    Scene(Scene),
+    /// The headline and the diagram.
+    Sample((Phrase, Scene)),
+    Connection(Connection),
+    Objects(Vec<ObjectRef>),
+    Rows(Rows),
+    Explanation(Explanation),
+    Fault(Vec<Group>),
+    Course(Course),
+    Steps(Vec<Step>),
+    Questions(Vec<Question>),
+    Secrets(Vec<Vec<Tally>>),
+    Lines(Vec<String>),
+    MaskCounts(Vec<usize>),
+    Text(String),
+    Handover(Handover),
+    MadeDrill(Made),
+    OpenedDrill(Opened),
+    DrillReply(Reply),
+    Completions(Vec<String>),
+}
+
+/// The user's settings for an analysis.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AnalysisOptions {
+    /// The user's corrections of how blocks were recognised.
+    pub corrections: Vec<Correction>,
+    /// The findings that the user has dismissed.
+    pub dismissals: Vec<Dismissal>,
+    /// Index of the cluster to show, if the inputs contain several.
+    pub cluster: usize,
+    /// In a comparison, whether to show the older side.
+    pub older: bool,
+    /// In a comparison, whether the first side is the newer one. Only used if the texts do not show their order.
+    pub turned: bool,
+    /// Whether the window is as narrow as a phone's.
+    pub narrow: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Lang")]
+enum LangDef {
+    En,
+    Zh,
+}
+
+/// Encodes a message.
+pub fn encode<T: Serialize>(message: &T) -> postcard::Result<Vec<u8>> {
+    postcard::to_allocvec(message)
+}
+
+/// Decodes a message. Trailing bytes are an error.
+pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<T> {
+    let (message, rest) = postcard::take_from_bytes(bytes)?;
+    if rest.is_empty() { Ok(message) } else { Err(postcard::Error::DeserializeBadEncoding) }
+}
