@@ -1,5 +1,5 @@
-//! Two [`Report`]s on one cluster → what differs, for better or worse, and the story of its incidents.
-//! Knows operations; does not know the page, nor how a text was written.
+//! Compares two [`Report`]s of one cluster: which objects changed, for better or worse, and how the incidents developed. Independent of the
+//! page and of the input formats.
 
 mod changed;
 pub mod comparison;
@@ -18,8 +18,8 @@ use crate::compare::side::Side;
 use crate::phrase;
 use crate::report::Report;
 
-/// Compares two reports. The sources of the second are numbered on from those of the first, so that each line is of one text only.
-/// Where nothing tells which is the older, the first is taken for it, unless it is `turned`.
+/// Compares two reports. The second report's source ids must continue after the first's, so that every span identifies one text. If the
+/// texts do not show which is older, the first is assumed to be, or the second if `turned` is set.
 pub fn compare(first: &Report, second: &Report, turned: bool) -> Comparison {
     let (one, other, kin) = kin::choose_clusters(first, second);
     let (swapped, known_by) = when::is_second_older(one.0, other.0);
@@ -41,7 +41,7 @@ pub fn compare(first: &Report, second: &Report, turned: bool) -> Comparison {
     res
 }
 
-/// The thing that matters most: of the incidents, else of the objects.
+/// The most important change: that of an incident if there is one, otherwise that of an object.
 fn headline(it: &Comparison) -> (Trend, Phrase) {
     if let Some(first) = it.story.first() {
         return (first.trend, words::labelled(first.fate.label(), &first.headline));

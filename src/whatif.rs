@@ -1,7 +1,7 @@
-//! What happens if a part of this cluster fails: a course of moments from the failure on, each with the rule behind it and its timing.
-//! Nothing is claimed that the text does not show: what is assumed is said, and what would show more is asked for.
+//! Simulates failures in the cluster. The result is a timeline of moments, each with its timing and the Kubernetes rule behind it. Anything
+//! that the text does not show is listed as an assumption, with the command that would confirm it.
 //!
-//! Order matters. Without a majority of etcd or without an API server no controller can write, so nothing else in the course happens.
+//! Order matters: without etcd quorum or an API server no controller can write, so none of the usual reactions happen.
 
 mod control_plane;
 mod controller;
@@ -38,7 +38,7 @@ pub use crate::whatif::drain::{DrainVerdict, drain_verdict};
 use crate::whatif::failure::Failure;
 use crate::whatif::situation::{Known, Situation};
 
-/// What follows from some failures that happen at the same moment.
+/// The consequences of one or more simultaneous failures.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Course {
     /// What fails.
@@ -47,17 +47,17 @@ pub struct Course {
     pub title: Phrase,
     /// What is lost, and for how long, in a sentence or two.
     pub outcome: Phrase,
-    /// What happens when, in order.
+    /// The timeline, in order.
     pub moments: Vec<Moment>,
     /// What still works, and why.
     pub works: Vec<Phrase>,
-    /// What is taken for granted because the text does not show it.
+    /// Assumptions about what the text does not show.
     pub assumptions: Vec<Phrase>,
-    /// The commands that would show it.
+    /// The commands that would confirm the assumptions.
     pub ask: Vec<Step>,
-    /// How much is lost.
+    /// The size of the loss, for ranking.
     pub loss: Loss,
-    /// What users lose, the most important first: a pod of each workload that is down, then what leads to it.
+    /// What users lose, most important first: one pod of each workload that is down, then the routes and Services in front of it.
     pub affected: Vec<ObjectRef>,
 }
 
@@ -70,45 +70,45 @@ pub struct Moment {
     pub to: u32,
     /// What happens.
     pub what: Phrase,
-    /// The rule behind it, with its timing.
+    /// The Kubernetes rule that causes it, including its timing.
     pub rule: Phrase,
-    /// Where the rule is written down.
+    /// The URL that documents the rule.
     pub source: String,
-    /// The objects that it touches, and what becomes of them.
+    /// The affected objects and their fates.
     pub touched: Vec<(ObjectRef, Fate)>,
-    /// What somebody must do; empty where it goes on by itself.
+    /// The required manual action; empty if none is needed.
     pub act: Phrase,
-    /// The command for it.
+    /// The commands for that action.
     pub run: Vec<Step>,
 }
 
-/// What becomes of an object.
+/// What happens to an object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Fate {
     /// It stops.
     Stopped,
-    /// It runs on, but nobody reaches it.
+    /// It keeps running, but is unreachable.
     CutOff,
-    /// The cluster knows that it is lost, and sends it no requests.
+    /// The cluster has detected the loss and stops routing requests to it.
     Out,
-    /// It, or what should replace it, waits for somebody to act.
+    /// It or its replacement needs manual intervention.
     Stuck,
-    /// Another takes its place.
+    /// It is replaced.
     Replaced,
-    /// It goes on, with nothing to spare.
+    /// It keeps working, but is degraded.
     Weaker,
-    /// It takes over pods of others.
+    /// The node receives replacement pods.
     Gets,
 }
 
-/// How much is lost; the greater, the worse.
+/// The size of a loss; greater is worse.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Loss {
-    /// 3: nothing can be changed any more; 2: nobody reaches the API servers; 1: the cluster's DNS or its way in is down.
+    /// 3: all writes fail; 2: the API servers are unreachable; 1: cluster DNS or ingress is down; otherwise 0.
     pub grave: u32,
-    /// Workloads without a pod until somebody acts.
+    /// Workloads that are down until an operator intervenes.
     pub stuck: u32,
-    /// Workloads without a pod until they are replaced.
+    /// Workloads that are down until their pods are replaced.
     pub down: u32,
     /// Pods that stop.
     pub pods: u32,
@@ -134,30 +134,29 @@ impl Moment {
         }
     }
 
-    /// The pods that move, each with a node that could take it. The nodes are touched in the order of the pods that they receive.
+    /// The pods that move, each with a node that could take it. `touched` lists those nodes in the same order as their pods.
     pub(crate) fn moves(&self) -> impl Iterator<Item = (&ObjectRef, &ObjectRef)> {
         let with = move |wanted: Fate| self.touched.iter().filter(move |(_, fate)| *fate == wanted).map(|(id, _)| id);
         with(Fate::Replaced).zip(with(Fate::Gets))
     }
 
-    /// Something that happens in that time, by a rule that is written down there.
     fn new((from, to): (u32, u32), what: Phrase, rule: Phrase, source: &str) -> Self {
         Self { from, to, what, rule, source: source.to_owned(), ..Self::default() }
     }
 
-    /// What becomes of these.
+    /// Records the fate of some objects.
     fn touch<'a>(mut self, objects: impl IntoIterator<Item = &'a ObjectRef>, fate: Fate) -> Self {
         self.touched.extend(objects.into_iter().map(|id| (id.clone(), fate)));
         self
     }
 
-    /// What somebody must do.
+    /// Sets the required manual action.
     fn act(mut self, act: Phrase) -> Self {
         self.act = act;
         self
     }
 
-    /// The command for it.
+    /// Adds the commands for that action.
     fn run(mut self, steps: impl IntoIterator<Item = Step>) -> Self {
         self.run.extend(steps);
         self
@@ -165,7 +164,7 @@ impl Moment {
 }
 
 impl Course {
-    /// Something is assumed, and a command would show it.
+    /// Records an assumption and the command that would confirm it, without duplicates.
     fn assume(&mut self, what: Phrase, ask: Option<Step>) {
         if !self.assumptions.contains(&what) {
             self.assumptions.push(what);
@@ -184,7 +183,7 @@ pub fn clock(secs: u32) -> Phrase {
     }
 }
 
-/// What follows if all of that fails at the same moment.
+/// Simulates the given failures happening at the same time.
 pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     let known = Known::new(cluster);
     let situation = Situation::new(&known, failures);
@@ -197,7 +196,7 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
         affected: lost.impact.objects.clone(),
         ..Course::default()
     };
-    // What fails comes first, unless it stops everything else.
+    // The sort below is stable. List the node failure first, unless the whole control plane stops.
     if situation.control.writes() {
         nodes::tell(&situation, &lost, &mut course);
         control_plane::tell(&situation, &mut course);

@@ -14,7 +14,7 @@ use crate::model::cluster::Other;
 use crate::model::node::Node;
 use crate::model::pod::Pod;
 
-/// How many lines are quoted for each side.
+/// Maximum number of lines quoted for each side.
 const MOST_LINES: usize = 3;
 
 /// The difference between two observations of an object, without fields that always change.
@@ -70,7 +70,7 @@ fn pod(old: &Pod, new: &Pod) -> Vec<Change> {
     changes
 }
 
-/// Containers that run another image.
+/// The containers whose image changed.
 pub(super) fn images(old: &Pod, new: &Pod) -> Vec<Change> {
     let image = |pod: &Pod, name: &str| pod.containers.iter().find(|it| it.name == name).and_then(|it| it.image.clone());
     let both = new.containers.iter().filter_map(|it| Some((it, image(old, &it.name)?, it.image.clone()?)));
@@ -135,7 +135,7 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
     changes
 }
 
-/// Its state, to compare: ready, schedulable, few bad conditions.
+/// A node's health as a sort key, where greater is better: ready, schedulable, fewer bad conditions.
 fn standing(node: &Node) -> Option<(bool, bool, usize)> {
     let ready = node.is_ready()?;
     let cordoned = node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"));

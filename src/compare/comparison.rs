@@ -66,7 +66,7 @@ pub enum Trend {
 }
 
 impl Trend {
-    /// The word for it.
+    /// The display label.
     pub const fn label(self) -> Text {
         match self {
             Self::Worse => text!("Worse", "变差"),
@@ -79,9 +79,7 @@ impl Trend {
 /// How an incident changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chapter {
-    /// What.
     pub fate: Turn,
-    /// Which way that is.
     pub trend: Trend,
     /// The highest severity of the incident, before and after.
     pub severity: Severity,
@@ -111,7 +109,7 @@ pub enum Turn {
 }
 
 impl Turn {
-    /// The word for it.
+    /// The display label.
     pub const fn label(self) -> Text {
         match self {
             Self::New => text!("New", "新出现"),
@@ -128,11 +126,10 @@ impl Turn {
 /// How a finding changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Point {
-    /// What.
     pub fate: Turn,
-    /// In words.
+    /// A description of the change.
     pub what: Phrase,
-    /// What it is about.
+    /// The objects of the finding.
     pub objects: Vec<ObjectRef>,
     /// The line of the older text.
     pub before: Option<Evidence>,
@@ -143,9 +140,7 @@ pub struct Point {
 /// How an object or the pods of a workload changed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Difference {
-    /// What.
     pub fate: ObjectChange,
-    /// Which way that is.
     pub trend: Trend,
     /// The name of the object or workload.
     pub name: String,
@@ -197,11 +192,9 @@ pub struct Field {
 pub struct OnlyInOne {
     /// Whether it is the newer text that has them.
     pub in_newer: bool,
-    /// What they are.
     pub kind: Kind,
-    /// How many.
     pub count: usize,
-    /// That, in words.
+    /// A description for the user.
     pub what: Phrase,
     /// The command that lists them.
     pub command: String,

@@ -1,4 +1,4 @@
-//! Diagnosis as a conversation: what the user pastes next answers what was open before.
+//! Tracks successive pastes, so that each one can answer the questions that the previous diagnosis left open.
 
 use crate::base::span::{SourceId, Span};
 use crate::diagnose::diagnosis::Diagnosis;
@@ -7,7 +7,7 @@ use crate::diagnose::follow_up::{Answer, Outcome, Round, answered_by_hand, follo
 use crate::phrase;
 use crate::report::{ANSWER, Report, SourceReport, answered};
 
-/// What was said so far in a sitting.
+/// The state of the diagnosis across the pastes of one session.
 #[derive(Default)]
 pub struct Conversation {
     /// The texts that were read: names and digests, in order.
@@ -17,7 +17,7 @@ pub struct Conversation {
 }
 
 impl Conversation {
-    /// Takes the report on some texts. If they begin with those of before, the others answer what was open; else it begins anew.
+    /// Records a report. If `texts` extends the previous texts, the new ones start a round of answers. Unrelated texts reset the rounds.
     pub fn add_report(&mut self, texts: Vec<(String, u64)>, report: &Report) {
         let more = texts.len() > self.texts.len() && texts.starts_with(&self.texts);
         match &self.said {
@@ -34,7 +34,7 @@ impl Conversation {
         self.said = Some(report.diagnosis.clone());
     }
 
-    /// What each further paste made of what was said before it, in order.
+    /// One round for each follow-up paste, in order.
     pub fn rounds(&self) -> &[Round] {
         &self.rounds
     }
@@ -56,7 +56,7 @@ pub fn as_output_of(command: &str, text: &str) -> String {
     format!("$ {command}\n{text}")
 }
 
-/// The answer in a word that one of the sources from `first_new` on holds.
+/// The user's typed answer, if one of the sources from `first_new` on contains one.
 fn by_hand(said: &Diagnosis, sources: &[SourceReport], first_new: usize, rounds: &[Round]) -> Option<Answer> {
     let new = sources.get(first_new..)?;
     let (at, block) = new.iter().enumerate().find_map(|(at, it)| Some((at, it.blocks.iter().find(|it| it.format == ANSWER)?)))?;

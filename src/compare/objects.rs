@@ -17,7 +17,7 @@ use crate::model::query::workload::replica_set;
 struct Rest<'a> {
     old: Vec<AnyObject<'a>>,
     new: Vec<AnyObject<'a>>,
-    /// How many both have under one name.
+    /// Number of objects that both texts have under the same name.
     kept: usize,
 }
 
@@ -27,7 +27,7 @@ pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference
     let mut unseen: Map<(bool, &Kind), (usize, Option<&str>)> = Map::new();
     for (key, mut rest) in rests(older, newer, &mut found) {
         let (kind, space, _) = key;
-        // Without a list that would show them, they may exist.
+        // An object may exist on the other side unless a complete list omits it.
         for (in_newer, other, things) in [(true, older, &mut rest.new), (false, newer, &mut rest.old)] {
             if !things.is_empty() && other.list_of(kind, space).is_none() {
                 let slot = unseen.slot((in_newer, kind), || (0, space));

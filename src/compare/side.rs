@@ -36,7 +36,7 @@ impl<'a> AnyObject<'a> {
         }
     }
 
-    /// The clearest line.
+    /// The line that best shows the object's state.
     pub fn line(self) -> Span {
         match self {
             Self::Pod(it) => queries::pod_line(it),
@@ -166,7 +166,7 @@ impl<'a> Side<'a> {
         self.by_name.get(key).copied().or_else(|| self.by_family.get(family)?.first().copied())
     }
 
-    /// The block with a line.
+    /// The block that contains a span.
     pub fn block(&self, span: Span) -> Option<&'a BlockReport> {
         let source = self.sources.get(span.source.0.checked_sub(self.first)? as usize)?;
         source.blocks.iter().find(|it| (it.lines.0..=it.lines.1).contains(&span.line))
@@ -185,13 +185,13 @@ impl<'a> Side<'a> {
         self.sources.iter().flat_map(|it| &it.blocks)
     }
 
-    /// Whether it shows an object in full, not just as a row.
+    /// Whether the text shows the object in full, not just as a row.
     pub fn describes(&self, thing: AnyObject<'a>) -> bool {
         thing.sightings().iter().filter_map(|it| self.block(*it)).any(|it| matches!(it.format.as_str(), "describe" | "objects"))
     }
 }
 
-/// The name of a `CronJob` run without the minute at its end.
+/// Strips the timestamp that a `CronJob` appends to the names of its Jobs.
 fn without_run(name: &str) -> &str {
     let run = |it: &str| (8..=10).contains(&it.len()) && it.bytes().all(|byte| byte.is_ascii_digit());
     name.rsplit_once('-').filter(|(_, last)| run(last)).map_or(name, |(rest, _)| rest)

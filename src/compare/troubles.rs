@@ -31,7 +31,7 @@ impl<'a> Troubles<'a> {
         res
     }
 
-    /// The same finding in this text as one of the other.
+    /// The index of the finding in this text that matches `finding` from the other side, `of`.
     pub fn counterpart(&self, finding: &'a Finding, of: &Side<'a>) -> Option<usize> {
         let of_rule = |object| self.by_rule.get(&(finding.rule.as_str(), of.family_key(object)));
         let all: Vec<usize> = finding.objects().filter_map(of_rule).flatten().copied().collect();
@@ -42,7 +42,7 @@ impl<'a> Troubles<'a> {
         all.iter().find(alike).or(all.first()).copied()
     }
 
-    /// A finding about the same object that the other text, with the findings `known`, does not have.
+    /// A different finding about the same object, which the other side's findings, `known`, do not include.
     pub fn closer(&self, finding: &'a Finding, of: &Side<'a>, known: &Self) -> Option<usize> {
         if finding.subject.kind == Kind::Cluster {
             return None;

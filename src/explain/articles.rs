@@ -1,4 +1,4 @@
-//! The articles, one file each, and which one belongs to a product.
+//! The articles, one per file, and their lookup by id, name or product.
 
 use crate::base::kind::Kind;
 use crate::explain::article::Article;
@@ -83,7 +83,7 @@ articles! {
     tigera_operator,
 }
 
-/// What else people call the subject of an article, by its id; in both languages, besides its own name and the names of its kind.
+/// Synonyms for each article id in both languages, in addition to the article's own name and the names of its kind.
 const OTHER_NAMES: &[(&str, &[&str])] = &[
     ("admission-webhook", &["webhook", "mutating webhook", "validating webhook"]),
     ("autoscaling", &["autoscaler", "自动扩缩", "自动扩缩容"]),
@@ -118,12 +118,12 @@ const OTHER_NAMES: &[(&str, &[&str])] = &[
     ("taint", &["toleration", "污点", "容忍度"]),
 ];
 
-/// What else people call the subject of an article.
+/// The synonyms for an article.
 pub fn other_names(id: &str) -> &'static [&'static str] {
     OTHER_NAMES.iter().find(|(of, _)| *of == id).map_or(&[], |(_, names)| names)
 }
 
-/// A name without what people leave out or write differently: `static-pod`, `Static Pod` and `staticpod` are one.
+/// Normalises a name, so that `static-pod`, `Static Pod` and `staticpod` are equal.
 pub(super) fn plain(name: &str) -> String {
     name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }

@@ -37,7 +37,7 @@ pub fn find(report: &Report, query: &str) -> Vec<ObjectRef> {
     let pods = cluster.pods.values().filter(|pod| fits(&pod.id, &|word| pod_has(cluster, pod, word))).map(|it| &it.id);
     let nodes = cluster.nodes.values().filter(|node| fits(&node.id, &|word| node_has(node, word))).map(|it| &it.id);
     let others = cluster.others.values().filter(|other| fits(&other.id, &|word| other_has(other, word))).map(|it| &it.id);
-    // What is missing is looked for as well.
+    // Also search the control-plane pods that are missing.
     let control_plane =
         cluster.topology.control_plane.iter().flat_map(|it| [&it.api_server, &it.etcd, &it.controller_manager, &it.scheduler]);
     let absent = control_plane.filter_map(|it| match it {

@@ -119,7 +119,7 @@ fn missed(flag: &Flag, command: &Command<'_>) -> Option<FlagNote> {
     Some(noted(flag.name, Some(*flag), Some(opinion)))
 }
 
-/// A note on a flag, still without its value.
+/// A note for a flag, with the value and evidence left empty.
 fn noted(name: &str, flag: Option<Flag>, opinion: Option<Opinion>) -> FlagNote {
     FlagNote {
         flag: name.to_owned(),

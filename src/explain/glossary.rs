@@ -15,7 +15,7 @@ use crate::text;
 
 const TABLE: &str = include_str!("glossary.txt");
 
-/// The sort of a word.
+/// The category of a glossary word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TermKind {
     /// A kind of object, by any name that kubectl accepts.
@@ -49,7 +49,7 @@ impl TermKind {
         }
     }
 
-    /// Its name, to show.
+    /// The display name.
     pub const fn name(self) -> Text {
         match self {
             Self::Kind => text!("resource kind", "资源类型"),
@@ -63,7 +63,7 @@ impl TermKind {
     }
 }
 
-/// The meaning of a word of that sort; case does not matter. Also understands `Init:2/3`, `Init:Error`, `ExitCode:1`, `Signal:9`, `pvc`.
+/// The meaning of a word in a category, ignoring case. Also understands `Init:2/3`, `Init:Error`, `ExitCode:1`, `Signal:9` and `pvc`.
 pub fn term_meaning(sort: TermKind, word: &str) -> Option<Phrase> {
     if sort == TermKind::Kind {
         let kind = Kind::parse(word);
@@ -90,7 +90,7 @@ pub fn term_meaning(sort: TermKind, word: &str) -> Option<Phrase> {
     find(sort, word)
 }
 
-/// An exit code above 128 without a line of its own, explained by its signal.
+/// Explains an exit code above 128 that has no entry of its own by its signal.
 fn by_signal(code: &str) -> Option<Phrase> {
     let number = code.parse::<u32>().ok()?.checked_sub(128)?.to_string();
     let (_, words, means) = entries().find(|(sort, words, _)| *sort == TermKind::Signal && words.split(", ").next() == Some(&number))?;
@@ -104,12 +104,12 @@ fn find(sort: TermKind, word: &str) -> Option<Phrase> {
         .map(|(.., phrase)| phrase)
 }
 
-/// Every meaning of a word, with its sort.
+/// Every meaning of a word, with its category.
 pub fn meanings(word: &str) -> Vec<(TermKind, Phrase)> {
     TermKind::ALL.into_iter().filter_map(|sort| Some((sort, term_meaning(sort, word)?))).collect()
 }
 
-/// The lines of the table: sort, words, meaning.
+/// The glossary entries: category, words and meaning.
 pub fn entries() -> impl Iterator<Item = (TermKind, &'static str, Phrase)> {
     TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).filter_map(read)
 }

@@ -1,5 +1,5 @@
-//! What an incident looks like, as a picture made of words: how far the start of a pod got, what a lost node took with it, where the way
-//! from who asks to who should answer is broken. Each state is read from the model; knows neither geometry nor the DOM.
+//! The data for drawing an incident: how far a pod's startup got, which pods a lost node took down, or which hop between client and server
+//! fails. Every state comes from the model. Independent of geometry and the DOM.
 
 mod made_of;
 mod node;
@@ -22,40 +22,39 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::report::Report;
 
-/// Things that belong together, under a title.
+/// Related items under a title.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
-    /// What they are.
     pub title: Phrase,
-    /// How they stand to each other.
+    /// How the items relate to each other.
     pub form: Form,
-    /// They.
+    /// The items, in display order.
     pub items: Vec<Item>,
 }
 
-/// How the items of a group stand to each other.
+/// How the items of a group are arranged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
-    /// Steps that follow each other; at most one of them has more to say than its notes.
+    /// Sequential steps. At most one of them is shown in detail.
     Steps,
-    /// One leads to the next, and each has something to say.
+    /// A chain of hops, each with its details.
     Way,
-    /// Side by side, each with what it says.
+    /// Side by side, each with its details.
     Cards,
-    /// Side by side, hardly more than their names.
+    /// Side by side, with little more than their names.
     Tiles,
 }
 
-/// How something is, as far as the text shows it.
+/// The state of an item, as far as the text shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum State {
-    /// Done, or well.
+    /// Completed or healthy.
     Done,
-    /// Broken: here it ends.
+    /// Broken.
     Failed,
-    /// Not as it should be, or not for long.
+    /// Degraded, or only recently healthy.
     Look,
-    /// Not reached: something before it has not been done.
+    /// Not reached, because an earlier step has not completed.
     Waits,
     /// The text does not show it.
     NotShown,
@@ -64,21 +63,19 @@ pub enum State {
 /// A step, an object, or a number of objects.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
-    /// How it is.
     pub state: State,
-    /// What it is called.
     pub name: Phrase,
-    /// What the text tells of it, in a few words each.
+    /// Short facts from the text.
     pub notes: Vec<Phrase>,
-    /// What happens here, in a sentence; empty where that needs no words.
+    /// A one-sentence explanation; may be empty.
     pub why: Phrase,
-    /// The line that shows why it is so.
+    /// The line that proves the state.
     pub line: Option<Span>,
-    /// What would show how it is.
+    /// Commands that would reveal the state.
     pub run: Vec<Step>,
-    /// The object, where it is one.
+    /// Set if the item is a single object.
     pub about: Option<ObjectRef>,
-    /// What stands behind it, or took its place.
+    /// Child items, such as a node's pods or a pod's replacement.
     pub then: Vec<Self>,
 }
 
@@ -88,7 +85,7 @@ impl Item {
         Self { state, name, notes, why: Phrase::default(), line: None, run, about: None, then }
     }
 
-    /// An object under its own name.
+    /// An item for an object, labelled with its name.
     fn of(state: State, id: &ObjectRef) -> Self {
         Self {
             about: Some(id.clone()).filter(|id| !id.is_stand_in() && id.kind != Kind::Cluster),
@@ -101,7 +98,7 @@ impl Item {
         self
     }
 
-    /// A command that shows how it is.
+    /// Adds a command that would reveal the state.
     fn run(mut self, cluster: &Cluster, mut step: Step) -> Self {
         fit(cluster, &mut step);
         self.run.push(step);
@@ -109,7 +106,7 @@ impl Item {
     }
 }
 
-/// The picture of an incident, by its place in the report: what is broken first. Empty where there is no such incident.
+/// The groups for the incident with this index, the broken part first. Empty if there is no such incident.
 pub fn picture(report: &Report, incident: usize) -> Vec<Group> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let Some(incident) = diagnosis.incidents.get(incident) else { return Vec::new() };
@@ -157,7 +154,7 @@ fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
         return nodes.into_iter().chain([group]).collect();
     }
     let mut groups: Vec<Group> = way::group(cluster, root).into_iter().collect();
-    // Of a cause that is about no pod itself, a pod that it hits shows what it does.
+    // If the cause is not about a pod, show its effect on the first affected pod.
     let ends = |id: &ObjectRef| cluster.pods.get(id).is_some_and(|pod| pod_status(pod).starts_with("Terminating"));
     let serves = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);
     let pod = |it: &&Finding| it.objects().find(|id| id.kind == Kind::Pod && !ends(id) && (**id == it.subject || !serves(id))).cloned();
@@ -165,7 +162,7 @@ fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
         groups.extend(start::groups(cluster, &id, finding));
     }
     if groups.is_empty() && root.subject.kind != Kind::Cluster {
-        // A workload whose pods are refused.
+        // For example, a workload whose pods are rejected at admission.
         groups.extend(start::groups(cluster, &root.subject, root));
     }
     if groups.is_empty() {

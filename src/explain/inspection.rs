@@ -10,13 +10,13 @@ use crate::model::part::PartId;
 /// What the text shows of a part, field by field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Inspection {
-    /// The objects that the part stands for.
+    /// The objects that the part represents.
     pub objects: Vec<ObjectRef>,
     /// Its state in a few words: "1/3 ready".
     pub status: Option<Value>,
     /// Whether it is missing or has failed already, so that simulating its failure makes no sense.
     pub is_down: bool,
-    /// Whether the steps of a pod's start concern it.
+    /// Whether to show the stages of pod startup.
     pub shows_start: bool,
     /// Its facts under their headings.
     pub sections: Vec<FactSection>,
@@ -97,13 +97,13 @@ pub struct EventRow {
 /// Consecutive lines of the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Excerpt {
-    /// Whose they are; may be empty.
+    /// The pod or program that the lines belong to; may be empty.
     pub title: String,
     /// The first line, 1-based.
     pub first: u32,
     /// The last line.
     pub last: u32,
-    /// The place at which the whole text opens.
+    /// The location to jump to in the full text.
     pub span: Span,
 }
 

@@ -24,7 +24,7 @@ pub struct Fact {
     pub span: Option<Span>,
 }
 
-/// The most changes that are listed.
+/// Maximum number of changes listed.
 const CHANGES: usize = 12;
 
 /// The facts about a cluster, general ones first.

@@ -1,4 +1,4 @@
-//! The reference: everything that can be explained by its name, gathered from the texts that the product carries anyway.
+//! The searchable reference, built from the articles, the glossary, the flag catalogues and the rules.
 
 pub mod entry;
 pub mod terms;
@@ -22,14 +22,14 @@ use crate::{phrase, text};
 /// Number of words of a query that are looked up one by one.
 const MAX_QUERY_WORDS: usize = 12;
 
-/// How the list is parted, in its order.
+/// The sections of the reference, in display order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Group {
     /// Components, add-ons and terms.
     Parts,
     /// Kinds of objects.
     Objects,
-    /// What stands below STATUS.
+    /// Values of the STATUS column.
     States,
     /// Exit codes and signals.
     Exits,
@@ -43,12 +43,12 @@ pub enum Group {
     OtherFlags,
     /// What the rules find.
     Checks,
-    /// Messages of programs: found, not listed.
+    /// Log and error messages, which are searchable but not listed.
     Messages,
 }
 
 impl Group {
-    /// Those that are listed.
+    /// The groups that are listed.
     pub const LISTED: [Self; 9] = [
         Self::Parts,
         Self::Objects,
@@ -89,34 +89,33 @@ impl Group {
     }
 }
 
-/// Something with an entry.
+/// A subject that has an entry in the reference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Topic {
-    /// Stands for it in an address: `etcd`, `oomkilled`, `exit-137`.
+    /// The slug used in URLs: `etcd`, `oomkilled`, `exit-137`.
     pub id: String,
     /// Where it is listed.
     pub group: Group,
-    /// Its name.
     pub name: Phrase,
     /// Its article, if there is one.
     pub article: Option<&'static Article>,
-    /// What running text calls it, in either language.
+    /// The names by which prose refers to it, in either language.
     names: Vec<String>,
-    /// All that it is found by: see [`plain`].
+    /// The search keys, normalised by [`plain`].
     keys: Vec<String>,
-    /// What is said of it first.
+    /// Its summary, which is searched too.
     text: Phrase,
 }
 
 impl Topic {
-    /// The name as it is written, where that was given in another way.
+    /// The canonical spelling of one of the topic's names.
     fn spelling<'a>(&'a self, name: &'a str) -> &'a str {
         let same = |it: &&String| plain(it) == plain(name);
         self.names.iter().find(|it| *it == name).or_else(|| self.names.iter().find(same)).map_or(name, String::as_str)
     }
 }
 
-/// What running text calls some parts, besides the names of their articles: there these words lead to the entry.
+/// Additional names that link to an entry when they appear in prose.
 const VARIANTS: [(&str, &str); 9] = [
     ("kube-apiserver", "API server, API 服务器"),
     ("kube-scheduler", "scheduler, 调度器"),
@@ -129,7 +128,7 @@ const VARIANTS: [(&str, &str); 9] = [
     ("horizontalpodautoscaler", "HPA"),
 ];
 
-/// A name as a word that one can write by hand into an address.
+/// Converts a name to a URL slug.
 fn slug(name: &str) -> String {
     let words: Vec<&str> = name.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
     words.join("-").to_lowercase()
@@ -170,7 +169,7 @@ fn gather() -> Vec<Topic> {
             }
         }
     }
-    // The entry of `container runtime` tells of the flag of that name as well.
+    // Skip flags that share an article's id: the `container-runtime` entry also covers the flag.
     for (component, flag) in every_flag().filter(|(_, it)| article(it.name).is_none()) {
         let group = if component == "kube-apiserver" { Group::Flags } else { Group::OtherFlags };
         add(group, flag.name, Phrase::untranslated(["--", flag.name].concat()), &[], flag.explained());
@@ -187,7 +186,7 @@ fn gather() -> Vec<Topic> {
         topic.keys.extend(topic.names.iter().map(|it| plain(it)));
         topic.keys.extend(topic.article.into_iter().flat_map(|it| other_names(it.id)).map(|it| plain(it)));
     }
-    // Objects, states and rules stand in an order that makes sense; parts are looked up by name.
+    // Sort the parts by name. The other groups are already in a meaningful order.
     all.sort_by_key(|it| (it.group, if it.group == Group::Parts { it.name.en.to_lowercase() } else { String::new() }));
     all
 }
@@ -213,27 +212,25 @@ fn add_article(all: &mut Vec<Topic>, article: &'static Article) {
     }
 }
 
-/// The topic of that name, however it is written.
+/// Looks up a topic by name, ignoring case and punctuation.
 pub fn topic(name: &str) -> Option<&'static Topic> {
     let called = |name: String| topics().iter().find(|it| it.keys.contains(&name));
     let own = topics().iter().find(|it| it.id == name);
     own.or_else(|| called(plain(name))).or_else(|| called(plain(Kind::parse(name).name())))
 }
 
-/// Something that a search has found.
+/// A search result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hit {
-    /// Its word in an address.
+    /// The slug used in URLs.
     pub id: String,
-    /// Its name.
     pub name: Phrase,
-    /// What it is.
     pub group: Group,
 }
 
-/// The entries that fit what was typed, best first; a whole message leads to its meaning.
+/// The entries that match a query, best first. A complete error message finds its catalogue entry.
 pub fn search(query: &str, most: usize) -> Vec<Hit> {
-    // The catalogue of messages takes a while to unpack: one word is none.
+    // Loading the catalogue is slow, so skip it for a single word, which cannot be a message.
     let message = query.trim().contains(' ').then(|| find(query, Circumstances::default())).flatten();
     let message = message.and_then(|it| {
         let [title, ..] = texts(it.entry.id)?;
@@ -243,7 +240,7 @@ pub fn search(query: &str, most: usize) -> Vec<Hit> {
     message.into_iter().chain(found).take(most).collect()
 }
 
-/// The topics that fit, best first: by name, then by what is said of them.
+/// The matching topics, best first: by name, then by summary.
 pub fn matching(query: &str) -> Vec<&'static Topic> {
     let wanted = plain(query);
     if wanted.is_empty() {
@@ -254,7 +251,7 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
         let named = |fits: &dyn Fn(&str) -> bool| topic.keys.iter().any(|it| fits(it));
         let said =
             |word: &String| named(&|it| it.contains(word)) || [&topic.text.en, &topic.text.zh].iter().any(|it| contains_word(it, word));
-        // Nobody knows the ids of rules: `crashloop` is the beginning of a state.
+        // Users do not search for rule ids: `crashloop` should find the state first.
         if topic.group == Group::Checks {
             words.iter().all(said).then_some(3)
         } else if named(&|it| it == wanted) {
@@ -276,7 +273,7 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
 pub fn near(query: &str) -> Vec<&'static Topic> {
     let wanted = plain(query);
     let length = wanted.chars().count();
-    // In a short word or a number, one other character makes another name.
+    // In a short word or a number, one changed character gives a different name, not a typo.
     let allowed = (length / 4).min(2);
     let distance = |key: &String| {
         let beginning = |count: usize| key.chars().take(count).collect::<String>();

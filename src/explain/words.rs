@@ -1,4 +1,4 @@
-//! Display words for the enums of the core, and durations in words.
+//! Display names for the core's enums, and durations in words.
 
 use crate::base::i18n::{Phrase, Text, thousands};
 use crate::diagnose::finding::{Confidence, Place, Severity};

@@ -1,8 +1,8 @@
-//! Drills: a pasted cluster as an exercise. The diagnosis is hidden, and the trainee looks for the cause by typing commands of kubectl, which
-//! are answered from the pasted outputs alone.
+//! Drills turn a pasted cluster into an exercise. The diagnosis is hidden, and the trainee looks for the cause by typing kubectl commands,
+//! which are answered from the pasted outputs alone.
 //!
-//! Whoever has outputs makes a drill of them with [`Drill::new`]: texts in the usual form, prompt lines with their outputs, and if wanted a
-//! title and the situation that the trainee is told. Without them, both are made from the impact of the fault.
+//! [`Drill::new`] takes the outputs, each below its prompt line, and an optional title and situation for the trainee. The default situation
+//! is derived from the impact of the fault.
 //!
 //! ```
 //! use porthole::teach::drill::Drill;
@@ -30,21 +30,21 @@ mod typed;
 use crate::base::i18n::Phrase;
 use crate::ingest::link_format::named::Named;
 
-/// What a drill is made of.
+/// The contents of a drill.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Drill {
-    /// The outputs, each with its name.
+    /// The pasted outputs, with their file names.
     pub texts: Vec<Named>,
-    /// Its title; `None` if it has none of its own.
+    /// `None` selects the default title.
     pub title: Option<Phrase>,
-    /// What the trainee is told before the first command; `None` if it is to be made from the impact of the fault.
+    /// The scenario shown before the first command; `None` derives it from the impact of the fault.
     pub situation: Option<Phrase>,
-    /// The cluster that it is about, by its place among those of the texts.
+    /// Index of the cluster that the drill is about, if the texts contain several.
     pub cluster: usize,
 }
 
 impl Drill {
-    /// A drill with these outputs: names and texts.
+    /// Creates a drill from `(file name, content)` pairs.
     pub fn new(texts: &[(&str, &str)], title: Option<Phrase>, situation: Option<Phrase>) -> Self {
         let named = |(name, text): &(&str, &str)| Named { name: (*name).to_owned(), text: (*text).to_owned() };
         Self { texts: texts.iter().map(named).collect(), title, situation, cluster: 0 }

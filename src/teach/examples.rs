@@ -1,17 +1,16 @@
-//! Outputs that the page offers to someone who has none at hand.
-//! Knows only their texts; what is to be read in them is found like in any other paste.
+//! Example outputs for users who have none of their own. They are analysed like any other paste.
 
 use crate::base::i18n::Text;
 use crate::text;
 
-/// A set of outputs of one cluster.
+/// A set of outputs from one cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Example {
     /// Kebab-case, unique.
     pub id: &'static str,
-    /// Its name in the list.
+    /// The name shown in the list.
     pub title: Text,
-    /// What it shows, in a sentence.
+    /// A one-sentence description.
     pub about: Text,
     /// File name and content, one output each.
     pub files: &'static [(&'static str, &'static str)],

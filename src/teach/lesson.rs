@@ -1,7 +1,7 @@
-//! The lesson about the pasted cluster: a guided walk for the class, and questions as homework. Knows the report, not the picture.
+//! A lesson about the pasted cluster: guided steps for a class, and questions as homework. Depends on the report, not on the layout.
 //!
-//! Both are made from what the text shows: a step without material asks for its command, and a question is asked only if the text
-//! has exactly one answer.
+//! Both use only what the text shows. A step that lacks data suggests the command to run, and a question is asked only if the text supports
+//! exactly one answer.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,11 +23,11 @@ pub use steps::steps;
 /// A part of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Chapter {
-    /// The nodes and their two halves.
+    /// Control-plane and worker nodes.
     Nodes,
-    /// What runs on them: the components.
+    /// The components that run on the nodes.
     Components,
-    /// The way to the API server, and how that is set up.
+    /// How clients reach the API server, and its configuration.
     ApiServer,
     /// How to read a list of Pods.
     Pods,
@@ -35,15 +35,15 @@ pub enum Chapter {
     Network,
     /// What happens when something fails.
     Failure,
-    /// What the outputs tell together.
+    /// Conclusions from several outputs.
     Reading,
 }
 
 impl Chapter {
-    /// All, in the order of the course.
+    /// All chapters, in course order.
     pub const ALL: [Self; 7] = [Self::Nodes, Self::Components, Self::ApiServer, Self::Pods, Self::Network, Self::Failure, Self::Reading];
 
-    /// Its heading.
+    /// The chapter heading.
     pub const fn name(self) -> Text {
         match self {
             Self::Nodes => text!("Nodes", "节点"),
@@ -62,37 +62,36 @@ impl Chapter {
 pub struct Step {
     /// Kebab-case, unique in a lesson, the same for every cluster: `node-roles`, `etcd`.
     pub id: String,
-    /// The part of the course it belongs to.
     pub chapter: Chapter,
     /// The heading.
     pub title: Phrase,
-    /// What the class reads: at most three short sentences, one each; or a question and the answers to choose from.
+    /// The text on screen: at most three short sentences, or a question followed by its choices.
     pub screen: Vec<Phrase>,
-    /// What the class reads of the text to find the answer.
+    /// The pasted rows in which the class can find the answer.
     pub rows: Rows,
-    /// What only the trainer reads.
+    /// Shown only to the trainer.
     pub notes: Notes,
-    /// The parts and links that the step is about. Some may not be drawn: a picture of 500 nodes has no place for each.
+    /// The parts and links to highlight. Some may not be drawn, for example in a diagram of 500 nodes.
     pub lit: Vec<PartId>,
-    /// The parts that fail in this step; what is in them fails as well.
+    /// The parts that fail in this step, along with everything inside them.
     pub lost: Vec<PartId>,
-    /// The parts that appear with this step, where the picture is drawn part by part. What no step names is there from the start.
+    /// The parts that this step reveals when the diagram is built up gradually. Parts that no step lists are always visible.
     pub drawn: Vec<PartId>,
-    /// What is covered until asked for, in this order: first the answer to the trainer's question.
+    /// Answers that are revealed one by one, starting with the answer to the trainer's question.
     pub covered: Vec<Covered>,
-    /// What to read on: names that `porthole explain` knows, articles first.
+    /// Further reading, as names for `porthole explain`. Articles come first.
     pub read_on: Vec<String>,
-    /// What to run and paste to see this step, or more of it, on one's own cluster.
+    /// A command whose output would fill in or extend this step.
     pub run: Option<finding::Step>,
 }
 
 impl Step {
-    /// Whether its screen is a question with answers to choose from.
+    /// Whether the screen shows a multiple-choice question.
     pub fn is_vote(&self) -> bool {
         steps::TOGETHER.contains(&self.id.as_str())
     }
 
-    /// Whether the class reads questions on its screen.
+    /// Whether the screen shows any questions.
     pub fn has_questions(&self) -> bool {
         self.is_vote() || self.id == "homework"
     }
@@ -101,11 +100,11 @@ impl Step {
 /// Some rows of a pasted list.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rows {
-    /// The list; its first line names the columns.
+    /// The whole list, whose first line is the header.
     pub head: Option<Span>,
     /// The rows, in the order of the text.
     pub rows: Vec<Span>,
-    /// How many more the list has.
+    /// Number of rows that are left out.
     pub more: u32,
 }
 
@@ -116,9 +115,8 @@ pub struct Notes {
     pub ask: Phrase,
     /// The common wrong answer, and what is wrong with it; may be empty.
     pub mistake: Phrase,
-    /// What to point at; may be empty.
     pub point_at: Phrase,
-    /// About how long the step takes.
+    /// The approximate duration of the step.
     pub minutes: u32,
 }
 
@@ -127,54 +125,50 @@ pub struct Notes {
 pub struct Covered {
     /// One or two sentences.
     pub text: Phrase,
-    /// What stays of it once the next answer is shown; empty for all of it.
+    /// A short form, shown after the next answer is revealed. If empty, the full text stays.
     pub brief: Phrase,
-    /// The lines that show it; empty for what holds in every cluster.
+    /// The supporting lines; empty for facts that apply to every cluster.
     pub evidence: Vec<Evidence>,
 }
 
 /// How hard a question is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Level {
-    /// The answer stands in one line.
+    /// The answer is in a single line.
     Read,
-    /// One must know what the line means.
+    /// The answer requires knowing what the line means.
     Know,
-    /// Several lines have to be put together.
+    /// The answer combines several lines.
     Conclude,
 }
 
 /// A multiple-choice question about the pasted cluster. The same text always gives the same choices in the same order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Question {
-    /// Unique in a set, and what a stored answer is kept by: the kind, and where one kind can ask about several objects, `/` and which.
+    /// Unique within a set, and the key for stored answers: the kind, followed by `/` and an object name if the kind needs one.
     pub id: String,
-    /// The part of the course it belongs to.
     pub chapter: Chapter,
-    /// How hard it is.
     pub level: Level,
-    /// The question.
     pub ask: Phrase,
     /// At least two, all different.
     pub choices: Vec<Choice>,
-    /// Index of the right one.
+    /// Index of the correct choice.
     pub correct: usize,
-    /// Why it is right.
+    /// The explanation of the correct choice.
     pub because: Phrase,
     /// The lines that prove it; at least one.
     pub evidence: Vec<Evidence>,
-    /// What explains it: a name that `porthole explain` knows.
+    /// Further reading, as a name for `porthole explain`.
     pub read_on: String,
 }
 
-/// One answer to choose.
+/// One choice of a question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// The answer.
     pub text: Phrase,
-    /// Why it is wrong: the misconception behind it. Empty for the right one, and where [`Question::because`] says it all.
+    /// The misconception behind a wrong choice. Empty for the correct one, and if [`Question::because`] already covers it.
     pub why: Phrase,
-    /// A click on any of these parts of the picture chooses it; empty if it is no part.
+    /// Clicking any of these parts in the diagram selects the choice. Empty if the choice is not in the diagram.
     pub parts: Vec<PartId>,
 }
 
@@ -191,17 +185,17 @@ impl Question {
         self.id.split('/').next().unwrap_or_default()
     }
 
-    /// Whether a choice is the right one.
+    /// Whether the choice with this index is correct.
     pub fn is_right(&self, choice: usize) -> bool {
         choice == self.correct
     }
 
-    /// Whether it can be answered in the picture: every choice is a part of it.
+    /// Whether every choice can be selected in the diagram.
     pub fn is_clickable(&self) -> bool {
         self.choices.iter().all(|it| !it.parts.is_empty())
     }
 
-    /// The choice that a click on a part means.
+    /// The index of the choice that a click on `part` selects.
     pub fn choice_of(&self, part: &PartId) -> Option<usize> {
         self.choices.iter().position(|it| it.parts.contains(part))
     }

@@ -1,4 +1,4 @@
-//! What is left of the control plane: etcd's majority, the API servers, and the address by which others reach them.
+//! The state of the control plane after a failure: etcd quorum, the API servers and their endpoint.
 
 use crate::base::order::Set;
 use crate::model::cluster::Cluster;
@@ -20,20 +20,20 @@ pub use told::why;
 
 /// The control plane right after the failures.
 pub struct ControlPlane<'a> {
-    /// The members of etcd before and after; `None` if they cannot be counted.
+    /// The etcd quorum before and after; `None` if the members cannot be counted.
     pub quorum: Option<(Quorum, Quorum)>,
-    /// The nodes whose API server worked before, and those whose still does.
+    /// The nodes with a working API server, before and after.
     pub servers: (Vec<&'a str>, Vec<&'a str>),
-    /// Whether kubectl's address leads nowhere although there are API servers.
+    /// Whether kubectl's endpoint is down although API servers are still running.
     pub no_address: bool,
-    /// Nodes whose kubelet reports to that address: nobody hears of them, but they run.
+    /// Nodes that keep running but cannot report, because their kubelets use that endpoint.
     pub deaf: Set<&'a str>,
-    /// Whether the active controller manager was lost, and with it what it knew of silent nodes; `None` if that is not shown.
+    /// Whether the active controller manager was lost, which resets its node timers; `None` if unknown.
     pub leader_lost: Option<bool>,
 }
 
 impl<'a> ControlPlane<'a> {
-    /// What is left once `gone` tells which nodes are.
+    /// Applies the failures. `gone` returns whether a node is powered off or cut off.
     pub fn new(known: &'a Known<'a>, failures: &[Failure], gone: &dyn Fn(&str) -> bool) -> Self {
         let cluster = known.cluster;
         let fails = |what, node: &str| failures.iter().any(|it| it.what == what && it.of == node);
@@ -70,7 +70,7 @@ impl<'a> ControlPlane<'a> {
         control
     }
 
-    /// Whether anything can be written: only then do controllers act.
+    /// Whether the API accepts writes. Controllers cannot act otherwise.
     pub fn writes(&self) -> bool {
         self.quorum.is_none_or(|(_, after)| after.has_majority()) && (self.servers.0.is_empty() || !self.servers.1.is_empty())
     }
@@ -86,7 +86,7 @@ impl<'a> ControlPlane<'a> {
     }
 }
 
-/// The nodes with a member of etcd, and whether it is alive; `None` if they cannot be counted.
+/// The nodes that run an etcd member, each with whether it is alive; `None` if they cannot be counted.
 fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
     let answers = |node: &str| cluster.nodes.get(node).is_none_or(Node::answers);
     let topology = &cluster.topology;
@@ -96,7 +96,7 @@ fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
         let all = topology.control_plane.iter();
         return Some(all.map(|it| (it.node.as_str(), (only || answers(&it.node)) && it.etcd.pod().is_some_and(ready))).collect());
     }
-    // k3s and RKE2 run it inside their own process, and name its nodes by a role.
+    // k3s and RKE2 embed etcd, and mark its nodes with the `etcd` role.
     let listed = cluster.scope.covers_all(&crate::base::kind::Kind::Node) && topology.etcd != EtcdLayout::External;
     let own: Vec<(&str, bool)> = cluster
         .nodes
@@ -120,14 +120,14 @@ fn servers(cluster: &Cluster) -> Vec<&str> {
     cluster.topology.control_plane.iter().filter(works).map(|it| it.node.as_str()).collect()
 }
 
-/// Whether each API server uses the member on its own node alone, as kubeadm sets it up.
+/// Whether each API server uses only its local etcd member, which is the kubeadm default.
 fn uses_local_etcd(cluster: &Cluster) -> bool {
     let local = |urls: &str| urls.split(',').all(|url| url.contains("//127.0.0.1:") || url.contains("//localhost:"));
     let flag = cluster.pods_of(Role::ApiServer).find_map(|pod| pod.flag("etcd-servers"));
     flag.map_or(cluster.topology.etcd == EtcdLayout::Stacked, |it| local(&it.value))
 }
 
-/// What happens to the control plane.
+/// Adds the effects on the control plane to a course.
 pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
     if s.control.writes() {
         told::goes_on(s, course);

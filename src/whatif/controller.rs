@@ -1,4 +1,4 @@
-//! Who replaces a pod.
+//! Determines which controller replaces a pod.
 
 use crate::base::kind::Kind;
 use crate::base::strings::is_generated;
@@ -13,15 +13,15 @@ use crate::whatif::listed::is_listed;
 /// What replaces a lost pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Controller {
-    /// A ReplicaSet or the like: at once, anywhere.
+    /// A ReplicaSet or similar, which replaces the pod immediately on any node.
     Replicas,
-    /// A StatefulSet: once the old one is certainly gone.
+    /// A StatefulSet, which waits until the old pod is confirmed gone.
     StatefulSet,
     /// A Job: a new pod, and the lost one counts as a failure.
     Job,
     /// The pod belongs to its node: a DaemonSet, or a static pod.
     Node,
-    /// Nobody.
+    /// The pod has no controller.
     Nobody,
     /// The text does not show it.
     NotShown,
@@ -61,7 +61,7 @@ pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
     if !is_generated(last, 5..=5) {
         return Controller::Nobody;
     }
-    // A CronJob ends the names of its Jobs with the minute.
+    // A CronJob appends the scheduled time, in minutes, to the names of its Jobs.
     let minute = base.rsplit_once('-').is_some_and(|(_, it)| it.len() == 8 && it.bytes().all(|it| it.is_ascii_digit()));
     if minute || listed(Kind::Job, base) {
         return Controller::Job;
@@ -84,7 +84,7 @@ pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
     Some(job.field_text(&["spec.podReplacementPolicy"]) == "Failed" || job.fields.keys().any(|it| it.starts_with("spec.podFailurePolicy.")))
 }
 
-/// Whether there are several such pods, each on a node of its own, as a DaemonSet leaves them.
+/// Whether the workload looks like a DaemonSet: several pods, all on different nodes, and at least as many as there are workers.
 fn one_a_node(cluster: &Cluster, pod: &Pod) -> bool {
     let name = workload_name(pod);
     let mut nodes: Vec<&str> = pods_of_workload(cluster, pod.id.namespace.as_deref(), name)

@@ -1,6 +1,6 @@
 //! What `kubectl drain --ignore-daemonsets --delete-emptydir-data` does.
 //!
-//! `budgets` and `pods` read the paste, `simulation` plays the evictions, `plan` decides, and `timeline` and `headline` put it into words.
+//! `budgets` and `pods` read the paste, `simulation` runs the evictions, `plan` decides, and `timeline` and `headline` write the text.
 
 mod budgets;
 mod headline;

@@ -1,4 +1,4 @@
-//! What is said of pods whose node is lost, by what becomes of them.
+//! Describes each possible outcome for the pods of a lost node.
 
 use crate::base::i18n::Phrase;
 use crate::base::order;
@@ -11,23 +11,23 @@ use crate::whatif::room::Why;
 use crate::whatif::situation::Situation;
 use crate::whatif::{Fate, sources};
 
-/// What is said of pods that fare alike.
+/// The description of a group of pods with the same outcome.
 pub struct Told {
-    /// What becomes of them.
+    /// What happens to the pods.
     pub what: Phrase,
-    /// The rule behind it; empty where it is that of all pods on such a node.
+    /// The rule that causes it; empty if the general eviction rule applies.
     pub rule: Phrase,
-    /// Where it is written down.
+    /// The URL that documents the rule.
     pub source: &'static str,
-    /// What somebody must do.
+    /// The required manual action.
     pub act: Phrase,
-    /// The command for it.
+    /// The commands for that action.
     pub run: Vec<Step>,
-    /// The same for a picture.
+    /// How the diagram marks the pods.
     pub fate: Fate,
 }
 
-/// That of some pods with one end.
+/// Describes pods that share the outcome `end`. `unsure` is set if their placement rests on assumptions.
 pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Told {
     let all = names(pods.iter().map(|it| it.pod));
     let holders: Vec<&str> =

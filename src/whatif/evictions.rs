@@ -1,5 +1,5 @@
-//! The brakes of the node controller: where many nodes fail at once, the fault is more likely in the network than in the nodes, and pods
-//! stay where they are. Source: `ComputeZoneState` and `handleDisruption` of the node lifecycle controller.
+//! The node controller's eviction limits. When many nodes fail at once, a network fault is more likely, so evictions slow down or stop.
+//! Source: `ComputeZoneState` and `handleDisruption` of the node lifecycle controller.
 
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};
@@ -7,30 +7,30 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::node_group;
 
-/// A zone with more nodes is slowed down, not stopped. Source: `--large-cluster-size-threshold`.
+/// In a zone with more nodes, evictions slow down instead of stopping. Source: `--large-cluster-size-threshold`.
 const LARGE: usize = 50;
-/// In a zone of several failed nodes, so many of a hundred are too many. Source: `--unhealthy-zone-threshold`.
+/// The share of failed nodes at which a zone is unhealthy. Source: `--unhealthy-zone-threshold`.
 const PERCENT: usize = 55;
 
-/// What the controller does with the pods of a lost node.
+/// How the node controller limits evictions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Brake {
-    /// It gives up a node every 10 seconds.
+    /// The normal rate: one node every 10 seconds.
     None,
-    /// A node every 100 seconds.
+    /// One node every 100 seconds.
     Slow,
-    /// None, since too many nodes of the zone are not ready.
+    /// No evictions, because too many nodes in the zone are not ready.
     Zone {
-        /// How many are not.
+        /// Number of nodes that are not ready.
         lost: usize,
-        /// Of so many.
+        /// Number of nodes in the zone.
         of: usize,
     },
-    /// None, since no node of the cluster is ready.
+    /// No evictions, because no node in the cluster is ready.
     All,
 }
 
-/// The nodes of each zone: how many there are, and how many are not ready already.
+/// For each zone, the number of nodes and how many of them are already not ready.
 #[derive(Debug)]
 pub struct Zones {
     zones: Map<String, (usize, usize)>,
@@ -38,13 +38,13 @@ pub struct Zones {
     pub complete: bool,
 }
 
-/// The zone of a node; all without one are in the same.
+/// The zone key of a node. Nodes without zone labels share one key.
 fn zone(node: &Node) -> String {
     let region = node.labels.get("topology.kubernetes.io/region").map_or("", String::as_str);
     format!("{region}:{}", node_group::value(node, "zone").unwrap_or_default())
 }
 
-/// Whether the controller counts it.
+/// Whether the node counts towards the health of its zone.
 fn counts(node: &Node) -> bool {
     !node.labels.contains_key("node.kubernetes.io/exclude-disruption")
 }
@@ -61,7 +61,7 @@ impl Zones {
         Self { zones, complete: cluster.scope.covers_all(&Kind::Node) }
     }
 
-    /// The brake on the first of these nodes, once all of them are silent.
+    /// The limit for the zone of the first `silent` node, once all of those nodes stop reporting.
     pub fn brake(&self, cluster: &Cluster, silent: &Set<&str>) -> Brake {
         let mut after = self.zones.clone();
         let lost: Vec<&Node> = silent.iter().filter_map(|name| cluster.nodes.get(*name)).filter(|node| counts(node)).collect();
@@ -75,7 +75,7 @@ impl Zones {
             return Brake::All;
         }
         let Some((all, lost)) = lost.first().and_then(|node| after.get(&zone(node))).copied() else { return Brake::None };
-        // A zone without any ready node is emptied at the usual pace while others work.
+        // A zone without any ready node is evicted at the normal rate as long as other zones work.
         if lost <= 2 || lost == all || lost * 100 < all * PERCENT {
             Brake::None
         } else if all > LARGE {

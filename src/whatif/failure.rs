@@ -1,4 +1,4 @@
-//! What can fail, and the words for it: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
+//! The failures that can be simulated, and their syntax: `node worker-2`, `drain worker-2`, `zone a`, `etcd master-1`, `dns`.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +17,7 @@ use crate::phrase;
 pub enum What {
     /// A node loses power.
     Power,
-    /// A node runs on, but its network is gone.
+    /// A node keeps running, but loses its network.
     CutOff,
     /// All nodes of a zone lose power.
     Zone,
@@ -31,7 +31,7 @@ pub enum What {
     Scheduler,
     /// The active controller manager stops.
     Controllers,
-    /// The address before the API servers, such as a load balancer.
+    /// The API endpoint fails, for example a load balancer.
     Balancer,
     /// The agent of the pod network on a node stops.
     Network,
@@ -44,13 +44,12 @@ pub enum What {
 /// One failure.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Failure {
-    /// Of which kind.
     pub what: What,
-    /// Of which node, zone or pod; empty where there is but one.
+    /// The name of the node, zone or pod; empty if the kind needs none.
     pub of: String,
 }
 
-/// The words for each kind; the first is the one that is written.
+/// The keywords for each kind; the first is the canonical one.
 const WORDS: &[(What, &[&str])] = &[
     (What::Power, &["node", "power"]),
     (What::CutOff, &["cut-off", "cutoff", "partition"]),
@@ -66,7 +65,7 @@ const WORDS: &[(What, &[&str])] = &[
     (What::Pod, &["pod"]),
 ];
 
-/// How the pods of each component are called.
+/// The pod name prefix of each control-plane component.
 const PODS: [(&str, What); 4] = [
     ("etcd-", What::Etcd),
     ("kube-apiserver-", What::ApiServer),
@@ -75,7 +74,7 @@ const PODS: [(&str, What); 4] = [
 ];
 
 impl What {
-    /// The word for it.
+    /// The canonical keyword.
     pub fn word(self) -> &'static str {
         WORDS.iter().find(|(what, _)| *what == self).and_then(|(_, words)| words.first()).copied().unwrap_or_default()
     }
@@ -87,12 +86,12 @@ impl What {
 }
 
 impl Failure {
-    /// A failure of that node or zone.
+    /// A failure of the named node, zone or pod.
     pub fn new(what: What, of: &str) -> Self {
         Self { what, of: of.to_owned() }
     }
 
-    /// The failure behind a word or two; a name alone is that of a node. `None` if there is none.
+    /// Parses a keyword and an optional name. A bare name means that this node loses power.
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         let (word, name) = text.split_once([' ', '/']).unwrap_or((text, ""));
@@ -104,7 +103,7 @@ impl Failure {
         }
     }
 
-    /// What can happen to a part of a picture; the first is what is meant by its failure.
+    /// The failures that apply to a part of the diagram; the first is the default.
     pub fn of_part(part: &PartId) -> Vec<Self> {
         let one = |what| vec![Self::new(what, "")];
         match part {
@@ -126,7 +125,7 @@ impl Failure {
         }
     }
 
-    /// The words that [`Failure::parse`] reads.
+    /// Formats the failure so that [`Failure::parse`] can read it back.
     pub fn words(&self) -> String {
         if self.of.is_empty() { self.what.word().to_owned() } else { format!("{} {}", self.what.word(), self.of) }
     }
@@ -170,12 +169,12 @@ pub fn node_names(cluster: &Cluster) -> Set<&str> {
     order::set(cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str))
 }
 
-/// The names of its zones, where the text shows them.
+/// The names of all zones that the text shows.
 pub fn zone_names(cluster: &Cluster) -> Set<String> {
     order::set(cluster.nodes.values().filter_map(|node| node_group::value(node, "zone")))
 }
 
-/// The failures that a user names, separated by commas; or why that cannot be asked of this cluster.
+/// Parses a comma-separated list of failures and checks them against the cluster. `Err` holds a message for the user.
 pub fn read(cluster: &Cluster, text: &str) -> Result<Vec<Failure>, Phrase> {
     let mut all: Vec<Failure> = Vec::new();
     for word in text.split(',').filter(|it| !it.trim().is_empty()) {
@@ -198,7 +197,7 @@ fn unknown(word: &str) -> Phrase {
     )
 }
 
-/// Whether the text shows what is to fail.
+/// Checks that the failure's node, zone or pod appears in the text.
 pub fn is_there(cluster: &Cluster, failure: &Failure) -> Result<(), Phrase> {
     let of = failure.of.as_str();
     if failure.what == What::Zone {

@@ -1,4 +1,4 @@
-//! The pods of lost nodes, and what becomes of each.
+//! The pods on lost nodes, and the outcome for each.
 
 use crate::base::i18n::Phrase;
 use crate::base::order;
@@ -15,37 +15,37 @@ use crate::whatif::volumes::{Volume, volume};
 /// The maximum number of names in a sentence.
 const MOST: usize = 5;
 
-/// What becomes of a pod whose node is lost.
+/// The outcome for a pod whose node is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum End<'a> {
-    /// Another starts, for example on that node.
+    /// A replacement starts, for example on this node.
     Moves(&'a str),
-    /// Another is created, and finds no node.
+    /// A replacement is created, but cannot be scheduled.
     NoRoom(Why),
-    /// Another is created, and waits for the volume.
+    /// A replacement is created, but waits for the volume.
     Held,
     /// Its data is on the disk of the lost node.
     Local,
-    /// Its StatefulSet waits until it is certainly gone.
+    /// Its StatefulSet waits until it is confirmed gone.
     Waits,
-    /// Its Job starts another, and counts a failure.
+    /// Its Job starts a replacement and counts a failure.
     Job,
     /// Its Job waits until it has fully terminated.
     JobWaits,
     /// It never started, so its volume may be attached elsewhere.
     Unstarted,
-    /// It is deleted, and nobody starts it again.
+    /// It is deleted and has no controller to recreate it.
     Bare,
-    /// It tolerates a lost node for ever.
+    /// It tolerates an unreachable node indefinitely.
     Stays,
-    /// It belongs to the node.
+    /// It is a DaemonSet pod or a static pod.
     Bound,
-    /// The text does not show who replaces it.
+    /// Its controller is unknown.
     NotShown,
 }
 
 impl End<'_> {
-    /// Whether somebody must act before there is another.
+    /// Whether a replacement needs manual intervention.
     pub fn is_stuck(self) -> bool {
         matches!(
             self,
@@ -56,15 +56,13 @@ impl End<'_> {
 
 /// A pod of a lost node.
 pub struct Left<'a> {
-    /// The pod.
     pub pod: &'a Pod,
-    /// What becomes of it.
     pub end: End<'a>,
-    /// How long it stays once its node is called Unknown.
+    /// Seconds for which it tolerates an unreachable node.
     pub stays: u32,
 }
 
-/// The pods of these nodes.
+/// Determines the outcome for each pod on `nodes`, reserving `room` for the replacements.
 pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) -> Vec<Left<'a>> {
     let pods = nodes.iter().flat_map(|node| known.cluster.pods_on(node)).filter(|pod| !pod.is_over());
     pods.map(|pod| {
@@ -102,7 +100,7 @@ pub fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> Phrase {
 
 /// The first names of a list, and how many more there are.
 pub fn some(names: &[&str]) -> Phrase {
-    // One more takes no more room than saying so.
+    // "and 1 more" would be no shorter than the name itself.
     let shown = if names.len() > MOST + 1 { MOST } else { names.len() };
     let first = names.get(..shown).unwrap_or_default().join(", ");
     match names.len() - shown {

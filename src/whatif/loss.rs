@@ -1,4 +1,4 @@
-//! What is lost: workloads that lose their last pod, and whether they come back by themselves.
+//! Determines which workloads lose their last pod, and whether they recover on their own.
 
 use std::collections::BTreeMap;
 
@@ -26,23 +26,22 @@ use crate::whatif::situation::Situation;
 use crate::whatif::users::{Impact, Tier, Workload, impact};
 use crate::whatif::{Course, Loss};
 
-/// The pods of lost nodes, and the workloads that they leave behind.
+/// The pods on lost nodes, and the workloads that they belong to.
 pub struct Lost<'a> {
-    /// The pods.
     pub left: Vec<Left<'a>>,
     /// Workloads without any ready pod now.
     pub gone: Vec<Workload<'a>>,
-    /// Workloads that have some elsewhere.
+    /// Workloads that still have ready pods elsewhere.
     pub kept: Vec<Workload<'a>>,
-    /// What users lose by that, and by the pods that stop on their own.
+    /// The impact on users, including that of single pods that stop.
     pub impact: Impact,
-    /// Whether the controller spares the nodes.
+    /// How the node controller limits evictions.
     pub brake: Brake,
     /// What was assumed to place the replacements.
     pub gaps: Gaps,
 }
 
-/// What the lost nodes leave behind.
+/// Determines what is lost with the failed nodes.
 pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let lost = s.lost();
     let silent: Set<&str> = lost.iter().chain(&s.control.deaf).copied().collect();
@@ -59,7 +58,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let (mut gone, mut kept) = (Vec::new(), Vec::new());
     let halted = !s.control.writes() || matches!(brake, Brake::All | Brake::Zone { .. });
     for ((namespace, name), hit) in by_workload {
-        // What was down before is not lost now.
+        // A workload that was already down is not a new loss.
         if !hit.iter().any(|it| counts(it)) || hit.iter().all(|it| it.pod.is_ready() == Some(false)) {
             continue;
         }
@@ -79,7 +78,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     Lost { left, gone, kept, impact, brake, gaps: room.gaps }
 }
 
-/// The ready pods of the same StatefulSet elsewhere, where only its name tells of it.
+/// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
 pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
     let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
     let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
@@ -89,7 +88,7 @@ pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>)
     cluster.pods_starting(pod.id.namespace.as_deref(), own.as_deref().unwrap_or_default()).filter(same).count()
 }
 
-/// The same as numbers.
+/// Summarises the loss as numbers.
 pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
     let count = |stuck: bool| u32::try_from(lost.gone.iter().filter(|it| it.stuck == stuck).count()).unwrap_or(u32::MAX);
     let vital = lost.gone.iter().any(|it| matches!(it.role, Some(Role::Dns | Role::Ingress)));
@@ -176,7 +175,7 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
     Phrase { en: en.join(" "), zh: zh.concat() }
 }
 
-/// The workloads that go on with fewer pods. One that users cannot reach, or whose calls fail, is not among them.
+/// Lists the workloads that keep running with fewer pods, except those that users cannot reach or whose calls fail.
 pub fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     let is_wide = lost.impact.is_wide || s.failures.iter().any(|it| it.what == What::Dns);
     let suffers = |it: &Workload<'_>| (is_wide && it.tier == Tier::Application) || lost.impact.callers.contains(&it.name);

@@ -1,4 +1,4 @@
-//! What happens to nodes that nobody hears of any more, and to their pods.
+//! Describes what happens to unreachable nodes and their pods.
 
 use crate::base::order::Map;
 use crate::diagnose::command::command;
@@ -17,7 +17,7 @@ use crate::whatif::timing::{PACE, SLOW_PACE};
 use crate::whatif::volumes::is_shown;
 use crate::whatif::{Course, Fate, Moment, clock, sources};
 
-/// From the silence to the last pod that is replaced, or that waits.
+/// Adds the moments from the node failure to the last replaced or stuck pod.
 pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     for (nodes, off) in [(&s.off, true), (&s.cut, false)] {
         let nodes: Vec<&str> = nodes.iter().copied().collect();
@@ -64,10 +64,10 @@ pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     }
 }
 
-/// The moment of the failure.
+/// Adds the moment of the failure itself.
 fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: &mut Course) {
     let here = |it: &&Left<'_>| it.pod.node.as_ref().is_some_and(|node| nodes.contains(&node.value.as_str()));
-    // Without the nodes of all pods there is no number.
+    // The count is meaningless unless the node of every pod is known.
     let unplaced = |it: &Pod| it.node.is_none() && it.status.as_ref().is_none_or(|it| it.value != "Pending");
     let n = if s.known.cluster.pods.values().any(unplaced) { 0 } else { lost.left.iter().filter(here).count() };
     let names = list_names(nodes.iter().copied());
@@ -131,7 +131,7 @@ fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: 
     }
 }
 
-/// Whether so many nodes are lost that their pods stay where they are.
+/// If the node controller stops evictions, adds that moment and returns `true`.
 fn spared(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) -> bool {
     let (what, rule) = match lost.brake {
         Brake::None | Brake::Slow => return false,
@@ -176,13 +176,13 @@ fn spared(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) 
     true
 }
 
-/// What becomes of the pods, by how long they stay.
+/// Adds one moment for each group of pods with the same toleration and outcome.
 fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Course) {
     let mut groups: Map<(u32, u32), Vec<&Left<'_>>> = Map::new();
     for it in &lost.left {
         groups.slot((it.stays, class(it.end)), Vec::new).push(it);
     }
-    // The controller gives up one node after the other.
+    // The controller evicts one node at a time.
     let pace = if lost.brake == Brake::Slow { SLOW_PACE } else { PACE };
     let later = u32::try_from(nodes.len().saturating_sub(1)).unwrap_or_default().saturating_mul(pace);
     for ((stays, _), pods) in groups.iter() {
@@ -218,7 +218,7 @@ fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Cour
     }
 }
 
-/// Whether a claim ties a pod to the disk of its node is seldom in the text.
+/// Assumes that no volume ties the pods to their nodes, unless the text shows their claims.
 pub(super) fn assume_no_disks<'a>(s: &Situation<'_>, mut pods: impl Iterator<Item = &'a Pod>, course: &mut Course) {
     if pods.any(|pod| !is_shown(s.known.cluster, pod)) {
         let ask = command!("kubectl describe pvc -A").step(phrase!("which pods use each volume", "各个卷以及使用它们的 Pod"));

@@ -1,4 +1,4 @@
-//! What happens without the cluster's DNS, or without the agent of the pod network on a node.
+//! Describes the failure of cluster DNS, or of the network agent on a node.
 
 use crate::diagnose::command::command;
 use crate::model::component::Role;
@@ -8,7 +8,7 @@ use crate::whatif::failure::What;
 use crate::whatif::situation::Situation;
 use crate::whatif::{Course, Fate, Moment, sources};
 
-/// Both, where they fail.
+/// Adds the moments for any DNS and network agent failures.
 pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
     if s.failures.iter().any(|it| it.what == What::Dns) {
         dns(s, course);

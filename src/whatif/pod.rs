@@ -1,4 +1,4 @@
-//! What happens if the containers of one pod stop: whether others do its work, and who needs it.
+//! Describes the failure of a single pod: whether other replicas take over, and what depends on it.
 
 use crate::base::i18n::Phrase;
 use crate::base::order;
@@ -15,7 +15,7 @@ use crate::whatif::timing::RESTARTS;
 use crate::whatif::users::Workload;
 use crate::whatif::{Course, Fate, Loss, Moment, sources};
 
-/// What it does for others if nothing else is known.
+/// Roles whose outage affects other workloads.
 const NEEDED: [Role; 3] = [Role::Dns, Role::Ingress, Role::Storage];
 
 /// The pod that a failure names.
@@ -24,12 +24,12 @@ fn pod<'a>(known: &Known<'a>, failure: &Failure) -> Option<&'a Pod> {
     known.cluster.pods.get(&ObjectRef::pod(namespace, name)).filter(|_| failure.what == What::Pod)
 }
 
-/// Whether it works for its own node alone.
+/// Whether the pod serves only its own node.
 fn is_of_node(pod: &Pod) -> bool {
     pod.component.as_ref().is_some_and(|it| it.placement != Placement::Replicas)
 }
 
-/// Its workload, and how many other pods of it are ready.
+/// The pod's workload, and the number of its other ready pods.
 fn others<'a>(known: &Known<'a>, pod: &'a Pod) -> Option<(Serving<'a>, usize)> {
     let stopped = order::set([&pod.id]);
     let workload = known.replicas.workloads_of(&stopped).into_iter().next()?;
@@ -37,7 +37,7 @@ fn others<'a>(known: &Known<'a>, pod: &'a Pod) -> Option<(Serving<'a>, usize)> {
     Some((workload, ready))
 }
 
-/// The pods that others need, and that have no second.
+/// One failure for each DNS, ingress or storage pod that has no other ready replica.
 pub fn alone(known: &Known<'_>) -> Vec<Failure> {
     let needed = |pod: &&Pod| {
         let own = pod.component.as_ref().filter(|it| it.placement == Placement::Replicas);
@@ -81,7 +81,7 @@ pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
     (loss, said)
 }
 
-/// From the stop to the start.
+/// Adds the moments at which each pod stops and restarts.
 pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
     for pod in s.failures.iter().filter_map(|it| pod(s.known, it)) {
         let name = ObjectRef::path(pod.id.namespace.as_deref(), &pod.id.name);

@@ -20,11 +20,11 @@ use crate::whatif::users::Tier;
 pub struct Point {
     /// What fails.
     pub failure: Failure,
-    /// Less that would be enough for the gravest of it: a component on that node.
+    /// Smaller failures on the same node that are just as severe, such as that of its etcd member.
     pub enough: Vec<Failure>,
     /// What is lost.
     pub outcome: Phrase,
-    /// The same as numbers.
+    /// The size of the loss, for ranking.
     pub loss: Loss,
 }
 
@@ -33,15 +33,15 @@ pub struct Point {
 struct Rank {
     /// While nothing can be changed, no other failure can be repaired.
     is_halted: bool,
-    /// The entry point or the DNS is down until somebody acts.
+    /// Ingress or DNS is down until an operator intervenes.
     is_wide_and_stuck: bool,
-    /// Applications that are down until somebody acts.
+    /// Applications that are down until an operator intervenes.
     stuck: usize,
-    /// The entry point or the DNS is down.
+    /// Ingress or DNS is down.
     is_wide: bool,
-    /// Applications that come back by themselves.
+    /// Applications that recover on their own.
     down: usize,
-    /// Decides where users lose the same: access for kubectl, add-ons, pods.
+    /// Breaks ties by kubectl access, add-ons and number of pods.
     loss: Loss,
 }
 
@@ -59,12 +59,12 @@ impl Rank {
     }
 }
 
-/// In larger clusters, room on other nodes is taken for granted.
+/// In larger clusters, the other nodes are assumed to have enough capacity.
 const LARGE: usize = 50;
-/// With more nodes, trying each takes too long to be told unasked.
+/// With more nodes than this, the ranking is too slow to compute unless the user requests it.
 pub const MOST: usize = 500;
 
-/// Every single failure that takes something down, the worst first; and how many were tried.
+/// Every single failure that causes an outage, worst first, and the number of failures simulated.
 pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
     let mut known = Known::new(cluster);
     known.replicas.index_workloads();
@@ -91,17 +91,17 @@ pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
     (points.into_iter().map(|(_, point)| point).collect(), count)
 }
 
-/// What can fail without its node.
+/// The failures of single components, as opposed to whole nodes.
 fn components(known: &Known<'_>) -> Vec<Failure> {
     let members = &known.cluster.topology.control_plane;
     let of = |what| members.iter().map(move |it| Failure::new(what, &it.node));
-    // Behind the address of a node there is nothing but that node.
+    // If the endpoint is a node's own address, there is no load balancer that could fail.
     let balancer = members.len() > 1 && !known.cluster.endpoints.is_empty() && address::node(known.cluster).is_none();
     let balancer = balancer.then(|| Failure::new(What::Balancer, ""));
     of(What::Etcd).chain(of(What::ApiServer)).chain(balancer).chain(alone(known)).collect()
 }
 
-/// What is lost by one failure; `None` if nothing is down.
+/// Simulates one failure; `None` if it causes no outage.
 fn point(known: &Known<'_>, failure: Failure) -> Option<(Rank, Point)> {
     let all = [failure];
     let situation = Situation::new(known, &all);

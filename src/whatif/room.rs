@@ -126,7 +126,7 @@ pub fn spots<'a>(cluster: &'a Cluster, nodes: &Set<&'a str>, lists_pods: bool) -
 impl<'a> Room<'a> {
     /// The room on all nodes but those that are `gone`.
     pub fn new(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Self {
-        // Where room is taken for granted, no node is looked for.
+        // If capacity is assumed, no node is ever looked up.
         let spots = if known.roomy { Vec::new() } else { known.spots.iter().filter(|it| !gone(it.name)).copied().collect() };
         Self { known, spots, moved: Moved::new(), gaps: Gaps::default() }
     }

@@ -1,4 +1,4 @@
-//! What fails, and what is left of the cluster then.
+//! The state of the cluster before and after the failures.
 
 use crate::base::kind::Kind;
 use crate::base::order::Set;
@@ -13,21 +13,18 @@ use crate::whatif::neighbours::Neighbours;
 use crate::whatif::room::{Spot, is_closed, spots};
 use crate::whatif::timing::Times;
 
-/// What every question about a cluster needs; read once.
+/// Facts about a cluster that all simulations share, computed once.
 pub struct Known<'a> {
-    /// The cluster.
     pub cluster: &'a Cluster,
     /// Its workloads with their pods.
     pub replicas: Replicas<'a>,
-    /// Its zones.
     pub zones: Zones,
-    /// Its timings.
     pub times: Times,
     /// The names of its nodes.
     pub nodes: Set<&'a str>,
-    /// Those for the control plane alone.
+    /// The nodes that are reserved for the control plane.
     pub closed: Set<&'a str>,
-    /// Those that take pods.
+    /// The schedulable nodes.
     pub spots: Vec<Spot<'a>>,
     /// The scheduling rules between its pods.
     pub neighbours: Neighbours<'a>,
@@ -35,7 +32,7 @@ pub struct Known<'a> {
     pub lists_pods: bool,
     /// Whether the paste lists all nodes.
     pub lists_nodes: bool,
-    /// Whether the other nodes are taken to have room, which takes long to find out in a large cluster.
+    /// Whether to assume that the other nodes have enough capacity, which is slow to check in a large cluster.
     pub roomy: bool,
 }
 
@@ -62,13 +59,13 @@ impl<'a> Known<'a> {
 
 /// The cluster right after the failures.
 pub struct Situation<'a> {
-    /// As it was.
+    /// The cluster before the failures.
     pub known: &'a Known<'a>,
     /// What fails.
     pub failures: &'a [Failure],
     /// Nodes without power.
     pub off: Set<&'a str>,
-    /// Nodes that run on without a network.
+    /// Nodes that keep running without a network.
     pub cut: Set<&'a str>,
     /// Nodes that are drained.
     pub drained: Set<&'a str>,
@@ -91,7 +88,7 @@ impl<'a> Situation<'a> {
         Self { known, failures, drained: named(What::Drain).filter(|it| !off.contains(it)).collect(), off, cut, control }
     }
 
-    /// The nodes that nobody hears of any more.
+    /// The nodes that are powered off or cut off.
     pub fn lost(&self) -> Set<&'a str> {
         self.off.iter().chain(&self.cut).copied().collect()
     }

@@ -1,10 +1,10 @@
-//! Where the rules are written down.
+//! Documentation URLs for the simulated rules.
 
 /// Heartbeats and the node controller.
 pub const NODES: &str = "https://kubernetes.io/docs/concepts/architecture/nodes/";
-/// How fast nodes are given up.
+/// Rate limits on node eviction.
 pub const RATES: &str = "https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction";
-/// How long a pod stays on a node that does not answer.
+/// How long a pod stays on an unreachable node.
 pub const TAINTS: &str = "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/";
 /// What belongs to a node.
 pub const DAEMON_SETS: &str = "https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/#taints-and-tolerations";
@@ -14,7 +14,7 @@ pub const FORCE: &str = "https://kubernetes.io/docs/tasks/run-application/force-
 pub const JOBS: &str = "https://kubernetes.io/docs/concepts/workloads/controllers/job/";
 /// Pods without a controller.
 pub const PODS: &str = "https://kubernetes.io/docs/concepts/workloads/pods/";
-/// When containers are started again.
+/// The container restart policy.
 pub const RESTARTS: &str = "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy";
 /// Where a pod may run.
 pub const SCHEDULING: &str = "https://kubernetes.io/docs/concepts/scheduling-eviction/kube-scheduler/";
@@ -28,13 +28,13 @@ pub const BUDGETS: &str = "https://kubernetes.io/docs/concepts/workloads/pods/di
 pub const DRAIN: &str = "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/";
 /// etcd without some of its members.
 pub const ETCD: &str = "https://etcd.io/docs/latest/op-guide/failures/";
-/// Who leads.
+/// Leader election.
 pub const LEASES: &str = "https://kubernetes.io/docs/concepts/architecture/leases/";
-/// The address before the API servers.
+/// The load balancer in front of the API servers.
 pub const ADDRESS: &str = "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/";
-/// Names in a cluster.
+/// Cluster DNS.
 pub const DNS: &str = "https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/";
 /// The pod network.
 pub const NETWORK: &str = "https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/";
-/// What runs where in the control plane.
+/// The control-plane components.
 pub const COMPONENTS: &str = "https://kubernetes.io/docs/concepts/overview/components/";

@@ -1,4 +1,4 @@
-//! When things happen, for the version and the flags of this cluster.
+//! Kubernetes timings in seconds, adjusted for this cluster's version and flags.
 
 use crate::base::time::parse_age;
 use crate::diagnose::facts::releases::minor;
@@ -6,43 +6,43 @@ use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::pod::Pod;
 
-/// The node controller looks this often. Source: `--node-monitor-period`.
+/// How often the node controller checks nodes. Source: `--node-monitor-period`.
 const LOOKS: u32 = 5;
-/// A kubelet renews its Lease this often. Source: kubelet, `nodeLeaseDurationSeconds` 40, renewed after a quarter.
+/// How often a kubelet renews its Lease: after a quarter of its 40 s duration. Source: kubelet, `nodeLeaseDurationSeconds`.
 const RENEWS: u32 = 10;
 /// When a standby takes over from a crashed leader. The Lease lasts 15 s, and the standby sees both the last renewal and
 /// the expiry up to 4.4 s late: it retries every 2 s, with up to 120% jitter. Source: client-go, `leaderelection.go`.
 pub const TAKEOVER: (u32, u32) = (15, 24);
 /// When a leader that cannot renew its Lease exits. Source: `--leader-elect-renew-deadline`, plus retries.
 pub const LEADER_EXITS: (u32, u32) = (10, 17);
-/// An API server leaves the Service `kubernetes` once its record expires, at the next look of another. Source:
+/// When a failed API server leaves the `kubernetes` Service: at the first reconcile after its lease expires. Source:
 /// `DefaultEndpointReconcilerTTL` 15 s, `DefaultEndpointReconcilerInterval` 10 s.
 pub const SERVER_LEAVES: (u32, u32) = (5, 25);
-/// Between two nodes that the controller gives up. Source: `--node-eviction-rate`, `--secondary-node-eviction-rate`.
+/// The interval between the evictions of two nodes. Source: `--node-eviction-rate`.
 pub const PACE: u32 = 10;
-/// The same in a large zone with many silent nodes.
+/// That interval in a large, unhealthy zone. Source: `--secondary-node-eviction-rate`.
 pub const SLOW_PACE: u32 = 100;
-/// The kubelet looks at its containers every second, and starts one that has ended at once; from the second time on after 10 s. Source:
+/// When an exited container restarts. The kubelet checks every second; the first restart is immediate, and the second waits 10 s. Source:
 /// `genericPlegRelistPeriod`, `initialBackOff`.
 pub const RESTARTS: (u32, u32) = (1, 10);
-/// A container has this long to end. Source: Pod, `terminationGracePeriodSeconds`.
+/// The default time that a container has to shut down. Source: Pod, `terminationGracePeriodSeconds`.
 pub const ENDS: u32 = 30;
 
 /// The timings of a cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Times {
-    /// So many seconds of silence make a node Unknown.
+    /// Seconds without a heartbeat before a node becomes Unknown.
     pub grace: u32,
-    /// So many seconds a pod stays on such a node, unless it says otherwise itself.
+    /// Seconds for which a pod stays on such a node, unless it has its own toleration.
     pub toleration: u32,
-    /// The minor number of the version, if known.
+    /// The Kubernetes minor version, if known.
     pub minor: Option<u32>,
     /// Whether the grace period is set by a flag.
     pub own_grace: bool,
 }
 
 impl Times {
-    /// The timings by version, unless the flags of the pasted components say otherwise.
+    /// The defaults for the cluster's version, overridden by the flags of pasted components.
     pub fn new(cluster: &Cluster) -> Self {
         let flag = |role, name: &str| cluster.pods_of(role).find_map(|pod| pod.flag(name)).map(|it| it.value);
         let kubelets = cluster.nodes.values().filter_map(|node| node.version.as_ref());
@@ -57,16 +57,16 @@ impl Times {
         }
     }
 
-    /// When a silent node is called Unknown. A controller manager that has just taken over counts from its own start.
+    /// When an unreachable node becomes Unknown. A controller manager that has just taken over counts from its own start.
     pub fn unknown(&self, after_takeover: bool) -> (u32, u32) {
         if after_takeover {
             return (TAKEOVER.0 + self.grace, TAKEOVER.1 + self.grace + LOOKS);
         }
-        // The last word was up to one renewal old.
+        // The last heartbeat may be up to one renewal interval old.
         (self.grace.saturating_sub(RENEWS), self.grace + LOOKS)
     }
 
-    /// When a pod of that node is deleted that tolerates this for so long. The taint comes with the next look.
+    /// When a pod with this toleration is deleted. The node is tainted one check after it becomes Unknown.
     pub fn deleted(&self, toleration: u32, after_takeover: bool) -> (u32, u32) {
         let (from, to) = self.unknown(after_takeover);
         (from + LOOKS + toleration, to + LOOKS + toleration)
@@ -78,7 +78,7 @@ fn secs(text: &str) -> Option<u32> {
     parse_age(text).or_else(|| text.parse().ok()).and_then(|it| u32::try_from(it).ok())
 }
 
-/// How long a pod stays on an unreachable node; `None`: for ever.
+/// How long a pod stays on an unreachable node; `None` means indefinitely.
 pub fn tolerates(pod: &Pod, usual: u32) -> Option<u32> {
     const KEY: &str = "node.kubernetes.io/unreachable";
     for at in 0..16 {

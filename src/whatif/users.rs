@@ -50,13 +50,13 @@ impl Tier {
 pub struct Workload<'a> {
     /// `shop/cart`.
     pub name: String,
-    /// Whether it stays down until somebody acts.
+    /// Whether it stays down until an operator intervenes.
     pub stuck: bool,
     /// What it does for the cluster, if anything.
     pub role: Option<Role>,
     /// What it is to users.
     pub tier: Tier,
-    /// One of its pods, which stands for it in the graph and in a picture.
+    /// One of its pods, which represents it in the graph and the diagram.
     pod: Option<&'a Pod>,
 }
 

@@ -10,7 +10,7 @@ use crate::model::pod::Pod;
 use crate::model::query::storage::{claims_of, storage_class, storage_field};
 use crate::model::spec::{Node as Field, Selector};
 
-/// What holds a pod's data; the later, the tighter it ties the pod to its node.
+/// The kind of storage that a pod uses, from least to most tied to its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Volume {
     /// No claim that the text shows.
@@ -108,7 +108,7 @@ pub fn volume(cluster: &Cluster, pod: &Pod) -> Volume {
 /// The claims of a pod; `None` for one that is not in the paste.
 fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
     let namespace = &pod.id.namespace;
-    // A described claim names the pods that use it; up to 1.19 under another name.
+    // A described claim lists the pods that use it, under `Mounted By` up to 1.19.
     let used_by = |it: &&Other| {
         let pods = it.field_text(&["Used By", "Mounted By"]);
         it.id.namespace == *namespace && !pods.is_empty() && pods.split([',', ' ', '\n']).any(|name| name == pod.id.name)
@@ -121,7 +121,7 @@ fn claims<'a>(cluster: &'a Cluster, pod: &Pod) -> Vec<Option<&'a Other>> {
 
 /// Whether the text lists the claims that this pod could have.
 pub fn is_shown(cluster: &Cluster, pod: &Pod) -> bool {
-    // A described claim names its pods, and who asks for one asks for all.
+    // A described claim lists its pods. If one claim was described, assume that all were.
     let described = |it: &Other| it.field(&["Used By", "Mounted By"]).is_some();
     // A list of claims does not show their pods, except by the names that a StatefulSet gives them.
     let is_listed = cluster.scope.covering(&Kind::PersistentVolumeClaim, pod.id.namespace.as_deref()).is_some();
@@ -142,7 +142,7 @@ fn of_claim(cluster: &Cluster, claim: &Other) -> Volume {
     let on_disk = |it: &Other| it.fields.keys().any(|path| path.starts_with("spec.local.") || path.starts_with("spec.hostPath."));
     let class = storage_class(claim);
     let provisioner = class.and_then(|class| {
-        // The default class has a remark behind its name.
+        // The default class is printed with `(default)` after its name.
         let of = cluster.others_of(&Kind::StorageClass).find(|it| it.id.name.split(' ').next() == Some(class))?;
         storage_field(of, ["PROVISIONER", "Provisioner", "provisioner"]).map(|it| it.value.as_str())
     });

@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "autoscaling",
     name: text!("autoscaling and node maintenance", "自动扩缩与节点维护"),

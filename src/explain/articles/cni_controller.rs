@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "cni-controller",
     name: text!("network controller", "网络控制组件"),

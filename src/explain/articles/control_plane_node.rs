@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "control-plane-node",
     name: text!("control-plane node", "控制平面节点"),

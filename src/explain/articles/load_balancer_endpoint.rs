@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "load-balancer-endpoint",
     name: text!("API endpoint", "API 入口地址"),

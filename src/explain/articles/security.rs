@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "security",
     name: text!("policy, certificates and secrets", "策略、证书与密钥"),

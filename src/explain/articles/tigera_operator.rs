@@ -3,7 +3,6 @@
 use crate::explain::article::Article;
 use crate::text;
 
-/// The article.
 pub const ARTICLE: Article = Article {
     id: "tigera-operator",
     name: text!("Tigera operator", "Tigera operator"),

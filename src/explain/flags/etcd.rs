@@ -6,7 +6,6 @@ use crate::explain::flags::flag::Opinion;
 use crate::explain::flags::table::{Table, flags};
 use crate::text;
 
-/// The catalogue.
 pub const FLAGS: Table = flags![
     Flag::new("name", text!("This member's name; kubeadm uses the node name.", "本成员的名称；kubeadm 使用节点名。")).default("default"),
     Flag::new(

@@ -3,8 +3,8 @@
 //! Source: `KubeletConfiguration` v1beta1 and `KubeProxyConfiguration` v1alpha1 (kubernetes/website,
 //! content/en/docs/reference/config-api/kubelet-config.v1beta1.md and kube-proxy-config.v1alpha1.md).
 
-/// Component, field, flag, and the field's default if it differs from the flag's. Fields that are not here have the flag's name in camel
-/// case: `maxPods`, `conntrack.maxPerCore`, `podCIDR`. Text compresses better than structures.
+/// One row per line: component, field, flag, and the field's default if it differs from the flag's. Fields that are not listed are named
+/// after their flag in camel case: `maxPods`, `conntrack.maxPerCore`, `podCIDR`.
 const OTHERWISE: &str = "\
 kubelet staticPodPath pod-manifest-path
 kubelet serverTLSBootstrap rotate-server-certificates

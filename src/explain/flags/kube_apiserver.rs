@@ -36,7 +36,7 @@ pub const FLAGS: Table = flags![
         "其中列出的资源会静态加密，除非其首个 provider 是 `identity`。备份时要包含加密密钥。"
     )))
     .missed(|command| {
-        // A command without `--etcd-servers` is cut off, so nothing can be called missing.
+        // A command without `--etcd-servers` is truncated, so other flags may be cut off too.
         command.has_flag("etcd-servers").then_some(())?;
         Opinion::notable(text!(
             "Not set: Secrets are stored in etcd in plain text. Anyone with access to the data directory or a backup can read \

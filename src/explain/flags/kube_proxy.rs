@@ -4,7 +4,6 @@ use crate::explain::flags::flag::Opinion;
 use crate::explain::flags::table::{Table, flags};
 use crate::text;
 
-/// The catalogue.
 pub const FLAGS: Table = flags![
     Flag::new(
         "config",

@@ -2,7 +2,6 @@
 
 use crate::explain::flags::table::{Table, flags};
 
-/// The catalogue.
 pub const FLAGS: Table = flags![
     Flag::new(
         "config",

@@ -5,7 +5,7 @@ use crate::explain::flags::flag::Opinion;
 use crate::explain::flags::table::{Table, flags};
 use crate::{phrase, text};
 
-/// Says which main thresholds are off because others are set.
+/// Warns about the main thresholds that are disabled because others are set.
 fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {
     // A flag has all signals in its value; in the configuration file each is a field of its own.
     let has = |signal: &&str| value.contains(signal) || command.has_flag(&format!("evictionHard.{signal}"));
@@ -18,7 +18,6 @@ fn eviction_hard(value: &str, command: &Command<'_>) -> Option<Opinion> {
     ))
 }
 
-/// The catalogue.
 pub const FLAGS: Table = flags![
     Flag::new(
         "config",

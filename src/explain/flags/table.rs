@@ -1,4 +1,4 @@
-//! A catalogue of flags as one text. A table of structures would mostly hold addresses and lengths, which compress badly.
+//! A catalogue of flags, stored as one delimited string.
 
 use crate::base::i18n::Text;
 use crate::explain::flags::flag::{Flag, Judge, JudgeAbsence};
@@ -46,8 +46,8 @@ impl Table {
     }
 }
 
-/// A [`Table`] from flags with name and meaning, and in this order, if needed: `default`, if all current releases share one; `switch` for a
-/// boolean flag, with its default or empty; `judged`, which judges a value; `missed`, which judges its absence.
+/// Builds a [`Table`]. Each flag has a name and a meaning, optionally followed by these calls in this order: `default`, if all current
+/// releases share one; `switch` for a boolean flag, with its default or `""`; `judged` to judge a value; `missed` to judge its absence.
 macro_rules! flags {
     ($(
         Flag::new($name:literal, text!($en:literal, $zh:literal $(,)?) $(,)?)

@@ -1,4 +1,4 @@
-//! Tests of the flags: the lesson's command, values worth a word, and every text in both languages.
+//! Tests for flag explanations: the lesson's command, notable values, and translations.
 
 use std::collections::BTreeSet;
 

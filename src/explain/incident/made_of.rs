@@ -1,4 +1,4 @@
-//! What a pod is made from, with what of it is missing, and who needs the pod.
+//! The dependencies of a pod, including missing ones, and the objects that depend on the pod.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -13,11 +13,11 @@ use crate::model::query::replicas::selects;
 use crate::model::query::workload::workload_name;
 use crate::phrase;
 
-/// When an object is needed: at which step, and there whether after the others. Single variables are read after whole objects.
+/// When a dependency is needed: the stage, and whether it comes last within it. Single variables are resolved after `envFrom`.
 /// Source: kubelet, `makeEnvironmentVariables`.
 type When = (Stage, bool);
 
-/// Where a pod names an object that must be there, by the end of the path, and when it is needed.
+/// The path suffixes of a pod's references, each with the kind referenced and when it is needed.
 const NAMED: &[(&str, Kind, When)] = &[
     (".secretKeyRef.name", Kind::Secret, LAST),
     (".configMapKeyRef.name", Kind::ConfigMap, LAST),
@@ -29,14 +29,14 @@ const NAMED: &[(&str, Kind, When)] = &[
 ];
 const LAST: When = (Stage::Configured, true);
 
-/// Every namespace has it. Source: kube-controller-manager, `rootcacertpublisher`.
+/// Exists in every namespace. Source: kube-controller-manager, `rootcacertpublisher`.
 const OWN: &str = "kube-root-ca.crt";
 
-/// The objects that a pod names, each once, with when they are needed first.
+/// The distinct objects that a pod references, each with when it is first needed.
 fn named(pod: &Pod) -> Vec<(Kind, String, When)> {
     let mut found: Vec<(Kind, String, When)> = Vec::new();
     for (path, seen) in pod.fields.iter().chain(pod.containers.iter().flat_map(|it| it.fields.iter())) {
-        // As a description has it: `<set to the key 'password' in secret 'smtp'>`, `… of config map 'web'>`.
+        // The format in a description: `<set to the key 'password' in secret 'smtp'>`, `… of config map 'web'>`.
         let told = [("in secret '", Kind::Secret), ("of config map '", Kind::ConfigMap)].into_iter().find_map(|(before, kind)| {
             let (_, rest) = seen.value.split_once(before).filter(|_| path.starts_with("env."))?;
             Some((kind, rest.split('\'').next()?.to_owned(), LAST))
@@ -52,7 +52,7 @@ fn named(pod: &Pod) -> Vec<(Kind, String, When)> {
     found
 }
 
-/// The object that a complaint of the kubelet says is missing, and the key in it, where only that is.
+/// Extracts the missing object from a kubelet error, and the key if only that is missing.
 fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
     if let Some((key, of)) = text.split_once("couldn't find key ").and_then(|(_, rest)| rest.split_once(" in ")) {
         let (kind, path) = of.split_once(' ')?;
@@ -65,13 +65,13 @@ fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
     })
 }
 
-/// Both groups, as far as the text tells anything of them. `failed`: the step at which the start ends, and what is said there.
+/// The "Depends on" and "Needed by" groups, if not empty. `failed` is the stage at which startup fails, with its error message.
 pub fn parts_of_answer(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
     let (stage, said) = failed.map_or((None, ""), |(stage, said)| (Some(stage), said));
     let gone = missing(said);
     let mut parts = pod.map(named).unwrap_or_default();
     let is_gone = |it: &(Kind, String, When)| gone.as_ref().is_some_and(|(kind, name, _)| it.0 == *kind && it.1 == *name);
-    // Whatever is needed before that which is missing was there.
+    // Everything that is needed before the missing object must have existed.
     let at = parts.iter().find(|it| is_gone(it)).map(|it| it.2).or(stage.map(|it| (it, false)));
     let past = |when: When| pod.is_some() && at.is_some_and(|it| it > when);
     let mut items = Vec::new();
@@ -148,7 +148,7 @@ fn needed_by(cluster: &Cluster, pod: &Pod) -> Vec<Item> {
         let item = Item::of(if none { State::Failed } else { State::Done }, &service.id).note(Phrase::untranslated("Service"));
         items.push(if none { item.note(phrase!("no endpoints", "没有端点")) } else { item });
     }
-    // Whoever is not listed may still need it; a pod of which only a STATUS is known has no labels to go by.
+    // Unlisted Services may also select the pod. Without its labels, listing them would not help.
     if cluster.scope.covering(&Kind::Service, namespace).is_none() && !pod.labels.is_empty() && pod_reason(pod) != "Completed" {
         let command = command!("kubectl get svc,endpoints{of} -o wide", of = namespace_flag(&pod.id));
         let purpose = phrase!("which Services select this pod", "哪些 Service 选择了该 Pod");

@@ -1,4 +1,4 @@
-//! The nodes in a row, and a broken one with its pods: which hang, which were replaced and where, which never will be.
+//! The row of nodes, and a failed node with its pods: which are stuck, which were replaced and where, and which will not be.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -17,10 +17,10 @@ use crate::model::query::pods::pod_status;
 use crate::model::query::workload::{replica_set, workload_name};
 use crate::phrase;
 
-/// So many nodes, or pods of one, are named.
+/// Maximum number of nodes, or of pods on one node, that are shown by name.
 const MOST: usize = 12;
 
-/// The node whose pods hang, several workloads of it together: it may well be lost, whatever the text shows of nodes.
+/// The node of a stuck pod, if several workloads are stuck on it and it is not known to be ready. Such a node is probably lost.
 pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
     let node = cluster.pods.get(id).filter(|pod| hangs(pod))?.node.as_ref()?;
     let together = order::set(cluster.pods_on(&node.value).filter(|pod| hangs(pod)).map(workload_name));
@@ -28,12 +28,12 @@ pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
     (together.len() > 1 && !answers).then_some(node.value.as_str())
 }
 
-/// It should be gone, or nobody knows what became of it.
+/// Whether a pod is stuck in Terminating or Unknown.
 fn hangs(pod: &Pod) -> bool {
     ["Terminating", "Unknown"].iter().any(|it| pod_status(pod).starts_with(it))
 }
 
-/// How a node does, by its STATUS.
+/// The state of a node, from its STATUS.
 fn state(node: &Node) -> State {
     match node.is_ready() {
         Some(true) if status_of(node).contains(',') => State::Look,
@@ -47,7 +47,8 @@ fn status_of(node: &Node) -> &str {
     node.status.as_ref().map_or("", |it| it.value.as_str())
 }
 
-/// All nodes, those first that are not well; of many healthy ones only the number. `objects`: what the incident is about.
+/// A tile for each node. If there are too many, affected and unhealthy ones come first and the rest are counted. `objects` are those of the
+/// incident.
 pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectRef>) -> Option<Group> {
     let at = |id: &'a ObjectRef| match id.kind {
         Kind::Node => Some(id.name.as_str()),
@@ -77,7 +78,7 @@ pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectR
     (!items.is_empty()).then(|| Group { title: phrase!("Nodes", "节点"), form: Form::Tiles, items })
 }
 
-/// The node with its pods. `pods`: those of the incident; the ones that hang are most likely there where the text does not tell.
+/// A node with its pods. Of the incident's `pods`, the stuck ones without a known node are assumed to be on this one.
 pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Vec<&Pod>) -> Group {
     let id = ObjectRef::node(name);
     let node = cluster.nodes.get(name);
@@ -96,7 +97,7 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
     let lost = pods.into_iter().filter(|pod| hangs(pod) && pod.node.is_none());
     let pods = cluster.pods_on(name).filter(|pod| !pod.has_finished()).chain(lost);
     let (own, pods): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| belongs(pod));
-    // What a silent kubelet said last of its pods is not how they are.
+    // The pod statuses from an unreachable kubelet are stale.
     let silent = node.map_or_else(|| pods.iter().any(|pod| hangs(pod)), |it| !it.answers());
     item.then = fates(cluster, &pods, silent);
     if !own.is_empty() {
@@ -114,7 +115,7 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
     Group { title: phrase!("Node and pods", "节点及其 Pod"), form: Form::Cards, items: vec![item] }
 }
 
-/// The pods that hang together on a node that the text does not name; `None` where they do not.
+/// A group for pods that are stuck together on an unknown node; `None` if there are fewer than three.
 pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
     let pods: Vec<&Pod> = finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| hangs(pod) && pod.node.is_none()).collect();
     if pods.len() < 3 {
@@ -127,7 +128,7 @@ pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
     Some(Group { title: phrase!("Node and pods", "节点及其 Pod"), form: Form::Cards, items: vec![item] })
 }
 
-/// Pods of a node, those that nothing replaces first. `silent`: nobody hears of them any more.
+/// The items for a node's pods, those without a replacement first. `silent` is set if the kubelet has stopped reporting.
 fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
     let mut taken: Vec<&ObjectRef> = Vec::new();
     let one = |pod: &&Pod| if silent || hangs(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
@@ -141,19 +142,19 @@ fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
     items
 }
 
-/// Whether a pod belongs to its node, so that none elsewhere could take its place.
+/// Whether a pod is tied to its node, so that it cannot be replaced elsewhere.
 fn belongs(pod: &Pod) -> bool {
     pod.owner.as_ref().is_some_and(|it| matches!(it.value.kind, Kind::DaemonSet | Kind::Node))
         || pod.component.as_ref().is_some_and(|it| it.placement != Placement::Replicas)
 }
 
-/// A pod of which its kubelet still reports.
+/// The item for a pod whose kubelet still reports.
 fn reported(pod: &Pod) -> Item {
     let state = pod.is_well().map_or(State::NotShown, |well| if well { State::Done } else { State::Failed });
     Item::of(state, &pod.id).note(Phrase::untranslated(pod_status(pod)))
 }
 
-/// A pod that nobody hears of any more, and what took its place.
+/// The item for a pod whose kubelet has stopped reporting, with its replacement. `taken` holds the replacements already assigned.
 fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> Item {
     let hangs = hangs(pod);
     let item = Item::of(if hangs { State::Failed } else { State::NotShown }, &pod.id);
@@ -178,7 +179,8 @@ fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> 
             item.then.push(then);
         }
     } else if of_stateful_set(pod) && hangs {
-        // Source: kubernetes.io, "Force Delete StatefulSet Pods": the controller makes no second pod of that name while the first is there.
+        // The controller does not create a pod with the same name until the old one is gone. Source: kubernetes.io, "Force Delete
+        // StatefulSet Pods".
         let words = phrase!("not replaced until the node recovers or is deleted", "节点恢复或被删除之前不会有替代 Pod");
         item.then.push(Item::new(State::Failed, words));
     }

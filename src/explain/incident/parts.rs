@@ -1,4 +1,4 @@
-//! What an incident consists of, where it has no picture of its own: its findings, cause before effect.
+//! The fallback for incidents without a specific picture: their findings, cause before effect.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -8,10 +8,10 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// So many are shown.
+/// Maximum number of items shown.
 const MOST: usize = 8;
 
-/// A step for each finding, named after what it is about, and for the objects of which it says the same.
+/// One item for each finding, named after its subject, and one for each further object of the same kind.
 pub fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
     let item = |finding: &&Finding| {
         let state = if finding.severity == Severity::Critical { State::Failed } else { State::Look };

@@ -1,4 +1,4 @@
-//! Picks what concerns a selected part from the picture of an incident.
+//! Filters the picture of an incident down to the selected part.
 
 use crate::base::kind::Kind;
 use crate::explain::incident::{Form, Group, Item};
@@ -25,7 +25,7 @@ fn names(item: &Item, objects: &[ObjectRef]) -> bool {
     item.about.as_ref().is_some_and(|it| objects.contains(it)) || item.then.iter().any(|it| names(it, objects))
 }
 
-/// Of the pods of a lost node, a selected pod or workload shows only its own, each with its replacement.
+/// When a pod or workload is selected, keeps only its own pods under a lost node, each with its replacement.
 fn narrowed(item: &Item, objects: &[ObjectRef]) -> Item {
     let mut item = item.clone();
     if item.about.as_ref().is_some_and(|it| it.kind == Kind::Node && !objects.contains(it)) && names(&item, objects) {

@@ -1,7 +1,7 @@
-//! How far the start of a pod got.
+//! How far a pod's startup got.
 //!
-//! The order of the steps is the kubelet's. Source: kubernetes, `pkg/kubelet/kubelet.go` (`SyncPod` waits for the volumes, then calls the
-//! runtime) and `pkg/kubelet/kuberuntime` (`SyncPod` makes the sandbox with its network and runs the init containers, `startContainer`
+//! The steps follow the kubelet's order. Source: kubernetes, `pkg/kubelet/kubelet.go` (`SyncPod` waits for the volumes, then calls the
+//! runtime) and `pkg/kubelet/kuberuntime` (`SyncPod` creates the sandbox with its network and runs the init containers, `startContainer`
 //! pulls the image, creates the container and starts it).
 
 use std::cmp::Reverse;
@@ -19,35 +19,35 @@ use crate::model::query::pods::pod_status;
 use crate::model::statement::{Carrier, Statement, statements_about};
 use crate::{phrase, text};
 
-/// So many pods that fare alike are named.
+/// Maximum number of other affected pods that are shown by name.
 const MOST: usize = 11;
-/// A restart longer ago is no news.
+/// Older restarts are ignored.
 const RECENT_SECS: i64 = 3_600;
 
-/// A step of the start, in its order.
+/// The stages of a pod's startup, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
-    /// The API server has taken the pod.
+    /// The API server has accepted the pod.
     Accepted,
-    /// It has a node.
+    /// The pod is assigned to a node.
     Scheduled,
     /// Its volumes are mounted.
     Volumes,
-    /// Its sandbox is there, with an address.
+    /// Its sandbox exists and has an IP address.
     Network,
-    /// Its init containers have ended well.
+    /// Its init containers have succeeded.
     Init,
     /// The image is on the node.
     Image,
-    /// The container is made.
+    /// The container is created.
     Configured,
-    /// The program runs.
+    /// The container is running.
     Started,
-    /// It serves.
+    /// The pod is ready for traffic.
     Ready,
 }
 
-/// Each with its name and with what happens there.
+/// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 9] = [
     (
         Stage::Accepted,
@@ -108,9 +108,9 @@ const STAGES: [(Stage, Text, Text); 9] = [
     ),
 ];
 
-/// Reasons of events and conditions, and whether they tell of a failure.
+/// Event and condition reasons, each with its stage and whether it indicates a failure.
 const REASONS: &[(&str, Stage, bool)] = &[
-    // Said of the workload that makes the pod.
+    // Reported on the workload that creates the pod.
     ("FailedCreate", Stage::Accepted, true),
     ("Scheduled", Stage::Scheduled, false),
     ("FailedScheduling", Stage::Scheduled, true),
@@ -127,7 +127,8 @@ const REASONS: &[(&str, Stage, bool)] = &[
     ("Unhealthy", Stage::Ready, true),
 ];
 
-/// What the kubelet says of a step that fails. The log names the step last of all: `failed to "StartContainer" … with ImagePullBackOff`.
+/// Fragments of kubelet errors, each with the stage that failed. The log names the stage last: `failed to "StartContainer" … with
+/// ImagePullBackOff`.
 const WORDS: &[(&str, Stage)] = &[
     ("nodes are available", Stage::Scheduled),
     ("MountVolume", Stage::Volumes),
@@ -153,13 +154,13 @@ const WORDS: &[(&str, Stage)] = &[
     ("RunContainerError", Stage::Started),
 ];
 
-/// The step that a statement about a pod tells of, and whether it fails there.
+/// The stage that a statement about a pod refers to, and whether it reports a failure.
 fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
     let reason = it.reason.unwrap_or_default();
     if let Some((_, stage, fails)) = REASONS.iter().find(|(of, ..)| *of == reason) {
         return Some((*stage, *fails));
     }
-    // Who writes a log of its own has been started.
+    // A container that writes a log must have started.
     if it.carrier == Carrier::Log && !it.program.is_some_and(|it| it.starts_with("kubelet")) {
         return Some((Stage::Started, false));
     }
@@ -167,7 +168,7 @@ fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
     Some((*stage, true))
 }
 
-/// Where a pod stands: what comes before `from` is done, what comes after `to` is not reached; of what lies between, the text shows nothing.
+/// A pod's progress. Stages before `from` are done, stages after `to` are not reached, and those in between are unknown.
 struct Stand {
     from: Stage,
     to: Stage,
@@ -179,8 +180,8 @@ const fn at(stage: Stage) -> Stand {
     Stand { from: stage, to: stage, fails: true }
 }
 
-/// Where a pod stands by its STATUS; `None` where that does not tell. `fails`: the step at which its newest complaint says that it fails.
-/// Source of the words: kubelet, `images/types.go` and `kuberuntime`; those of a pod that a node refuses: `lifecycle/predicate.go`.
+/// Derives a pod's progress from its STATUS, if possible. `fails` is the stage of its newest error. Source of the statuses: kubelet,
+/// `images/types.go` and `kuberuntime`; for pods that a node rejects, `lifecycle/predicate.go`.
 fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
     let status = pod_status(pod);
     let told = |least: Stage| fails.filter(|stage| (least..=Stage::Network).contains(stage)).map(at);
@@ -192,7 +193,7 @@ fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
         "ContainerCreating" if connected => between(Stage::Image),
         "ContainerCreating" => told(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
         "PodInitializing" => between(Stage::Image),
-        // Until the sandbox is there, the count of init containers stands at nought.
+        // STATUS already shows `Init:0/N` before the sandbox exists.
         _ if status.starts_with("Init:") => told(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
         _ if status.starts_with("OutOf") => at(Stage::Scheduled),
         _ if status.contains("Image") || matches!(status, "RegistryUnavailable" | "SignatureValidationFailed") => at(Stage::Image),
@@ -205,13 +206,13 @@ fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
     })
 }
 
-/// The steps of a pod, what it is made from, who needs it, and the pods that fare alike. Nothing where none of them is worth a look.
+/// The groups for a pod: startup stages, dependencies, dependents and other affected pods. Empty if no stage needs attention.
 pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
     let mut said = statements_about(cluster, id);
-    // The newest first; of equal age the last in the text.
+    // Newest first. For equal ages, later in the text comes first.
     said.sort_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
     let of_event = |span: &Span| said.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
-    // An event alone shows its own step and no other.
+    // An event proves only its own stage, so ignore a pod that is known from events alone.
     let pod = cluster.pods.get(id).filter(|pod| pod.sightings.iter().any(|it| !of_event(it)));
     let mut items = Vec::new();
     let mut failed = None;
@@ -223,7 +224,7 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
         item.notes = pod.filter(|_| state != State::NotShown).map(|pod| notes(pod, stage, state)).unwrap_or_default();
         if state == if fails { State::Failed } else { State::Look } {
             let complaints = || said.iter().filter(|it| stage_of(it) == Some((stage, true)));
-            // What the diagnosis quotes says most; the newest may only tell of the wait.
+            // Prefer the error that the diagnosis quotes: the newest may only report the back-off.
             let quoted = complaints().find(|it| finding.evidence.iter().any(|of| of.span == it.span));
             let told = quoted.or_else(|| complaints().next());
             if stage != Stage::Started || item.notes.is_empty() {
@@ -257,11 +258,11 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
     groups
 }
 
-/// The steps of a pod with their states. `pod`: where the text shows more of it than events; `said`: what is said of it, the newest first.
+/// The stages of a pod with their states. `pod` is `None` if only events are known. `said` must be sorted newest first.
 fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, State)> {
     let complaint = said.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
     let mut stand = pod.and_then(|pod| stand(pod, complaint.and_then(stage_of).map(|(stage, _)| stage)));
-    // The kubelet asks for the node's network before it looks at volumes.
+    // The kubelet checks the node's network before it mounts volumes.
     if let Some(stand) =
         stand.as_mut().filter(|it| it.to == Stage::Network && complaint.is_some_and(|it| it.reason == Some("NetworkNotReady")))
     {
@@ -286,7 +287,7 @@ fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, 
             Some(it) if stage > it.to => State::Waits,
             Some(it) if stage == it.to && it.fails => State::Failed,
             Some(_) => State::NotShown,
-            // All that was copied is how a container ended.
+            // Only the container's exit status was pasted.
             None if stage == Stage::Started && ended => State::Failed,
             None => told.map_or(State::NotShown, |fails| if fails { State::Failed } else { State::Done }),
         }
@@ -295,7 +296,7 @@ fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, 
     steps.map(|(stage, name, what)| (stage, name, what, state(stage))).collect()
 }
 
-/// What its node did with a pod that it ended or refused, whatever step that was.
+/// The explanation for a pod that the kubelet evicted or rejected, at any stage.
 fn by_kubelet(pod: &Pod) -> Option<Phrase> {
     let status = pod_status(pod);
     if status == "Evicted" {
@@ -320,7 +321,7 @@ fn crash_loop(pod: &Pod, stage: Stage) -> Option<Phrase> {
     })
 }
 
-/// How often it was tried, and when last. The newest of events that were copied alone stands for now.
+/// The number of attempts and the time of the last one. An age of zero is omitted, since it may only mark the newest pasted event.
 fn tries(it: &Statement<'_>) -> Option<Phrase> {
     let last = it.age_secs.filter(|it| *it > 0).map(ago);
     let n = thousands(it.count);
@@ -334,14 +335,14 @@ fn tries(it: &Statement<'_>) -> Option<Phrase> {
     }
 }
 
-/// Where it is told how a program that was started has ended.
+/// The line with a specific termination reason, such as `OOMKilled`. Applies only to the `Started` stage.
 fn ended(pod: &Pod, stage: Stage) -> Option<Span> {
     let told =
         pod.containers.iter().filter_map(|it| it.last_reason.as_ref()).find(|it| !matches!(it.value.as_str(), "Error" | "Completed"));
     told.filter(|_| stage == Stage::Started).map(|it| it.span)
 }
 
-/// What the text tells of a step.
+/// The facts that the text shows for a stage.
 fn notes(pod: &Pod, stage: Stage, state: State) -> Vec<Phrase> {
     let same = |it: Option<&str>| it.map(Phrase::untranslated).into_iter().collect();
     match stage {
@@ -362,7 +363,7 @@ fn notes(pod: &Pod, stage: Stage, state: State) -> Vec<Phrase> {
     }
 }
 
-/// How often the program was started again, and how it ended.
+/// The restart count and, if the stage failed, the exit reason and code.
 fn run(pod: &Pod, state: State) -> Vec<Phrase> {
     let mut notes = Vec::new();
     if let Some(restarts) = pod.restarts.as_ref().map(|it| it.value).filter(|it| it.count > 0) {

@@ -1,5 +1,5 @@
-//! The way from who asks to who should answer, with the link that is broken: to an API server, through a Service, from a claim to its
-//! volume. Whatever the text does not show comes with the command that tests it.
+//! The chain of hops from client to server, with the broken one marked: to an API server, through a Service, or from a claim to its volume.
+//! Each hop whose state is unknown gets a command that checks it.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -17,7 +17,7 @@ use crate::model::query::storage::{claims_of, event_driver, pending_event, stora
 use crate::model::topology::Presence;
 use crate::phrase;
 
-/// The way that a finding is about, if it is about one.
+/// The chain for a finding, if its subject has one.
 pub fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {
     let id = &root.subject;
     let items = match id.kind {
@@ -30,7 +30,7 @@ pub fn group(cluster: &Cluster, root: &Finding) -> Option<Group> {
     (!items.is_empty()).then(|| Group { title: phrase!("Where it breaks", "断在哪一环"), form: Form::Way, items })
 }
 
-/// The part of the control plane that a pod is, or would be.
+/// The control-plane role of a pod, which may be one that is expected but missing.
 fn role(cluster: &Cluster, id: &ObjectRef) -> Option<Role> {
     let own = cluster.pods.get(id).and_then(|pod| pod.component.as_ref()).map(|it| it.role).filter(|it| it.is_core());
     own.or_else(|| {
@@ -40,7 +40,7 @@ fn role(cluster: &Cluster, id: &ObjectRef) -> Option<Role> {
     })
 }
 
-/// Each asks the next: the API server alone asks etcd.
+/// The control-plane components, clients first. Only the API server connects to etcd.
 const PARTS: [(Role, &str); 4] = [
     (Role::Scheduler, "kube-scheduler"),
     (Role::ControllerManager, "kube-controller-manager"),
@@ -48,13 +48,13 @@ const PARTS: [(Role, &str); 4] = [
     (Role::Etcd, "etcd"),
 ];
 
-/// From kubectl to the store, and to the part in question.
+/// The chain from the component with this role through the API server to etcd.
 fn control_plane(cluster: &Cluster, role: Role) -> Vec<Item> {
     let on_the_way = |it: &&(Role, &str)| matches!(it.0, Role::ApiServer | Role::Etcd) || it.0 == role;
     PARTS.iter().filter(on_the_way).map(|(role, name)| part(cluster, *role, name, None)).collect()
 }
 
-/// A part of the control plane on each node that should have it.
+/// A control-plane component, with its state on each control-plane node.
 fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Item {
     let mut item = Item::new(State::NotShown, Phrase::untranslated(name));
     for node in &cluster.topology.control_plane {
@@ -96,7 +96,7 @@ fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Ite
     item.run(cluster, command!("crictl ps -a --name {name}", name).step_at(kubectl_errors::control_plane(cluster, address), purpose))
 }
 
-/// From kubectl to an API server that does not answer.
+/// The chain from kubectl to an unreachable API server.
 fn to_server(cluster: &Cluster) -> Vec<Item> {
     let said = kubectl_errors::messages_where(cluster, |it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
@@ -120,7 +120,7 @@ fn to_server(cluster: &Cluster) -> Vec<Item> {
     ]
 }
 
-/// From a Service to the pods behind it.
+/// The chain from a Service to its pods.
 fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let service = cluster.others.get(id);
     let of = namespace_flag(id);
@@ -154,7 +154,7 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     vec![first, endpoints, behind]
 }
 
-/// From the pods that wait for a claim to the volume that it should have.
+/// The chain from a pod through its claim and the StorageClass to the provisioner.
 fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let of = namespace_flag(id);
     let claim = cluster.others.get(id);
@@ -172,7 +172,7 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     items.push(if words.is_empty() { own } else { own.note(Phrase::untranslated(words)) });
     let class = claim.and_then(storage_class);
     let class_id = ObjectRef::cluster_scoped(Kind::StorageClass, class.unwrap_or_default());
-    // The default one has a word behind its name.
+    // The default class is printed with `(default)` after its name.
     let there = cluster.others_of(&Kind::StorageClass).any(|it| it.id.name.split(' ').next() == class);
     items.push(match class {
         Some(_) if there => Item::of(State::Done, &class_id).note(Phrase::untranslated("StorageClass")),

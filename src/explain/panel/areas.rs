@@ -13,7 +13,7 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
 use crate::{phrase, text};
 
-/// The most objects whose findings are collected.
+/// Maximum number of objects whose findings are collected.
 const MAX_OBJECTS: usize = 100;
 const NOT_SHOWN: Text = text!("state not shown", "状态未显示");
 
@@ -103,7 +103,7 @@ pub fn add_contents(draft: &mut Draft<'_>, namespace: Option<&str>) {
             _ => others.push(value),
         }
     }
-    // A workload that only its pods show is selected by its worst pod.
+    // A workload that is known only from its pods links to its worst pod.
     for (name, pods) in &by_workload {
         let Some(pod) = pods.iter().min_by_key(|it| pod_tone(cluster, it)) else { continue };
         let value = Value { text: Phrase::untranslated(*name), ..link_with_kind(&pod.id) };

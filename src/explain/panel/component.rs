@@ -45,7 +45,7 @@ pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
     }
 }
 
-/// Explains a component of the generic picture, which stands in for a cluster that the text does not show.
+/// Explains a component of the generic diagram, which is shown when the text has no cluster state.
 fn generic(draft: &mut Draft<'_>, name: Phrase) {
     draft.title(name, phrase!("generic diagram", "通用示意图"));
     draft.add_sentence(phrase!(

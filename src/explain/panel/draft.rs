@@ -16,9 +16,9 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::report::Report;
 
-/// The most lines of evidence that are shown.
+/// Maximum number of evidence lines shown.
 const LINES: usize = 12;
-/// The most commands that are suggested.
+/// Maximum number of suggested commands.
 const STEPS: usize = 6;
 
 /// Which of an object's findings belong to a part.
@@ -68,12 +68,10 @@ impl<'a> Draft<'a> {
         Self { report, about: Vec::new(), steps: Vec::new(), explanation }
     }
 
-    /// The cluster.
     pub fn cluster(&self) -> &'a Cluster {
         &self.report.cluster
     }
 
-    /// The whole report.
     pub fn report(&self) -> &'a Report {
         self.report
     }
@@ -217,7 +215,7 @@ impl<'a> Draft<'a> {
             inspection.shows_start |= inspection.objects.iter().any(|it| is_down(it) || has_pods(&it.kind) && subjects.contains(&it));
         }
         inspection.is_down |= match &*part {
-            // What can be simulated for these happens to their node.
+            // The simulations for these parts all apply to their node.
             PartId::Node(node) | PartId::Component { node, .. } | PartId::Section { of: node, .. } => {
                 cluster.nodes.get(node.trim_end_matches('+')).is_some_and(|it| it.is_ready() == Some(false))
             }

@@ -21,7 +21,7 @@ use crate::model::pod::{Condition, Pod};
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::{phrase, text};
 
-/// The most items of one list.
+/// Maximum number of items in a list.
 const MAX_ITEMS: usize = 60;
 
 /// A list under a heading, the worst first.
@@ -41,18 +41,18 @@ pub fn pod_list<'a>(cluster: &Cluster, title: impl Into<Phrase>, pods: impl Into
     list(title, pods.into_iter().map(|pod| pod_link(cluster, pod)))
 }
 
-/// The name of an object, which selects it.
+/// A link to an object.
 pub fn link(id: &ObjectRef) -> Value {
     let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
     Value::plain(&id.name).with_link(part)
 }
 
-/// The same with its kind.
+/// A link to an object, with its kind as a note.
 pub fn link_with_kind(id: &ObjectRef) -> Value {
     link(id).with_note(Phrase::untranslated(id.kind.name()))
 }
 
-/// The name of a namespace, which selects it.
+/// A link to a namespace.
 pub fn namespace_link(name: &str) -> Value {
     Value::plain(name).with_link(PartId::Group { by: "namespace".to_owned(), name: name.to_owned() })
 }

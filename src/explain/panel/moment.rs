@@ -12,10 +12,10 @@ use crate::model::moment::{Moment, MomentKind, moments_of, newest_time};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// Of more things than this at one time, the rest are only counted.
+/// Simultaneous moments beyond this number are only counted.
 const TOLD: usize = 8;
 
-/// Explains what happened to an object between two times, the worst first; with `lasting`, only what lasted.
+/// Explains what happened to an object between two times, worst first. With `lasting`, includes only moments that have a duration.
 pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp), lasting: bool) {
     let cluster = draft.cluster();
     let within = |it: &Moment| from <= it.from && it.to <= to && (!lasting || it.from < it.to);

@@ -13,11 +13,11 @@ use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// The most fields that are shown.
+/// Maximum number of fields shown.
 const FIELDS: usize = 8;
-/// The most conditions and events that are explained.
+/// Maximum number of conditions, and of events, that are explained.
 const WORDS: usize = 6;
-/// The most pods of a workload whose findings are collected.
+/// Maximum number of a workload's pods whose findings are collected.
 const MAX_PODS: usize = 100;
 
 /// The kinds that have an article, with its id.
@@ -92,7 +92,7 @@ fn printed(draft: &mut Draft<'_>, it: &Other) {
         draft.add_evidence(seen.span, Phrase::untranslated(key.as_str()));
     }
     for (_, seen) in short.iter().filter(|(key, _)| matches!(key.as_str(), "STATUS" | "Status" | "status.phase" | "CONDITION")) {
-        // Words with another meaning for pods.
+        // The glossary explains these statuses for pods, where they mean something else.
         let means = term_meaning(TermKind::Status, &seen.value)
             .filter(|_| !matches!(seen.value.as_str(), "Running" | "Failed" | "Terminating" | "Unknown"));
         draft.add_sentence_if(
@@ -121,7 +121,7 @@ fn is_told(key: &str) -> bool {
 
 fn conditions(draft: &mut Draft<'_>, it: &Other) {
     for (kind, state, reason, span) in stated(it).into_iter().take(WORDS) {
-        // If both have a meaning, that of the reason says more.
+        // The reason is more specific than the condition type, so prefer its meaning.
         let means = term_meaning(TermKind::Reason, reason).or_else(|| term_meaning(TermKind::Condition, kind)).unwrap_or_default();
         draft.add_sentence(tell::phrase_of(
             format!("`{kind}` is {state} ({reason}). {}", means.en).replace(" ()", "").trim_end().to_owned(),

@@ -17,7 +17,7 @@ use crate::model::query::pods::{member_of, pod_line, pod_reason, pod_status, pod
 use crate::model::topology::Presence;
 use crate::phrase;
 
-/// The article about a pod: that about its state, if there is one. That about `NotReady` is about nodes.
+/// The id of the article on a pod's state, or of the general one. The `NotReady` article is about nodes, so it is skipped.
 fn article(pod: &Pod) -> &'static str {
     named(pod_reason(pod)).filter(|it| it.id != "not-ready").map_or("pod", |it| it.id)
 }
@@ -148,7 +148,7 @@ fn place(draft: &mut Draft<'_>, pod: &Pod) {
     }
 }
 
-/// Whether only a table shows it.
+/// Whether the pod is known only from a table row.
 fn is_row(pod: &Pod) -> bool {
     pod.ready.is_some() && pod.containers.is_empty() && pod.conditions.is_empty()
 }
@@ -166,7 +166,7 @@ fn never_ran(pod: &Pod) -> bool {
     (waits || reason.contains("Image")) && !has_restarted(pod)
 }
 
-/// What its state means for its function in this cluster.
+/// Explains what the pod's state means for its role in this cluster.
 fn job(draft: &mut Draft<'_>, pod: &Pod) {
     let Some(component) = &pod.component else { return };
     let cluster = draft.cluster();

@@ -1,4 +1,4 @@
-//! All that is said of one name; the page and the terminal show the same.
+//! The reference entry for a name, shared by the page and the terminal.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
@@ -35,16 +35,15 @@ $ kubectl describe pod cart-0
     Limits:
       memory:  128Mi";
 
-/// An entry.
+/// Everything that the reference has on one name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entry {
-    /// Its word in an address; empty for a name that is composed, such as `Init:2/3`.
+    /// The slug used in URLs; empty for a compound name such as `Init:2/3`.
     pub id: &'static str,
-    /// What it is called.
     pub name: Phrase,
     /// The article about it.
     pub article: Option<&'static Article>,
-    /// What else is known of that name.
+    /// The other meanings of the name.
     pub notes: Vec<Note>,
 }
 
@@ -55,12 +54,12 @@ impl Entry {
     }
 }
 
-/// One of the things that a name stands for.
+/// One meaning of a name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Note {
     /// The name: `OOMKilled`, `kubelet --config`.
     pub name: String,
-    /// Its sort: a state, a term.
+    /// Its category, such as state or term.
     pub sort: Option<Text>,
     /// What it means.
     pub text: Vec<Phrase>,
@@ -69,7 +68,7 @@ pub struct Note {
 }
 
 impl Note {
-    /// Name and sort.
+    /// The name with its category.
     pub fn heading(&self) -> Phrase {
         let Some(sort) = self.sort else { return Phrase::untranslated(&self.name) };
         Phrase { en: format!("{} ({})", self.name, sort.en()), zh: format!("{}（{}）", self.name, sort.zh()) }
@@ -91,7 +90,7 @@ pub fn entry(name: &str) -> Option<Entry> {
     let id = topic.map_or(name, |it| it.id.as_str());
     let product = || products::all_products().find(|it| [it.id, it.name].iter().any(|it| it.eq_ignore_ascii_case(name)));
     let article = topic.and_then(|it| it.article).or_else(|| named(name)).or_else(|| article_for(product()?.id));
-    // The catalogue of messages takes a while to unpack: what is called by its own word needs none.
+    // Loading the catalogue is slow, so skip it when the name is a topic's id.
     let message = if topic.is_some_and(|it| it.id == name) { None } else { message_note(name) };
     let title = topic.map(|it| it.name.clone()).or_else(|| message.as_ref()?.text.first().cloned());
     let called = title.unwrap_or_else(|| article.map_or_else(|| Phrase::untranslated(name), |it| it.name.phrase()));

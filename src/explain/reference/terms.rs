@@ -1,18 +1,18 @@
-//! Terms in running text: which words lead to an entry.
+//! Finds the terms in prose that link to reference entries.
 
 use std::sync::OnceLock;
 
 use crate::explain::reference::{Group, topics};
 
-/// Entries whose names are everyday words: most sentences with them speak of something else.
+/// Entries whose names are everyday words, which usually mean something else in a sentence.
 const EVERYDAY: [&str; 10] =
     ["add-on", "autoscaling", "cluster", "delivery", "logging", "management", "metrics", "monitoring", "security", "storage"];
 
-/// The names that are looked for, the longest first, and where they lead.
+/// The names to link, longest first, each with its entry id.
 fn terms() -> &'static [(&'static str, &'static str)] {
     static TERMS: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
     TERMS.get_or_init(|| {
-        // `Running` may begin any sentence, `CrashLoopBackOff` is a term wherever it stands.
+        // `Running` can start any sentence, but `CrashLoopBackOff` is always a term.
         let odd = |name: &str| name.chars().skip(1).any(char::is_uppercase);
         let told = topics().iter().filter(|it| !EVERYDAY.contains(&it.id.as_str()));
         let mut terms: Vec<(&str, &str)> = told
@@ -25,7 +25,7 @@ fn terms() -> &'static [(&'static str, &'static str)] {
     })
 }
 
-/// The text in pieces, each with the entry that it leads to. An entry in `seen` is not linked again.
+/// Splits a text into pieces, each with the id of the entry that it links to. Entries in `seen` are not linked again.
 pub fn linked<'a>(text: &'a str, seen: &mut Vec<&'static str>) -> Vec<(&'a str, Option<&'static str>)> {
     let mut pieces = Vec::new();
     let (mut from, mut at) = (0, 0);
@@ -47,12 +47,12 @@ pub fn linked<'a>(text: &'a str, seen: &mut Vec<&'static str>) -> Vec<(&'a str, 
     pieces
 }
 
-/// Whether a letter belongs to a name: `etcd` is none in `kube-etcd` and `/etcd`.
+/// Whether a character continues a name, so that `etcd` is not matched inside `kube-etcd` or `/etcd`.
 fn in_name(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_' | '.' | '/')
 }
 
-/// How much of the beginning of a text is that name: as it is written, with a capital at the beginning of a sentence, or as a plural.
+/// The length of `name` at the start of `text`. Also accepts a capitalised first letter and a plural `s`.
 fn length(text: &str, name: &str) -> Option<usize> {
     let (first, rest) = (name.chars().next()?, text.get(name.len()..)?);
     let begins = text.starts_with(first) || text.starts_with(first.to_ascii_uppercase());

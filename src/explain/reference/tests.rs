@@ -1,4 +1,4 @@
-//! Every name leads to its entry, every entry is found, and terms in running text lead on.
+//! Tests for lookup, search and term links in the reference.
 
 use std::collections::BTreeSet;
 
@@ -120,7 +120,6 @@ fn the_first_mention_of_a_term_is_a_link() {
     assert_eq!(links("The reason is OOMKilled.", ""), ["OOMKilled:oomkilled"]);
 }
 
-/// Every text that shows links, with where they lead: to be read by whoever changes the names.
 #[test]
 fn no_text_links_to_nothing() {
     for article in ARTICLES {

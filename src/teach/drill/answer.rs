@@ -1,77 +1,74 @@
-//! The answer to a typed command: what kubectl would print, and what is to be said beside it.
+//! The answer to a typed command: kubectl's output, and a note from the drill.
 
 use crate::base::i18n::Phrase;
 
-/// Lines of a pasted text.
+/// A range of lines in a pasted text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Lines {
-    /// Which text.
+    /// Index of the text.
     pub text: u32,
     /// The first line, 1-based.
     pub from: u32,
-    /// The last one.
+    /// The last line, inclusive.
     pub to: u32,
 }
 
 impl Lines {
-    /// Whether a line of that text is among them.
+    /// Whether the range contains `line` of `text`.
     pub fn has(self, text: u32, line: u32) -> bool {
         self.text == text && (self.from..=self.to).contains(&line)
     }
 }
 
-/// A printed line.
+/// A line of output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// Its text.
     pub text: String,
-    /// Where the pasted texts say it.
+    /// The pasted lines that it was derived from.
     pub at: Option<Lines>,
 }
 
-/// How a command went.
+/// The result of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Outcome {
-    /// It printed what was asked for.
+    /// The command succeeded.
     #[default]
     Shown,
     /// kubectl reports an error.
     Failed,
-    /// The pasted outputs do not hold it.
+    /// The pasted outputs do not contain the answer.
     Missing,
-    /// It is no command for a drill.
+    /// Drills do not support the command.
     Refused,
 }
 
-/// See the module.
+/// The output of a command and its outcome.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer {
-    /// What is printed.
     pub lines: Vec<Line>,
-    /// What kubectl would not say; empty if there is nothing to add.
+    /// A remark from the drill, not from kubectl; may be empty.
     pub note: Phrase,
-    /// How it went.
     pub outcome: Outcome,
 }
 
 impl Answer {
-    /// An error in kubectl's words.
+    /// A failed command, with kubectl's error message.
     pub fn failed(said: &str) -> Self {
         let lines = said.lines().map(|text| Line { text: text.to_owned(), at: None }).collect();
         Self { lines, outcome: Outcome::Failed, ..Self::default() }
     }
 
-    /// What the pasted outputs do not hold.
+    /// A command that the pasted outputs cannot answer.
     pub fn missing(note: Phrase) -> Self {
         Self { note, outcome: Outcome::Missing, ..Self::default() }
     }
 
-    /// What a drill does not do.
+    /// A command that drills do not support.
     pub fn refused(note: Phrase) -> Self {
         Self { note, outcome: Outcome::Refused, ..Self::default() }
     }
 
-    /// What is printed, as one text.
+    /// The output as one string, with a newline after each line.
     pub fn text(&self) -> String {
         self.lines.iter().flat_map(|line| [line.text.as_str(), "\n"]).collect()
     }

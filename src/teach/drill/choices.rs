@@ -16,7 +16,7 @@ pub(super) type Choice = (&'static str, Phrase);
 /// The id of the choice for a cluster without a fault.
 pub(super) const NOTHING: &str = "";
 
-/// The id of a right choice that no rule names.
+/// The id of a correct choice that does not come from a rule.
 pub(super) const OWN: &str = "own";
 
 /// Number of answer choices.
@@ -59,14 +59,14 @@ const FAMILIES: [(&str, &str); 9] = [
     ("rbac", "rbac-forbidden-app pod-api-unreachable mount-missing-secret-cm probe-port-undeclared netpol-blocks-dns config-error"),
 ];
 
-/// A cause, and a wrong choice that would be partly true beside it.
+/// Pairs of a cause and a wrong choice that would be partly true for that cause.
 const OVERLAPS: [(&str, &str); 3] = [
     ("svc-scaled-to-zero", "svc-selector-no-pods"),
     ("sched-insufficient", "sched-untolerated-taint"),
     ("sched-request-exceeds-largest-node", "sched-insufficient"),
 ];
 
-/// What the choices are made from.
+/// The input for generating choices.
 pub(super) struct Facts<'a> {
     /// The cause; `None` in a healthy cluster.
     pub root: Option<&'a Finding>,
@@ -80,7 +80,7 @@ pub(super) struct Facts<'a> {
     pub seed: usize,
 }
 
-/// The choices in alphabetical order. `common` fills up a family that is too small.
+/// The choices in alphabetical order. Rules from `common` fill the gap if the family is too small.
 pub(super) fn choices(facts: &Facts<'_>, common: &[&'static str]) -> Vec<Choice> {
     let mut all = vec![(NOTHING, phrase!("Nothing in the cluster is broken.", "集群没有故障。"))];
     all.extend(facts.root.map(|it| summary(&it.rule).unwrap_or_else(|| (OWN, own_text(it)))));
@@ -131,12 +131,12 @@ fn siblings(id: &str) -> Vec<&'static Entry> {
     all.into_iter().map(|(_, it)| it).collect()
 }
 
-/// The text for a cause that no rule names.
+/// The choice text for a cause that does not come from a rule.
 fn own_text(finding: &Finding) -> Phrase {
     if let Some(it) = entry(&finding.rule).filter(|it| !it.en.title.is_empty()) {
         return general(it);
     }
-    // A title begins with its object.
+    // Drop the object name at the start of the title.
     let (en, zh) = (finding.title.en.as_str(), finding.title.zh.as_str());
     sentence(en.split_once(": ").map_or(en, |it| it.1), zh.split_once('：').map_or(zh, |it| it.1))
 }

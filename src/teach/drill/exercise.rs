@@ -1,5 +1,5 @@
-//! A drill that is being played: the question, hints by degree, what is said to an answer, and the solution with its proof.
-//! Everything is worked out from the texts of the drill, so nothing of it has to be sent along.
+//! A drill in progress: the question, progressive hints, the judgement of an answer, and the solution with its evidence. All of it is
+//! derived from the drill's texts, so none of it is stored in a link.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,45 +18,44 @@ use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::typed::commands;
 use crate::{phrase, text};
 
-/// What the trainee is told at first.
+/// The introduction shown to the trainee.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Briefing {
-    /// The title.
     pub title: Phrase,
-    /// What has happened, and the question.
+    /// The scenario and the question.
     pub situation: Phrase,
     /// The causes to choose from.
     pub choices: Vec<Phrase>,
-    /// How many hints there are.
+    /// Number of available hints.
     pub hints: usize,
 }
 
 /// The answer to a command, as the page shows it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
-    /// What is printed.
+    /// The command's output.
     pub text: String,
-    /// What is said beside it; may be empty.
+    /// A remark from the drill; may be empty.
     pub note: Phrase,
-    /// Whether it is an error.
+    /// Whether the command failed.
     pub failed: bool,
-    /// Whether the line that proves the cause is in it.
+    /// Whether the output includes a line that proves the cause.
     pub found: bool,
 }
 
-/// What is said to an answer.
+/// The verdict on the trainee's choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Judgement {
-    /// It is the cause.
+    /// The choice is the root cause.
     Right,
-    /// It is true, but follows from the cause.
+    /// The choice is true, but only a symptom.
     Effect,
-    /// Nothing says so.
+    /// The outputs do not support the choice.
     Wrong,
 }
 
 impl Judgement {
-    /// What the trainee reads.
+    /// The feedback for the trainee.
     pub const fn text(self) -> Text {
         match self {
             Self::Right => text!("Correct: that is the root cause.", "正确：这就是原因。"),
@@ -66,22 +65,21 @@ impl Judgement {
     }
 }
 
-/// The solution.
+/// The root cause, its evidence and its fix.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Solution {
-    /// The cause in a line.
+    /// The cause in one line.
     pub cause: Phrase,
-    /// How it is known, or why it matters.
+    /// The reasoning, or why the cause matters.
     pub why: Phrase,
-    /// What to do.
     pub fix: Phrase,
-    /// The lines that prove it, each with what it shows.
+    /// The evidence lines, each with a note on what it shows.
     pub proof: Vec<(String, Phrase)>,
     /// The fewest commands that show these lines.
     pub way: Vec<String>,
 }
 
-/// See the module.
+/// A drill with its diagnosis and answer choices.
 #[derive(Debug)]
 pub struct Exercise {
     drill: Drill,
@@ -89,7 +87,7 @@ pub struct Exercise {
     choices: Vec<Choice>,
 }
 
-/// Common causes, which fill up the wrong choices when the family of the right one is too small. Ids of rules.
+/// Rule ids of common causes, used as extra wrong choices when the family of the correct one is too small.
 pub const OTHERS: [&str; 25] = [
     "svc-selector-no-pods",
     "exit-137-oom",
@@ -118,14 +116,14 @@ pub const OTHERS: [&str; 25] = [
     "hpa-unknown-metric",
 ];
 
-/// So many lines prove the cause.
+/// Maximum number of evidence lines in a solution, not counting the key line.
 const PROOF: usize = 4;
 
-/// A shorter text may stand in many lines.
+/// Shorter messages are too generic to identify a line.
 const TELLS: usize = 24;
 
 impl Exercise {
-    /// Reads a drill.
+    /// Analyses the drill's texts and generates the choices.
     pub fn new(drill: Drill) -> Self {
         let mut kubectl = Kubectl::new(&drill.texts);
         kubectl.select_cluster(drill.cluster);
@@ -134,17 +132,16 @@ impl Exercise {
         it
     }
 
-    /// The drill itself.
     pub fn drill(&self) -> &Drill {
         &self.drill
     }
 
-    /// Whether its texts hold anything to ask about.
+    /// Whether the texts contain any recognised output.
     pub fn is_playable(&self) -> bool {
         self.kubectl.report().understood()
     }
 
-    /// What the analysis says of its texts.
+    /// The analysis of the drill's texts.
     pub fn report(&self) -> &Report {
         self.kubectl.report()
     }
@@ -166,7 +163,7 @@ impl Exercise {
         self.root().or_else(|| self.report().diagnosis.first_note())
     }
 
-    /// What the trainee is told at first.
+    /// The introduction shown to the trainee.
     pub fn briefing(&self) -> Briefing {
         Briefing {
             title: self.drill.title.clone().unwrap_or_else(|| text!("Find the fault", "找出故障").phrase()),
@@ -176,7 +173,7 @@ impl Exercise {
         }
     }
 
-    /// The question, made from the impact: who notices it, and for how long.
+    /// The default situation: which workload is affected, and for how long.
     fn situation(&self) -> Phrase {
         let cluster = &self.kubectl.report().cluster;
         let Some(incident) = self.incident() else {
@@ -203,7 +200,7 @@ impl Exercise {
         }
     }
 
-    /// Answers a line: one command, or several up to the first that fails.
+    /// Runs the commands on a line, stopping at the first that fails.
     pub fn ask(&self, line: &str) -> Reply {
         let mut all = Reply::default();
         for command in commands(line) {
@@ -219,7 +216,7 @@ impl Exercise {
     fn answer(&self, command: &str) -> Reply {
         let answer = self.kubectl.run(command);
         let keys = self.keys();
-        // An event stands in more than one list.
+        // The same event can appear in several lists, so also match it by its message.
         let message = |(text, line): &(u32, u32)| self.kubectl.line(*text, *line).split("  ").map(str::trim).max_by_key(|it| it.len());
         let messages: Vec<&str> = keys.iter().filter_map(message).filter(|it| it.len() >= TELLS).collect();
         let found = answer.lines.iter().any(|it| {
@@ -229,12 +226,12 @@ impl Exercise {
         Reply { text: answer.text(), failed: answer.outcome == Outcome::Failed, note: answer.note, found }
     }
 
-    /// What may stand in the place of the last word of a command.
+    /// Completions for the last word of a command.
     pub fn complete(&self, command: &str) -> Vec<String> {
         self.kubectl.complete(command)
     }
 
-    /// The lines that tell most of the cause: those of a log, else of a description or an event, else rows of a list.
+    /// The most specific evidence for the cause: log lines, else lines of a description or an event, else table rows.
     fn keys(&self) -> Vec<(u32, u32)> {
         self.keys_of(self.root())
     }
@@ -255,7 +252,7 @@ impl Exercise {
         all
     }
 
-    /// Three hints: where to look, which command, which line. A healthy cluster gets the same, so that they do not reveal it.
+    /// Three hints: where to look, which command to run, which line to read. A healthy cluster gets three too, so they give nothing away.
     pub fn hints(&self) -> Vec<Phrase> {
         let clue = self.clue();
         let key = self.keys_of(clue).first().copied();
@@ -276,7 +273,7 @@ impl Exercise {
         vec![place, run, read]
     }
 
-    /// What is said to the choice of that number.
+    /// Judges the choice with the given index.
     pub fn judge(&self, choice: usize) -> Judgement {
         let Some((rule, _)) = self.choices.get(choice) else { return Judgement::Wrong };
         let root = self.root().map_or(NOTHING, |it| it.rule.as_str());
@@ -301,7 +298,6 @@ impl Exercise {
         choices(&facts, &OTHERS)
     }
 
-    /// The solution with its proof.
     pub fn solution(&self) -> Solution {
         let Some(root) = self.root() else {
             let cause = phrase!("Nothing in the cluster is broken.", "集群没有故障。");
@@ -328,7 +324,7 @@ impl Exercise {
     }
 }
 
-/// Where to look for it.
+/// The first hint: which part of the cluster to check.
 fn area(subject: &ObjectRef) -> Phrase {
     match (&subject.kind, subject.namespace.as_deref()) {
         (Kind::Node, _) => phrase!("Check the nodes.", "看看节点。"),

@@ -1,6 +1,6 @@
-//! kubectl, answered from pasted outputs. Where the very command was pasted, its output comes back as it was; else tables are filtered and
-//! descriptions, objects and logs are looked up. What an API server would know and the texts do not show is said to be missing.
-//! The messages are those of kubectl 1.34, compared with the program itself.
+//! A simulated kubectl that answers from pasted outputs. If the exact command was pasted, its output is returned unchanged. Otherwise
+//! tables are filtered, and descriptions, objects and logs are looked up. Data that is not in the texts is reported as missing. The
+//! messages match those of kubectl 1.34.
 
 mod cells;
 mod complete;
@@ -35,18 +35,18 @@ use crate::teach::drill::answer::{Answer, Line, Lines};
 use crate::teach::drill::pasted::{Form, Pasted, Run, Sighting};
 use crate::teach::drill::typed::{Reading, Typed};
 
-/// See the module.
+/// Answers kubectl commands from a drill's texts.
 #[derive(Debug)]
 pub struct Kubectl {
     pasted: Pasted,
     report: Report,
-    /// The places that show each object, in the order of the texts.
+    /// For each object, indices into `pasted.sightings`, in input order.
     objects: Map<ObjectRef, Vec<usize>>,
-    /// The namespace of commands that name none.
+    /// The namespace for commands without `-n`.
     home: String,
 }
 
-/// The namespaces that a command asks about.
+/// The namespaces that a command covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Asked<'a> {
     All,
@@ -54,7 +54,7 @@ enum Asked<'a> {
 }
 
 impl Kubectl {
-    /// Reads the outputs. Their secrets are masked before anything is made of them.
+    /// Masks the secrets in the outputs, then parses and analyses them.
     pub fn new(texts: &[Named]) -> Self {
         let mask = |it: &Named| Named { name: it.name.clone(), text: redact::mask_text(&it.text).text };
         let texts: Vec<Named> = texts.iter().map(mask).collect();
@@ -74,12 +74,12 @@ impl Kubectl {
         Self { pasted, report, objects, home }
     }
 
-    /// Has another cluster of the texts looked at, by its place among them.
+    /// Switches to another cluster in the texts, by index.
     pub fn select_cluster(&mut self, at: usize) {
         self.report.select_cluster(at);
     }
 
-    /// What the analysis says of the outputs.
+    /// The analysis of the outputs.
     pub fn report(&self) -> &Report {
         &self.report
     }
@@ -122,7 +122,7 @@ impl Kubectl {
         }
     }
 
-    /// Lines of a text, as they stand.
+    /// Returns pasted lines verbatim.
     fn shown(&self, at: Lines) -> Answer {
         let line = |number: u32| Line {
             text: self.pasted.line(at.text, number).to_owned(),
@@ -131,7 +131,7 @@ impl Kubectl {
         Answer { lines: (at.from..=at.to).map(line).collect(), ..Answer::default() }
     }
 
-    /// The last pasted run of that very command.
+    /// The last pasted run of an equivalent command.
     fn pasted_run(&self, typed: &Typed) -> Option<&Run> {
         let wanted = self.key(typed);
         self.pasted.runs.iter().rev().find(|run| match Typed::read(&run.command) {
@@ -140,7 +140,7 @@ impl Kubectl {
         })
     }
 
-    /// What two commands have in common that print the same.
+    /// A normalised form of a command. Commands with the same key print the same output.
     fn key(&self, typed: &Typed) -> String {
         let mut parts = typed.told();
         let mut of_namespace = true;
@@ -168,7 +168,7 @@ impl Kubectl {
         if typed.is("all-namespaces") { Asked::All } else { Asked::One(typed.flag("namespace").unwrap_or(&self.home)) }
     }
 
-    /// Where a complete list stands that would show every such object.
+    /// The lines of a complete list of `kind` that covers the given namespaces.
     fn listing(&self, kind: &Kind, asked: Asked<'_>) -> Option<Lines> {
         let covers = |reach: &Reach| match (reach, asked) {
             (Reach::All, _) => true,
@@ -193,7 +193,7 @@ impl Kubectl {
         &self.report.cluster
     }
 
-    /// The places that show an object, the last one first.
+    /// The sightings of an object, last first.
     fn sightings(&self, id: &ObjectRef) -> impl Iterator<Item = &Sighting> {
         self.objects.get(id).into_iter().flatten().rev().filter_map(|at| self.pasted.sightings.get(*at))
     }
@@ -208,7 +208,7 @@ fn id_of(it: &Sighting, home: &str) -> ObjectRef {
     ObjectRef { kind: it.kind.clone(), namespace, name: it.name.clone() }
 }
 
-/// The namespace that was meant where none was typed: that of an object of which another place tells it.
+/// Infers the default namespace from an object that is listed without a namespace and appears elsewhere with one.
 fn home(sightings: &[Sighting]) -> String {
     let mut known: Vec<(&str, &str)> = sightings.iter().filter_map(|it| Some((it.name.as_str(), it.namespace.as_deref()?))).collect();
     known.sort();

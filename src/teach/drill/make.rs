@@ -1,4 +1,4 @@
-//! A pasted cluster → a drill: its outputs with their commands, without what people wrote around them, and with other names.
+//! Turns a pasted cluster into a drill: keeps commands and their outputs, drops the surrounding prose, and optionally replaces names.
 
 use crate::base::kind::Kind;
 use crate::base::order::Set;
@@ -14,10 +14,10 @@ use crate::session::Session;
 use crate::teach::drill::Drill;
 use crate::teach::drill::kubectl::Kubectl;
 
-/// Everything that has a pseudonym.
+/// Replaces every category of name with pseudonyms.
 const ALL: HideOptions = HideOptions { addresses: true, hosts: true, namespaces: true, registries: true };
 
-/// Makes a drill of what a session holds; `masked`: with pseudonyms, the same ones everywhere.
+/// Makes a drill from a session's texts. With `masked`, names are replaced by consistent pseudonyms.
 pub fn make(session: &Session, report: &Report, masked: bool) -> Drill {
     let texts = outputs(session, report);
     let drill = |texts: Vec<Named>| Drill { texts, cluster: report.shown, ..Drill::default() };
@@ -38,11 +38,11 @@ pub fn make(session: &Session, report: &Report, masked: bool) -> Drill {
     let whole = hidden(true);
     let mut opened = Kubectl::new(&whole.texts);
     opened.select_cluster(whole.cluster);
-    // Some faults are known by the name of a workload.
+    // Some faults are recognised by the workload's name. Keep those names if replacing them changes the diagnosis.
     if cause(opened.report()) == cause(report) { whole } else { hidden(false) }
 }
 
-/// The workloads that are no known product, outside of the namespaces that every cluster has; also those without pods.
+/// The names of the user's own workloads, including those without pods. Skips known products and the `kube-*` namespaces.
 fn own_workloads(report: &Report) -> Vec<String> {
     const KINDS: [Kind; 5] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job];
     let own = |id: &ObjectRef| id.namespace.as_deref().is_none_or(|it| !it.starts_with("kube-"));
@@ -69,7 +69,7 @@ fn set_of(name: &str) -> &str {
     set.map_or(name, |(set, _)| set)
 }
 
-/// The lines that are output, and the commands above them.
+/// Reduces each text to its commands and their outputs.
 fn outputs(session: &Session, report: &Report) -> Vec<Named> {
     let mut texts: Vec<Named> = report.sources.iter().map(|it| Named { name: it.name.clone(), text: String::new() }).collect();
     session.walk(&mut |source, number, line| {
@@ -79,7 +79,7 @@ fn outputs(session: &Session, report: &Report) -> Vec<Named> {
         if output || line.trim().is_empty() || is_fence(line) {
             into.text.push_str(line);
         } else if let Some(it) = prompted(line) {
-            // What stands before it names a person and a machine.
+            // Drop the prompt, which contains a user name and a hostname.
             into.text.push_str("$ ");
             into.text.push_str(it.typed);
         } else {

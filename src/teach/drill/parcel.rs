@@ -1,5 +1,5 @@
-//! A drill as it travels, in a link or in a page: the texts, and beside them its title and situation. The solution does not travel: whoever
-//! opens it works it out from the texts.
+//! Encodes a drill for a link or a page: its texts, title and situation. The solution is not included; the recipient recomputes it from the
+//! texts.
 
 use crate::base::i18n::Phrase;
 use crate::ingest::link_format::Payload;
@@ -7,16 +7,16 @@ use crate::ingest::link_format::flaw::Flaw;
 use crate::ingest::link_format::wrapped::DRILL;
 use crate::teach::drill::Drill;
 
-/// Stands for the end of a line in a note, which has but one.
+/// Replaces newlines, because each note must fit on one line.
 const BREAK: &str = "\u{2028}";
 
-/// Whether the payload of a link is that of a drill.
+/// Whether a link payload contains a drill.
 pub fn is_drill(payload: &str) -> bool {
     payload.split('.').next() == Some(DRILL)
 }
 
 impl Drill {
-    /// The payload of a link.
+    /// Encodes the drill as a link payload.
     pub fn link(&self) -> String {
         let mut notes = env!("CARGO_PKG_VERSION").to_owned();
         let plain = |text: &str| text.replace('\t', " ").replace('\n', BREAK);
@@ -31,7 +31,7 @@ impl Drill {
         Payload { notes, texts: self.texts.clone() }.drill_link()
     }
 
-    /// The drill in the payload of a link. Notes that are not known are skipped, so that later versions can add some.
+    /// Decodes a link payload. Unknown notes are skipped, so that later versions can add more.
     pub fn of_link(payload: &str) -> Result<Self, Flaw> {
         let parcel = Payload::of_drill_link(payload)?;
         let mut it = Self { texts: parcel.texts, ..Self::default() };

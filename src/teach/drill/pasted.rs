@@ -1,4 +1,4 @@
-//! What the pasted texts hold: every command with its output, and every place that shows an object.
+//! An index of the pasted texts: every command with its output, and every appearance of an object.
 
 use std::io::Read;
 use std::rc::Rc;
@@ -13,16 +13,15 @@ use crate::parse::reader::read;
 use crate::parse::record::{Record, Row};
 use crate::teach::drill::answer::Lines;
 
-/// A command and where its output stands.
+/// A pasted command and the location of its output.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// As typed, with the namespace that was chosen before.
+    /// The command as typed, plus any namespace that an earlier command selected.
     pub command: String,
-    /// Its output.
     pub output: Lines,
 }
 
-/// How a place shows an object.
+/// The form in which an object appears.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Form {
     /// As a row of `kubectl get`: the columns and their cells.
@@ -33,38 +32,34 @@ pub enum Form {
     Object,
     /// As a description.
     Described,
-    /// Its log: the container, if one is named, and whether it is of the run before.
+    /// As a log: the container, if named, and whether this is the previous log.
     Log(Option<String>, bool),
 }
 
-/// A place that shows an object.
+/// One appearance of an object in the texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sighting {
-    /// The kind.
     pub kind: Kind,
-    /// The namespace; `None` if the text does not tell it, or there is none.
+    /// `None` if the text does not show the namespace, or the kind is cluster-scoped.
     pub namespace: Option<String>,
-    /// The name.
     pub name: String,
-    /// The place.
     pub at: Lines,
-    /// How.
     pub form: Form,
 }
 
-/// See the module.
+/// The pasted texts, with their commands and objects.
 #[derive(Debug, Default)]
 pub struct Pasted {
     /// The lines of each text, as a terminal would show them.
     pub texts: Vec<Vec<String>>,
-    /// Commands, in the order of the texts.
+    /// The commands, in input order.
     pub runs: Vec<Run>,
-    /// Places, in the same order.
+    /// The appearances of objects, in input order.
     pub sightings: Vec<Sighting>,
 }
 
 impl Pasted {
-    /// Reads texts whose secrets are masked.
+    /// Indexes texts whose secrets have already been masked.
     pub fn read(texts: &[Named]) -> Self {
         let mut it = Self::default();
         for (at, text) in (0..).zip(texts) {
@@ -96,7 +91,7 @@ impl Pasted {
         for part in parts {
             let Some(command) = part.whole.or(part.command) else { continue };
             let output = Lines { text: number, from: part.lines.0, to: part.lines.1 };
-            // Several parts are the output of one command if no other was typed between them.
+            // Consecutive parts belong to the same run if there is no prompt between them.
             let typed = (end + 1..output.from).any(|line| prompted(self.line(number, line)).is_some());
             end = output.to;
             match self.runs.last_mut() {
@@ -118,7 +113,7 @@ impl Pasted {
         lines.and_then(|lines| lines.get(line.checked_sub(1)? as usize)).map_or("", String::as_str)
     }
 
-    /// The last line of an object that begins there: what follows is indented further, up to the bracket that closes it.
+    /// The last line of the object that starts at `at`: the closing brace in JSON, or the end of the indented block in YAML.
     fn end_of_object(&self, at: Lines) -> u32 {
         let depth = |line: &str| line.len() - line.trim_start_matches(' ').len();
         let first = self.line(at.text, at.from);
@@ -145,7 +140,7 @@ impl Pasted {
     }
 }
 
-/// Notes the places of objects while a text is read.
+/// Collects sightings while a text is parsed.
 struct Collector {
     text: u32,
     context: Context,

@@ -1,4 +1,4 @@
-//! Answers calls about a drill, each of which names it by its payload. The last one stays read.
+//! Serves requests about drills, which are identified by their link payload.
 
 use crate::base::i18n::Phrase;
 use crate::phrase;
@@ -6,7 +6,7 @@ use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::{Exercise, Reply};
 use crate::teach::drill::sheet::{Opened, Sheet};
 
-/// See the module.
+/// Caches the most recently used exercise.
 #[derive(Debug, Default)]
 pub struct Player {
     last: Option<(String, Exercise)>,
@@ -21,7 +21,7 @@ impl Player {
         Ok(&self.last.insert((payload.to_owned(), exercise)).1)
     }
 
-    /// What there is to say about the drill, or why it cannot be played.
+    /// Returns the drill's sheet, or the reason why it cannot be played.
     pub fn open(&mut self, payload: &str) -> Opened {
         match self.exercise(payload) {
             Err(why) => Opened::flawed(why),
@@ -33,12 +33,12 @@ impl Player {
         }
     }
 
-    /// The answer to a command.
+    /// Runs a command line in the drill.
     pub fn ask(&mut self, payload: &str, command: &str) -> Reply {
         self.exercise(payload).map_or_else(|note| Reply { note, failed: true, ..Reply::default() }, |it| it.ask(command))
     }
 
-    /// What may stand in the place of the last word of a command.
+    /// Completions for the last word of a command.
     pub fn complete(&mut self, payload: &str, command: &str) -> Vec<String> {
         self.exercise(payload).map(|it| it.complete(command)).unwrap_or_default()
     }

@@ -1,9 +1,9 @@
-//! A typed command: its verb, its arguments and its flags, or what kubectl says against it.
+//! Parses a typed command into its verb, arguments and flags, or into kubectl's usage error.
 
 use crate::base::span::Span;
 use crate::ingest::command::{Command, is_tool, is_wrapper, split_outside_quotes};
 
-/// The flags of the commands that are answered, each as `short:long`, with `=` if a value follows. Those of the first line belong to all.
+/// The flags of each supported verb, as `short:long`, with `=` if the flag takes a value. The first entry applies to all verbs.
 /// Source: `kubectl options` and `kubectl … --help` of 1.34.
 const FLAGS: &[(&str, &str)] = &[
     (
@@ -40,42 +40,42 @@ const FLAGS: &[(&str, &str)] = &[
     ("cluster-info", ""),
 ];
 
-/// Flags that change nothing of what is printed here.
+/// Flags that do not affect a drill's output.
 const MUTE: &str = " chunk-size ignore-not-found request-timeout v watch follow watch-only cache-dir server-print \
     allow-missing-template-keys use-protocol-buffers ignore-errors max-log-requests pod-running-timeout context kubeconfig cluster user ";
 
-/// The commands of a line that a shell runs one after the other.
+/// Splits a line into the commands that a shell would run in sequence.
 pub fn commands(line: &str) -> Vec<&str> {
     let parts = split_outside_quotes(line, ';').into_iter().flat_map(|part| split_outside_quotes(part, '&'));
     parts.filter(|it| !it.trim().is_empty()).collect()
 }
 
-/// A command of kubectl.
+/// A parsed kubectl command.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Typed {
-    /// `get`.
+    /// The subcommand, such as `get`.
     pub verb: String,
-    /// What follows, without the flags.
+    /// The positional arguments after the verb.
     pub args: Vec<String>,
-    /// The long names of the flags with their values; `true` for those without.
+    /// Long flag names with their values. Boolean flags default to `true`.
     pub flags: Vec<(&'static str, String)>,
     /// The commands that its output is piped through.
     pub pipes: Vec<String>,
 }
 
-/// What was typed.
+/// The result of parsing a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reading {
-    /// A command of kubectl.
+    /// A valid kubectl command.
     Kubectl(Typed),
-    /// One of another program, by its name.
+    /// The name of another program.
     Program(String),
-    /// One that kubectl does not accept, in its words.
+    /// An invalid kubectl command, with kubectl's error message.
     Wrong(String),
 }
 
 impl Typed {
-    /// Reads a line.
+    /// Parses a command line.
     pub fn read(line: &str) -> Reading {
         let command = Command::parse(line, Span::default());
         let mut words = command.words.iter().map(String::as_str).peekable();
@@ -88,7 +88,7 @@ impl Typed {
             words.next();
             while words.next_if(|word| matches!(*word, "kubectl" | "kc" | "--")).is_some() {}
         }
-        // `get pods` will do.
+        // The program name is optional: `get pods` works too.
         if !tool && !words.peek().is_some_and(|word| VERBS.contains(word)) {
             return Reading::Program(words.next().unwrap_or_default().to_owned());
         }
@@ -129,7 +129,7 @@ impl Typed {
         Ok(())
     }
 
-    /// `-A`, `-nshop`, `-n=shop`, `-Aowide`.
+    /// Parses shorthand flags: `-A`, `-nshop`, `-n=shop`, `-Aowide`.
     fn short(&mut self, letters: &str, rest: &mut dyn Iterator<Item = &str>) -> Result<(), String> {
         for (at, letter) in letters.char_indices() {
             let Some((known, takes)) = self.find(&|short, _| short.starts_with(letter)) else {
@@ -147,12 +147,12 @@ impl Typed {
         Ok(())
     }
 
-    /// Whether the flags of its verb are known.
+    /// Whether `FLAGS` has an entry for the verb.
     fn is_listed(&self) -> bool {
         FLAGS.iter().any(|(verb, _)| *verb == self.verb)
     }
 
-    /// The long name of a flag, and whether a value follows.
+    /// The long name of the first matching flag, and whether it takes a value.
     fn find(&self, is: &dyn Fn(&str, &str) -> bool) -> Option<(&'static str, bool)> {
         let own = FLAGS.iter().filter(|(verb, _)| *verb == self.verb).chain(FLAGS.first());
         own.flat_map(|(_, flags)| flags.split(' ')).find_map(|flag| {
@@ -162,17 +162,17 @@ impl Typed {
         })
     }
 
-    /// The value of a flag; the last one counts.
+    /// The value of a flag. If the flag is repeated, the last value wins.
     pub fn flag(&self, name: &str) -> Option<&str> {
         self.flags.iter().rev().find(|(known, _)| *known == name).map(|(_, value)| value.as_str()).filter(|it| !it.is_empty())
     }
 
-    /// Whether a flag without a value is set.
+    /// Whether a boolean flag is set.
     pub fn is(&self, name: &str) -> bool {
         self.flag(name) == Some("true")
     }
 
-    /// The flags that matter for what is printed, in a fixed order.
+    /// The flags that affect the output, sorted.
     pub fn told(&self) -> Vec<String> {
         let matters = |(name, value): &&(&str, String)| !MUTE.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();
@@ -181,7 +181,7 @@ impl Typed {
     }
 }
 
-/// Every command of kubectl. Source: `kubectl --help` of 1.34.
+/// All kubectl subcommands. Source: `kubectl --help` of 1.34.
 pub const VERBS: &[&str] = &[
     "create",
     "expose",

@@ -1,4 +1,4 @@
-//! What a kind of question finds in a cluster: the values for its texts, the wrong answers, and the lines.
+//! The cluster-specific data for a question or step: placeholder values, wrong answers and evidence.
 
 use crate::base::i18n::Phrase;
 use crate::base::span::{Seen, Span};
@@ -6,29 +6,27 @@ use crate::diagnose::finding::Evidence;
 use crate::model::cluster::Cluster;
 use crate::report::Report;
 
-/// Values by the names that the texts have for them.
+/// Placeholder names with their values.
 pub type Values = Vec<(&'static str, Phrase)>;
 
-/// What a question is made from.
+/// The input for generating a question.
 #[derive(Clone, Copy)]
 pub struct Look<'a> {
-    /// The whole report.
     pub report: &'a Report,
-    /// Its cluster.
     pub cluster: &'a Cluster,
-    /// Which set is wanted.
+    /// Selects the question set.
     pub seed: u32,
 }
 
 impl Look<'_> {
-    /// One of several objects to ask about; the first in the set 0.
+    /// Picks one item by the seed. Seed 0 picks the first.
     pub fn pick<T>(&self, mut items: Vec<T>) -> Option<T> {
         let at = usize::try_from(mixed(self.seed, "")).unwrap_or_default().checked_rem(items.len())?;
         Some(items.swap_remove(at))
     }
 }
 
-/// A number that a seed and a word always give, far from that of the next seed; 0 for the seed 0.
+/// Hashes a seed and a word, so that consecutive seeds give unrelated results. Seed 0 always gives 0.
 pub fn mixed(seed: u32, word: &str) -> u32 {
     let mut it = seed;
     for byte in word.bytes().chain([1, 2, 3]) {
@@ -37,26 +35,25 @@ pub fn mixed(seed: u32, word: &str) -> u32 {
     it ^ (it >> 16)
 }
 
-/// The case at hand.
+/// The data that fills in one template.
 #[derive(Default)]
 pub struct Case {
-    /// Which object, where the kind could ask about several.
+    /// The name of the object, if the kind of question can apply to several.
     pub of: String,
-    /// For all of its texts.
+    /// Values available to all lines of the template.
     pub values: Values,
-    /// For each wrong answer that the cluster supplies.
+    /// The values for each wrong answer that comes from the cluster.
     pub others: Vec<Values>,
     /// The lines that decide it.
     pub evidence: Vec<Evidence>,
 }
 
 impl Case {
-    /// A case without anything.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Says which object it is about.
+    /// Sets the name of the object.
     pub fn of(mut self, name: &str) -> Self {
         name.clone_into(&mut self.of);
         self
@@ -67,7 +64,7 @@ impl Case {
         self.say(name, Phrase::untranslated(value.to_string()))
     }
 
-    /// Adds a value.
+    /// Adds a translated value.
     pub fn say(mut self, name: &'static str, value: Phrase) -> Self {
         self.values.push((name, value));
         self
@@ -79,7 +76,7 @@ impl Case {
         self
     }
 
-    /// Adds a line, once.
+    /// Adds a line of evidence, unless it is already present.
     pub fn show(mut self, span: Span, note: Phrase) -> Self {
         if self.evidence.iter().all(|it| (it.span.source, it.span.line) != (span.source, span.line)) {
             self.evidence.push(Evidence { span, note });
@@ -87,7 +84,7 @@ impl Case {
         self
     }
 
-    /// Adds the line of a cell, with its column or key: `STATUS NotReady`.
+    /// Adds a cell as evidence, labelled with its column or key: `STATUS NotReady`.
     pub fn cell(self, column: &str, cell: &Seen<String>) -> Self {
         self.show(cell.span, Phrase::untranslated(format!("{column} {}", cell.value)))
     }

@@ -1,14 +1,14 @@
-//! The parts of the picture that a name stands for.
+//! Maps a name to parts of the diagram.
 
 use crate::model::cluster::Cluster;
 use crate::model::part::PartId;
 use crate::model::pod::Pod;
 use crate::model::products;
 
-/// So many are named at most: a larger cluster is drawn as tiles.
+/// Limit on the pods, and on the nodes, that are returned. Larger clusters are drawn as tiles.
 const MOST: usize = 200;
 
-/// A node, a pod, or everything of a product; nothing for any other text.
+/// The parts for the name of a node, a pod or a product; empty for any other text.
 pub fn parts(cluster: &Cluster, name: &str) -> Vec<PartId> {
     if cluster.nodes.contains_key(name) {
         return vec![PartId::Node(name.to_owned())];

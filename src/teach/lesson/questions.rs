@@ -1,7 +1,7 @@
-//! The homework: questions that the pasted text answers, a set for each seed.
+//! Homework questions that the pasted text can answer. Each seed gives a different set.
 //!
-//! A kind of question is a function that finds its case in the cluster, and an entry in `questions.txt`. It returns a case only if the
-//! text leaves one answer.
+//! Each kind of question consists of an entry in `questions.txt` and a function that finds a `Case` in the cluster. The function returns a
+//! case only if the text supports exactly one answer.
 
 mod access;
 mod components;
@@ -21,19 +21,20 @@ use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::texts::Texts;
 use crate::teach::lesson::{Choice, Level, Question};
 
-/// After the chapter: the level, what explains it, and perhaps a topic, of which a set has one question. `?` is what is asked, `+` the
-/// right choice, `-` a wrong one, `*` one for each that the cluster supplies, with the misconception behind it, `=` why it is right.
+/// After the chapter, a header has the level, the further reading and an optional topic; a set has at most one question per topic. Line
+/// markers: `?` question, `+` correct choice, `-` wrong choice, `*` template for wrong choices from the cluster, `=` explanation. A wrong
+/// choice is followed by the misconception behind it.
 const TABLE: &str = include_str!("questions.txt");
 
-/// The most questions of a set.
+/// Maximum number of questions in a set.
 const MOST: usize = 15;
 
-/// The most wrong choices.
+/// Maximum number of wrong choices in a question.
 const WRONG: usize = 4;
 
 type Finds = fn(&Look<'_>) -> Option<Case>;
 
-/// Every kind of question. The first are the homework of the course, which the set 0 has whenever the text answers them.
+/// Every kind of question. The course's own homework comes first; set 0 includes it whenever the text can answer it.
 const KINDS: &[(&str, Finds)] = &[
     ("node-roles", nodes::roles),
     ("which-cni", network::which),
@@ -107,14 +108,14 @@ const KINDS: &[(&str, Finds)] = &[
     ("cause", components::cause),
 ];
 
-/// How many of them are the homework of the course.
+/// Number of leading entries in `KINDS` that are the course's own homework.
 const COURSE: usize = 9;
 
-/// A set of questions about the pasted cluster, at most fifteen, in the order of the course. The same text and seed always give the
-/// same set; the set 0 holds the homework of the course.
+/// At most fifteen questions about the pasted cluster, in course order. The same text and seed always give the same set. Set 0 contains the
+/// course's own homework.
 pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
     let look = Look { report, cluster: &report.cluster, seed };
-    // What comes first is asked first: the course's own, then as the seed mixes them.
+    // Order by priority: the course's own homework, then the rest shuffled by the seed.
     let mut kinds: Vec<(bool, u32, usize)> = KINDS
         .iter()
         .enumerate()
@@ -128,7 +129,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
             all.push((extra, topic, question));
         }
     }
-    // Each chapter in turn gives its next question, so that none fills the set.
+    // Take questions from the chapters round-robin, so that no chapter fills the set.
     let mut taken: Vec<Question> = Vec::new();
     let mut rounds: Vec<(bool, usize, usize)> = Vec::new();
     for (at, (extra, _, question)) in all.iter().enumerate() {
@@ -143,13 +144,13 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
     taken
 }
 
-/// A question of every kind that the text answers, for those who choose themselves.
+/// One question of every kind that the text can answer.
 pub fn every_question(report: &Report, seed: u32) -> Vec<Question> {
     let look = Look { report, cluster: &report.cluster, seed };
     KINDS.iter().filter_map(|kind| Some(asked(&look, kind)?.0)).collect()
 }
 
-/// The question of a kind with its topic, if the text has one answer to it.
+/// Builds a question of one kind and returns it with its topic; `None` unless the text supports exactly one answer.
 fn asked(look: &Look<'_>, (kind, find): &(&'static str, Finds)) -> Option<(Question, &'static str)> {
     let (case, texts) = (find(look)?, Texts::of(TABLE, kind)?);
     let none = Values::new();

@@ -1,5 +1,5 @@
-//! The guided lesson. Most of it is said elsewhere already: in the articles, in the explanations of the parts, in the questions and in
-//! the findings. This puts it into the order of a class.
+//! The steps of the guided lesson. Most of the content comes from articles, explanations, questions and findings; this module arranges it
+//! for a class.
 
 mod nodes;
 mod outage;
@@ -29,10 +29,10 @@ pub(super) use reading::TOGETHER;
 
 const TABLE: &str = include_str!("steps.txt");
 
-/// The most lines that are shown for one answer.
+/// Maximum number of evidence lines for one answer.
 const LINES: usize = 5;
 
-/// How long a class is.
+/// The length of a class.
 const CLASS: u32 = 45;
 
 /// The components of the course, by product.
@@ -45,7 +45,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     steps.extend(COMPONENTS.into_iter().chain([cni, "coredns"]).filter_map(|it| component(report, it)));
     steps.extend(service::steps(report));
     steps.extend(reading::steps(report));
-    // The homework has what is left of the class.
+    // The homework gets the remaining time.
     let before: u32 = steps.iter().map(|it| it.notes.minutes).sum();
     if let Some(last) = steps.last_mut().filter(|it| it.id == "homework") {
         last.notes.minutes = (CLASS + last.notes.minutes).saturating_sub(before).clamp(last.notes.minutes, 3 * last.notes.minutes);
@@ -62,7 +62,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     steps
 }
 
-/// A step with the texts of the table, and the answer, if it has one, as the first that is covered.
+/// Builds a step from its entry in `steps.txt`. The entry's answer, if any, is the first to be revealed.
 fn step(id: &str, case: Case, lit: Vec<PartId>) -> Option<Step> {
     let texts = Texts::of(TABLE, id)?;
     let [_, read_on @ ..] = texts.words;
@@ -85,7 +85,7 @@ fn step(id: &str, case: Case, lit: Vec<PartId>) -> Option<Step> {
     })
 }
 
-/// A component: its article, what is so without it, and its state here.
+/// The step for a component: its article, what fails without it, and its state in this cluster.
 fn component(report: &Report, product: &str) -> Option<Step> {
     let cluster = &report.cluster;
     let mut lit = parts(cluster, product);
@@ -115,7 +115,7 @@ fn component(report: &Report, product: &str) -> Option<Step> {
         step.covered.truncate(1);
         step.covered.push(Covered::new(nodes::unseen(cluster, product).phrase(), Vec::new()));
         step.run = None;
-        // That is about its pods.
+        // The pointer refers to the component's pods, and there are none.
         step.notes.point_at = Phrase::default();
     }
     if product == "cni" && !whole {
@@ -127,7 +127,7 @@ fn component(report: &Report, product: &str) -> Option<Step> {
     Some(step)
 }
 
-/// The places of a product on the nodes, where the picture draws what was not pasted.
+/// The parts for a product on the first few nodes, for when its pods were not pasted.
 pub fn placed(cluster: &Cluster, product: &str) -> Vec<PartId> {
     cluster.nodes.keys().take(LINES).map(|node| PartId::Component { product: product.to_owned(), node: node.clone() }).collect()
 }
@@ -138,7 +138,7 @@ fn told(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> O
     step.title = article.name.phrase();
     step.screen.insert(0, article.picture.phrase());
     step.notes.point_at = article.check.phrase();
-    // The answer to what was asked, where it is not what the article says.
+    // Unless the step has its own answer, use the article's.
     if step.covered.is_empty() {
         step.covered.push(Covered::new(article.without.phrase(), Vec::new()));
     }
@@ -147,7 +147,7 @@ fn told(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> O
         step.covered.push(Covered::new(joined(about.state.iter().take(2)), evidence));
     }
     step.read_on.insert(0, article.id.to_owned());
-    // Where the text shows it, the class needs no command.
+    // Suggest a command only if the text has no evidence.
     step.run = about.next.first().filter(|_| about.evidence.is_empty()).cloned();
     Some(step)
 }
@@ -157,7 +157,7 @@ fn sentence(title: &Phrase) -> Phrase {
     Phrase { en: format!("{}.", title.en), zh: format!("{}。", title.zh) }
 }
 
-/// Sentences, one after the other.
+/// Joins sentences into a paragraph.
 fn joined<'a>(sentences: impl Iterator<Item = &'a Phrase>) -> Phrase {
     let mut out = Phrase::default();
     for it in sentences {
@@ -170,7 +170,7 @@ fn joined<'a>(sentences: impl Iterator<Item = &'a Phrase>) -> Phrase {
     out
 }
 
-/// A command whose output a step needs.
+/// Replaces a step's answers with the command whose output is missing.
 fn needs(mut step: Step, command: finding::Step) -> Step {
     step.covered.clear();
     step.run = Some(command);

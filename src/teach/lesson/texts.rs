@@ -1,7 +1,7 @@
-//! The texts of steps and questions: plain data with `{names}` for what the cluster supplies.
+//! Templates for steps and questions, with `{name}` placeholders for values from the cluster.
 //!
-//! An entry begins with a line of words: its id, chapter, and what the table says. Then come lines with a mark and `English | 中文`,
-//! where one part stands for both; what follows after another ` | ` is a remark on it, again in both.
+//! An entry starts with a header of words: id, chapter, and table-specific fields. Each following line has a marker and `English | 中文`; a
+//! single text serves both languages. An optional remark follows after another `|`, also in both languages.
 
 use crate::base::i18n::Phrase;
 use crate::teach::lesson::Chapter;
@@ -10,9 +10,8 @@ use crate::teach::lesson::case::{Case, Values};
 /// The texts of one step or one kind of question.
 #[derive(Clone, Copy)]
 pub struct Texts {
-    /// The part of the course.
     pub chapter: Chapter,
-    /// The other words of its first line.
+    /// The header fields after the chapter.
     pub words: [&'static str; 3],
     lines: &'static str,
 }
@@ -28,7 +27,7 @@ pub fn ids(table: &'static str) -> impl Iterator<Item = &'static str> {
 }
 
 impl Texts {
-    /// Those with an id.
+    /// Looks up an entry by id.
     pub fn of(table: &'static str, id: &str) -> Option<Self> {
         let entry = entries(table).find(|it| it.strip_prefix(id).is_some_and(|rest| rest.starts_with(' ')))?;
         let (head, lines) = entry.split_once('\n').unwrap_or((entry, ""));
@@ -45,7 +44,7 @@ impl Texts {
         Some(Self { chapter, words: [(); 3].map(|()| words.next().unwrap_or_default()), lines })
     }
 
-    /// The lines with a mark, each with its remark; `more` goes before the values of the case.
+    /// Fills in the lines with a marker, each with its remark. Values in `more` take precedence over those of the case.
     pub fn lines(self, mark: char, case: &Case, more: &Values) -> Vec<(Phrase, Phrase)> {
         let lines = self.lines.lines().filter_map(|line| line.strip_prefix(mark)?.strip_prefix(' '));
         lines
@@ -57,25 +56,25 @@ impl Texts {
             .collect()
     }
 
-    /// A word of the first line, which may be a name.
+    /// Fills in a header field, which may be a placeholder.
     pub fn fill(word: &str, case: &Case) -> Phrase {
         filled(word, "", case, &Values::new())
     }
 
-    /// The one line with a mark; empty if there is none.
+    /// Fills in the single line with a marker; empty if there is none.
     pub fn line(self, mark: char, case: &Case) -> Phrase {
         self.lines(mark, case, &Values::new()).pop().map(|(text, _)| text).unwrap_or_default()
     }
 }
 
-/// Both languages with the values filled in; an empty one is as the other.
+/// Fills in both languages. An empty Chinese template falls back to the English one.
 fn filled(en: &str, zh: &str, case: &Case, more: &Values) -> Phrase {
     let value = |name: &str| more.iter().chain(&case.values).find(|(it, _)| *it == name).map(|(_, value)| value);
     let zh = if zh.is_empty() { en } else { zh };
     Phrase { en: fill(en, &|name| Some(&value(name)?.en)), zh: fill(zh, &|name| Some(&value(name)?.zh)) }
 }
 
-/// Replaces each `{name}` once.
+/// Replaces each `{name}` in a single pass.
 fn fill<'a>(template: &str, value: &dyn Fn(&str) -> Option<&'a String>) -> String {
     let mut out = String::new();
     let mut rest = template;

@@ -1,4 +1,4 @@
-//! The address by which kubectl and the kubelets reach the API servers: that of one node, or something before all of them.
+//! The endpoint through which kubectl and the kubelets reach the API servers: a node's own address, or a load balancer.
 
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::order::Set;
@@ -13,15 +13,15 @@ use crate::whatif::situation::{Known, Situation};
 use crate::whatif::timing::PACE;
 use crate::whatif::{Course, Fate, Moment, sources};
 
-/// The node that has kubectl's address, if it is that of a node.
+/// The node whose address kubectl uses, if any.
 pub fn node(cluster: &Cluster) -> Option<&str> {
     let host = cluster.endpoints.first()?.value.host.as_str();
     let has = |node: &&crate::model::node::Node| node.id.name == host || node.internal_ip.as_ref().is_some_and(|ip| ip.value == host);
     cluster.nodes.values().find(has).map(|node| node.id.name.as_str())
 }
 
-/// The nodes whose kubelets use the same address. k3s and RKE2 give every node a load balancer of its own; from 1.33 on, kubeadm has the
-/// kubelet of a control-plane node use the API server beside it. Source: docs.k3s.io/architecture, kubernetes/enhancements#4471.
+/// The surviving nodes whose kubelets use the same endpoint as kubectl. k3s and RKE2 run a load balancer on every node. Since 1.33, kubeadm
+/// points control-plane kubelets at their local API server. Source: docs.k3s.io/architecture, kubernetes/enhancements#4471.
 pub fn deaf<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Set<&'a str> {
     if known.cluster.distribution.as_ref().is_some_and(|it| matches!(it.value.as_str(), "k3s" | "rke2")) {
         return Set::default();
@@ -37,7 +37,7 @@ fn evicts(s: &Situation<'_>) -> bool {
     !s.control.deaf.is_empty() && !matches!(s.known.zones.brake(s.known.cluster, &silent), Brake::All | Brake::Zone { .. })
 }
 
-/// What is lost without the address.
+/// The outcome of losing the endpoint.
 pub fn outcome(s: &Situation<'_>) -> Phrase {
     if evicts(s) {
         phrase!(
@@ -55,7 +55,7 @@ pub fn outcome(s: &Situation<'_>) -> Phrase {
     }
 }
 
-/// The API servers work, but their address leads nowhere.
+/// Adds the effects of losing the endpoint, or notes that it still works.
 pub fn tell(s: &Situation<'_>, course: &mut Course) {
     let cluster = s.known.cluster;
     if !s.control.no_address {

@@ -1,4 +1,4 @@
-//! Who takes over when the active scheduler or controller manager is lost.
+//! Leader failover of the scheduler and the controller manager.
 
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
@@ -18,7 +18,7 @@ fn holder<'a>(cluster: &'a Cluster, name: &str) -> Option<&'a str> {
     Some(holder.value.split('_').next().unwrap_or_default()).filter(|it| !it.is_empty())
 }
 
-/// Whether the leader is among the lost nodes; `None` if it may be.
+/// Whether the leader of the Lease `name` is lost; `None` if unknown. `any` is set if at least one candidate is lost.
 pub fn lost(cluster: &Cluster, name: &str, gone: &dyn Fn(&str) -> bool, any: bool) -> Option<bool> {
     if !any {
         return Some(false);
@@ -26,7 +26,7 @@ pub fn lost(cluster: &Cluster, name: &str, gone: &dyn Fn(&str) -> bool, any: boo
     holder(cluster, name).map(gone)
 }
 
-/// Others take over, or nobody does.
+/// Adds the failover to a course, or the outage if there is no standby.
 pub fn tell(s: &Situation<'_>, course: &mut Course) {
     let fails = |what| s.failures.iter().any(|it| it.what == what);
     let cluster = s.known.cluster;

@@ -1,4 +1,4 @@
-//! What happens to etcd and to the API servers.
+//! Describes the effects of a failure on etcd and the API servers.
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
@@ -11,7 +11,7 @@ use crate::whatif::situation::Situation;
 use crate::whatif::timing::{LEADER_EXITS, SERVER_LEAVES};
 use crate::whatif::{Course, Fate, Moment, sources};
 
-/// Why nothing can be written, as a sentence.
+/// Why writes fail, as a sentence.
 pub fn why(s: &Situation<'_>) -> Phrase {
     match s.control.quorum {
         Some((_, Quorum { members: 1, alive: 0, .. })) => phrase!("The only etcd member is lost.", "唯一的 etcd 成员已失效。"),
@@ -26,7 +26,7 @@ pub fn why(s: &Situation<'_>) -> Phrase {
     }
 }
 
-/// No majority or no API server: nothing in the cluster can be changed.
+/// Adds the moments for a control plane without quorum or without an API server.
 pub fn stands_still(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let lost: Vec<&str> =
@@ -80,7 +80,7 @@ fn lost_member(s: &Situation<'_>, node: &str) -> bool {
     stops || s.off.contains(node) || s.cut.contains(node) || s.control.server_lost(node)
 }
 
-/// etcd keeps its majority, and an API server is left.
+/// Adds the moments for a control plane that keeps quorum and at least one API server.
 pub fn goes_on(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let topology = &s.known.cluster.topology;

@@ -11,7 +11,6 @@ use crate::whatif::listed::is_listed;
 
 /// A pod that the drain evicts.
 pub struct Evictee<'a> {
-    /// The pod.
     pub pod: &'a Pod,
     /// What replaces it.
     pub controller: Controller,

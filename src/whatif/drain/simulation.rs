@@ -1,4 +1,4 @@
-//! Plays the evictions against the budgets. A budget regains an eviction only when a replacement is scheduled and becomes ready.
+//! Simulates evictions against the budgets. A budget regains an eviction only when a replacement is scheduled and becomes ready.
 //! Source: pkg/registry/core/pod/storage/eviction.go, pkg/controller/disruption.
 
 use crate::base::order;

@@ -166,7 +166,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
             all = names(pods()),
             to = to
         );
-        // A node is touched once for each pod that it receives.
+        // List a node once for each pod that it receives; `Moment::moves` relies on that.
         let targets: Vec<ObjectRef> = placed.iter().map(|(_, node)| ObjectRef::node(*node)).collect();
         let moment = Moment::new((0, ENDS), what, rule.clone(), sources::DRAIN);
         course.moments.push(moment.touch(pods().map(|it| &it.id), Fate::Replaced).touch(&targets, Fate::Gets));

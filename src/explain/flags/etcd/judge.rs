@@ -1,4 +1,4 @@
-//! What to make of etcd's values.
+//! Judges the values of etcd's flags.
 
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;

@@ -1,4 +1,4 @@
-//! What to make of kube-apiserver's values.
+//! Judges the values of kube-apiserver's flags.
 
 use crate::explain::flags::command::Command;
 use crate::explain::flags::flag::Opinion;

@@ -12,7 +12,7 @@ const REQUESTS: Text = text!("Requests", "资源请求");
 const LIMITS: Text = text!("Limits", "资源限制");
 const PORTS: Text = text!("Ports", "端口");
 
-/// The most ports of one container that are looked up.
+/// Maximum number of ports read from one container.
 const MAX_PORTS: usize = 20;
 
 /// A container of a pod, with its state.

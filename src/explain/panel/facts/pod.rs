@@ -23,7 +23,7 @@ pub fn add(draft: &mut Draft<'_>, pod: &Pod, node: Option<&str>) {
         draft.add_section(containers::of_pod(container));
     }
     draft.add_section(placement(cluster, pod, node, workload));
-    // A workload that only its pods show is selected by one of them, so the others are listed here.
+    // A workload that is known only from its pods is selected through one of them, so list the others here.
     let siblings: Vec<&Pod> = cluster.pods_in(pod.id.namespace.as_deref()).filter(|it| workload_name(it) == workload_name(pod)).collect();
     if siblings.len() > 1 {
         draft.add_section(pod_list(cluster, text!("Pods of this workload", "同一工作负载的 Pod"), siblings));

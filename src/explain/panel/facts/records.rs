@@ -17,12 +17,12 @@ use crate::model::spec::Node;
 
 const MAX_EVENTS: usize = 50;
 const MAX_EXCERPTS: usize = 4;
-/// The most lines of a log: its last ones.
+/// Only the last lines of a log are shown.
 const MAX_LOG_LINES: u32 = 40;
-/// The most lines of an object: its first ones.
+/// Only the first lines of an object are shown.
 const MAX_SOURCE_LINES: u32 = 150;
 
-/// Adds the records of an object and of the pods that it stands for.
+/// Adds the records of an object and of its pods.
 pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, sightings: &[Span], pods: &[&Pod]) {
     let cluster = draft.cluster();
     let inspection = draft.inspection();

@@ -12,7 +12,7 @@ use crate::model::graph::{Break, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};
 
-/// The most Services that the field of "Can it reach …?" offers.
+/// Maximum number of Services suggested for "Can it reach …?".
 const MAX_TARGETS: usize = 200;
 
 /// Adds the lists "Depends on" and "Used by".

@@ -1,4 +1,4 @@
-//! The cells of a table: as they were printed, else as the API server would print them from a description or an object.
+//! Table cells: as pasted if possible, otherwise computed from a description or an object as the API server would print them.
 //! Source: pkg/printers/internalversion/printers.go of Kubernetes.
 
 use crate::base::kind::Kind;
@@ -12,7 +12,7 @@ use crate::teach::drill::kubectl::select::of_row;
 use crate::teach::drill::pasted::{Form, Sighting};
 
 impl Kubectl {
-    /// The columns of a table: those that the texts print for the kind, without or with those of `-o wide`.
+    /// The columns for a kind, preferably from a pasted table. `wide` includes those of `-o wide`.
     pub(super) fn columns(&self, kind: &Kind, all: &[&Sighting], wide: bool) -> Vec<String> {
         let rows = all.iter().flat_map(|it| self.sightings_of(it)).filter_map(|it| match &it.form {
             Form::Row(columns, _) => Some(columns),
@@ -39,10 +39,10 @@ impl Kubectl {
         self.objects.get(&self.id(it)).into_iter().flatten().rev().filter_map(|at| self.pasted.sightings.get(*at))
     }
 
-    /// A cell; `None` if no text tells it.
+    /// The value of a cell; `None` if the texts do not show it.
     pub(super) fn cell(&self, it: &Sighting, column: &str) -> Option<String> {
         if let Some(cell) = of_row(it, column) {
-            // `service/cart`, where several kinds were listed.
+            // A list of several kinds prefixes the names: `service/cart`.
             let own = if column == "NAME" { cell.rsplit('/').next().unwrap_or_default() } else { cell };
             return Some(own.to_owned());
         }
@@ -162,7 +162,7 @@ fn selector(it: &Other, path: &str) -> String {
     if pairs.is_empty() { none() } else { pairs.join(",") }
 }
 
-/// The access modes of a claim that is bound, in their short form.
+/// The abbreviated access modes of a bound claim.
 fn modes(it: &Other) -> Option<String> {
     const SHORT: &[(&str, &str)] =
         &[("ReadWriteOnce", "RWO"), ("ReadOnlyMany", "ROX"), ("ReadWriteMany", "RWX"), ("ReadWriteOncePod", "RWOP")];
@@ -176,13 +176,13 @@ fn none() -> String {
     "<none>".to_owned()
 }
 
-/// Seconds as kubectl prints an age: the larger the unit, the less of the next one. Source: `duration.HumanDuration` of k8s.io/apimachinery.
+/// Formats seconds as kubectl prints an age, with less precision as it grows. Source: `duration.HumanDuration` of k8s.io/apimachinery.
 pub(super) fn human(secs: i64) -> String {
     const MINUTE: i64 = 60;
     const HOUR: i64 = 3_600;
     const DAY: i64 = 86_400;
     const YEAR: i64 = 365 * DAY;
-    // Up to so many seconds: the unit, and the smaller one beside it.
+    // The main unit and, in some ranges, a second, smaller one.
     let (unit, letter, rest, small) = match secs {
         ..120 => return format!("{}s", secs.max(0)),
         120..600 => (MINUTE, 'm', 1, 's'),

@@ -1,12 +1,12 @@
-//! What may follow in a command: verbs, kinds, names, namespaces, flags.
+//! Tab completion of verbs, kinds, names, namespaces and flags.
 
 use crate::base::kind::Kind;
 use crate::teach::drill::kubectl::{Asked, Kubectl};
 use crate::teach::drill::typed::{Reading, Typed};
 
-/// The commands that are answered.
+/// The verbs offered as completions.
 const ANSWERED: [&str; 7] = ["get", "describe", "logs", "events", "top", "cluster-info", "version"];
-/// The flags that people use most.
+/// The most commonly used flags.
 const FLAGS: [&str; 10] = [
     "--all-namespaces",
     "--container",
@@ -21,13 +21,13 @@ const FLAGS: [&str; 10] = [
 ];
 
 impl Kubectl {
-    /// The words that may stand in the place of the last one, which may be empty.
+    /// Completions for the last word of a line. That word may be empty.
     pub fn complete(&self, line: &str) -> Vec<String> {
         let (before, last) = line.rsplit_once(' ').unwrap_or(("", line));
         let previous = before.trim_end().rsplit(' ').next().unwrap_or_default();
         let typed = match Typed::read(before) {
             Reading::Kubectl(typed) => typed,
-            // `kubectl get pods -n` lacks its value as yet.
+            // Incomplete commands such as `kubectl get pods -n` do not parse.
             Reading::Wrong(_) => Typed::default(),
             Reading::Program(_) => return matching(["kubectl"].iter().chain(&ANSWERED).map(|it| (*it).to_owned()), last),
         };
@@ -49,7 +49,7 @@ impl Kubectl {
             ("top", None) => matching(["nodes", "pods"].map(str::to_owned), last),
             ("get" | "describe", None) => {
                 let kinds = self.objects.keys().map(|it| it.kind.plural().to_owned());
-                // After a slash a name follows: `pod/`.
+                // A name follows the slash: `pod/`.
                 match last.split_once('/') {
                     Some((kind, _)) => {
                         let names = self.names(&Kind::parse(kind), asked);
@@ -73,7 +73,7 @@ impl Kubectl {
     }
 }
 
-/// Those that begin so, each once.
+/// The candidates with the given prefix, sorted and deduplicated.
 fn matching(all: impl IntoIterator<Item = String>, beginning: &str) -> Vec<String> {
     let mut all: Vec<String> = all.into_iter().filter(|it| it.starts_with(beginning)).collect();
     all.sort();

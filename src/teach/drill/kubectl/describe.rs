@@ -23,7 +23,7 @@ impl Kubectl {
         let (mut answer, mut missing) = (Answer::default(), Vec::new());
         let mut errors = Vec::new();
         for (kind, names, mut found) in groups {
-            // Where there is no object of that name, kubectl describes those whose names begin so.
+            // If no object has the exact name, kubectl treats the name as a prefix.
             if let [beginning] = names.as_slice()
                 && found.all.is_empty()
             {
@@ -59,7 +59,7 @@ impl Kubectl {
         self.with_missing(answer, &missing, typed)
     }
 
-    /// The names of a kind that begin so.
+    /// The names of the objects of a kind that have the given prefix.
     pub(super) fn begin_with(&self, kind: &Kind, beginning: &str, asked: Asked<'_>) -> Vec<String> {
         let here = self.objects.part(&|id| id.kind.cmp(kind)).map(|(id, _)| id);
         let here = here.filter(|id| **id == object(kind, &id.name, asked) && id.name.starts_with(beginning));

@@ -1,4 +1,4 @@
-//! Events: from lists, else from the descriptions that end with them.
+//! Events, taken from pasted lists or else from the end of descriptions.
 
 use crate::base::kind::Kind;
 use crate::base::time::parse_age;
@@ -22,7 +22,7 @@ struct Told {
 const COLUMNS: [&str; 5] = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"];
 
 impl Kubectl {
-    /// `kubectl events`, which names kinds as they are written in objects and puts the newest last.
+    /// `kubectl events`, which capitalises kinds and prints the newest event last.
     pub(super) fn events(&self, typed: &Typed) -> Answer {
         let asked = self.asked(typed);
         let listed = self.listing(&Kind::Event, asked).is_some();
@@ -57,7 +57,7 @@ impl Kubectl {
         self.event_table(&all, typed, listed)
     }
 
-    /// `kubectl get events` where no list of them was pasted.
+    /// `kubectl get events` when no event list was pasted.
     pub(super) fn described_events(&self, typed: &Typed) -> Answer {
         self.event_table(&self.told_events(self.asked(typed)), typed, false)
     }

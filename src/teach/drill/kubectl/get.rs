@@ -12,14 +12,14 @@ use crate::teach::drill::kubectl::{Asked, Kubectl, sort};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
-/// The objects of one kind that a command asks for.
+/// The result of looking up objects of one kind.
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
-    /// Those that the texts show.
+    /// The objects that appear in the texts.
     pub all: Vec<&'a Sighting>,
-    /// Errors for those that are known not to exist.
+    /// Errors for objects that are known not to exist.
     pub errors: Vec<String>,
-    /// What the texts do not tell.
+    /// Requested data that the texts do not contain.
     pub missing: Vec<Missing>,
 }
 
@@ -47,7 +47,7 @@ impl Kubectl {
         {
             return self.described_events(typed);
         }
-        // A list that is empty counts, an object that does not exist does not.
+        // Names are prefixed if several kinds are printed. An empty list counts as printed, but a missing object does not.
         let printed = groups.iter().filter(|(_, names, found)| names.is_empty() || !found.all.is_empty()).count();
         let with_kind = printed > 1 || typed.is("show-kind");
         let (mut answer, mut errors, mut missing) = (Answer::default(), Vec::new(), Vec::new());
@@ -100,7 +100,7 @@ impl Kubectl {
         self.with_missing(answer, &missing, typed)
     }
 
-    /// The kinds asked for, each with the names and what there is; an error is kubectl's own.
+    /// The requested kinds, each with the requested names and the lookup result. `Err` holds kubectl's error message.
     pub(super) fn groups(&self, typed: &Typed) -> Result<Vec<(Kind, Vec<String>, Found<'_>)>, String> {
         let mut groups: Vec<(Kind, Vec<String>, Found<'_>)> = Vec::new();
         let selects = typed.flag("selector").is_some() || typed.flag("field-selector").is_some();
@@ -132,7 +132,7 @@ impl Kubectl {
         Ok(groups)
     }
 
-    /// Every object of a kind: those of the complete list, if there is one.
+    /// All objects of a kind. If a complete list was pasted, only the objects in that list.
     pub(super) fn list(&self, kind: &Kind, asked: Asked<'_>) -> Found<'_> {
         let whole = self.listing(kind, asked);
         let within = |it: &Sighting| whole.is_none_or(|list| list.has(it.at.text, it.at.from));
@@ -148,13 +148,13 @@ impl Kubectl {
                 self.pasted.sightings.iter().filter(|it| it.kind == *kind && here(&self.id(it)) && within(it)).collect();
             std::mem::swap(&mut all, &mut every);
         }
-        // Hardly any cluster still has them, and `get all` asks for them.
+        // `get all` includes ReplicationControllers, but few clusters have any, so never report them as missing.
         let told = whole.is_some() || *kind == Kind::ReplicationController;
         let missing = if told { Vec::new() } else { vec![Missing::List { kind: kind.clone(), some: !all.is_empty() }] };
         Found { all, errors: Vec::new(), missing }
     }
 
-    /// Single objects.
+    /// Looks up objects by name.
     pub(super) fn named(&self, kind: &Kind, names: &[String], asked: Asked<'_>) -> Found<'_> {
         let mut found = Found::default();
         for name in names {
@@ -168,7 +168,7 @@ impl Kubectl {
         found
     }
 
-    /// What the API server says of an object that does not exist; of one in a namespace that does not exist, kubectl says that.
+    /// The `NotFound` error for an object, or for its namespace if that does not exist either.
     pub(super) fn not_found(&self, kind: &Kind, name: &str, asked: Asked<'_>) -> String {
         if let Asked::One(namespace) = asked
             && kind.namespaced() != Some(false)
@@ -180,7 +180,7 @@ impl Kubectl {
         format!("Error from server (NotFound): {} \"{name}\" not found", resource(kind))
     }
 
-    /// The table of some objects of one kind.
+    /// Prints objects of one kind as a table.
     pub(super) fn table(&self, kind: &Kind, all: &[&Sighting], typed: &Typed, with_kind: bool, missing: &mut Vec<Missing>) -> Vec<Line> {
         let columns = self.columns(kind, all, typed.flag("output") == Some("wide"));
         let labels: Vec<&str> = typed.flags.iter().filter(|it| it.0 == "label-columns").flat_map(|it| it.1.split(',')).collect();
@@ -242,7 +242,7 @@ impl Kubectl {
         Some(Answer { lines, note, ..Answer::default() })
     }
 
-    /// Objects as kubectl prints them in JSON or YAML, from texts of that form.
+    /// Prints objects as JSON or YAML, using texts that were pasted in the same format.
     fn objects_as(&self, how: &str, all: &[&Sighting], missing: &mut Vec<Missing>) -> Vec<Line> {
         let json = how == "json";
         let is_json = |it: &Sighting| self.pasted.line(it.at.text, it.at.from).trim_start().starts_with('{');
@@ -286,7 +286,7 @@ impl Kubectl {
     }
 }
 
-/// The object of that name, where the command looks for it.
+/// A reference to the named object in the command's namespace.
 pub(super) fn object(kind: &Kind, name: &str, asked: Asked<'_>) -> ObjectRef {
     let namespace = match asked {
         Asked::One(namespace) if kind.namespaced() != Some(false) => Some(namespace.to_owned()),
@@ -295,7 +295,7 @@ pub(super) fn object(kind: &Kind, name: &str, asked: Asked<'_>) -> ObjectRef {
     ObjectRef { kind: kind.clone(), namespace, name: name.to_owned() }
 }
 
-/// An object without the indentation of the list that it stands in.
+/// Removes the indentation that an object has as a list item.
 fn dedented(mut lines: Vec<Line>) -> Vec<Line> {
     let Some(first) = lines.first_mut() else { return lines };
     let own = first.text.len() - first.text.trim_start_matches(' ').len();
@@ -313,7 +313,7 @@ fn dedented(mut lines: Vec<Line>) -> Vec<Line> {
     lines
 }
 
-/// Formats that are not answered: unknown ones in kubectl's words.
+/// The answer for an unsupported `-o` format. Unknown formats get kubectl's own error.
 fn refused_output(how: &str) -> Option<Answer> {
     const ALL: &str = "custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,name,template,\
         templatefile,wide,yaml";

@@ -1,4 +1,4 @@
-//! `kubectl logs`: logs as they were pasted, and what kubectl says where there can be none.
+//! `kubectl logs`: pasted logs, and kubectl's errors for containers that have no log.
 
 use crate::base::kind::Kind;
 use crate::model::pod::{Container, Pod};
@@ -11,7 +11,7 @@ use crate::teach::drill::kubectl::{Asked, Kubectl};
 use crate::teach::drill::pasted::Form;
 use crate::teach::drill::typed::{Reading, Typed};
 
-/// So many lines kubectl prints of each pod that a selector finds. Source: `kubectl logs --help`, `--tail`.
+/// The default `--tail` when pods are chosen by a selector. Source: `kubectl logs --help`.
 const SELECTED: &str = "10";
 
 /// A pasted log.
@@ -41,7 +41,7 @@ impl Kubectl {
         let mut head = Vec::new();
         let mut name = name.to_owned();
         if kind != Kind::Pod {
-            // Of a workload, kubectl takes one pod.
+            // For a workload, kubectl picks one of its pods.
             let selected = self.selected_pods(&kind, &name, asked);
             let is_certain = selected.is_some();
             let pods = selected.unwrap_or_else(|| self.pods_named_after(&name, asked));
@@ -118,7 +118,7 @@ impl Kubectl {
         pods
     }
 
-    /// The logs of every pod with some labels, one after the other.
+    /// The concatenated logs of all pods that match the label selector.
     fn logs_of_selected(&self, typed: &Typed) -> Answer {
         let mut found = self.list(&Kind::Pod, self.asked(typed));
         if let Err(said) = self.select(typed, &mut found) {
@@ -141,7 +141,7 @@ impl Kubectl {
         self.with_missing(answer, &missing, typed)
     }
 
-    /// The logs of a namespace: by the commands that printed them, else by their files.
+    /// The pasted logs in a namespace, identified by their commands or else by their files.
     fn pasted_logs(&self, asked: Asked<'_>) -> Vec<Log> {
         let here = |namespace: Option<&str>| match asked {
             Asked::One(wanted) => namespace.unwrap_or(&self.home) == wanted,
@@ -173,7 +173,7 @@ fn default_container(pod: &Pod) -> Option<&str> {
     chosen.or_else(|| pod.containers.iter().find(|it| !it.init).map(|it| it.name.as_str()))
 }
 
-/// Source: kubectl, `podcmd.FindOrDefaultContainerByName`.
+/// The "Defaulted container" notice. Source: kubectl, `podcmd.FindOrDefaultContainerByName`.
 fn defaulted(default: &str, all: &[Container]) -> String {
     let named = |init: bool| {
         all.iter().filter(move |it| it.init == init).map(move |it| if init { format!("{} (init)", it.name) } else { it.name.clone() })
@@ -193,7 +193,7 @@ fn no_log(pod: &Pod, container: Option<&str>, previous: bool) -> Option<String> 
             None
         };
     }
-    // The STATUS of a pod is that of one container: another may run.
+    // The pod's STATUS reflects only one container, and another may be running.
     let own = pod.containers.iter().find(|it| it.name == container).filter(|it| it.state.is_some());
     let status = own.map_or(pod.status.as_ref(), |it| it.reason.as_ref());
     let why = match status?.value.as_str() {

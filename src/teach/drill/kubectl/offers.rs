@@ -1,4 +1,4 @@
-//! What the pasted outputs do not hold, in words, with the commands that they answer.
+//! Reports data that is missing from the pasted outputs, and suggests commands that do work.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -8,24 +8,22 @@ use crate::teach::drill::kubectl::Kubectl;
 use crate::teach::drill::pasted::{Form, Run, Sighting};
 use crate::teach::drill::typed::{Reading, Typed};
 
-/// Something that was asked for and is not there.
+/// Requested data that is not in the texts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Missing {
-    /// A list of all objects of a kind; whether some of them are known.
+    /// The complete list of a kind. `some` is set if at least one such object is known.
     List { kind: Kind, some: bool },
-    /// An object.
     Object { kind: Kind, name: String },
-    /// An object in that form: `yaml`, `json`, `describe`.
+    /// An object in a specific form: `yaml`, `json` or `describe`.
     Form { kind: Kind, name: String, form: String },
-    /// A column of a table.
     Column(String),
-    /// The labels of some objects, or of all.
+    /// The labels of some or all of the objects.
     Labels { all: bool },
-    /// A log, perhaps of the run before.
+    /// The current or previous log of a pod.
     Log { pod: String, previous: bool },
-    /// What `kubectl top` shows.
+    /// The metrics for `kubectl top`.
     Usage(Kind),
-    /// The output of that command.
+    /// The output of the given command.
     Output(String),
 }
 
@@ -52,14 +50,14 @@ impl Missing {
     }
 }
 
-/// What `Kubectl::run` looks up.
+/// The verbs that `Kubectl::run` answers by looking up objects.
 const ANSWERED: [&str; 5] = ["get", "describe", "logs", "events", "top"];
 
-/// So many commands are named in place of what is missing.
+/// Maximum number of missing items, and of suggested commands, in a note.
 const MOST: usize = 4;
 
 impl Kubectl {
-    /// Says what is missing, and what there is instead.
+    /// Adds a note that lists the missing data and suggests available commands.
     pub(super) fn with_missing(&self, mut answer: Answer, missing: &[Missing], typed: &Typed) -> Answer {
         if missing.is_empty() {
             return answer;
@@ -89,7 +87,7 @@ impl Kubectl {
         answer
     }
 
-    /// The commands whose output is there, those first that have most in common with what was typed.
+    /// The commands with pasted output, most similar to the typed one first.
     fn offers(&self, typed: &Typed) -> Vec<String> {
         let words: Vec<&str> = typed.args.iter().flat_map(|it| it.split(['/', ','])).chain(typed.flag("namespace")).collect();
         let alike = |command: &str| {
@@ -101,7 +99,7 @@ impl Kubectl {
             score
         };
         let mut all = self.commands();
-        // To something that is never answered, the lists are offered: all commands would tell where to look.
+        // For an unsupported verb, suggest only lists: the other commands would reveal where to look.
         if !ANSWERED.contains(&typed.verb.as_str()) {
             all.retain(|it| it.starts_with("kubectl get "));
         }
@@ -109,7 +107,7 @@ impl Kubectl {
         all
     }
 
-    /// Commands that give back what was pasted.
+    /// The commands that reproduce the pasted outputs.
     pub fn commands(&self) -> Vec<String> {
         let mut all: Vec<String> = Vec::new();
         let runs = self.pasted.runs.iter().filter(|run| matches!(Typed::read(&run.command), Reading::Kubectl(_)));
@@ -134,7 +132,7 @@ impl Kubectl {
         self.pasted.runs.iter().find(|run| run.output.has(text, line))
     }
 
-    /// For what stands in a file of its own, which has no command above it.
+    /// Reconstructs the command for output that was pasted without one.
     fn command_for(&self, it: &Sighting) -> String {
         let place = self.id(it).namespace.map(|namespace| format!(" -n {namespace}")).unwrap_or_default();
         let (kind, name) = (it.kind.name().to_ascii_lowercase(), &it.name);

@@ -1,10 +1,10 @@
-//! What an output is piped through: `grep`, `head`, `tail`, `wc`, `sort`.
+//! The commands that output can be piped through: `grep`, `head`, `tail`, `wc` and `sort`.
 
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::pattern::{Pattern, Syntax};
 
-/// Sends an answer through these commands. Errors are not piped.
+/// Pipes an answer through the commands in order. Errors bypass the pipe.
 pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
     for pipe in pipes {
         if answer.outcome != Outcome::Shown {
@@ -79,7 +79,7 @@ fn words(pipe: &str) -> Vec<String> {
     words
 }
 
-/// `-5`, `-n 5`, `-n5`; ten if none is given.
+/// Parses a line count such as `-5`, `-n 5` or `-n5`. The default is ten.
 fn count(words: &[String]) -> usize {
     words.iter().find_map(|it| it.trim_start_matches("-n").trim_start_matches(['-', '=']).parse().ok()).unwrap_or(10)
 }

@@ -2,14 +2,14 @@
 
 use crate::teach::drill::answer::{Line, Lines};
 
-/// A row of cells, and where the texts show it.
+/// A table row and the pasted lines that it came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Row {
     pub cells: Vec<String>,
     pub at: Option<Lines>,
 }
 
-/// Each column as wide as its widest cell and three spaces, six at least. Source: `GetNewTabWriter` of k8s.io/cli-runtime.
+/// Pads each column to its widest cell plus three spaces, with a minimum of six. Source: `GetNewTabWriter` of k8s.io/cli-runtime.
 pub(super) fn aligned(rows: &[Row]) -> Vec<Line> {
     let mut widths: Vec<usize> = Vec::new();
     for row in rows {

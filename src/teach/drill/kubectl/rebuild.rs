@@ -21,7 +21,7 @@ use crate::teach::drill::pasted::{Form, Sighting};
 /// The first line of rebuilt YAML.
 const COMMENT: &str = "# Rebuilt from kubectl describe: it has only fields that are shown there.";
 
-/// An object without any of these keys says too little to be printed.
+/// An object needs at least one of these keys to be worth printing.
 const BODIES: [&str; 6] = ["spec", "status", "data", "rules", "roleRef", "webhooks"];
 
 impl Kubectl {
@@ -80,7 +80,7 @@ impl Kubectl {
             put(&mut root, "", Some(text("kind", id.kind.name(), nowhere)));
         }
         put(&mut root, "metadata", Some(text("name", &id.name, nowhere)));
-        // Long annotations are not read, and an empty map would say that there are none.
+        // Long annotations are not parsed, and an empty map would wrongly suggest that there are none.
         if let Some(annotations) = entry(&mut root, "metadata").and_then(|it| entry(it, "annotations"))
             && annotations.children().iter().all(|it| it.content == Content::Null)
         {

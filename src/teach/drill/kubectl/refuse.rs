@@ -1,4 +1,4 @@
-//! What is no question to a pasted cluster: commands that change something, that need one that runs, or that nobody knows.
+//! Commands that are not simulated: those that modify the cluster, need a live cluster, or are unknown.
 
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
@@ -27,14 +27,14 @@ const CHANGING: &[&str] = &[
     "label",
     "annotate",
 ];
-/// Commands that need a cluster that runs.
+/// Commands that need a live cluster.
 const LIVE: &[&str] = &["attach", "exec", "port-forward", "proxy", "cp", "debug", "wait", "diff"];
 
 impl Kubectl {
-    /// Everything but the commands that look at objects.
+    /// Handles every verb that does not look up objects.
     pub(super) fn refuse(&self, typed: &Typed) -> Answer {
         let verb = typed.verb.as_str();
-        // `version`, `cluster-info`, `auth can-i …`: the output of any such command says most of it.
+        // For `version`, `cluster-info` or `auth can-i …`, a pasted run with different flags is close enough.
         let alike = self.pasted.runs.iter().rev().find(|run| match Typed::read(&run.command) {
             Reading::Kubectl(it) => it.verb == verb && it.args == typed.args,
             _ => false,
@@ -81,7 +81,7 @@ impl Kubectl {
         self.with_missing(Answer::default(), &[Missing::Output(command)], typed)
     }
 
-    /// A command of another program: its output, if it was pasted.
+    /// Handles a program other than kubectl. Only commands that were pasted have an answer.
     pub(super) fn program(&self, name: &str, line: &str) -> Answer {
         let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
         if let Some(run) = self.pasted.runs.iter().rev().find(|run| words(&run.command) == words(line)) {
@@ -96,7 +96,7 @@ impl Kubectl {
     }
 }
 
-/// Adds what is to be said of flags that have no effect here.
+/// Adds a note if the command uses a flag, such as `--watch`, that has no effect in a drill.
 pub(super) fn noted(typed: &Typed, mut answer: Answer) -> Answer {
     if answer.outcome == Outcome::Shown && answer.note.en.is_empty() && ["watch", "follow", "watch-only"].iter().any(|it| typed.is(it)) {
         answer.note = phrase!("This drill is a snapshot, so the output will not update.", "这里不会有变化：输出来自同一时刻。");
@@ -104,7 +104,7 @@ pub(super) fn noted(typed: &Typed, mut answer: Answer) -> Answer {
     answer
 }
 
-/// An output format that needs more than tables.
+/// Refuses a template-based output format, such as `jsonpath`.
 pub(super) fn template(name: &str) -> Answer {
     Answer::refused(phrase!(
         "`-o {name}` only works if the drill includes that exact command. Try `wide`, `yaml`, `json` or `name`.",
@@ -113,7 +113,7 @@ pub(super) fn template(name: &str) -> Answer {
     ))
 }
 
-/// How many letters must be changed, added or removed. Source: cobra suggests commands within two.
+/// The Levenshtein distance. cobra suggests commands within a distance of two.
 fn distance(one: &str, other: &str) -> usize {
     let other: Vec<char> = other.chars().collect();
     let mut row: Vec<usize> = (0..=other.len()).collect();

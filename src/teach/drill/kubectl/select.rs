@@ -10,7 +10,7 @@ use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
 impl Kubectl {
-    /// Leaves out what the selectors do not match; an error is that of the API server.
+    /// Removes the objects that the selectors do not match. `Err` holds the API server's error message.
     pub(super) fn select(&self, typed: &Typed, found: &mut Found<'_>) -> Result<(), String> {
         if let Some(selector) = typed.flag("selector") {
             let before = found.all.len();
@@ -66,7 +66,7 @@ impl Kubectl {
         labels.filter(|labels| whole || !labels.is_empty())
     }
 
-    /// A field by which the API server selects; `None` if it does not.
+    /// The value of a field for `--field-selector`; `None` if the field is not supported.
     fn field(&self, it: &Sighting, field: &str) -> Option<String> {
         let cell = |column: &str| Some(self.cell(it, column).unwrap_or_default());
         match (&it.kind, field) {
@@ -87,14 +87,14 @@ impl Kubectl {
     }
 }
 
-/// The cell of a column, if it is a row with that column.
+/// The cell in `column`, if the sighting is a row that has this column.
 pub(super) fn of_row<'a>(it: &'a Sighting, column: &str) -> Option<&'a str> {
     let (Form::Row(columns, cells) | Form::Usage(columns, cells)) = &it.form else { return None };
     let at = columns.iter().position(|it| it == column)?;
     cells.get(at).map(String::as_str)
 }
 
-/// The phase behind STATUS. Source: the kubelet's `getPhase`: a pod whose containers run or will be started again is Running.
+/// Derives the phase from STATUS. A pod whose containers are running or will restart is Running. Source: the kubelet's `getPhase`.
 fn phase<'a>(status: &'a str, restarts: &str) -> &'a str {
     match status {
         "Completed" | "Succeeded" => "Succeeded",
@@ -115,7 +115,7 @@ fn phase<'a>(status: &'a str, restarts: &str) -> &'a str {
     }
 }
 
-/// The parts of a label selector: commas inside brackets part values.
+/// Splits a label selector at the commas that are outside parentheses.
 fn requirements(selector: &str) -> Vec<&str> {
     let (mut parts, mut from, mut inside) = (Vec::new(), 0, false);
     for (at, c) in selector.char_indices() {

@@ -1,10 +1,10 @@
-//! `--sort-by`: the fields that people sort by, read from the cells that show them.
+//! `--sort-by` for commonly used fields, based on the table cells that show them.
 
 use crate::base::order::Map;
 use crate::base::time::parse_age;
 use crate::teach::drill::pasted::Sighting;
 
-/// How a path is found in a table: a part of it, the column, and whether it counts the other way: what is older was created earlier.
+/// A substring of the path, the column that shows it, and whether to reverse the order (a greater age means an earlier time).
 const PATHS: &[(&str, &str, bool)] = &[
     ("metadata.name", "NAME", false),
     ("creationTimestamp", "AGE", true),
@@ -24,7 +24,7 @@ const PATHS: &[(&str, &str, bool)] = &[
 /// The reasons of the events of a pod's start, in the order in which they happen.
 const START: [&str; 6] = ["Scheduled", "SuccessfulAttachVolume", "Pulling", "Pulled", "Created", "Started"];
 
-/// Sorts by a path of `--sort-by`; one that no column shows leaves the order as it is.
+/// Sorts by a `--sort-by` path. The order is unchanged if no column shows that path.
 pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &str) -> Option<String>) {
     let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
     let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);

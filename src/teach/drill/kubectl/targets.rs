@@ -24,7 +24,7 @@ const ALL: [Kind; 10] = [
     Kind::Job,
 ];
 
-/// Reads the arguments; an error is kubectl's own. Source: `Builder.ResourceTypeOrNameArgs` of k8s.io/cli-runtime.
+/// Parses the arguments; `Err` holds kubectl's error message. Source: `Builder.ResourceTypeOrNameArgs` of k8s.io/cli-runtime.
 pub(super) fn targets(args: &[String]) -> Result<Vec<Target>, String> {
     let slashes = args.iter().filter(|it| it.contains('/')).count();
     let mut all = Vec::new();
@@ -61,7 +61,7 @@ pub(super) fn targets(args: &[String]) -> Result<Vec<Target>, String> {
     Ok(all)
 }
 
-/// Whether Kubernetes has that kind, as far as is known here.
+/// Whether this is a known Kubernetes kind.
 pub(super) fn exists(kind: &Kind) -> bool {
     match kind {
         Kind::Cluster => false,

@@ -21,7 +21,7 @@ fn servers(cluster: &Cluster) -> Option<(Vec<&Pod>, usize)> {
 /// Adds the line of each pod, with its state.
 fn shown(case: Case, pods: &[&Pod]) -> Case {
     pods.iter().take(5).fold(case, |case, pod| {
-        // In a description, READY has a line of its own, which does not say whose it is.
+        // In a description, readiness is on a separate line that does not name the pod.
         let ready = pod.ready.as_ref().filter(|_| pod.is_ready() == Some(true));
         match ready {
             Some(it) => case.show(it.span, Phrase::untranslated(&pod.id.name)),
@@ -34,7 +34,8 @@ fn shown(case: Case, pods: &[&Pod]) -> Case {
 pub fn highly_available(look: &Look<'_>) -> Option<Case> {
     let (all, ready) = servers(look.cluster)?;
     let n = all.len();
-    // With one left of several or none at all, "only one" can be right too; and if kubectl uses the address of one node, the others do not help.
+    // Skip ambiguous cases. With at most one of several left, "only one" is arguably right. If kubectl uses one node's address, the other
+    // servers do not help.
     let own = |host: &str| look.cluster.nodes.values().any(|it| it.internal_ip.as_ref().is_some_and(|ip| ip.value == host));
     let one_address = || look.cluster.endpoints.iter().any(|it| own(&it.value.host));
     (ready > 0 && (n == 1 || ready > 1 && !one_address())).then_some(())?;

@@ -1,4 +1,4 @@
-//! Questions about who does what.
+//! Questions about the role of each component.
 
 use crate::base::i18n::Phrase;
 use crate::explain::articles::article;
@@ -18,25 +18,25 @@ pub fn store(look: &Look<'_>) -> Option<Case> {
     shown(look, Role::Etcd)
 }
 
-/// Which one picks a node?
+/// Which component picks a node for a pod?
 pub fn scheduler(look: &Look<'_>) -> Option<Case> {
     shown(look, Role::Scheduler)
 }
 
-/// Which one leads from a Service to a pod?
+/// Which component routes Service traffic to pods?
 pub fn proxy(look: &Look<'_>) -> Option<Case> {
     shown(look, Role::KubeProxy)
 }
 
-/// Which one knows the names of Services?
+/// Which component resolves Service names?
 pub fn names(look: &Look<'_>) -> Option<Case> {
     let dns = pods_of(look.cluster, Role::Dns).find(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns"))?;
-    // With a cache on each node, that answers first.
+    // A node-local DNS cache would answer first.
     pods_of(look.cluster, Role::Dns).all(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns")).then_some(())?;
     Some(Case::new().show(pod_line(dns), Phrase::untranslated(&dns.id.name)))
 }
 
-/// A ready pod that the kubelet starts from a file.
+/// A ready static pod of a core component.
 fn static_pod<'a>(look: &Look<'a>) -> Option<&'a Pod> {
     let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static && it.role.is_core());
     look.pick(
@@ -44,13 +44,13 @@ fn static_pod<'a>(look: &Look<'a>) -> Option<&'a Pod> {
     )
 }
 
-/// What happens if one deletes it?
+/// What happens when a static pod is deleted?
 pub fn delete_static(look: &Look<'_>) -> Option<Case> {
     let pod = static_pod(look)?;
     Some(Case::new().of(&pod.id.name).with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
 }
 
-/// Why is there no pod of the kubelet?
+/// Why does the kubelet have no pod?
 pub fn kubelet(look: &Look<'_>) -> Option<Case> {
     let pod = static_pod(look)?;
     let node = look.cluster.nodes.values().next()?;
@@ -61,7 +61,7 @@ pub fn kubelet(look: &Look<'_>) -> Option<Case> {
     )
 }
 
-/// How many schedulers work at a time?
+/// How many schedulers are active at a time?
 pub fn leader(look: &Look<'_>) -> Option<Case> {
     let pods: Vec<&Pod> =
         pods_of(look.cluster, Role::Scheduler).filter(|it| it.is_ready() == Some(true) && !on_lost_node(look.cluster, it)).collect();
@@ -71,7 +71,7 @@ pub fn leader(look: &Look<'_>) -> Option<Case> {
     Some(pods.iter().take(5).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name))))
 }
 
-/// Which component does a comparison describe?
+/// Which component does an analogy describe?
 pub fn picture(look: &Look<'_>) -> Option<Case> {
     const ALL: [(&str, Role); 6] = [
         ("kube-apiserver", Role::ApiServer),
@@ -89,7 +89,7 @@ pub fn picture(look: &Look<'_>) -> Option<Case> {
     others.try_fold(case, |case, (other, _)| Some(case.or(vec![plain("other", other), ("its", article(other)?.picture.phrase())])))
 }
 
-/// Rules whose findings nobody takes for an effect. Others name a whole by its parts, or the same fault in other words.
+/// Rules whose findings cannot be mistaken for an effect. Other rules summarise their effects or restate the same fault.
 const CAUSES: [&str; 11] = [
     "ccm-node-uninitialised",
     "crashloop",

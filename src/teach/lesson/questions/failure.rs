@@ -13,18 +13,18 @@ use crate::model::query::workload::replica_set;
 use crate::teach::lesson::case::{Case, Look, plain};
 use crate::teach::lesson::questions::store::members;
 
-/// A worker whose loss the control plane survives: its pods then have their ordinary fate.
+/// The worker nodes. The control plane survives their loss, so their pods are evicted and replaced as usual.
 pub fn workers<'a>(look: &Look<'a>) -> Vec<&'a Node> {
     let all = || look.cluster.nodes.values();
     let ready = all().filter(|it| it.status.as_ref().is_some_and(|it| it.value == "Ready")).count();
-    // With fewer, nothing may be left to take the pods.
+    // With fewer nodes, there may be none left to take the pods.
     if ready < 3 || ready < look.cluster.nodes.len() {
         return Vec::new();
     }
     all().filter(|it| it.roles_seen.is_some() && !it.is_control_plane()).collect()
 }
 
-/// Whether it tolerates a lost node for the usual five minutes, as far as the text tells.
+/// Whether the pod tolerates an unreachable node for the default five minutes, as far as the text shows.
 fn usual(pod: &Pod) -> bool {
     let told = |it: &str| it.contains("node.kubernetes.io/unreachable");
     let all = (0..16).filter_map(|at| pod.fields.get(format!("tolerations.{at}").as_str()));
@@ -42,7 +42,7 @@ fn per_node(pod: &Pod) -> bool {
     }
 }
 
-/// Whether a StatefulSet of the text has made it.
+/// Whether the pod belongs to a StatefulSet.
 pub fn numbered(look: &Look<'_>, pod: &Pod) -> bool {
     let set = pod.id.name.rsplit_once('-').map(|(set, _)| set);
     let listed =
@@ -50,7 +50,7 @@ pub fn numbered(look: &Look<'_>, pod: &Pod) -> bool {
     pod.owner.as_ref().map_or_else(listed, |it| it.value.kind == Kind::StatefulSet)
 }
 
-/// A worker with a pod that a test selects, and some that a controller would replace.
+/// A worker, one of its pods that matches `wanted`, and up to three of its pods that a controller would replace.
 fn fates<'a>(look: &Look<'a>, wanted: &dyn Fn(&Pod) -> bool) -> Option<(&'a Node, &'a Pod, Vec<&'a Pod>)> {
     let of = |node: &'a Node| {
         let pod = look.cluster.pods_on(&node.id.name).find(|pod| !pod.is_over() && wanted(pod))?;
@@ -72,7 +72,7 @@ pub fn power_cut(look: &Look<'_>) -> Option<Case> {
     Some(told(node, pod, &[]))
 }
 
-/// Which pod has to wait for a person?
+/// Which pod is not replaced without manual intervention?
 pub fn waits_for_a_person(look: &Look<'_>) -> Option<Case> {
     let (node, pod, others) = fates(look, &|pod| numbered(look, pod))?;
     Some(told(node, pod, &others))
@@ -86,12 +86,12 @@ pub fn stays(look: &Look<'_>) -> Option<Case> {
 
 /// A node only loses its network. Do its containers stop?
 pub fn cut_off(look: &Look<'_>) -> Option<Case> {
-    // What does not run cannot go on.
+    // The question makes sense only for a running pod.
     let (node, pod, _) = fates(look, &|pod| replaceable(pod) && pod.is_ready() == Some(true))?;
     Some(told(node, pod, &[]))
 }
 
-/// What does `Running` say of a pod on a silent node?
+/// What does `Running` mean for a pod on an unreachable node?
 pub fn old_news(look: &Look<'_>) -> Option<Case> {
     let silent =
         |node: &&Node| node.conditions.get("Ready").is_some_and(|it| it.value.status == "Unknown") && node.is_ready() == Some(false);
@@ -139,7 +139,7 @@ pub fn budget_and_drain(look: &Look<'_>) -> Option<Case> {
     budget(look, true)
 }
 
-/// What still works without etcd's majority?
+/// What still works after etcd loses quorum?
 pub fn no_majority(look: &Look<'_>) -> Option<Case> {
     let quorum = look.cluster.topology.quorum?;
     Some(members(Case::new().with("members", quorum.members), look.cluster))

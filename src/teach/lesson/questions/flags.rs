@@ -1,4 +1,4 @@
-//! Questions about the command of the API server and the way to it.
+//! Questions about the API server's flags and address.
 
 use crate::base::i18n::Phrase;
 use crate::explain::explanation::FlagNote;
@@ -8,14 +8,14 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::{command_line, pods_of};
 use crate::teach::lesson::case::{Case, Look, plain};
 
-/// An API server whose command the text shows; that of `OpenShift` has more settings in a file.
+/// An API server whose command is in the text. Skips OpenShift, which keeps further settings in a file.
 fn server<'a>(look: &Look<'a>) -> Option<&'a Pod> {
     pods_of(look.cluster, Role::ApiServer).find(|pod| command_line(pod).is_some() && pod.flag("openshift-config").is_none())
 }
 
-/// The flags that somebody has set, each with a meaning of its own.
+/// The flags that are set and have a distinctive meaning.
 fn set(pod: &Pod) -> Vec<FlagNote> {
-    // Files, names and ports of certificates come by the dozen and mean much the same.
+    // There are dozens of flags for files, certificates and ports, and their meanings are too similar.
     const PLAIN: [&str; 6] = ["file", "cert", "key", "ca", "port", "requestheader"];
     let command = pod.containers.iter().map(|it| &it.command).find(|it| it.len() > 1);
     let mut notes = command.map_or_else(Vec::new, |it| explain_flags("kube-apiserver", it));
@@ -23,7 +23,7 @@ fn set(pod: &Pod) -> Vec<FlagNote> {
     notes
 }
 
-/// Whether the name of a flag has all the words of its meaning, as `--allow-privileged`: then there is nothing to ask.
+/// Whether a flag's name gives away its meaning, like `--allow-privileged`.
 fn tells(note: &FlagNote) -> bool {
     let meaning = note.meaning.en.to_ascii_lowercase();
     note.flag.split('-').filter(|word| word.len() > 4 && !matches!(*word, "allow" | "enable")).all(|word| meaning.contains(word))
@@ -39,7 +39,7 @@ fn one(look: &Look<'_>) -> Option<Case> {
     let shown = if note.value.is_empty() || note.value.len() > 60 { String::new() } else { format!("={}", note.value) };
     let case = Case::new().of(&note.flag).with("flag", format!("--{}", note.flag)).with("shown", shown).say("means", note.meaning.clone());
     let case = case.show(line.span, Phrase::untranslated(format!("--{}", note.flag)));
-    // Those that stand further on, and then from the start.
+    // Take the wrong answers from the following flags, wrapping around.
     let others = notes.iter().cycle().skip(at + 1).take(notes.len().saturating_sub(1)).step_by(2).take(3);
     Some(others.fold(case, |case, it| case.or(vec![plain("other", format!("--{}", it.flag)), ("its", it.meaning.clone())])))
 }
@@ -71,7 +71,7 @@ pub fn secrets(look: &Look<'_>) -> Option<Case> {
 
 /// Which etcd member does an API server use?
 pub fn own_etcd(look: &Look<'_>) -> Option<Case> {
-    // Of a single member, all answers are true.
+    // With a single member, every choice would be true.
     (look.cluster.topology.control_plane.len() > 1).then_some(())?;
     let pod = server(look)?;
     let servers = pod.flag("etcd-servers").filter(|it| it.value == "https://127.0.0.1:2379")?;

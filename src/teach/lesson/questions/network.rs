@@ -11,7 +11,7 @@ use crate::teach::lesson::case::{Case, Look, plain};
 
 const COMMON: [&str; 4] = ["calico", "flannel", "cilium", "weave-net"];
 
-/// Networks that have another inside.
+/// Network plugins, each with another plugin that it is built on.
 const INSIDE: [(&str, &str); 5] =
     [("canal", "calico"), ("canal", "flannel"), ("gke-dataplane-v2", "cilium"), ("azure-cni", "cilium"), ("terway", "cilium")];
 
@@ -19,18 +19,18 @@ const INSIDE: [(&str, &str); 5] =
 pub fn which(look: &Look<'_>) -> Option<Case> {
     let cni = look.cluster.cni.as_ref()?;
     let case = Case::new().with("cni", products::name(&cni.value)).say("sign", cni.sign.clone());
-    // One can route while another enforces policies: what has pods here is no wrong answer.
+    // One plugin can route while another enforces policies, so a plugin with pods here cannot be a wrong answer.
     let runs = |id: &str| look.cluster.pods.values().any(|it| it.component.as_ref().is_some_and(|it| it.product.starts_with(id)));
     let others = COMMON.iter().filter(|id| **id != cni.value && !INSIDE.contains(&(&cni.value, id)) && !runs(id)).take(2);
     let case = others.fold(case, |case, id| case.or(vec![plain("other", products::name(id))]));
     Some(cni.evidence.iter().take(3).fold(case, |case, span| case.show(*span, phrase!("identifies the plugin", "依据"))))
 }
 
-/// What does it mean that the list has no pod of it?
+/// What does it mean that the list has no pod of the network plugin?
 pub fn not_in_the_list(look: &Look<'_>) -> Option<Case> {
     let cluster = look.cluster;
     let cni = cluster.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred)?;
-    // Other operators live beside their agents, so that a list would show both.
+    // Other operators share a namespace with their agents, so a list would show both.
     let apart = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.role == Role::CniController && it.product == "tigera-operator");
     (!cluster.scope.covers_all(&Kind::Pod) && pods_of(cluster, Role::CniController).all(apart)).then_some(())?;
     let list = cluster.scope.listings.iter().find(|it| it.kind == Kind::Pod && it.complete)?;
@@ -40,12 +40,12 @@ pub fn not_in_the_list(look: &Look<'_>) -> Option<Case> {
     Some(sign.fold(case, |case, span| case.show(*span, phrase!("identifies {name}", "由此可知是 {name}", name = name))))
 }
 
-/// Is kube-proxy complete?
+/// Does kube-proxy run on every node?
 pub fn kube_proxy(look: &Look<'_>) -> Option<Case> {
     let cluster = look.cluster;
     let pods: Vec<_> = pods_of(cluster, Role::KubeProxy).collect();
     let nodes = cluster.nodes.len();
-    // One node is nothing to count.
+    // With fewer than three nodes, counting is trivial.
     let namespace = pods.first().filter(|_| nodes > 2)?.id.namespace.as_deref();
     (cluster.scope.covers_all(&Kind::Node) && cluster.scope.covering(&Kind::Pod, namespace).is_some()).then_some(())?;
     let choice = |pods: usize| -> Phrase {

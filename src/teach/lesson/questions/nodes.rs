@@ -10,7 +10,7 @@ use crate::model::query::pods::{pod_line, pod_status};
 use crate::teach::lesson::case::{Case, Look, plain};
 use crate::{phrase, text};
 
-/// The most lines that prove a count.
+/// Maximum number of evidence lines for a count.
 const SHOWN: usize = 10;
 
 /// How many control-plane nodes, how many workers?
@@ -18,7 +18,7 @@ pub fn roles(look: &Look<'_>) -> Option<Case> {
     let cluster = look.cluster;
     let seen: Vec<_> = cluster.nodes.values().filter_map(|node| Some((node, node.roles_seen?))).collect();
     (cluster.scope.covers_all(&Kind::Node) && !seen.is_empty() && seen.len() == cluster.nodes.len()).then_some(())?;
-    // One with both roles can be counted either way, one for etcd or storage alone in neither.
+    // A node with both roles could be counted either way, and a dedicated etcd or storage node is neither.
     let working = |it: &String| matches!(it.as_str(), "worker" | "node" | "agent");
     let clear = |node: &Node| if node.is_control_plane() { !node.roles.iter().any(working) } else { node.roles.iter().all(working) };
     seen.iter().all(|(node, _)| clear(node)).then_some(())?;
@@ -62,7 +62,7 @@ pub fn what_ready_proves(look: &Look<'_>) -> Option<Case> {
     Some(case.show(pod_line(server), phrase!("its API server is not ready", "它的 API 服务器未就绪")))
 }
 
-/// The wrong answers that a list supplies.
+/// Maximum number of wrong answers taken from a list.
 const OTHERS: usize = 3;
 
 /// The one node that differs from all others in what a column shows, and some of the others.
@@ -85,7 +85,7 @@ pub fn not_ready(look: &Look<'_>) -> Option<Case> {
     Some(ready.fold(case, |case, it| case.or(vec![plain("other", &it.id.name)])))
 }
 
-/// Which node has another version?
+/// Which node has a different version?
 pub fn version(look: &Look<'_>) -> Option<Case> {
     let (odd, same) = odd(look.cluster, |node| node.version.as_ref())?;
     let cell = odd.version.as_ref()?;
@@ -140,7 +140,7 @@ pub fn room(look: &Look<'_>) -> Option<Case> {
     (nodes.len() == look.cluster.nodes.len()).then_some(())?;
     nodes.sort_by_key(|(free, _)| *free);
     let ((most, node), rest) = nodes.split_first()?;
-    // Room that a taint or a cordon closes is none.
+    // Free capacity does not count if the node is tainted or cordoned.
     let open = node.taints.as_ref().is_some_and(|taints| taints.iter().all(|it| it.value.ends_with(":PreferNoSchedule")));
     (open && *most + 50 < rest.first()?.0).then_some(())?;
     let shown = |free: i64| format!("{}m", -free);

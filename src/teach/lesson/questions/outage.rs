@@ -1,4 +1,4 @@
-//! Questions that a simulated failure decides: who notices when, what a drain waits for, which losses the cluster survives.
+//! Questions that are answered by simulating a failure: when it is detected, what blocks a drain, which losses the cluster survives.
 
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::namespace_flag;
@@ -12,10 +12,10 @@ use crate::teach::lesson::questions::store::members;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::{Course, Fate, Moment, course};
 
-/// A drain and a loss are tried on so many nodes.
+/// Maximum number of nodes on which a drain is simulated.
 const TRIED: usize = 20;
 
-/// Larger clusters take too long to try. There, the controller also only slows down where it stops here.
+/// Larger clusters take too long to simulate. Above this size, the node controller also slows evictions instead of stopping them.
 const SMALL: usize = 50;
 
 fn after(look: &Look<'_>, what: What, nodes: &[&str]) -> Option<Course> {
@@ -23,7 +23,7 @@ fn after(look: &Look<'_>, what: What, nodes: &[&str]) -> Option<Course> {
     (look.cluster.nodes.len() <= SMALL).then(|| course(look.cluster, &failures))
 }
 
-/// Whether the cluster can still be changed, by everybody.
+/// Whether the API is still reachable and accepts writes.
 fn can_change(course: &Course) -> bool {
     course.loss.grave < 2
 }
@@ -39,7 +39,7 @@ pub fn still_sent(look: &Look<'_>) -> Option<Case> {
     let (node, pod) = look.pick(known.collect())?;
     let course = after(look, What::Power, &[&node.id.name])?;
     let left = course.moments.iter().find(|it| touches(it, pod, Fate::Out))?;
-    // A cluster with a grace period of its own may take longer.
+    // A cluster with a custom grace period may take longer.
     (can_change(&course) && left.from > 10 && left.to < 60).then_some(())?;
     let case = Case::new().of(&node.id.name).with("node", &node.id.name).with("pod", &pod.id.name).say("when", left.when());
     Some(case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
@@ -59,7 +59,7 @@ pub fn two_lost(look: &Look<'_>) -> Option<Case> {
     Some(members(case, look.cluster))
 }
 
-/// How long does nobody schedule when the active scheduler is lost?
+/// How long does scheduling pause when the active scheduler is lost?
 pub fn takeover(look: &Look<'_>) -> Option<Case> {
     let ready = |pod: &&Pod| pod.is_ready() == Some(true) && !on_lost_node(look.cluster, pod);
     let pods: Vec<&Pod> = pods_of(look.cluster, Role::Scheduler).filter(ready).collect();

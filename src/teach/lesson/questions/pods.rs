@@ -12,10 +12,10 @@ use crate::model::query::pods::{on_lost_node, pod_line, pod_status};
 use crate::model::query::workload::replica_set;
 use crate::teach::lesson::case::{Case, Look, plain};
 
-/// The wrong answers that a list supplies.
+/// Maximum number of wrong answers taken from a list.
 const OTHERS: usize = 3;
 
-/// One of the pods that a test selects. What a lost node last said of its own is no answer.
+/// Picks a pod that matches `wanted`. Skips pods on lost nodes, whose status is stale.
 fn one<'a>(look: &Look<'a>, wanted: fn(&Pod) -> bool) -> Option<&'a Pod> {
     let pods = look.cluster.pods.values().filter(|pod| wanted(pod) && !pod.id.is_stand_in());
     look.pick(pods.filter(|pod| !on_lost_node(look.cluster, pod)).collect())
@@ -42,7 +42,7 @@ pub fn ready_column(look: &Look<'_>) -> Option<Case> {
     Some(case.show(ready.span, Phrase::untranslated(format!("READY {}/{}", ready.value.ready, ready.value.total))))
 }
 
-/// Does a pod that runs and is not ready get traffic?
+/// Does a pod that is running but not ready get traffic?
 pub fn not_ready(look: &Look<'_>) -> Option<Case> {
     // The cluster's own pods are seldom behind a Service.
     let waits = |pod: &Pod| {
@@ -65,7 +65,7 @@ pub fn most_restarts(look: &Look<'_>) -> Option<Case> {
     Some(rest.iter().take(OTHERS).fold(case, other))
 }
 
-/// How is a pod that has restarted often and is ready?
+/// Is a ready pod with many old restarts healthy?
 pub fn many_restarts(look: &Look<'_>) -> Option<Case> {
     let pod = one(look, |pod| {
         let long_ago = pod.restarts.as_ref().is_some_and(|it| it.value.last_ago_secs.is_none_or(|ago| ago > 3_600));
@@ -79,13 +79,13 @@ pub fn crash_loop(look: &Look<'_>) -> Option<Case> {
     one(look, |pod| pod_status(pod) == "CrashLoopBackOff").map(about)
 }
 
-/// Words whose meanings might be taken for each other.
+/// Groups of statuses whose meanings are easily confused.
 const ALIKE: [&[&str]; 2] = [
     &["CrashLoopBackOff", "Error", "OOMKilled", "Evicted"],
     &["ContainerCreating", "Pending", "PodInitializing", "ErrImagePull", "ImagePullBackOff"],
 ];
 
-/// What does a word under STATUS say?
+/// What does a STATUS value mean?
 pub fn status_meaning(look: &Look<'_>) -> Option<Case> {
     let pods = || look.cluster.pods.values().filter(|it| !it.id.is_stand_in());
     let mut seen = order::set(pods().map(pod_status)).iter().copied().collect::<Vec<_>>();
@@ -99,7 +99,7 @@ pub fn status_meaning(look: &Look<'_>) -> Option<Case> {
     others.try_fold(case, |case, it| Some(case.or(vec![("other", term_meaning(TermKind::Status, it)?), plain("word", it)])))
 }
 
-/// What does an exit code say?
+/// What does an exit code mean?
 pub fn exit_code(look: &Look<'_>) -> Option<Case> {
     const CODES: [&str; 5] = ["1", "127", "137", "139", "143"];
     let ended =
@@ -113,7 +113,7 @@ pub fn exit_code(look: &Look<'_>) -> Option<Case> {
     Some(case.show(code.span, Phrase::untranslated(format!("Exit Code {}", code.value))))
 }
 
-/// Why did the kernel end it?
+/// Why did the kernel kill the container?
 pub fn out_of_memory(look: &Look<'_>) -> Option<Case> {
     fn word(pod: &Pod) -> Option<&crate::base::span::Seen<String>> {
         let reasons = pod.containers.iter().flat_map(|it| [&it.last_reason, &it.reason]);
@@ -123,7 +123,7 @@ pub fn out_of_memory(look: &Look<'_>) -> Option<Case> {
     Some(about(pod).cell("Reason", word(pod)?))
 }
 
-/// Which command shows what it printed before it was restarted?
+/// Which command shows the log from before a restart?
 pub fn previous_log(look: &Look<'_>) -> Option<Case> {
     // In a crash loop, the log without `--previous` is that of the last attempt too.
     let pod = one(look, |pod| {
@@ -134,7 +134,7 @@ pub fn previous_log(look: &Look<'_>) -> Option<Case> {
     Some(about(pod).with("count", restarts(pod)).show(cell.span, Phrase::untranslated(format!("RESTARTS {}", cell.value.count))))
 }
 
-/// Which command tells why it does not start?
+/// Which command shows why a pod does not start?
 pub fn why_not_started(look: &Look<'_>) -> Option<Case> {
     let waits = |pod: &Pod| {
         matches!(pod_status(pod), "Pending" | "ImagePullBackOff" | "ErrImagePull" | "ContainerCreating" | "CreateContainerConfigError")
@@ -144,7 +144,7 @@ pub fn why_not_started(look: &Look<'_>) -> Option<Case> {
     one(look, waits).map(about)
 }
 
-/// Is a pod that has done its work a fault?
+/// Is a completed Job pod a fault?
 pub fn completed(look: &Look<'_>) -> Option<Case> {
     fn of_job(pod: &Pod) -> bool {
         let number = |part: &str| part.len() == 8 && part.bytes().all(|it| it.is_ascii_digit());
@@ -172,7 +172,7 @@ pub fn show_nodes(look: &Look<'_>) -> Option<Case> {
     Some(Case::new().show(listing.span, Phrase::untranslated("NAME READY STATUS RESTARTS AGE")))
 }
 
-/// On which node does it run?
+/// On which node does a pod run?
 pub fn its_node(look: &Look<'_>) -> Option<Case> {
     // A static pod has the node in its name.
     let elsewhere = |pod: &Pod| pod.node.as_ref().is_some_and(|it| !pod.id.name.ends_with(&it.value));
@@ -183,7 +183,7 @@ pub fn its_node(look: &Look<'_>) -> Option<Case> {
     Some(others.fold(case, |case, it| case.or(vec![plain("other", it)])))
 }
 
-/// What does READY count of a Deployment?
+/// What does READY count for a Deployment?
 pub fn deployment(look: &Look<'_>) -> Option<Case> {
     let all = look.cluster.others_of(&Kind::Deployment).filter(|it| it.fields.contains_key("READY"));
     let known = all.filter_map(|it| Some((it, it.replicas().filter(|it| it.wanted > 1)?)));
@@ -192,15 +192,15 @@ pub fn deployment(look: &Look<'_>) -> Option<Case> {
     Some(case.cell("READY", it.fields.get("READY")?))
 }
 
-/// What makes a new one when a pod is deleted?
+/// What replaces a deleted pod?
 pub fn replaced(look: &Look<'_>) -> Option<Case> {
     one(look, |pod| pod_status(pod) == "Running" && pod.component.is_none() && replica_set(pod).is_some()).map(about)
 }
 
-/// Which pod does a node without memory give up first?
+/// Which pod is evicted first under memory pressure?
 pub fn first_evicted(look: &Look<'_>) -> Option<Case> {
-    // Source: kubernetes.io, "Node-pressure Eviction": first those that use more than they requested. Without requests that is always so,
-    // within equal limits and requests never. Critical pods are spared: pkg/kubelet/eviction/eviction_manager.go, `evictPod`.
+    // Pods that exceed their requests are evicted first. `BestEffort` pods always do, and `Guaranteed` pods never. Critical pods are
+    // exempt. Source: kubernetes.io, "Node-pressure Eviction"; `evictPod` in pkg/kubelet/eviction/eviction_manager.go.
     let critical = |pod: &Pod| {
         pod.fields.get("priorityClassName").is_some_and(|it| it.value.starts_with("system-"))
             || pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static)

@@ -27,7 +27,7 @@ fn endpoints<'a>(look: &Look<'a>, service: &Other) -> Option<&'a Other> {
     look.cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() })
 }
 
-/// Whether it has no address of its own.
+/// Whether the Service has no cluster IP.
 pub fn is_headless(service: &Other) -> bool {
     service.field_text(ADDRESS) == "None"
 }
@@ -35,10 +35,10 @@ pub fn is_headless(service: &Other) -> bool {
 /// The pods behind a Service, by its endpoints or its selector.
 pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
     if let Some(cell) = endpoints(look, service).and_then(|it| it.fields.get("ENDPOINTS")) {
-        // `10.244.1.6:8080,10.244.3.6:8080 + 3 more...` leaves open which others there are.
+        // A truncated cell such as `10.244.1.6:8080,10.244.3.6:8080 + 3 more...` does not identify all pods.
         let whole = Some(&cell.value).filter(|it| !it.contains('+')).map_or("", String::as_str);
         let addresses = order::set(whole.split(',').filter_map(|it| it.rsplit_once(':')).map(|(address, _)| address));
-        // All pods in the network of a node have its address.
+        // Host-network pods share the node's address, so it does not identify them.
         let own = |pod: &&Pod| pod.id.namespace == service.id.namespace && !pod.has_finished() && !of_node(look, pod);
         let mut pods: Vec<&Pod> = addresses.into_iter().flat_map(|ip| look.cluster.pods_with_ip(ip)).filter(own).collect();
         pods.sort_by(|a, b| a.id.cmp(&b.id));
@@ -47,7 +47,7 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
     pods_behind(look.cluster, &service.id)
 }
 
-/// Which pod answers for a Service?
+/// Which pod backs a Service?
 pub fn leads_to(look: &Look<'_>) -> Option<Case> {
     let known: Vec<_> = services(look).into_iter().map(|it| (it, behind(look, it))).collect();
     let all = |pods: &[&Pod]| order::set(pods.iter().map(|it| workload_name(it).to_owned()));
@@ -65,10 +65,10 @@ pub fn leads_to(look: &Look<'_>) -> Option<Case> {
         None => case.show(look.cluster.graph.selection(&service.id)?.field.children().first()?.span, Phrase::untranslated("SELECTOR")),
     };
     let mut told = vec![workload_name(pod)];
-    // Those of its namespace are the more tempting.
+    // Pods in the same namespace are more plausible wrong answers.
     let near = pods_beside(look.cluster, service).chain(look.cluster.pods.values());
     let mut case = case;
-    // By its labels alone one tells what is not behind a Service.
+    // Without Endpoints, only labels or another namespace prove that a pod is not behind the Service.
     let clear = |it: &&Pod| endpoints(look, service).is_some() || !it.labels.is_empty() || it.id.namespace != service.id.namespace;
     for other in near.filter(|it| !it.has_finished()).filter(clear) {
         if told.len() < 4 && !told.contains(&workload_name(other)) && !pods.contains(&other) {
@@ -79,7 +79,7 @@ pub fn leads_to(look: &Look<'_>) -> Option<Case> {
     Some(case)
 }
 
-/// Who answers for a Service without endpoints?
+/// What happens to requests to a Service without endpoints?
 pub fn nobody(look: &Look<'_>) -> Option<Case> {
     let empty = services(look).into_iter().filter_map(|it| Some((it, look.cluster.no_endpoints(it)?)));
     let (service, span) = look.pick(empty.collect())?;
@@ -103,7 +103,7 @@ pub fn node_port(look: &Look<'_>) -> Option<Case> {
 
 /// What does `None` in CLUSTER-IP mean?
 pub fn headless(look: &Look<'_>) -> Option<Case> {
-    // Without a working DNS, or a pod that is ready, the name leads nowhere.
+    // The name resolves only if DNS works and a pod is ready.
     let works = |pod: &Pod| pod.is_ready() == Some(true) && !on_lost_node(look.cluster, pod);
     let mut dns = pods_of(look.cluster, Role::Dns).peekable();
     (dns.peek().is_none() || dns.any(works)).then_some(())?;
@@ -128,13 +128,13 @@ pub fn stable(look: &Look<'_>) -> Option<Case> {
     (!case.others.is_empty()).then_some(case)
 }
 
-/// Whether it has the address of its node.
+/// Whether the pod has the same IP address as its node.
 fn of_node(look: &Look<'_>, pod: &Pod) -> bool {
     let node = pod.node.as_ref().and_then(|it| look.cluster.nodes.get(&it.value)?.internal_ip.as_ref());
     node.zip(pod.ip.as_ref()).is_some_and(|(node, pod)| node.value == pod.value)
 }
 
-/// Why has a pod the address of its node?
+/// Why does a pod have its node's address?
 pub fn host_network(look: &Look<'_>) -> Option<Case> {
     let pod = look.pick(look.cluster.pods.values().filter(|pod| of_node(look, pod)).collect())?;
     let node = &pod.node.as_ref()?.value;

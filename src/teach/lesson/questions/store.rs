@@ -7,7 +7,7 @@ use crate::model::topology::Presence;
 use crate::phrase;
 use crate::teach::lesson::case::{Case, Look};
 
-/// Adds the line of each member, and the list that lacks one.
+/// Adds each etcd member's line as evidence, or the list that it is missing from.
 pub fn members(case: Case, cluster: &Cluster) -> Case {
     cluster.topology.control_plane.iter().fold(case, |case, member| match &member.etcd {
         Presence::Seen(id) => {
@@ -32,7 +32,7 @@ pub fn spare(look: &Look<'_>) -> Option<Case> {
     let lost = phrase!("Quorum is already lost: writes are blocked", "已经失去太多：现在就无法写入");
     let right: Phrase = if quorum.has_majority() { choice(quorum.failure_tolerance()) } else { lost.clone() };
     let case = Case::new().with("members", quorum.members).with("needed", quorum.needed).with("alive", quorum.alive);
-    // Without a majority, "none" is right too.
+    // Once quorum is lost, "none" is correct too.
     let none = quorum.has_majority().then(|| choice(0));
     let wrong = [choice(1), choice(quorum.alive.max(2)), lost];
     let case = none.into_iter().chain(wrong).fold(case.say("right", right), |case, it| case.or(vec![("wrong", it)]));

@@ -1,4 +1,4 @@
-//! The two halves of the cluster, and the lists of nodes and pods column by column.
+//! Steps on control-plane and worker nodes, and on the columns of the node and pod lists.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
@@ -17,7 +17,7 @@ use crate::teach::lesson::steps::rows::rows;
 use crate::teach::lesson::steps::{LINES, needs, step};
 use crate::{phrase, text};
 
-/// So many nodes are lit one by one.
+/// Maximum number of nodes to highlight.
 const MOST: usize = 60;
 
 /// The steps about nodes.
@@ -25,7 +25,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     let cluster = &report.cluster;
     let nodes = || cluster.nodes.keys().take(MOST).map(|it| PartId::Node(it.clone())).collect::<Vec<_>>();
     let deciding = || cluster.nodes.values().filter(|it| it.is_control_plane()).take(MOST);
-    // Not the nodes themselves: their state is the next thing to ask for.
+    // Do not highlight the nodes themselves: their state is the next question.
     let halves = || deciding().map(|it| PartId::Section { of: it.id.name.clone(), section: Section::ControlPlane }).collect();
     let all = [
         step("two-halves", Case::new(), halves()),
@@ -40,7 +40,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     if let Some(first) = steps.first_mut().filter(|_| no_workers) {
         first.screen.push(phrase!("In this cluster, the same nodes do both jobs.", "在这个集群里，两种工作由同一批节点承担。"));
     }
-    // The first step has nothing to read yet.
+    // The first step shows no rows.
     for step in steps.iter_mut().skip(1) {
         step.rows = rows(cluster, &Kind::Node, cluster.nodes.values().map(|it| &it.sightings));
     }
@@ -59,7 +59,7 @@ pub fn list_of_pods() -> finding::Step {
     command!("kubectl get pods -A -o wide").step(phrase!("the Pods and their status", "Pod 及其状态"))
 }
 
-/// The pods that one would look at first.
+/// The pods that most need attention: not ready first, then by restarts.
 fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished()).collect();
     pods.sort_by_key(|it| (it.is_ready(), std::cmp::Reverse(it.restarts.as_ref().map_or(0, |it| it.value.count))));
@@ -67,7 +67,7 @@ fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     pods
 }
 
-/// How many pods are ready, with those that one would look at first.
+/// The number of ready pods, with those that most need attention as evidence.
 fn pods(cluster: &Cluster) -> Case {
     let known = || cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished());
     let ready = known().filter(|it| it.is_ready() == Some(true)).count();
@@ -75,7 +75,7 @@ fn pods(cluster: &Cluster) -> Case {
     by_need(cluster).iter().fold(case, |case, it| case.show(pod_line(it), Phrase::untranslated(&it.id.name)))
 }
 
-/// Adds the cells of a column that differ, each once.
+/// Adds one cell as evidence for each distinct value in a column.
 fn cells<'a>(
     case: Case,
     column: &str,
@@ -105,7 +105,7 @@ fn roles(cluster: &Cluster) -> Case {
 pub fn unseen(cluster: &Cluster, product: &str) -> Text {
     let distribution = cluster.distribution.as_ref().map_or("", |it| it.value.as_str());
     if matches!(distribution, "k3s" | "k0s" | "microk8s") {
-        // Source: docs.k3s.io, "Cluster Datastore": a single server uses SQLite unless told otherwise.
+        // Source: docs.k3s.io, "Cluster Datastore": a single server uses SQLite by default.
         if product == "etcd" {
             return text!(
                 "In this cluster, etcd is either embedded in the distribution's process or replaced by a database such as SQLite.",
@@ -126,7 +126,7 @@ pub fn unseen(cluster: &Cluster, product: &str) -> Text {
     text!("The cloud provider manages it, so it is not visible here.", "它由云厂商托管，在这里看不到。")
 }
 
-/// What is special about this cluster's halves.
+/// A remark on how this cluster divides control plane and workers.
 fn here(cluster: &Cluster, deciding: usize) -> Text {
     let distribution = cluster.distribution.as_ref().map_or("", |it| it.value.as_str());
     match distribution {

@@ -1,4 +1,4 @@
-//! What the loss of one more node would do to this cluster, moment by moment.
+//! A step that walks through the simulated loss of one more node.
 
 use crate::base::i18n::Phrase;
 use crate::model::cluster::Cluster;
@@ -15,16 +15,16 @@ use crate::whatif::failure::{Failure, What};
 use crate::whatif::ranking::single_points;
 use crate::whatif::{Moment, course};
 
-/// So many moments are told of the first seconds, and as many of later.
+/// Maximum number of immediate moments shown, and also of later ones.
 const MOST: usize = 2;
 
-/// Before, nobody but the control plane has noticed.
+/// Until this time, only the control plane reacts to the failure.
 const SOON: u32 = 30;
 
-/// In larger clusters, nobody tries every node.
+/// Larger clusters take too long to search for the worst node.
 const SMALL: usize = 50;
 
-/// The step, if the text shows a node that can fail and others that go on.
+/// The step; `None` unless the text shows a node that can fail while others survive.
 pub fn steps(report: &Report) -> Option<Step> {
     let cluster = &report.cluster;
     let node = node(cluster).filter(|_| cluster.nodes.len() != 1)?;
@@ -65,7 +65,7 @@ fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
     lost
 }
 
-/// `40–55 s: …`; its first sentence stays when the next is told.
+/// Formats a moment as `40–55 s: …`. Its first sentence stays visible when the next one is revealed.
 fn moment(it: &Moment) -> Covered {
     let told = |what: &Phrase| phrase!("{when}: {what}", "{when}：{what}", when = it.when(), what = what);
     let first = |text: &str, end: &str| text.split_once(end).map_or_else(|| text.to_owned(), |(first, _)| [first, end.trim_end()].concat());
@@ -73,7 +73,7 @@ fn moment(it: &Moment) -> Covered {
     Covered { text: told(&it.what), brief: told(&brief), evidence: Vec::new() }
 }
 
-/// The node whose loss teaches most: the next member of etcd where none is to spare, else the one that takes most with it.
+/// The most instructive node to lose: an etcd member if quorum has no margin, otherwise the node whose loss does most damage.
 fn node(cluster: &Cluster) -> Option<String> {
     let topology = &cluster.topology;
     let tight = topology.quorum.is_some_and(|it| it.members > 1 && it.has_majority() && it.failure_tolerance() == 0);

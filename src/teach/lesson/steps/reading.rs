@@ -1,4 +1,4 @@
-//! The way to the API server, its flags, and what all outputs tell together.
+//! Steps on the API endpoint, the API server's flags, and conclusions from all outputs.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -23,7 +23,7 @@ use crate::teach::lesson::steps::rows::rows;
 use crate::teach::lesson::steps::{LINES, joined, needs, outage, placed, sentence, step, told};
 use crate::teach::lesson::{Covered, Question, Step, every_question};
 
-/// The most flags that are explained, and the most findings of one step.
+/// Maximum number of flags or findings in one step.
 const MOST: usize = 5;
 
 /// The questions that the class answers together, in this order.
@@ -42,10 +42,10 @@ pub fn steps(report: &Report) -> Vec<Step> {
     steps
 }
 
-/// What the lesson has prepared and not answered: the last questions of the class are the best of these that the text allows.
+/// The preferred homework questions, best first. The lesson prepares for them without answering them.
 const OWN: [&str; 8] = ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
 
-/// Questions that everybody answers alone.
+/// The final step: questions that each learner answers alone.
 fn homework(questions: &[Question]) -> Option<Step> {
     let mut step = step("homework", Case::new(), Vec::new())?;
     let fresh = OWN.iter().filter_map(|kind| questions.iter().find(|it| it.kind() == *kind));
@@ -67,11 +67,11 @@ fn numbered(mark: impl std::fmt::Display, text: &Phrase) -> Phrase {
     Phrase { en: format!("{mark}. {}", text.en), zh: format!("{mark}. {}", text.zh) }
 }
 
-/// `kubectl cluster-info`.
+/// The step on `kubectl cluster-info`.
 fn way(report: &Report) -> Option<Step> {
     let about = explain(report, &PartId::Endpoint);
     let mut way = told("cluster-info", article("load-balancer-endpoint")?, &about, vec![PartId::Kubectl, PartId::Endpoint])?;
-    // The first lines show the address, the others the API servers.
+    // Keep the first lines, which show the address; the rest show the API servers.
     for it in &mut way.covered {
         it.evidence.truncate(2);
     }
@@ -107,7 +107,7 @@ fn flag(note: &FlagNote) -> Covered {
     Covered { text, brief: Phrase::untranslated(set), evidence: note.evidence.iter().cloned().collect() }
 }
 
-/// A question of the homework, for the whole class.
+/// Turns a homework question into a step for the whole class.
 fn asked(report: &Report, question: &Question) -> Option<Step> {
     let right = question.choices.get(question.correct)?;
     let lit = match question.kind() {
@@ -118,11 +118,11 @@ fn asked(report: &Report, question: &Question) -> Option<Step> {
         _ => right.parts.clone(),
     };
     let mut step = step(&question.id, Case::new(), lit)?;
-    // With the answers to choose from, the class can vote.
+    // Show the choices, so that the class can vote.
     let choices = ('A'..='Z').zip(&question.choices);
     step.screen = std::iter::once(question.ask.clone()).chain(choices.clone().map(|(letter, it)| numbered(letter, &it.text))).collect();
     let letter = choices.map(|(letter, _)| letter).nth(question.correct)?;
-    // Of these two, the last in order is what learners say.
+    // For these two questions, the last wrong choice is the common mistake.
     let last = matches!(question.kind(), "api-server-ha" | "why-kubectl-answers");
     let mut wrong = question.choices.iter().filter(|it| !it.why.en.is_empty());
     let wrong = if last { wrong.next_back() } else { wrong.next() };
@@ -134,7 +134,7 @@ fn asked(report: &Report, question: &Question) -> Option<Step> {
     step.covered = vec![Covered::new(text, question.evidence.clone())];
     step.read_on = vec![question.read_on.clone()];
     if question.kind() == "what-is-broken" {
-        // The picture would tell: first the class reads the list.
+        // The diagram would give the answer away, so the class reads the list first.
         let chosen = |it: &&Pod| question.choices.iter().any(|choice| choice.text.en == it.id.name);
         step.rows = rows(&report.cluster, &Kind::Pod, report.cluster.pods.values().filter(chosen).map(|it| &it.sightings));
     }
@@ -146,7 +146,7 @@ fn named(cluster: &Cluster, ask: &Phrase) -> Vec<PartId> {
     cluster.nodes.keys().filter(|it| ask.en.split([' ', '`']).any(|word| word == it.as_str())).map(|it| PartId::Node(it.clone())).collect()
 }
 
-/// The parts that some objects are.
+/// The diagram parts for the first few objects.
 fn lit<'a>(objects: impl Iterator<Item = &'a ObjectRef>) -> Vec<PartId> {
     let part = |id: &ObjectRef| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
     objects.take(LINES).map(part).collect()
@@ -172,7 +172,7 @@ fn incident(report: &Report) -> Option<Step> {
     Some(step)
 }
 
-/// What is in no incident.
+/// The step on findings that belong to no incident.
 fn overlooked(report: &Report) -> Option<Step> {
     let (posture, notes) = report.diagnosis.of_no_incident();
     let findings: Vec<&Finding> = notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MOST - 1).collect();

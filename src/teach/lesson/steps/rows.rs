@@ -1,14 +1,14 @@
-//! The part of a pasted list that the class reads for itself.
+//! Selects the rows of a pasted list that a step shows.
 
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::model::cluster::Cluster;
 use crate::teach::lesson::Rows;
 
-/// So many rows fit on a projector beside the question.
+/// Number of rows that fit on a projector beside the question.
 const MOST: usize = 8;
 
-/// The head of a list and these of its rows, in the order of the text; nothing where no list holds them.
+/// The rows of `objects` in the list that contains most of them, in input order. Empty if they are in no list.
 pub fn rows<'a>(cluster: &Cluster, kind: &Kind, objects: impl Iterator<Item = &'a Vec<Span>>) -> Rows {
     let objects: Vec<&Vec<Span>> = objects.collect();
     let holds = |list: Span, it: Span| it.source == list.source && it.start > list.start && it.end <= list.end;

@@ -1,4 +1,4 @@
-//! What a Service is, and which pods answer for one of this cluster.
+//! The step on Services, with an example from this cluster.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -19,14 +19,14 @@ use crate::teach::lesson::questions::services::{behind, is_headless};
 use crate::teach::lesson::steps::{LINES, step};
 use crate::teach::lesson::{Covered, Step};
 
-/// A Service, the line that shows it, and its pods that are ready.
+/// A Service, the line that shows it, and its ready pods.
 struct Known<'a> {
     id: ObjectRef,
     line: Span,
     pods: Vec<&'a Pod>,
 }
 
-/// The step, with the Service of the cluster that shows most.
+/// The step, using the most instructive Service in the cluster.
 pub fn steps(report: &Report) -> Option<Step> {
     let cluster = &report.cluster;
     let mut service = step("service", Case::new(), Vec::new())?;
@@ -56,7 +56,7 @@ pub fn steps(report: &Report) -> Option<Step> {
     Some(service)
 }
 
-/// Who answers for it, with the lines.
+/// The answer that names a Service's pods, with evidence.
 fn answers(it: &Known<'_>) -> Covered {
     let (name, names) = (it.id.name.as_str(), pod_names(&it.pods));
     let text = match it.pods.len() {
@@ -83,7 +83,7 @@ fn ready(cluster: &Cluster, pod: &Pod) -> bool {
     pod.is_ready() == Some(true) && !on_lost_node(cluster, pod)
 }
 
-/// An application with several pods shows most, a part of the cluster least.
+/// The best example Service. Prefers one with several pods, then an application over a cluster component.
 fn own(report: &Report) -> Option<Known<'_>> {
     let cluster = &report.cluster;
     let look = Look { report, cluster, seed: 0 };

@@ -152,7 +152,7 @@ fn host_ip(key: &str, value: &str, span: Span) -> Option<Node> {
     string(key, value.split_once('/')?.1, span)
 }
 
-/// `Terminating` is printed in place of the phase, and is none.
+/// kubectl prints `Terminating` in place of the phase, but it is not a phase.
 fn phase(key: &str, value: &str, span: Span) -> Option<Node> {
     let phases = ["Pending", "Running", "Succeeded", "Failed", "Unknown", "Bound", "Lost", "Available", "Released"];
     string(key, value, span).filter(|_| phases.contains(&value))

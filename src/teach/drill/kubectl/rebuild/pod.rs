@@ -56,7 +56,7 @@ fn toleration(printed: &str, span: Span) -> Option<Node> {
     group("", taint(rest, span).into_iter().chain(more))
 }
 
-/// `exec [pg_isready -q] delay=0s timeout=1s period=10s #success=1 #failure=3`. The model has read the other actions.
+/// `exec [pg_isready -q] delay=0s timeout=1s period=10s #success=1 #failure=3`. The model already has the other probe types.
 fn add_probe(container: &mut Node, key: &str, field: &Field) {
     let span = field.span;
     for (label, setting) in PROBE_SETTINGS {
