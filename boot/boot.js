@@ -1,22 +1,22 @@
-// Starts the page: checks what it needs, unpacks the WebAssembly in this document and runs it.
-// Old syntax on purpose: a browser that is too old must still understand the part that says so.
+// Starts the page: checks for the required browser features, unpacks the WebAssembly in this document and runs it.
+// The syntax is old on purpose: an unsupported browser must still be able to parse this script and show the notice.
 (function () {
   'use strict';
   const element = function (id) {
     return document.getElementById(id);
   };
-  // Taken now, since the page may remove any element later; the glue is also the first part of the worker's script.
+  // Read now, because the page may remove these elements later. The glue is also the first part of the worker's script.
   const notice = element('boot-notice'),
     detail = element('boot-detail');
   const glue = element('glue').textContent,
     stub = element('worker').textContent;
-  // As it was before the page drew anything, for pages that are handed on.
+  // A copy from before the first render, for exporting a page with a diagnosis.
   const blank = element('app').cloneNode(true),
     title = document.title;
   let started = false,
     shown = false;
 
-  // Shows one of the notices that stand in the document. The first reason is the one that counts.
+  // Shows one of the notices in the document. Only the first call has an effect.
   function show(why, text) {
     if (shown) return;
     shown = true;
@@ -37,23 +37,23 @@
   if (typeof DecompressionStream !== 'function') missing.push('DecompressionStream');
   if (typeof Worker !== 'function' || typeof Blob !== 'function' || !window.URL || !URL.createObjectURL) missing.push('Blob Worker');
   if (typeof TextDecoder !== 'function') missing.push('TextDecoder');
-  // The layout depends on both. Every browser that has them also understands 'wasm-unsafe-eval' in the policy.
+  // The layout depends on both. Every browser that has them also supports 'wasm-unsafe-eval' in the policy.
   if (!window.CSS || !CSS.supports('selector(:has(a))')) missing.push('CSS :has()');
   if (!window.CSS || !CSS.supports('height: 1dvh')) missing.push('CSS dvh');
-  // The glue uses newer syntax; where that was not understood, its name does not exist.
+  // The glue uses newer syntax. If it failed to parse, its global is undefined.
   if (typeof wasm_bindgen === 'undefined') missing.push('JavaScript (ES2020)');
   if (missing.length) return show('browser', missing.join(', '));
 
-  // Rust's panic hook calls this with the panic's text, in the page as in the worker (worker.js has its own).
+  // Rust's panic hook calls this with the location of the panic. worker.js defines its own version.
   globalThis.portholePanic = function (text) {
     show('stopped', text);
   };
-  // A trap without a panic (stack overflow, out of memory) reaches nobody else.
+  // A trap without a panic (stack overflow, out of memory) is not reported anywhere else.
   addEventListener('error', function (event) {
     if (event.error instanceof WebAssembly.RuntimeError) show('stopped', String(event.error));
   });
 
-  // The only way to a script address in this page: the policy lets nothing but blob: through.
+  // The only way to create a script URL in this page. The Trusted Types policy accepts only blob: URLs.
   const scriptUrl = (function () {
     const check = function (url) {
       if (url.slice(0, 5) === 'blob:') return url;
@@ -66,7 +66,7 @@
     };
   })();
 
-  // What is pasted before the page runs is pasted once more when it does: an event's data is gone after the event.
+  // Pastes that arrive before the page has started are replayed later. The data is copied, because it is only readable during the event.
   let early = [];
   const holdPaste = function (event) {
     const data = new DataTransfer();
@@ -79,13 +79,13 @@
   let module = null,
     workerUrl = null;
   globalThis.porthole = {
-    // Called by the page once it listens itself.
+    // Called by the page once its own paste listener is installed.
     listening: function () {
       removeEventListener('paste', holdPaste);
       for (const event of early) document.body.dispatchEvent(event);
       early = [];
     },
-    // A worker with the page's own code: the same glue and the same compiled module. worker.js says how to talk to it.
+    // Starts a worker with the page's glue and compiled module. worker.js describes the messages.
     spawnWorker: function () {
       workerUrl = workerUrl || URL.createObjectURL(new Blob([glue, '\n', stub], { type: 'text/javascript' }));
       const worker = new Worker(scriptUrl(workerUrl));
@@ -96,11 +96,11 @@
     gallery: function () {
       return unpack(element('gallery'));
     },
-    // What this file was handed on with, if anything.
+    // The shared payload that is embedded in this file, if any.
     embedded: function () {
       return document.querySelector('meta[name=porthole-shared]').content;
     },
-    // This very page, as text, with something to show from the start. Scripts and policy stay as they are, so it is as closed as this one.
+    // The HTML of this page with a payload embedded. Scripts and policy are unchanged, so the copy cannot reach the network either.
     pageWith: function (payload) {
       const copy = document.documentElement.cloneNode(true);
       const at = function (selector) {
@@ -119,7 +119,7 @@
 
   Promise.resolve()
     .then(function () {
-      // Not by fetch(): the page's policy forbids every connection, data: too.
+      // fetch() is not available: the page's policy forbids all connections, including data: URLs.
       return WebAssembly.compile(unpack(element('wasm')));
     })
     .then(function (compiled) {

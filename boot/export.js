@@ -1,10 +1,10 @@
-// What leaves the page as a file.
+// Saves text and images as files.
 (function () {
   'use strict';
   const porthole = globalThis.porthole;
   if (!porthole) return;
 
-  // The picture's rules, every custom property filled in: no program but a browser knows those.
+  // The diagram's CSS rules with all custom properties resolved, because only browsers support them in SVG.
   porthole.pictureStyle = function () {
     const root = getComputedStyle(document.documentElement);
     let css = '';
@@ -21,7 +21,7 @@
       .replace(/\s+/g, ' ');
   };
 
-  // What the camera shows: x, y, width, height in the scene's units.
+  // The visible area of the diagram: x, y, width and height in scene units.
   porthole.seen = function () {
     const canvas = document.querySelector('.dg-canvas');
     return (canvas && (canvas.getAttribute('viewBox') || canvas.dataset.viewBox)) || '';
@@ -41,7 +41,7 @@
     save(name, new Blob([text], { type: type + ';charset=utf-8' }));
   };
 
-  // At twice its size or 4096 pixels wide, as far as browsers have canvases of that size.
+  // Renders at twice the size or 4096 pixels wide, whichever is larger, within the browsers' limits on canvas size.
   porthole.savePng = function (name, svg) {
     const image = new Image();
     return new Promise(function (done, fail) {

@@ -1,4 +1,4 @@
-// What the page's scripts find there besides the browser's own, and how loosely scripts and tests look at the document.
+// Globals that the page's scripts use, and looser DOM types for scripts and tests.
 
 interface ParentNode {
   // biome-ignore lint/suspicious/noExplicitAny: a script knows what its selector finds
@@ -24,10 +24,10 @@ interface Uint8ArrayConstructor {
 declare var wasm_bindgen: ((options: { module_or_path: WebAssembly.Module }) => Promise<unknown>) & {
   worker_handle(request: Uint8Array, bytes?: Uint8Array, file?: File): Uint8Array[];
 };
-// biome-ignore lint/complexity/noBannedTypes: what Rust calls, each with arguments of its own
+// biome-ignore lint/complexity/noBannedTypes: the functions that Rust calls have different signatures
 declare var porthole: Record<string, Function>;
 declare var portholePanic: (text: string) => void;
 declare var portholeProgress: (read: number, total: number) => void;
 declare var trustedTypes: { createPolicy(name: string, rules: object): { createScriptURL(url: string): string } } | undefined;
-/** As a worker has it. */
+/** The signature in a worker. */
 declare function postMessage(message: unknown, transfer: ArrayBufferLike[]): void;

@@ -1,4 +1,4 @@
-// What the browser stores for the page: this tab's session, and those that the reader saved under a name. Every text comes masked.
+// Browser storage for this tab's session and for sessions that the user has saved by name. All texts arrive with their secrets masked.
 (function () {
   'use strict';
   const porthole = globalThis.porthole;
@@ -6,11 +6,11 @@
   const DAY = 864e5,
     PREFIX = 'porthole ',
     ROOM = 4e6;
-  // The texts of the inputs by their numbers, gzip.
+  // The gzipped text of each input, by id.
   const texts = new Map();
   let wiped = false;
 
-  // sessionStorage: belongs to the tab and ends with it. A browser may deny it, or have no room.
+  // sessionStorage lasts as long as the tab. Access may be denied, and it may be full.
   function read(key) {
     try {
       return sessionStorage.getItem(PREFIX + key);
@@ -29,7 +29,7 @@
       return false;
     }
   }
-  // The numbers of the texts that lie there, or whose key does.
+  // The ids of the inputs that have an entry in sessionStorage: either the text or its database key.
   function held() {
     try {
       return Object.keys(sessionStorage)
@@ -47,7 +47,7 @@
     return sum + read(id).length;
   }, 0);
 
-  // A tab that was duplicated begins with a copy of the other's storage, and with its mark: what lies in the database is the other's.
+  // A duplicated tab starts with a copy of the original's sessionStorage, including this flag. The database records belong to the original.
   const twin = !!read('open');
   const mark = function () {
     write('open', 'yes');
@@ -58,7 +58,7 @@
   });
   mark();
 
-  // The database, for what is too large for that, and for what was saved.
+  // IndexedDB holds saved sessions, and texts that are too large for sessionStorage.
   function base(act) {
     return new Promise(function (done, fail) {
       const opening = indexedDB.open('porthole', 1);
@@ -95,7 +95,7 @@
     });
   };
 
-  // No browser tells when a tab has ended for good: what no tab has touched for a day is dropped.
+  // Browsers do not report when a tab is closed permanently, so records that no tab has refreshed for a day are deleted.
   function sweep() {
     return base(function (all) {
       const walk = all.openCursor(within('tab'));
@@ -108,7 +108,7 @@
       return walk;
     });
   }
-  // Asks first: who stores nothing gets no database either.
+  // Check that the database exists first, because opening it would create it.
   const ignore = function () {};
   Promise.resolve()
     .then(function () {
@@ -130,7 +130,7 @@
     }
   }, DAY / 4);
 
-  // Puts a text where a reload finds it: a character a byte in the tab's storage, or there its key in the database.
+  // Stores a text so that it survives a reload: in sessionStorage, one character per byte, or in the database with its key in sessionStorage.
   function hold(id) {
     const text = texts.get(id);
     if (wiped) return Promise.resolve();
@@ -142,7 +142,7 @@
         if (write(id, chars)) return;
       }
       const key = fresh('tab');
-      // The key first: where the tab's storage is denied, nothing shall stay in the database.
+      // Write the key first, so that nothing is left in the database if sessionStorage is denied.
       if (!write(id, '@' + key)) throw new Error('no storage');
       return put(key, { at: Date.now(), text: text }).catch(function (error) {
         write(id, '');
@@ -165,7 +165,7 @@
     return read('memo') || '';
   };
 
-  // Notes the session. Texts of inputs that are no longer in it are dropped; `ids` are the numbers of the others.
+  // Stores the session's state, and deletes the texts of all inputs that are not in `ids`.
   porthole.note = function (memo, ids) {
     const present = new Set(ids && ids.split(' ').map(Number));
     for (const id of held().concat(Array.from(texts.keys()))) if (!present.has(id)) drop(id);
@@ -183,7 +183,7 @@
     });
   };
 
-  // The text of an input, gzip; the reader unpacks it like any other.
+  // The gzipped text of an input. It is decompressed like any other gzip input.
   porthole.recall = function (id) {
     const there = read(id) || '';
     let found = texts.get(id),
@@ -211,7 +211,7 @@
       });
   };
 
-  // Saved sessions: [key, name, when, bytes], the newest first.
+  // Saved sessions: [key, name, date, bytes], newest first.
   porthole.saved = function (lang) {
     const found = [];
     return base(function (all) {
@@ -242,7 +242,7 @@
     });
   };
 
-  // Gives the memo of a saved session; its texts are there under their numbers, counted from `first` on.
+  // Returns the state of a saved session. `place` then restores its texts, with `first` added to their ids.
   let opened = [];
   porthole.open = function (key) {
     return base(function (all) {
@@ -266,7 +266,7 @@
     });
   };
 
-  // Everything that the page has stored. From then on this page stores nothing that it is not told to save.
+  // Deletes everything that the page has stored. Afterwards, this page only stores sessions that the user saves explicitly.
   porthole.wipe = function () {
     wiped = true;
     write('memo', '');

@@ -9,17 +9,17 @@ function fromBase64(text) {
   return bytes;
 }
 
-// The bytes of a .lzma file (LZMA, as in 7-Zip and xz) → what was packed. Browsers have gzip only, which is
-// a fifth larger. Source: the LZMA specification by Igor Pavlov, 2015.
+// Decompresses a .lzma file. Browsers only have gzip built in, whose output is a fifth larger.
+// Based on the LZMA specification by Igor Pavlov, 2015.
 function unlzma(packed) {
   'use strict';
-  const high = -2147483648; // flips the sign: compares as if there were none
+  const high = -2147483648; // XOR with the sign bit makes a comparison unsigned
   const context = packed[0] % 9,
     low = ((packed[0] / 9) | 0) % 5,
     places = (packed[0] / 45) | 0;
   const size = new DataView(packed.buffer, packed.byteOffset).getUint32(5, true),
     out = new Uint8Array(size);
-  // Every decision has its chance, which each decision changes; these are the places of the kinds of decisions.
+  // Offsets of the models in the table of adaptive bit probabilities.
   const MATCH = 0,
     REPEAT = 192,
     NOT_LAST = 204,
@@ -33,7 +33,7 @@ function unlzma(packed) {
     LENGTH_AGAIN = 1332,
     LITERAL = 1846;
   const chances = new Uint16Array(LITERAL + (768 << (context + low))).fill(1024);
-  // The width of what is left open, what was read of it, the next byte. An array, since V8 boxes large numbers that functions share.
+  // The range decoder's range, code and input offset. A typed array, because V8 boxes large numbers that closures share.
   const now = new Int32Array([-1, (packed[14] << 24) | (packed[15] << 16) | (packed[16] << 8) | packed[17], 18]);
 
   function bit(of) {
@@ -103,7 +103,7 @@ function unlzma(packed) {
     return start + (slot < 14 ? lowestFirst(FAR + start - slot, bits) : (evenChances(bits - 4) << 4) + lowestFirst(NEAR, 4));
   }
 
-  // `state` tells what the last steps were; the four newest distances are called again by a few bits.
+  // `state` encodes the kinds of the last packets. The four most recent distances can be reused with a short code.
   let state = 0,
     last = 0,
     second = 0,
@@ -117,7 +117,7 @@ function unlzma(packed) {
         of = LITERAL + 768 * (((at & ((1 << low) - 1)) << context) + (before >> (8 - context)));
       let value = 1;
       if (state > 6) {
-        // After a copy, the byte that it would have gone on with is the one that does not come.
+        // After a match, a literal is coded in the context of the byte that would have continued the match.
         for (let unlike = out[at - last - 1], same = true; same && value < 256; unlike <<= 1) {
           const expected = (unlike >> 7) & 1,
             one = bit(of + ((1 + expected) << 8) + value);
@@ -165,7 +165,7 @@ function unlzma(packed) {
   return out;
 }
 
-// The bytes that an element holds.
+// Decodes the data in an element.
 function unpack(element) {
   const bytes = fromBase64(element.textContent);
   return element.hasAttribute('data-uncompressed') ? bytes : unlzma(bytes);

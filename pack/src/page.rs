@@ -1,4 +1,4 @@
-//! Puts the parts into the template, with the policy that lets exactly these parts run.
+//! Inserts the parts into the template, with a content security policy that allows exactly these parts.
 
 use std::io;
 
@@ -38,7 +38,7 @@ pub(crate) fn assemble(parts: &Parts, variant: Variant) -> io::Result<String> {
     fill(&html, "<!-- pack:scripts -->", &scripts)
 }
 
-/// Fills a place that must be there exactly once.
+/// Replaces a marker, which must occur exactly once.
 pub fn fill(text: &str, place: &str, content: &str) -> io::Result<String> {
     match text.matches(place).count() {
         1 => Ok(text.replace(place, content)),
@@ -67,7 +67,7 @@ mod tests {
         }
     }
 
-    /// The texts between a tag and its end.
+    /// The text between each `open` and the next `close`.
     fn contents<'a>(html: &'a str, open: &str, close: &str) -> Vec<&'a str> {
         html.split(open).skip(1).map(|it| it.split_once(close).unwrap().0).collect()
     }

@@ -1,23 +1,23 @@
-//! The content security policy: what the page may run and load, and nobody it may talk to.
+//! The content security policy: it limits what the page may run and load, and forbids all connections.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
-/// What the page is made for.
+/// How the page is distributed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Variant {
-    /// The one file, which runs from anywhere and needs nothing beside it.
+    /// The single self-contained file.
     File,
-    /// The page of a folder on a server, which a browser can install.
+    /// The installable page, served from a folder.
     Site,
     /// The page of `trunk serve`, which reloads after an edit. It is never released.
     Development,
 }
 
-/// The policy: these scripts, this style, WebAssembly, workers from blobs; no connection to anywhere.
-/// Style attributes are allowed since the diagram places things with them; they cannot load anything (see img-src).
-/// A site adds its manifest and its service worker; Trusted Types let no other address become a worker.
+/// Allows these scripts, this style, WebAssembly and workers from blobs, but no connections.
+/// Style attributes are allowed because the diagram uses them for positioning; they cannot load anything (see img-src).
+/// A site adds its manifest and its service worker; Trusted Types prevent any other URL from being loaded as a worker.
 pub fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
     let hashes: Vec<String> = scripts.iter().map(|it| format!("'{}'", hash(it.as_bytes()))).collect();
     // Trunk's reload script has no fixed hash, because the server writes its address into it. It opens a WebSocket to that server,
@@ -46,7 +46,7 @@ pub fn policy(scripts: &[&str], style: &str, variant: Variant) -> String {
     .join("; ")
 }
 
-/// A hash as policies and integrity attributes write it.
+/// A hash in the format of policies and `integrity` attributes.
 pub fn hash(bytes: &[u8]) -> String {
     format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))
 }

@@ -1,7 +1,7 @@
-//! Scripts as HTML can carry them.
+//! Escapes scripts for inlining in HTML.
 
-/// The script with nothing in it that HTML would take for an end or a comment.
-/// Both strings can stand only in literals and comments there, and mean the same with a backslash.
+/// Escapes `</script` and `<!--`, which HTML would parse as an end tag or a comment.
+/// Both only occur in literals and comments, where the backslash does not change their meaning.
 pub fn escape(script: &str) -> String {
     let mut escaped = String::with_capacity(script.len());
     let mut rest = script;

@@ -1,4 +1,4 @@
-//! The folder for a server: the page with what lets a browser install it and open it without a network.
+//! Writes the installable site: the page, its manifest, and a service worker for offline use.
 
 use std::path::Path;
 use std::{fs, io};
@@ -10,14 +10,14 @@ use crate::page::fill;
 use crate::parts::text;
 use crate::policy::hash;
 
-/// The icons, with their types.
+/// The icons, with their MIME types.
 const ICONS: [(&str, &str); 3] = [("icon.svg", "image/svg+xml"), ("icon-512.png", "image/png"), ("icon-maskable.png", "image/png")];
 
 /// Writes `page`, and the manifest and service worker from `source`, into `folder`.
 pub fn write(source: &Path, page: &str, folder: &Path) -> io::Result<()> {
     let mut manifest = text(&source.join("manifest.webmanifest"))?;
     for (name, kind) in ICONS {
-        // The page's policy holds for them, too, and lets no image come from a server.
+        // Icons are inlined, because the page's policy also applies to them and forbids images from a server.
         let icon = STANDARD.encode(fs::read(source.join(name))?);
         manifest = fill(&manifest, name, &format!("data:{kind};base64,{icon}"))?;
     }

@@ -1,4 +1,4 @@
-//! Starts the page. The same module also runs as the worker, where there is no window and nothing is drawn.
+//! Starts the page. The same module also runs as the worker, where there is no window and nothing is rendered.
 
 use porthole::ui::app::Root;
 use porthole::ui::worker::panic_hook;

@@ -1,4 +1,7 @@
-//! The other thread: what it exports, how the page calls it, and what can go wrong there.
+//! The Web Worker that runs analysis and layout off the main thread.
+//!
+//! The page's `client` sends a [`protocol::Request`]; in the worker, `exports` passes it to the [`handler`], which answers from the
+//! [`state`].
 
 #[cfg(feature = "web")]
 pub mod analyse;

@@ -1,4 +1,4 @@
-//! Has the worker read the inputs whenever they change.
+//! Runs the analysis in the worker whenever the inputs change.
 
 use std::rc::Rc;
 
@@ -15,12 +15,12 @@ use crate::ui::state::{AppState, Run};
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::fetch_details::fetch_answers;
 
-/// Starts a run for each new run number, and ends the one before.
+/// Starts a run for each new run number, and stops the previous run.
 #[hook]
 pub fn use_analysis(app: &App) {
     let current = use_mut_ref(|| 0_u32);
     let under_way = use_mut_ref(|| false);
-    // The state in which the result on the screen was read.
+    // The state that produced the result on the screen.
     let shown = use_mut_ref(|| None::<App>);
     let app = app.clone();
     use_effect_with(app.state.run_no, move |run| {
@@ -55,7 +55,7 @@ pub fn use_analysis(app: &App) {
                         let state = AppState { analysis: None, told: Answers::default(), ..(*app.state).clone() };
                         *shown.borrow_mut() = Some(App { state: Rc::new(state), ..app.clone() });
                         app.send(Msg::Analysed(Rc::new(analysis), told));
-                        // What was read is shown even if the worker failed to explain a part of it.
+                        // The analysis is shown even if fetching its details failed.
                         if let Some(fault) = fault {
                             app.send(Msg::Failed(run, fault));
                         }
@@ -74,13 +74,13 @@ async fn restore(earlier: &App, is_current: impl Fn() -> bool) {
     // If this fails, the result stays without details, and the notice offers to retry.
     if matches!(read_all(earlier, run, &is_current).await, Ok(Some(_))) && is_current() {
         earlier.services.client.note_restored(run);
-        // The empty answer renders the page again, which then asks for what it lacks.
+        // The empty answer triggers a render, which then fetches the missing details.
         earlier.send(Msg::Told(run, Answers::default()));
     }
 }
 
-/// The result, with what the open panels need of it, so that they change with the rest of the page.
-/// `None` where a newer run has begun meanwhile: the worker belongs to that one.
+/// Runs the analysis and fetches the details for the open panels, so that the whole page updates at once.
+/// Returns `None` if a newer run has taken over the worker in the meantime.
 async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<Option<(Analysis, Result<Answers, Fault>)>, Fault> {
     let client = &app.services.client;
     let wish = app.state.wish.clone();
@@ -88,7 +88,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     if !client.has_inputs(&inputs) {
         client.reset().await?;
         for input in &app.state.inputs {
-            // A session that is taken up again goes through its rounds, so that the later ones answer what the earlier ones left open.
+            // A restored session replays its rounds, so that later outputs are again treated as follow-ups to earlier ones.
             if app.state.analysis.is_none() && app.state.rounds.contains(&input.id) {
                 client.analyze(&wish).await?;
                 if !is_current() {
@@ -129,7 +129,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
     Ok(Some((Analysis::new(run, result, wish.older), told)))
 }
 
-/// Hands inputs over; whether the run is still wanted.
+/// Sends inputs to the worker. Returns whether the run is still the current one.
 async fn add(app: &App, inputs: &[Input], is_current: impl Fn() -> bool) -> Result<bool, Fault> {
     for input in inputs {
         let body = app.services.vault.body(input.id).await?;

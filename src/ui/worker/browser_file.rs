@@ -1,4 +1,4 @@
-//! A file that the browser holds, read where it lies: no copy of it is made.
+//! Reads a browser `File` in chunks, so that it is never in memory as a whole.
 
 use std::cell::RefCell;
 use std::io;
@@ -8,10 +8,10 @@ use web_sys::{File, FileReaderSync};
 
 use crate::ingest::origin::Origin;
 
-/// Bytes that are asked for at a time: each question costs a third of a millisecond.
+/// Bytes per read. Each read has an overhead of about 0.3 ms.
 const PIECE: usize = 1 << 20;
 
-/// A file and the piece of it that was read last.
+/// A file, with the offset and content of the chunk that was read last.
 pub struct BrowserFile {
     file: File,
     size: u64,
@@ -19,7 +19,6 @@ pub struct BrowserFile {
 }
 
 impl BrowserFile {
-    /// A file that was given to the page.
     pub fn new(file: File) -> Self {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
         let size = file.size() as u64;
@@ -46,7 +45,7 @@ impl Origin for BrowserFile {
         let mut piece = self.piece.borrow_mut();
         let within = |(start, bytes): &(u64, Vec<u8>)| at >= *start && at < start + bytes.len() as u64;
         if !within(&piece) {
-            // The file was changed, moved or removed meanwhile.
+            // Reading fails if the file has been changed, moved or deleted since it was chosen.
             let bytes = self.read(at).filter(|bytes| !bytes.is_empty());
             *piece = (at, bytes.ok_or(io::ErrorKind::NotFound)?);
         }

@@ -21,16 +21,16 @@ use crate::ui::worker::protocol::{Request, Response, decode, encode};
 
 #[wasm_bindgen]
 extern "C" {
-    /// Given by the boot script: a worker with this very module.
+    /// Defined in `boot.js`: starts a worker that runs this same module.
     #[wasm_bindgen(js_namespace = porthole, js_name = spawnWorker)]
     fn spawn_worker() -> Worker;
 }
 
-/// What is handed to the worker.
+/// The content of an input.
 pub enum Body {
-    /// A text's bytes.
+    /// Text that is already in memory.
     Bytes(Uint8Array),
-    /// A file of the browser.
+    /// A file that the user has chosen or dropped.
     File(File),
 }
 
@@ -44,12 +44,12 @@ pub struct Client {
 struct Inner {
     running: Option<Running>,
     next_id: u32,
-    /// Counts the workers, so that a call that failed with one does not stop its successor.
+    /// Incremented when a worker is stopped, so that a request that failed on an old worker does not stop the new one.
     generation: u32,
     pending: Vec<Pending>,
-    /// The inputs that the running worker has.
+    /// The ids of the running worker's inputs.
     inputs: Option<Vec<u32>>,
-    /// Those that it compares them with.
+    /// The ids of the inputs on the second side of a comparison.
     compared_inputs: Vec<u32>,
     /// The text to mask in everything that is shared. It is kept outside the page's state, so it is never stored.
     masks: Masks,
@@ -59,7 +59,6 @@ struct Inner {
 }
 
 impl Inner {
-    /// The worker has no inputs any more.
     fn clear_inputs(&mut self) {
         self.inputs = None;
         self.restored = None;
@@ -90,7 +89,7 @@ impl Client {
         self.inner.borrow().inputs.as_deref() == Some(inputs)
     }
 
-    /// Notes that the running worker has exactly these inputs.
+    /// Records that the running worker has exactly these inputs.
     pub fn note_inputs(&self, inputs: Vec<u32>) {
         self.inner.borrow_mut().inputs = Some(inputs);
     }
@@ -100,7 +99,7 @@ impl Client {
         self.inner.borrow().compared_inputs == beside
     }
 
-    /// Notes that the running worker compares its inputs with exactly these.
+    /// Records that the running worker compares its inputs with exactly these.
     pub fn has_beside(&self, beside: Vec<u32>) {
         self.inner.borrow_mut().compared_inputs = beside;
     }
@@ -115,7 +114,7 @@ impl Client {
         self.inner.borrow_mut().masks = masks;
     }
 
-    /// Ends the worker with whatever it does; the next call starts a new, empty one.
+    /// Terminates the worker and fails all pending requests. The next request starts a new, empty worker.
     pub fn stop(&self) {
         let (running, pending) = {
             let mut inner = self.inner.borrow_mut();
@@ -224,7 +223,7 @@ impl Client {
 fn reject(call: &Pending, message: &str, panic: &JsValue) {
     let failure = js_sys::Object::new();
     for (key, value) in [("message", &JsValue::from_str(message)), ("panic", panic)] {
-        // Setting a field of a fresh object does not fail.
+        // Setting a property on a new object cannot fail.
         let _ = Reflect::set(&failure, &JsValue::from_str(key), value);
     }
     let _ = call.reject.call1(&JsValue::NULL, &failure);

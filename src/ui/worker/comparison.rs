@@ -1,4 +1,4 @@
-//! The text that the page compares with what it shows: read on its own, so that the two stay apart.
+//! The second side of a comparison. It has its own session, so that the two texts are not merged.
 
 use std::borrow::Cow;
 
@@ -11,13 +11,12 @@ use crate::ui::worker::report_summary::ReportSummary;
 
 /// The other side of a comparison.
 pub(super) struct OtherSide {
-    /// Its inputs.
     pub session: Session,
-    /// What they yielded; while this side is `shown`, what those of the desk did.
+    /// The report that is not shown: this side's, or the first side's while this side is `shown`.
     pub report: Option<Report>,
-    /// Whether the desk shows this side.
+    /// Whether the page shows this side.
     pub shown: bool,
-    /// How many sources the desk has: the numbers of these follow.
+    /// The number of this side's first source. Numbering continues from the first side.
     first: usize,
     compared: Option<Comparison>,
 }
@@ -27,7 +26,7 @@ impl OtherSide {
         Self { session, report: None, shown: false, first: 0, compared: None }
     }
 
-    /// Reads and compares; gives back the report to show: that of the newer text, unless the reader wants to see the older.
+    /// Analyses this side and compares it with `main`. Returns the report to show: the newer one, unless the user has chosen the older.
     pub fn compare(&mut self, main: Report, wish: &AnalysisOptions, seen: &AnalysisOptions) -> Report {
         self.session.dismiss(wish.dismissals.clone());
         let other = match self.report.take().filter(|_| seen.corrections == wish.corrections) {
@@ -51,7 +50,7 @@ impl OtherSide {
         shown
     }
 
-    /// Adds to the brief of the report that is shown what the other side has.
+    /// Adds the comparison and the hidden side's sources to the summary of the report that is shown.
     pub fn add_to_summary<'a>(&'a self, brief: &mut ReportSummary<'a>) {
         let other = self.report.as_ref().map(|it| it.sources.as_slice()).unwrap_or_default();
         let shown = std::mem::take(&mut brief.sources);
@@ -62,7 +61,7 @@ impl OtherSide {
         brief.compared = self.compared.as_ref().map_or(Cow::Borrowed(&[]), |it| Cow::Borrowed(std::slice::from_ref(it)));
     }
 
-    /// Whether a source is one of these.
+    /// Whether a source belongs to this side.
     pub fn contains_source(&self, source: u32) -> bool {
         source as usize >= self.first
     }

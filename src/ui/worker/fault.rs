@@ -1,26 +1,25 @@
-//! What went wrong in the worker, without a word of the user's text.
+//! Failures of the worker. They never contain the user's text.
 
 /// Why an analysis ended without a report.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What kind of end it was.
     pub kind: FaultKind,
-    /// Where in Porthole's own code, or the browser's name for it; never text of the user.
+    /// The location in Porthole's code, or the browser's error message; never the user's text.
     pub place: String,
 }
 
-/// The kinds of ends.
+/// How the worker failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
-    /// Porthole's code met a case that it does not handle.
+    /// Porthole's code panicked.
     Panic,
-    /// The worker ended, most likely for want of memory.
+    /// The worker stopped, most likely because it ran out of memory.
     Death,
-    /// The browser could not hand over a file.
+    /// The browser could not read a file.
     Unreadable,
 }
 
-/// The report that may be copied into a bug report: place, version and sizes.
+/// A line for a bug report: version, location and input sizes.
 pub fn redacted_report(fault: &Fault, sizes: &[u64]) -> String {
     let kind = match fault.kind {
         FaultKind::Panic => "panic",

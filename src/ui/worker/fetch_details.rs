@@ -1,4 +1,4 @@
-//! Has the worker tell what is to be shown beyond the brief.
+//! Fetches details from the worker on demand: everything that is not in the report summary.
 
 use std::rc::Rc;
 
@@ -13,10 +13,10 @@ use crate::ui::state::on_demand::{Answers, Queries};
 use crate::ui::worker::client::Client;
 use crate::ui::worker::fault::Fault;
 
-/// From this many bytes of input on, laying out a view takes long enough to notice.
+/// Input size from which laying out a view takes long enough to notice.
 const PREPARE_FROM: u64 = 2_000_000;
 
-/// Asks whenever the selection or the view needs what has not been told.
+/// Queries the worker whenever the selection or the view needs details that have not been fetched yet.
 #[hook]
 pub fn use_answers(app: &App) {
     let app = app.clone();
@@ -34,7 +34,7 @@ pub fn use_answers(app: &App) {
     });
 }
 
-/// Has the other views of a large cluster laid out once the architecture is shown, one at a time, so that questions can go in between.
+/// Lays out the other views of a large cluster once the architecture is shown, one at a time, so that other requests can go in between.
 #[hook]
 pub(crate) fn use_prepared_views(app: &App) {
     let current = use_mut_ref(|| None::<u32>);
@@ -61,14 +61,14 @@ pub(crate) fn use_prepared_views(app: &App) {
     });
 }
 
-/// Asks for the secrets of what was read, so that the reader can be warned. The picture does not wait for that.
+/// Fetches the number of secrets in the inputs, to warn the user. This is a separate request, so that it does not delay the diagram.
 #[hook]
 pub fn use_secrets(app: &App) {
     let app = app.clone();
     use_effect_with(app.state.analysis.as_ref().map(|it| it.run), move |run| {
         if let Some(run) = *run {
             spawn_local(async move {
-                // Who cannot be asked has said so elsewhere.
+                // A failed worker is reported by the other requests.
                 if let Ok(secrets) = app.services.client.secrets().await {
                     app.send(Msg::Secrets(run, secrets));
                 }
@@ -77,7 +77,7 @@ pub fn use_secrets(app: &App) {
     });
 }
 
-/// The answers of the worker.
+/// Fetches the answers to all queries in `wanted`.
 pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers, Fault> {
     let mut told = Answers::default();
     if let Some(part) = &wanted.part {

@@ -1,4 +1,4 @@
-//! The inputs as they are shared: with the text masked that the user has chosen.
+//! A copy of the inputs with the user's masks applied, for sharing.
 
 use crate::redact::masks::Masks;
 use crate::report::Report;

@@ -1,4 +1,4 @@
-//! Keeps what was laid out for the current report, so that resizing the window or returning to a view does not visit every pod again.
+//! Caches the layouts of the current report, so that resizing the window or returning to a view does not visit every pod again.
 
 use crate::layout::diagram::{DiagramCache, DiagramRequest, diagram_request, draw_cached};
 use crate::layout::layout;

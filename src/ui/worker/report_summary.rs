@@ -1,5 +1,5 @@
-//! What the page is told of a report at once. The report itself stays with the worker, which is asked for the rest: an
-//! explanation of a part, the lesson, lines of the text.
+//! The part of a report that the page receives after each analysis. The full report stays in the worker, and the page fetches
+//! explanations, lessons and source lines on demand.
 
 use std::borrow::Cow;
 
@@ -19,43 +19,42 @@ use crate::whatif::ranking::{MOST, Point, single_points};
 /// How many incidents get an age. Each takes a search through the events.
 const MAX_DATED_INCIDENTS: usize = 20;
 
-/// A report without its cluster: borrowed from the report where it is written, owned where it is read.
+/// A report without its cluster: borrowed from the report in the worker, owned in the page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportSummary<'a> {
-    /// What was read, input by input, in the order given.
+    /// How each source was parsed, in input order.
     pub sources: Cow<'a, [SourceReport]>,
     /// What is wrong with the cluster.
     pub diagnosis: Cow<'a, Diagnosis>,
-    /// What each further output made of what was said before it, in order.
+    /// For each follow-up output, how it changed the earlier diagnosis.
     pub rounds: Cow<'a, [Round]>,
-    /// What differs from the other text, where one is given to compare with.
+    /// The comparison with the other text, if there is one. At most one item.
     pub compared: Cow<'a, [Comparison]>,
-    /// What the text tells of the cluster as a whole.
+    /// Facts about the cluster as a whole.
     pub facts: Vec<Fact>,
-    /// What the text calls the clusters that it shows; the one with most objects first.
+    /// Labels of the clusters in the text; the one with the most objects comes first.
     pub clusters: Vec<Phrase>,
-    /// Words by which the user can name them.
+    /// Names by which the user can refer to these clusters.
     pub handles: Vec<String>,
-    /// What files about it are called: its name, else the day of the text, else nothing.
+    /// Used in the names of exported files: the cluster's name, or else the date of the text, or else empty.
     pub called: String,
-    /// Which of them this is about.
+    /// Index in `clusters` of the cluster that this summary describes.
     pub shown: usize,
     /// Single failures that would take something down, the worst first.
     pub weak: Vec<Point>,
-    /// Whether it shows neither a node nor a pod.
+    /// Whether the cluster has no nodes and no pods.
     pub empty: bool,
-    /// For how many seconds each of the first incidents has lasted at least, if the text shows it.
+    /// The minimum age in seconds of each of the first incidents, if the text shows it.
     pub incident_ages: Vec<Option<i64>>,
     /// The newest time in the text, in UTC.
     pub newest_time: Option<String>,
-    /// The namespaces of its objects, sorted.
+    /// The namespaces of the cluster's objects, sorted.
     pub namespaces: Vec<String>,
     /// The namespaces of the objects on the timeline, sorted; `None` for objects without one. Empty if the timeline is.
     pub timeline_namespaces: Vec<Option<String>>,
 }
 
 impl<'a> ReportSummary<'a> {
-    /// The brief of a report.
     pub fn new(report: &'a Report) -> Self {
         let dated = report.diagnosis.incidents.iter().take(MAX_DATED_INCIDENTS);
         Self {

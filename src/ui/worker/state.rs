@@ -1,4 +1,4 @@
-//! What the worker answers, without the browser around it: it keeps the inputs and what they yielded.
+//! The worker's inputs, the report on them, and the queries on that report. Queries return `None` while there is no report.
 
 use std::borrow::Cow;
 use std::cell::{OnceCell, RefCell};
@@ -45,7 +45,7 @@ use crate::ui::worker::storable::storable;
 use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
 
-/// A line longer than this is cut for the screen: a whole JSON file can be one line.
+/// Longer lines are truncated for display, because a whole JSON file can be one line.
 const SHOWN_CHARS: usize = 4_000;
 
 /// The inputs of the page and the report on them.
@@ -53,25 +53,25 @@ const SHOWN_CHARS: usize = 4_000;
 pub struct WorkerState {
     session: Session,
     report: Option<Report>,
-    /// How they were looked at last.
+    /// The options of the last analysis.
     seen: protocol::AnalysisOptions,
     talk: Conversation,
     book: TableData,
-    /// The text to compare with.
+    /// The second side of a comparison.
     beside: Option<OtherSide>,
-    /// Whether the next input is of that text.
+    /// Whether new inputs go to the second side.
     aside: bool,
     /// The text that the user has chosen to mask in everything that is shared.
     masks: Masks,
     /// The inputs with these masks applied, made when they are first shared.
     masked: OnceCell<MaskedCopy>,
     pictures: RefCell<Pictures>,
-    /// Receives the bytes read and the bytes in total.
+    /// Receives the bytes read and the total size.
     on_progress: Option<fn(u64, u64) -> ControlFlow<()>>,
 }
 
 impl WorkerState {
-    /// A desk whose inputs go into that session.
+    /// Creates a state that adds its inputs to `session`.
     pub fn new(session: Session) -> Self {
         Self { session, ..Self::default() }
     }
@@ -83,7 +83,7 @@ impl WorkerState {
         Self { on_progress: Some(report), ..self }
     }
 
-    /// Forgets every input and the report.
+    /// Removes all inputs and the report.
     pub fn clear(&mut self) {
         self.session.clear();
         self.report = None;
@@ -93,14 +93,14 @@ impl WorkerState {
         self.aside = false;
     }
 
-    /// Has the inputs that follow compared with those before, in place of any that were; nothing, if none follow.
+    /// Starts a comparison: later inputs form the second side, replacing any earlier one. If none follow, the comparison ends.
     pub fn aside(&mut self) {
         self.turn_back();
         self.beside = None;
         self.aside = true;
     }
 
-    /// Puts the report on its own inputs back into its place.
+    /// Swaps the reports back if the second side is shown, so that `self.report` is about the first side.
     fn turn_back(&mut self) {
         self.pictures.take();
         if let Some(beside) = self.beside.as_mut()
@@ -110,7 +110,7 @@ impl WorkerState {
         }
     }
 
-    /// Takes one more input.
+    /// Adds an input.
     pub fn add(&mut self, name: &str, origin: Box<dyn Origin>) {
         if self.aside {
             let beside = self.beside.get_or_insert_with(|| OtherSide::new(self.session.another()));
@@ -123,7 +123,7 @@ impl WorkerState {
         self.session.add_origin(name, origin);
     }
 
-    /// What the page shows at once. Reads all inputs, unless only another look at the same is wanted.
+    /// Returns the summary and the first scene. The previous report is reused unless the inputs or the corrections have changed.
     pub fn analyze(&mut self, wish: protocol::AnalysisOptions) -> (ReportSummary<'_>, Scene) {
         self.turn_back();
         self.masked.take();
@@ -161,7 +161,7 @@ impl WorkerState {
         (brief, self.pictures.get_mut().scene(report, &request))
     }
 
-    /// Another picture of what was read; `None` where nothing was.
+    /// The scene of a view.
     pub fn scene(&self, request: &LayoutRequest) -> Option<Scene> {
         self.report.as_ref().map(|report| self.pictures.borrow_mut().scene(report, request))
     }
@@ -174,47 +174,47 @@ impl WorkerState {
         }
     }
 
-    /// The architecture, laid out for a room; `None` where nothing was read.
+    /// The architecture diagram, laid out for the requested size.
     pub fn diagram(&self, request: &DiagramRequest) -> Option<Scene> {
         self.report.as_ref().map(|report| self.pictures.borrow_mut().diagram(report, request))
     }
 
-    /// Whether a pod or workload can connect to `to`; `None` where nothing was read.
+    /// Whether a pod or workload can connect to `to`.
     pub fn reach(&self, from: &str, to: &str) -> Option<Connection> {
         self.report.as_ref().map(|report| connection(&report.cluster, from, to))
     }
 
-    /// The objects that a query finds; `None` where nothing was read.
+    /// The objects that match a search query.
     pub fn find(&self, query: &str) -> Option<Vec<ObjectRef>> {
         self.report.as_ref().map(|report| find(report, query))
     }
 
-    /// Rows of the table; `None` where nothing was read.
+    /// Rows of the table.
     pub fn rows(&mut self, request: &RowsRequest) -> Option<Rows> {
         self.report.as_ref().map(|report| self.book.page(report, request))
     }
 
-    /// Explains the part behind a word of the address; `None` where nothing was read, or the word is none.
+    /// Explains a part, given as in the page's URL. Also `None` if `part` does not parse.
     pub fn explain(&self, part: &str) -> Option<Explanation> {
         Some(explain(self.report.as_ref()?, &parse_part(part)?))
     }
 
-    /// What an incident looks like, by its place; `None` where nothing was read.
+    /// The fault view of the incident with this index.
     pub fn fault(&self, incident: usize) -> Option<Vec<Group>> {
         self.report.as_ref().map(|report| fault::picture(report, incident))
     }
 
-    /// What follows from some failures; `None` where nothing was read.
+    /// The simulated consequences of some failures.
     pub fn course(&self, failures: &[Failure]) -> Option<Course> {
         self.report.as_ref().map(|report| whatif::course(&report.cluster, failures))
     }
 
-    /// The steps of the guided lesson about what was read; `None` where nothing was.
+    /// The steps of the guided lesson about the cluster.
     pub fn steps(&self) -> Option<Vec<Step>> {
         self.report.as_ref().map(steps)
     }
 
-    /// A set of questions about what was read; `None` where nothing was.
+    /// A set of questions about the cluster.
     pub fn lesson(&self, set: u32) -> Option<Vec<Question>> {
         self.report.as_ref().map(|it| questions(it, set))
     }
@@ -232,19 +232,19 @@ impl WorkerState {
         self.masked().map(|it| it.counts.clone()).unwrap_or_default()
     }
 
-    /// The masked copy of the inputs that are shown; `None` if there are no masks or nothing was read.
+    /// The masked copy of the inputs that are shown; `None` if there are no masks or no report.
     fn masked(&self) -> Option<&MaskedCopy> {
         let report = self.report.as_ref().filter(|_| !self.masks.is_empty())?;
         let session = self.beside.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session);
         Some(self.masked.get_or_init(|| MaskedCopy::new(session, report, &self.masks)))
     }
 
-    /// The session and the report that everything shared is made from; `None` where nothing was read.
+    /// The session and the report that everything shared is made from.
     fn shared(&self) -> Option<(&Session, &Report)> {
         self.masked().map(|it| (&it.session, &it.report)).or(self.report.as_ref().map(|it| (&self.session, it)))
     }
 
-    /// The whole report as JSON or as Markdown; `None` where nothing was read.
+    /// The whole report as JSON or as Markdown.
     pub fn report(&self, as_json: bool, lang: Lang) -> Option<String> {
         let (_, report) = self.shared()?;
         let quote = |span: Span| {
@@ -258,7 +258,7 @@ impl WorkerState {
         Some(markdown(&compose(report, lang, &quote), lang))
     }
 
-    /// The summary of an incident, the last line of which is `link`; `None` where nothing was read.
+    /// The summary of an incident, with `link` as its last line.
     pub fn summary(&self, incident: usize, lang: Lang, hide: HideOptions, link: &str) -> Option<String> {
         let (original, (_, report)) = (self.report.as_ref()?, self.shared()?);
         let incident = self.masked().map_or(incident, |it| it.incident(original, incident, &self.masks));
@@ -267,7 +267,7 @@ impl WorkerState {
         Some(if link.is_empty() { text } else { [&text, link].join("\n") })
     }
 
-    /// What leaves the page: for a file everything, for a link as much as is needed. `None` where nothing was read.
+    /// Packs the inputs for sharing: all of them for a file (`whole`), or an excerpt for a link.
     pub fn share(&self, whole: bool, hide: HideOptions) -> Option<Handover> {
         let mut shared = self.share_input(whole, hide)?;
         if self.masked().is_some() {
@@ -277,7 +277,7 @@ impl WorkerState {
         Some(shared.handover())
     }
 
-    /// The text that a shared file carries; `None` where nothing was read.
+    /// The text that a shared file contains.
     pub fn file_text(&self, hide: HideOptions) -> Option<String> {
         Some(review_text(&self.share_input(true, hide)?.parcel))
     }
@@ -289,34 +289,34 @@ impl WorkerState {
         Some(if whole { for_file(session, report, &notes, hide) } else { for_link(session, report, &notes, hide) })
     }
 
-    /// A drill about what was read, with that question if it is not empty; `None` where nothing was read.
+    /// A drill made from the inputs, with `question` as its task unless that is empty.
     pub fn make_drill(&self, question: &str) -> Option<Made> {
         let (session, report) = self.shared()?;
         Some(Made::new(make(session, report, true), &self.masks.apply(question)))
     }
 
-    /// The secrets that each text holds, counted.
+    /// The number of secrets in each text, by kind.
     pub fn secrets(&self) -> Vec<Vec<Tally>> {
         self.session.tallies()
     }
 
-    /// A text that was made of the report, with the pseudonyms that a link would have.
+    /// Applies the pseudonyms that a link would use to a text that was generated from the report.
     pub fn disguise(&self, text: &str, hide: HideOptions) -> Option<String> {
         self.shared().map(|(_, report)| aliases(report, hide).text(text))
     }
 
-    /// An input, or one of those `beside` them, as it may be stored; `None` where it is too large.
+    /// An input in the form that may be stored; `None` if it is too large. `beside` selects the second side of a comparison.
     pub fn storable(&self, input: usize, beside: bool) -> Option<Vec<u8>> {
         let session = if beside { &self.beside.as_ref()?.session } else { &self.session };
         storable(session, input)
     }
 
-    /// Lines of a source, from the first up to but not with the last, 1-based. What they hide is seen.
+    /// Lines `from..to` of a source, 1-based, with invisible characters made visible.
     pub fn lines(&self, source: u32, from: u32, to: u32) -> Vec<String> {
         self.session_of(source).lines(source, from, to).into_iter().map(cut).collect()
     }
 
-    /// The session that has a source of that number.
+    /// The session that a source belongs to.
     fn session_of(&self, source: u32) -> &Session {
         self.beside.as_ref().filter(|it| it.contains_source(source)).map_or(&self.session, |it| &it.session)
     }

@@ -1,9 +1,9 @@
-//! What of an input may be written into the browser's storage. The one way on which its text gets there.
+//! Prepares an input for the browser's storage. All stored text goes through here.
 
 use crate::ingest::bundle::bundle;
 use crate::session::Session;
 
-/// The input's text, every secret masked; of an archive its texts, in one. `None` where it is too large to be held.
+/// The input's text with all secrets masked; for an archive, a bundle of its texts. `None` if it was too large to keep in memory.
 pub fn storable(session: &Session, input: usize) -> Option<Vec<u8>> {
     let texts = session.held(input)?;
     Some(match texts.as_slice() {

@@ -1,4 +1,4 @@
-//! What the page knows about a read: its progress, and which result the worker holds after a read was cancelled.
+//! Tracks the progress of an analysis, and which result the worker holds after an analysis was cancelled.
 
 use js_sys::Array;
 use yew::Callback;
@@ -9,7 +9,7 @@ use crate::ui::worker::client::Client;
 pub(super) const PROGRESS_ID: u32 = 0;
 
 impl Client {
-    /// Sets or removes the receiver of the bytes read and the bytes in total.
+    /// Sets or removes the callback that receives the bytes read and the total size.
     pub(crate) fn watch_progress(&self, watcher: Option<Callback<(u64, u64)>>) {
         self.inner.borrow_mut().on_progress = watcher;
     }
@@ -23,7 +23,7 @@ impl Client {
         }
     }
 
-    /// Notes that the running worker has read the inputs of an earlier run again.
+    /// Records that the running worker has read the inputs of an earlier run again.
     pub(crate) fn note_restored(&self, run: u32) {
         self.inner.borrow_mut().restored = Some(run);
     }
