@@ -73,7 +73,7 @@ mod tests {
     }
 
     #[test]
-    fn the_policy_names_the_hash_of_each_inline_part_as_it_stands_in_the_page() {
+    fn the_policy_names_the_hash_of_each_inline_part_as_it_appears_in_the_page() {
         for (variant, scripts) in [(Variant::File, 1), (Variant::Site, 2)] {
             let html = assemble(&parts(), variant).unwrap();
             let policy = contents(&html, "content=\"", "\"").concat();
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_style_that_would_end_itself_is_an_error() {
+    fn a_style_with_an_end_tag_is_an_error() {
         let mut parts = parts();
         parts.style = "a::after { content: '</STYLE>' }".to_owned();
         assert!(assemble(&parts, Variant::File).is_err());

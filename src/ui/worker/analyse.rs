@@ -19,42 +19,42 @@ use crate::ui::worker::fetch_details::fetch_answers;
 #[hook]
 pub fn use_analysis(app: &App) {
     let current = use_mut_ref(|| 0_u32);
-    let under_way = use_mut_ref(|| false);
+    let is_running = use_mut_ref(|| false);
     // The state that produced the result on the screen.
     let shown = use_mut_ref(|| None::<App>);
     let app = app.clone();
     use_effect_with(app.state.run_no, move |run| {
         let run = *run;
         *current.borrow_mut() = run;
-        if under_way.replace(false) {
+        if is_running.replace(false) {
             app.services.client.stop();
         }
         let is_shown = |it: &App| app.state.analysis.as_ref().is_some_and(|analysis| analysis.run == it.state.run_no);
         let to_restore = shown.borrow().clone().filter(|it| app.state.run == Run::Cancelled && is_shown(it));
         if let Some(earlier) = to_restore {
-            *under_way.borrow_mut() = true;
+            *is_running.borrow_mut() = true;
             spawn_local(async move {
                 let is_current = || *current.borrow() == run;
                 restore(&earlier, is_current).await;
                 if is_current() {
-                    *under_way.borrow_mut() = false;
+                    *is_running.borrow_mut() = false;
                 }
             });
         } else if app.state.run == Run::Busy {
-            *under_way.borrow_mut() = true;
+            *is_running.borrow_mut() = true;
             spawn_local(async move {
                 let is_current = || *current.borrow() == run;
                 let outcome = read_all(&app, run, is_current).await;
                 if !is_current() {
                     return;
                 }
-                *under_way.borrow_mut() = false;
+                *is_running.borrow_mut() = false;
                 match outcome {
-                    Ok(Some((analysis, told))) => {
-                        let (told, fault) = told.map_or_else(|fault| (Answers::default(), Some(fault)), |told| (told, None));
+                    Ok(Some((analysis, answers))) => {
+                        let (answers, fault) = answers.map_or_else(|fault| (Answers::default(), Some(fault)), |answers| (answers, None));
                         let state = AppState { analysis: None, told: Answers::default(), ..(*app.state).clone() };
                         *shown.borrow_mut() = Some(App { state: Rc::new(state), ..app.clone() });
-                        app.send(Msg::Analysed(Rc::new(analysis), told));
+                        app.send(Msg::Analysed(Rc::new(analysis), answers));
                         // The analysis is shown even if fetching its details failed.
                         if let Some(fault) = fault {
                             app.send(Msg::Failed(run, fault));
@@ -83,14 +83,14 @@ async fn restore(earlier: &App, is_current: impl Fn() -> bool) {
 /// Returns `None` if a newer run has taken over the worker in the meantime.
 async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<Option<(Analysis, Result<Answers, Fault>)>, Fault> {
     let client = &app.services.client;
-    let wish = app.state.wish.clone();
+    let options = app.state.wish.clone();
     let (inputs, beside) = (ids(&app.state.inputs), ids(&app.state.beside));
     if !client.has_inputs(&inputs) {
         client.reset().await?;
         for input in &app.state.inputs {
             // A restored session replays its rounds, so that later outputs are again treated as follow-ups to earlier ones.
             if app.state.analysis.is_none() && app.state.rounds.contains(&input.id) {
-                client.analyze(&wish).await?;
+                client.analyze(&options).await?;
                 if !is_current() {
                     return Ok(None);
                 }
@@ -108,7 +108,7 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
         }
         client.has_beside(beside);
     }
-    let result = client.analyze(&wish).await?;
+    let result = client.analyze(&options).await?;
     if !is_current() {
         return Ok(None);
     }
@@ -125,8 +125,8 @@ async fn read_all(app: &App, run: u32, is_current: impl Fn() -> bool) -> Result<
         shared: None,
         drill: None,
     };
-    let told = fetch_answers(client, &open).await;
-    Ok(Some((Analysis::new(run, result, wish.older), told)))
+    let answers = fetch_answers(client, &open).await;
+    Ok(Some((Analysis::new(run, result, options.older), answers)))
 }
 
 /// Sends inputs to the worker. Returns whether the run is still the current one.

@@ -9,24 +9,24 @@ use web_sys::{File, FileReaderSync};
 use crate::ingest::origin::Origin;
 
 /// Bytes per read. Each read has an overhead of about 0.3 ms.
-const PIECE: usize = 1 << 20;
+const CHUNK_LEN: usize = 1 << 20;
 
 /// A file, with the offset and content of the chunk that was read last.
 pub struct BrowserFile {
     file: File,
     size: u64,
-    piece: RefCell<(u64, Vec<u8>)>,
+    chunk: RefCell<(u64, Vec<u8>)>,
 }
 
 impl BrowserFile {
     pub fn new(file: File) -> Self {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
         let size = file.size() as u64;
-        Self { file, size, piece: RefCell::default() }
+        Self { file, size, chunk: RefCell::default() }
     }
 
     fn read(&self, at: u64) -> Option<Vec<u8>> {
-        let end = (at + PIECE as u64).min(self.size);
+        let end = (at + CHUNK_LEN as u64).min(self.size);
         let part = self.file.slice_with_f64_and_f64(at as f64, end as f64).ok()?;
         let buffer = FileReaderSync::new().ok()?.read_as_array_buffer(&part).ok()?;
         Some(Uint8Array::new(&buffer).to_vec())
@@ -42,14 +42,14 @@ impl Origin for BrowserFile {
         if at >= self.size {
             return Ok(0);
         }
-        let mut piece = self.piece.borrow_mut();
+        let mut chunk = self.chunk.borrow_mut();
         let within = |(start, bytes): &(u64, Vec<u8>)| at >= *start && at < start + bytes.len() as u64;
-        if !within(&piece) {
+        if !within(&chunk) {
             // Reading fails if the file has been changed, moved or deleted since it was chosen.
             let bytes = self.read(at).filter(|bytes| !bytes.is_empty());
-            *piece = (at, bytes.ok_or(io::ErrorKind::NotFound)?);
+            *chunk = (at, bytes.ok_or(io::ErrorKind::NotFound)?);
         }
-        let (start, bytes) = &*piece;
+        let (start, bytes) = &*chunk;
         let from = usize::try_from(at - start).unwrap_or(usize::MAX);
         let rest = bytes.get(from..).unwrap_or_default();
         let count = rest.len().min(into.len());

@@ -211,12 +211,12 @@ impl Client {
             pending.swap_remove(at)
         };
         let failure = answer.get(2);
-        let told = if failure.is_undefined() {
+        let settled = if failure.is_undefined() {
             call.resolve.call1(&JsValue::NULL, &answer.get(1))
         } else {
             call.reject.call1(&JsValue::NULL, &failure)
         };
-        debug_assert!(told.is_ok(), "settling a promise does not throw");
+        debug_assert!(settled.is_ok(), "settling a promise does not throw");
     }
 }
 

@@ -14,7 +14,7 @@ use crate::ui::worker::client::Client;
 use crate::ui::worker::fault::Fault;
 
 /// Input size from which laying out a view takes long enough to notice.
-const PREPARE_FROM: u64 = 2_000_000;
+const MIN_BYTES_TO_PREPARE: u64 = 2_000_000;
 
 /// Queries the worker whenever the selection or the view needs details that have not been fetched yet.
 #[hook]
@@ -26,7 +26,7 @@ pub fn use_answers(app: &App) {
         if let Some((run, wanted)) = question.clone() {
             spawn_local(async move {
                 app.send(match fetch_answers(&app.services.client, &wanted).await {
-                    Ok(told) => Msg::Told(run, told),
+                    Ok(answers) => Msg::Told(run, answers),
                     Err(fault) => Msg::Failed(run, fault),
                 });
             });
@@ -38,7 +38,7 @@ pub fn use_answers(app: &App) {
 #[hook]
 pub(crate) fn use_prepared_views(app: &App) {
     let current = use_mut_ref(|| None::<u32>);
-    let is_large = app.state.inputs.iter().map(|it| it.bytes).sum::<u64>() >= PREPARE_FROM;
+    let is_large = app.state.inputs.iter().map(|it| it.bytes).sum::<u64>() >= MIN_BYTES_TO_PREPARE;
     let app = app.clone();
     use_effect_with(app.answerable_run().filter(|_| is_large && app.state.told.diagram.is_some()), move |run| {
         let run = *run;
@@ -79,39 +79,39 @@ pub fn use_secrets(app: &App) {
 
 /// Fetches the answers to all queries in `wanted`.
 pub async fn fetch_answers(client: &Client, wanted: &Queries) -> Result<Answers, Fault> {
-    let mut told = Answers::default();
+    let mut answers = Answers::default();
     if let Some(part) = &wanted.part {
-        told.explanation = Some(Rc::new(client.explain(part).await?));
+        answers.explanation = Some(Rc::new(client.explain(part).await?));
     }
     if let Some(incident) = wanted.fault {
-        told.fault = Some((incident, client.fault(incident).await?.into()));
+        answers.fault = Some((incident, client.fault(incident).await?.into()));
     }
     if let Some(failures) = &wanted.course {
-        told.course = Some((failures.clone(), Rc::new(client.course(failures).await?)));
+        answers.course = Some((failures.clone(), Rc::new(client.course(failures).await?)));
     }
     if let Some(set) = wanted.lesson {
-        told.questions = Some(client.lesson(set).await?.into());
+        answers.questions = Some(client.lesson(set).await?.into());
     }
     if wanted.steps {
-        told.steps = Some(client.steps().await?.into());
+        answers.steps = Some(client.steps().await?.into());
     }
     if let Some(query) = &wanted.find {
-        told.found = Some((query.clone(), Rc::new(client.find(query).await?.into_iter().collect())));
+        answers.found = Some((query.clone(), Rc::new(client.find(query).await?.into_iter().collect())));
     }
     if let Some(request) = &wanted.picture {
-        told.picture = Some((request.clone(), Sheet(Rc::new(client.scene(request).await?))));
+        answers.picture = Some((request.clone(), Sheet(Rc::new(client.scene(request).await?))));
     }
     if let Some(request) = &wanted.diagram {
-        told.diagram = Some((request.clone(), Sheet(Rc::new(client.diagram(request).await?))));
+        answers.diagram = Some((request.clone(), Sheet(Rc::new(client.diagram(request).await?))));
     }
     if let Some(request) = &wanted.rows {
-        told.rows = Some((request.clone(), Rc::new(client.rows(request).await?)));
+        answers.rows = Some((request.clone(), Rc::new(client.rows(request).await?)));
     }
     if let Some(hide) = wanted.shared {
-        told.shared = Some((hide, Rc::new(client.share(false, hide).await?)));
+        answers.shared = Some((hide, Rc::new(client.share(false, hide).await?)));
     }
     if let Some(question) = &wanted.drill {
-        told.drill = Some((question.clone(), Rc::new(client.make_drill(question).await?)));
+        answers.drill = Some((question.clone(), Rc::new(client.make_drill(question).await?)));
     }
-    Ok(told)
+    Ok(answers)
 }

@@ -4,14 +4,14 @@ use web_sys::{TextDecodeOptions, TextDecoder};
 
 use crate::ingest::decode::Gb18030;
 
-struct Browsers(Option<TextDecoder>);
+struct BrowserDecoder(Option<TextDecoder>);
 
 /// Creates a streaming decoder.
 pub fn decoder() -> Box<dyn Gb18030> {
-    Box::new(Browsers(TextDecoder::new_with_label("gb18030").ok()))
+    Box::new(BrowserDecoder(TextDecoder::new_with_label("gb18030").ok()))
 }
 
-impl Gb18030 for Browsers {
+impl Gb18030 for BrowserDecoder {
     fn push(&mut self, bytes: &[u8], last: bool, out: &mut String) {
         let options = TextDecodeOptions::new();
         options.set_stream(!last);

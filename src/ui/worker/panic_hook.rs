@@ -20,11 +20,11 @@ pub fn install() {
     }));
 }
 
-fn call(of: &JsValue, name: &str, argument: &JsValue) {
-    if let Ok(function) = Reflect::get(of, &JsValue::from_str(name))
+fn call(object: &JsValue, name: &str, argument: &JsValue) {
+    if let Ok(function) = Reflect::get(object, &JsValue::from_str(name))
         && let Some(function) = function.dyn_ref::<Function>()
     {
         // A failure here cannot be reported anywhere.
-        let _ = function.call1(of, argument);
+        let _ = function.call1(object, argument);
     }
 }

@@ -2,6 +2,7 @@
 //! explanations, lessons and source lines on demand.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
@@ -65,7 +66,7 @@ impl<'a> ReportSummary<'a> {
             facts: overview(&report.cluster),
             clusters: report.clusters().into_iter().map(|(cluster, _)| cluster.label()).collect(),
             handles: report.clusters().into_iter().filter_map(|(cluster, _)| cluster.handle().map(str::to_owned)).collect(),
-            called: called(&report.cluster),
+            called: export_name(&report.cluster),
             shown: report.shown,
             weak: if report.cluster.nodes.len() > MOST { Vec::new() } else { single_points(&report.cluster).0 },
             empty: report.cluster.nodes.is_empty() && report.cluster.pods.is_empty(),
@@ -82,17 +83,17 @@ impl<'a> ReportSummary<'a> {
     }
 }
 
-fn called(cluster: &Cluster) -> String {
+fn export_name(cluster: &Cluster) -> String {
     cluster.name.clone().or_else(|| cluster.now.as_ref().map(|now| now.value.date())).unwrap_or_default()
 }
 
 fn namespaces(cluster: &Cluster) -> Vec<String> {
-    let all: std::collections::BTreeSet<&String> =
+    let all: BTreeSet<&String> =
         cluster.pods.keys().chain(cluster.others.keys()).filter_map(|it| it.namespace.as_ref()).collect();
     all.into_iter().cloned().collect()
 }
 
 fn timeline_namespaces(cluster: &Cluster) -> Vec<Option<String>> {
-    let all: std::collections::BTreeSet<Option<String>> = all_moments(cluster).into_iter().map(|(id, _)| id.namespace).collect();
+    let all: BTreeSet<Option<String>> = all_moments(cluster).into_iter().map(|(id, _)| id.namespace).collect();
     all.into_iter().collect()
 }

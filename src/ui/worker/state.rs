@@ -46,7 +46,7 @@ use crate::whatif::failure::Failure;
 use crate::whatif::{self, Course};
 
 /// Longer lines are truncated for display, because a whole JSON file can be one line.
-const SHOWN_CHARS: usize = 4_000;
+const MAX_LINE_CHARS: usize = 4_000;
 
 /// The inputs of the page and the report on them.
 #[derive(Default)]
@@ -54,13 +54,13 @@ pub struct WorkerState {
     session: Session,
     report: Option<Report>,
     /// The options of the last analysis.
-    seen: protocol::AnalysisOptions,
-    talk: Conversation,
-    book: TableData,
+    last_options: protocol::AnalysisOptions,
+    conversation: Conversation,
+    table: TableData,
     /// The second side of a comparison.
-    beside: Option<OtherSide>,
+    other_side: Option<OtherSide>,
     /// Whether new inputs go to the second side.
-    aside: bool,
+    adds_to_other_side: bool,
     /// The text that the user has chosen to mask in everything that is shared.
     masks: Masks,
     /// The inputs with these masks applied, made when they are first shared.
@@ -89,76 +89,76 @@ impl WorkerState {
         self.report = None;
         self.pictures.take();
         self.masked.take();
-        self.beside = None;
-        self.aside = false;
+        self.other_side = None;
+        self.adds_to_other_side = false;
     }
 
     /// Starts a comparison: later inputs form the second side, replacing any earlier one. If none follow, the comparison ends.
     pub fn aside(&mut self) {
-        self.turn_back();
-        self.beside = None;
-        self.aside = true;
+        self.show_first_side();
+        self.other_side = None;
+        self.adds_to_other_side = true;
     }
 
     /// Swaps the reports back if the second side is shown, so that `self.report` is about the first side.
-    fn turn_back(&mut self) {
+    fn show_first_side(&mut self) {
         self.pictures.take();
-        if let Some(beside) = self.beside.as_mut()
-            && std::mem::take(&mut beside.shown)
+        if let Some(other) = self.other_side.as_mut()
+            && std::mem::take(&mut other.shown)
         {
-            std::mem::swap(&mut self.report, &mut beside.report);
+            std::mem::swap(&mut self.report, &mut other.report);
         }
     }
 
     /// Adds an input.
     pub fn add(&mut self, name: &str, origin: Box<dyn Origin>) {
-        if self.aside {
-            let beside = self.beside.get_or_insert_with(|| OtherSide::new(self.session.another()));
+        if self.adds_to_other_side {
+            let other = self.other_side.get_or_insert_with(|| OtherSide::new(self.session.another()));
             if let Some(report) = self.on_progress {
-                beside.session.on_progress(Box::new(report));
+                other.session.on_progress(Box::new(report));
             }
-            return beside.session.add_origin(name, origin);
+            return other.session.add_origin(name, origin);
         }
         self.report = None;
         self.session.add_origin(name, origin);
     }
 
     /// Returns the summary and the first scene. The previous report is reused unless the inputs or the corrections have changed.
-    pub fn analyze(&mut self, wish: protocol::AnalysisOptions) -> (ReportSummary<'_>, Scene) {
-        self.turn_back();
+    pub fn analyze(&mut self, options: protocol::AnalysisOptions) -> (ReportSummary<'_>, Scene) {
+        self.show_first_side();
         self.masked.take();
-        self.session.dismiss(wish.dismissals.clone());
-        let same = self.seen.corrections == wish.corrections;
-        let report = match self.report.take().filter(|_| same) {
+        self.session.dismiss(options.dismissals.clone());
+        let is_reusable = self.last_options.corrections == options.corrections;
+        let report = match self.report.take().filter(|_| is_reusable) {
             Some(mut report) => {
-                if self.seen.dismissals != wish.dismissals {
+                if self.last_options.dismissals != options.dismissals {
                     self.session.judge(&mut report);
                 }
                 report
             }
             None => {
-                self.session.correct(wish.corrections.clone());
+                self.session.correct(options.corrections.clone());
                 self.session.follow();
                 let report = self.session.analyze();
-                self.talk.add_report(self.session.texts(), &report);
+                self.conversation.add_report(self.session.texts(), &report);
                 report
             }
         };
-        self.book.close();
-        let report = match &mut self.beside {
-            Some(beside) => beside.compare(report, &wish, &self.seen),
+        self.table.close();
+        let report = match &mut self.other_side {
+            Some(other) => other.compare(report, &options, &self.last_options),
             None => report,
         };
         let report = self.report.insert(report);
-        report.select_cluster(wish.cluster);
-        let request = LayoutRequest { narrow: wish.narrow, ..LayoutRequest::default() };
-        self.seen = wish;
-        let mut brief = ReportSummary::new(report);
-        match &self.beside {
-            Some(beside) => beside.add_to_summary(&mut brief),
-            None => brief.rounds = Cow::Borrowed(self.talk.rounds()),
+        report.select_cluster(options.cluster);
+        let request = LayoutRequest { narrow: options.narrow, ..LayoutRequest::default() };
+        self.last_options = options;
+        let mut report_summary = ReportSummary::new(report);
+        match &self.other_side {
+            Some(other) => other.add_to_summary(&mut report_summary),
+            None => report_summary.rounds = Cow::Borrowed(self.conversation.rounds()),
         }
-        (brief, self.pictures.get_mut().scene(report, &request))
+        (report_summary, self.pictures.get_mut().scene(report, &request))
     }
 
     /// The scene of a view.
@@ -191,7 +191,7 @@ impl WorkerState {
 
     /// Rows of the table.
     pub fn rows(&mut self, request: &RowsRequest) -> Option<Rows> {
-        self.report.as_ref().map(|report| self.book.page(report, request))
+        self.report.as_ref().map(|report| self.table.page(report, request))
     }
 
     /// Explains a part, given as in the page's URL. Also `None` if `part` does not parse.
@@ -235,7 +235,7 @@ impl WorkerState {
     /// The masked copy of the inputs that are shown; `None` if there are no masks or no report.
     fn masked(&self) -> Option<&MaskedCopy> {
         let report = self.report.as_ref().filter(|_| !self.masks.is_empty())?;
-        let session = self.beside.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session);
+        let session = self.other_side.as_ref().filter(|it| it.shown).map_or(&self.session, |it| &it.session);
         Some(self.masked.get_or_init(|| MaskedCopy::new(session, report, &self.masks)))
     }
 
@@ -285,7 +285,7 @@ impl WorkerState {
     fn share_input(&self, whole: bool, hide: HideOptions) -> Option<ShareInput> {
         let (session, report) = self.shared()?;
         let (corrections, dismissals) = session.notes();
-        let notes = Notes { corrections, dismissals, cluster: self.seen.cluster, ..Notes::default() };
+        let notes = Notes { corrections, dismissals, cluster: self.last_options.cluster, ..Notes::default() };
         Some(if whole { for_file(session, report, &notes, hide) } else { for_link(session, report, &notes, hide) })
     }
 
@@ -307,18 +307,18 @@ impl WorkerState {
 
     /// An input in the form that may be stored; `None` if it is too large. `beside` selects the second side of a comparison.
     pub fn storable(&self, input: usize, beside: bool) -> Option<Vec<u8>> {
-        let session = if beside { &self.beside.as_ref()?.session } else { &self.session };
+        let session = if beside { &self.other_side.as_ref()?.session } else { &self.session };
         storable(session, input)
     }
 
     /// Lines `from..to` of a source, 1-based, with invisible characters made visible.
     pub fn lines(&self, source: u32, from: u32, to: u32) -> Vec<String> {
-        self.session_of(source).lines(source, from, to).into_iter().map(cut).collect()
+        self.session_of(source).lines(source, from, to).into_iter().map(truncate_for_display).collect()
     }
 
     /// The session that a source belongs to.
     fn session_of(&self, source: u32) -> &Session {
-        self.beside.as_ref().filter(|it| it.contains_source(source)).map_or(&self.session, |it| &it.session)
+        self.other_side.as_ref().filter(|it| it.contains_source(source)).map_or(&self.session, |it| &it.session)
     }
 }
 
@@ -332,8 +332,8 @@ pub fn sample(text: &str, request: &DiagramRequest) -> (Phrase, Scene) {
     (headline, draw(&report, request))
 }
 
-fn cut(mut line: String) -> String {
-    if let Some((at, _)) = line.char_indices().nth(SHOWN_CHARS) {
+fn truncate_for_display(mut line: String) -> String {
+    if let Some((at, _)) = line.char_indices().nth(MAX_LINE_CHARS) {
         line.truncate(at);
         line.push('…');
     }
