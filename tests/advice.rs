@@ -1,5 +1,5 @@
-//! What Porthole tells people to do: it must not do harm. `tests/advice/*.txt` are pastes, a line of dashes, and what the advice must
-//! say (`+`) or must not say (`-`).
+//! Advice must do no harm. Each file in `tests/advice/` is a paste, with text that the advice must contain (`#= + text`) or must not
+//! contain (`#= - text`).
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::finding::Step;
 use porthole::session::Session;
+
+use crate::support::fixture::Case;
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -40,16 +42,16 @@ fn advice_says_what_it_must() {
     let all = files(Path::new("tests/advice"));
     assert!(all.len() > 15, "few cases: {}", all.len());
     for path in all {
-        let text = crate::support::fixture::fixture(&path).0;
-        let (paste, wanted) = text.split_once("\n-----\n").unwrap();
+        let case = Case::read(&path);
+        assert!(!case.expected.is_empty(), "{}: no expectations", case.name);
         let mut said = String::new();
-        for diagnosis in diagnoses(paste) {
+        for diagnosis in diagnoses(case.paste()) {
             for it in &diagnosis.findings {
                 said += &[&it.title, &it.why, &it.fix].map(|it| format!("{}\n{}\n", it.en, it.zh)).concat();
             }
             said.extend(steps(&diagnosis).map(|it| format!("{}\n{}\n{}\n", it.command, it.purpose.en, it.purpose.zh)));
         }
-        for line in wanted.lines() {
+        for line in &case.expected {
             let (sign, words) = line.split_at(2);
             if said.contains(words) != (sign == "+ ") {
                 wrong += &format!("{}: {line}\n", path.display());
@@ -110,7 +112,7 @@ fn changes(command: &str) -> bool {
 fn what_changes_something_is_marked() {
     let (mut wrong, mut marked) = (String::new(), 0);
     for path in ["tests/rules", "tests/incidents", "tests/advice"].iter().flat_map(|it| files(Path::new(it))) {
-        let text = crate::support::fixture::fixture(&path).0;
+        let text = Case::read(&path).input;
         for diagnosis in diagnoses(&text) {
             for step in steps(&diagnosis).filter(|it| changes(&it.command)) {
                 marked += 1;
@@ -169,7 +171,7 @@ fn no_word_of_a_text_is_run() {
     const MARK: &str = "$x";
     let (mut wrong, mut tried) = (String::new(), BTreeSet::new());
     for path in files(Path::new("tests/rules")).into_iter().filter(|it| it.file_name().unwrap().to_string_lossy().starts_with("fires-")) {
-        let text = crate::support::fixture::fixture(&path).0;
+        let text = Case::read(&path).input;
         for command in diagnoses(&text).iter().flat_map(|it| steps(it).map(|it| it.command.clone())) {
             let words = command.split([' ', '=', '|', ';', ',', '\'', '(', ')']);
             let of_text =

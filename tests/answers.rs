@@ -1,5 +1,5 @@
-//! What people paste after a suggested command. `tests/answers/*.txt` are sittings: a first output, and below it what the commands that
-//! Porthole then offers may print, each with what becomes of earlier statements.
+//! The output of suggested commands. In `tests/answers/*.txt`, a case with a title is a first paste. Each `### answer` below it is the
+//! output of a command that Porthole then suggests, and expects an `Outcome` for the earlier finding, or `Nothing`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -9,7 +9,7 @@ use porthole::diagnose::read_back::is_read;
 use porthole::session::Session;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 
-use crate::support::fixture::fixture;
+use crate::support::fixture::{Cases, fixture};
 
 /// From so many inputs on that offer a command, samples of its answers must be there.
 const OFTEN: usize = 8;
@@ -22,14 +22,15 @@ struct Sitting {
 }
 
 fn sittings() -> Vec<Sitting> {
-    let mut all = Vec::new();
+    let mut all: Vec<Sitting> = Vec::new();
     for path in std::fs::read_dir("tests/answers").unwrap().map(|it| it.unwrap().path()) {
-        for case in std::fs::read_to_string(path).unwrap().split("### ").skip(1) {
-            let (title, case) = case.split_once('\n').unwrap();
-            let mut parts = case.split("\n--- ");
-            let first = parts.next().unwrap().to_owned();
-            let own = |it: &str| it.split_once('\n').map(|(outcome, text)| (outcome.to_owned(), text.to_owned())).unwrap();
-            all.push(Sitting { title: title.to_owned(), first, answers: parts.map(own).collect() });
+        for case in Cases::read(path).cases {
+            let paste = case.paste().to_owned();
+            match (case.name.as_str(), case.expected.as_slice()) {
+                ("answer", [outcome]) => all.last_mut().expect("a first paste").answers.push((outcome.clone(), paste)),
+                (title, []) if title != "answer" => all.push(Sitting { title: title.to_owned(), first: paste, answers: Vec::new() }),
+                (name, _) => panic!("{name}: an answer has one expectation, and a first paste has none"),
+            }
         }
     }
     all

@@ -4,6 +4,7 @@ use std::fs;
 
 use serde_json::Value;
 
+use crate::support::fixture::Cases;
 use crate::support::program::{fed, json, out, root, run, scratch, seed};
 
 #[test]
@@ -144,9 +145,8 @@ fn two_outputs_are_compared() {
 
     assert_eq!(diff(&["--fail-on", "critical"], before, after).status.code(), Some(0), "what is over does not fail");
     let rollout = scratch("rollout");
-    let both = fs::read_to_string("tests/compare/a-rollout-that-fails.txt").expect("a case");
-    for (name, text) in ["before", "after"].iter().zip(both.split(">>> ").skip(1)) {
-        fs::write(rollout.join(name), text.split_once('\n').expect("its name").1).expect("a file");
+    for case in Cases::read("tests/compare/a-rollout-that-fails.txt").cases {
+        fs::write(rollout.join(case.name), case.input).expect("a file");
     }
     let path = |name: &str| rollout.join(name).display().to_string();
     assert_eq!(diff(&["--fail-on", "warning"], &path("before"), &path("after")).status.code(), Some(3));

@@ -1,4 +1,4 @@
-//! Two texts on one cluster: what is told of the difference. Each file of `tests/compare/` holds both; the snapshots were read.
+//! Comparing two outputs of one cluster. Each file in `tests/compare/` has the cases `before` and `after`; the report is a snapshot.
 
 use std::fs;
 use std::path::Path;
@@ -19,6 +19,8 @@ use porthole::ui::worker::report_summary::ReportSummary;
 use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 use porthole::wire::{self, Wire, encode};
 use proptest::prelude::*;
+
+use crate::support::fixture::Cases;
 
 type Texts = Vec<(String, Vec<u8>)>;
 
@@ -79,10 +81,10 @@ fn each_pair_is_told_as_reviewed() {
     files.sort();
     assert!(!files.is_empty());
     for file in files {
-        let both = fs::read_to_string(&file).unwrap();
-        let (before, after) = both.strip_prefix(">>> before\n").unwrap().split_once(">>> after\n").unwrap();
+        let cases = Cases::read(&file).cases;
+        assert_eq!(cases.iter().map(|case| case.name.as_str()).collect::<Vec<_>>(), ["before", "after"], "{}", file.display());
         let name = file.file_stem().unwrap().to_string_lossy().into_owned();
-        insta::assert_snapshot!(name, read(&paste(before), &paste(after)).told());
+        insta::assert_snapshot!(name, read(&paste(&cases[0].input), &paste(&cases[1].input)).told());
     }
 }
 

@@ -10,7 +10,7 @@ use porthole::report::Report;
 
 use crate::drawn::invariants::check_diagram;
 use crate::drawn::many::many;
-use crate::support::fixture::fixture;
+use crate::support::fixture::{Cases, fixture};
 use crate::support::{corpus, read, session};
 
 /// A laptop, a large screen, a phone and the board of a class.
@@ -181,7 +181,7 @@ fn a_folded_chip_opens_and_the_filter_leaves_one_namespace() {
 fn moved_pods_are_named_inside_the_node_that_could_take_them() {
     use porthole::model::object_ref::ObjectRef;
 
-    let report = read(include_str!("whatif/a-shop.txt").split("\n-----\n").next().unwrap());
+    let report = read(Cases::read("tests/whatif/a-shop.txt").preamble.strip_suffix('\n').unwrap());
     let moves = (0..9).map(|n| (ObjectRef::pod(Some("shop"), format!("app{n}-7b9d5f6c48-kq7vx")), "worker-3".to_owned())).collect();
     let wanted = DiagramRequest { incident: None, objects: vec![ObjectRef::node("worker-1")], moves, ..request(ROOMS[0]) };
     let scene = draw(&report, &wanted);

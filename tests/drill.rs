@@ -1,5 +1,5 @@
-//! kubectl answered from pasted outputs: each input is a paste, below it commands with what they print. `RECORD=1` writes down what is printed
-//! now: compare it with kubectl before it is kept.
+//! The kubectl simulator of drills. Each file in `tests/drill/` is a paste followed by `### command` lines, whose output is a snapshot.
+//! Compare a changed snapshot with a real kubectl before you commit it.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -15,8 +15,7 @@ use porthole::teach::drill::make::make;
 use porthole::teach::drill::player::Player;
 use porthole::teach::drill::sheet::Sheet;
 
-/// Between the paste and the commands.
-const COMMANDS: &str = "\n======== commands\n";
+use crate::support::fixture::Cases;
 
 /// What a command prints, and after `~` what is said beside it.
 fn printed(answer: &Answer) -> String {
@@ -33,28 +32,14 @@ fn inputs() -> Vec<PathBuf> {
 
 #[test]
 fn commands_print_what_kubectl_would() {
-    #[expect(clippy::disallowed_methods, reason = "asks whoever runs the test, not the core")]
-    let record = std::env::var_os("RECORD").is_some();
-    let mut wrong = String::new();
     for path in inputs() {
-        let whole = std::fs::read_to_string(&path).unwrap();
-        let (paste, commands) = whole.split_once(COMMANDS).unwrap_or_else(|| panic!("{}: no commands", path.display()));
-        let drill = Drill::new(&[("paste", paste)], None, None);
+        let file = Cases::read(&path);
+        let drill = Drill::new(&[("paste", file.preamble.as_str())], None, None);
         let kubectl = Kubectl::new(&drill.texts);
-        let mut now = String::new();
-        for block in ["\n", commands].concat().split("\n> ").skip(1) {
-            let (command, expected) = block.split_once('\n').unwrap_or((block, ""));
-            let got = printed(&kubectl.run(command));
-            write!(now, "> {command}\n{got}\n").unwrap();
-            if got.trim_end() != expected.trim_end() {
-                write!(wrong, "\n{}\n> {command}\n--- wanted\n{expected}--- got\n{got}", name(&path)).unwrap();
-            }
-        }
-        if record {
-            std::fs::write(&path, format!("{paste}{COMMANDS}{}\n", now.trim_end())).unwrap();
-        }
+        let run = |command: &str| format!("> {command}\n{}\n", printed(&kubectl.run(command)).trim_end());
+        let transcript = file.cases.iter().map(|case| run(&case.name)).collect::<Vec<_>>().join("\n");
+        insta::assert_snapshot!(name(&path), transcript);
     }
-    assert!(wrong.is_empty() || record, "{wrong}");
 }
 
 fn name(path: &Path) -> String {
@@ -177,8 +162,8 @@ fn the_gallery_is_answered_from_lists_and_descriptions() {
 
 #[test]
 fn words_are_completed() {
-    let whole = std::fs::read_to_string("tests/drill/shop.txt").unwrap();
-    let drill = Drill::new(&[("paste", whole.split_once(COMMANDS).unwrap().0)], None, None);
+    let paste = Cases::read("tests/drill/shop.txt").preamble;
+    let drill = Drill::new(&[("paste", paste.as_str())], None, None);
     let kubectl = Kubectl::new(&drill.texts);
     for (line, words) in [
         ("kub", &["kubectl"][..]),

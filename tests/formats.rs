@@ -1,6 +1,6 @@
-//! What kubectl and other programs print beside tables and descriptions: each form, what it is taken for, and what is read out of it.
+//! Formats other than tables and descriptions, from kubectl and other programs.
 //!
-//! `formats/*.txt` hold the cases: a name, a text, and what its blocks and records are.
+//! Each case in `tests/formats/*.txt` expects one line for each block of its input, followed by the records of that block.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -14,7 +14,7 @@ use porthole::parse::reader::{Read, read};
 use porthole::parse::record::Record;
 use porthole::parse::table::kinds::printed;
 
-#[allow(dead_code, reason = "each test file uses a part of it")]
+use crate::support::fixture::{Case, Cases};
 use crate::support::prose;
 
 /// Takes down the records that mean something here.
@@ -70,20 +70,16 @@ fn told(text: &str) -> String {
     out
 }
 
-const CASE: &str = "### ";
-const EXPECTED: &str = "\n=>\n";
+fn cases(name: &str) -> Vec<Case> {
+    Cases::read(Path::new("tests/formats").join(name)).cases
+}
 
-/// Checks the cases of a file: `### name`, the text, `=>`, what it is taken for.
 fn check(name: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/formats").join(name);
-    let file = std::fs::read_to_string(&path).unwrap();
     let mut wrong = String::new();
-    for case in file.split(CASE).skip(1) {
-        let (title, case) = case.split_once('\n').unwrap();
-        let (text, expected) = case.split_once(EXPECTED).unwrap_or((case.trim_end_matches('\n'), ""));
-        let have = told(text);
-        if have.trim() != expected.trim() {
-            writeln!(wrong, "{title}\nis:\n{have}\nshould be:\n{}\n", expected.trim()).unwrap();
+    for case in cases(name) {
+        let (found, expected) = (told(case.paste()), case.expected.join("\n"));
+        if found.trim() != expected {
+            writeln!(wrong, "{}\nfound:\n{found}\nexpected:\n{expected}\n", case.name).unwrap();
         }
     }
     assert!(wrong.is_empty(), "{name}:\n{wrong}");
@@ -193,12 +189,10 @@ fn tables_of_kubectl_are_its_own() {
 /// What each block is taken for is said in both languages.
 #[test]
 fn words_are_bilingual() {
-    let cases = ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "foreign.txt"];
-    for name in cases {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/formats").join(name);
-        let file = std::fs::read_to_string(path).unwrap();
-        for case in file.split(CASE).skip(1) {
-            for block in blocks(case.split(EXPECTED).next().unwrap()).0 {
+    for name in ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "foreign.txt"] {
+        for case in cases(name) {
+            // The name adds a line that is not recognised, so the phrases for such lines are checked too.
+            for block in blocks(&format!("{}\n{}", case.name, case.paste())).0 {
                 let phrases = std::iter::once(&block.part.taken_for).chain(block.part.issues.iter().map(|issue| &issue.message));
                 for phrase in phrases.filter(|phrase| phrase.en != phrase.zh) {
                     prose::check(name, &phrase.en, &phrase.zh);

@@ -8,6 +8,8 @@ use porthole::diagnose::finding::Severity;
 use porthole::report::Report;
 use porthole::session::Session;
 
+use crate::support::fixture::Cases;
+
 const FORMS: [&str; 6] = ["table", "wide", "describe", "yaml", "kyaml", "json"];
 
 fn report(forms: &[&str]) -> Report {
@@ -102,14 +104,12 @@ fn the_encoding_may_change_at_any_line() {
     }
 }
 
-/// `variants.txt` has custom columns, rows without a header and tailed logs: `### name`, the text, `=>`, severity, rule and name.
+/// `variants.txt` has custom columns, rows without a header and tailed logs. Each case expects severity, rule and object name.
 #[test]
 fn other_columns_and_prefixes() {
-    for case in include_str!("forms/variants.txt").split("### ").skip(1) {
-        let (title, case) = case.split_once('\n').unwrap();
-        let (text, wanted) = case.split_once("=>\n").unwrap();
-        let wanted: BTreeSet<String> = wanted.trim().lines().map(str::to_owned).collect();
+    for case in Cases::read("tests/forms/variants.txt").cases {
+        let wanted: BTreeSet<String> = case.expected.into_iter().collect();
         let by_name = |verdict: &String| format!("{} {}", verdict.rsplit_once(' ').unwrap().0, verdict.rsplit('/').next().unwrap());
-        assert_eq!(verdicts_of(text.as_bytes()).iter().map(by_name).collect::<BTreeSet<_>>(), wanted, "{title}");
+        assert_eq!(verdicts_of(case.input.as_bytes()).iter().map(by_name).collect::<BTreeSet<_>>(), wanted, "{}", case.name);
     }
 }

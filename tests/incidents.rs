@@ -2,6 +2,7 @@
 
 use porthole::diagnose::diagnosis::Diagnosis;
 
+use crate::support::fixture::Case;
 use crate::support::read;
 
 fn diagnosis(text: &str) -> Diagnosis {
@@ -55,7 +56,7 @@ fn unrelated_faults_stay_apart() {
     assert_eq!(chains(text), ["crashloop cart-5d8f7c6b9-2x4kz", "image-pull web-7d4b9c6f5d-2x4kz"]);
 }
 
-/// Each file of `tests/incidents`: the incidents that it must give, a line of dashes, the paste.
+/// Each file in `tests/incidents/` is a paste that expects one line per incident, in the format of [`chains`].
 #[test]
 fn each_paste_gives_its_incidents() {
     let mut wrong = String::new();
@@ -63,11 +64,10 @@ fn each_paste_gives_its_incidents() {
     names.sort();
     assert!(names.len() > 20, "few cases: {}", names.len());
     for path in names {
-        let text = std::fs::read_to_string(&path).unwrap();
-        let (wanted, paste) = text.split_once("\n-----\n").unwrap();
-        let found = chains(paste).join("\n");
-        if found != wanted {
-            wrong += &format!("{}:\n{found}\n\n", path.display());
+        let case = Case::read(path);
+        let found = chains(&case.input);
+        if found != case.expected {
+            wrong += &format!("{}:\n#= {}\n\n", case.name, found.join("\n#= "));
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
@@ -76,7 +76,7 @@ fn each_paste_gives_its_incidents() {
 #[test]
 fn findings_by_object_are_those_about_it() {
     for path in std::fs::read_dir("tests/incidents").unwrap() {
-        let diagnosis = diagnosis(&std::fs::read_to_string(path.unwrap().path()).unwrap());
+        let diagnosis = diagnosis(&Case::read(path.unwrap().path()).input);
         let by_object = diagnosis.by_object();
         for object in diagnosis.findings.iter().flat_map(|it| it.objects()) {
             let about: Vec<_> = diagnosis.findings_about(object).map(|(_, it)| it).collect();

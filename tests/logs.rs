@@ -1,7 +1,7 @@
-//! Logs: where they begin and end, what their lines say, and which of them mean something.
+//! Logs: where they start and end, how their lines are parsed, and which lines match the catalogue.
 //!
-//! `logs/shapes.txt` has a line of every shape, `logs/blocks.txt` whole texts with what is taken for a log in them,
-//! `logs/signatures.txt` for every sign of the catalogue lines that have it and lines that only look like it.
+//! In `tests/logs/`, `shapes.txt` has lines in every format, `blocks.txt` has whole texts that contain logs, and `signatures.txt` has
+//! matching and non-matching lines for every signal of the catalogue.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -18,9 +18,7 @@ use porthole::parse::log::said::time_of_line;
 use porthole::parse::reader::{Read, read};
 use porthole::parse::record::{LogLine, Record};
 
-const SHAPES: &str = include_str!("logs/shapes.txt");
-const BLOCKS: &str = include_str!("logs/blocks.txt");
-const SIGNATURES: &str = include_str!("logs/signatures.txt");
+use crate::support::fixture::Cases;
 
 /// Takes down the lines of logs.
 #[derive(Default)]
@@ -72,25 +70,18 @@ fn printed(path: &str, text: &str) -> String {
     out
 }
 
-/// Sections by their headings.
-fn sections(text: &str) -> impl Iterator<Item = (&str, &str)> {
-    text.split("\n### ").skip(1).map(|section| section.split_once('\n').unwrap())
-}
-
 #[test]
 fn every_shape_is_read() {
     let mut wrong = String::new();
-    for (name, section) in sections(SHAPES) {
-        let lines: Vec<&str> = section.lines().filter(|line| !line.is_empty()).collect();
-        for pair in lines.chunks(2) {
-            let [text, expected] = pair else { panic!("{name}: a line without its meaning") };
+    for case in Cases::read("tests/logs/shapes.txt").cases {
+        for (text, expected) in case.line_pairs() {
             let found = line(text).map_or("none".to_owned(), |it| {
                 let at = time_of_line(&it).map_or("-".to_owned(), |at| at.utc().replace(' ', "_"));
                 let or = |text: &str| if text.is_empty() { "-".to_owned() } else { text.to_owned() };
                 format!("{} {:?} {at} {} {}", it.weight, it.level, or(it.host), or(it.program))
             });
-            if format!("=> {found}") != *expected {
-                writeln!(wrong, "{name}: {text}\n=> {found}\nnot {expected}").unwrap();
+            if found != expected {
+                writeln!(wrong, "{}: {text}\nfound    {found}\nexpected {expected}", case.name).unwrap();
             }
         }
     }
@@ -100,12 +91,11 @@ fn every_shape_is_read() {
 #[test]
 fn blocks_begin_and_end_where_they_should() {
     let mut wrong = String::new();
-    for (name, section) in sections(BLOCKS) {
-        let (text, expected) = section.split_once("\n=====\n").unwrap_or_else(|| panic!("{name}: nothing is expected"));
-        let path = name.split_once(" in ").map_or("paste", |(_, path)| path);
-        let found = printed(path, text);
-        if found.trim() != expected.trim() {
-            writeln!(wrong, "### {name}\n{found}\nnot\n{expected}").unwrap();
+    for case in Cases::read("tests/logs/blocks.txt").cases {
+        let path = case.name.split_once(" in ").map_or("paste", |(_, path)| path);
+        let (found, expected) = (printed(path, case.paste()), case.expected.join("\n"));
+        if found.trim() != expected {
+            writeln!(wrong, "{}\nfound:\n{found}\nexpected:\n{expected}", case.name).unwrap();
         }
     }
     assert!(wrong.is_empty(), "{wrong}");
@@ -126,16 +116,14 @@ fn signature_in(container: &str, text: &str) -> &'static str {
 
 #[test]
 fn each_signature_holds_for_its_lines_and_not_for_others() {
+    let cases = Cases::read("tests/logs/signatures.txt").cases;
     let mut seen: BTreeMap<&str, [u32; 2]> = BTreeMap::new();
     let mut wrong = String::new();
-    for (heading, section) in sections(SIGNATURES) {
-        let (id, container) = heading.split_once(" @").unwrap_or((heading, "app"));
-        for text in section.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-            let (has, text) = match text.split_at(2) {
-                ("+ ", text) => (true, text),
-                ("- ", text) => (false, text),
-                _ => panic!("{id}: {text}"),
-            };
+    for case in &cases {
+        let (id, container) = case.name.split_once(" @").unwrap_or((case.name.as_str(), "app"));
+        for (text, expected) in case.line_pairs() {
+            assert!(matches!(expected, "match" | "no match"), "{id}: {expected}");
+            let has = expected == "match";
             seen.entry(id).or_default()[usize::from(has)] += 1;
             let found = signature_in(container, text);
             if (found == id) != has {

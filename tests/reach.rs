@@ -1,29 +1,27 @@
 //! "Can A reach B?": every case was worked out by hand from "Network Policies" and "DNS for Services and Pods" on kubernetes.io.
 //!
-//! `tests/reach/cases.txt` has sections that begin with `=== why`. The objects of a section are added to `cluster.yaml`, and each line
-//! `? FROM TO OUTCOME [STAGE]` gives the answer and the first hop that has this outcome.
+//! The objects of each case in `tests/reach/cases.txt` are added to `cluster.yaml`. An expectation `FROM TO OUTCOME [STAGE]` gives the
+//! answer and the first hop with that outcome.
 
 use porthole::diagnose::reach::{Outcome, reach};
 
+use crate::support::fixture::Cases;
 use crate::support::read;
 
 const CLUSTER: &str = include_str!("reach/cluster.yaml");
-const CASES: &str = include_str!("reach/cases.txt");
 
 #[test]
 fn every_case_of_the_documentation_holds() {
     let (mut wrong, mut count) = (Vec::new(), 0);
-    for section in CASES.split("=== ").skip(1) {
-        let (why, body) = section.split_once('\n').unwrap();
-        let (questions, objects): (Vec<&str>, Vec<&str>) = body.lines().partition(|it| it.starts_with("? "));
-        let report = read(format!("{CLUSTER}{}\n", objects.join("\n")));
-        for question in questions {
+    for case in Cases::read("tests/reach/cases.txt").cases {
+        let report = read(format!("{CLUSTER}{}\n", case.paste()));
+        for question in &case.expected {
             let words: Vec<&str> = question.split(' ').collect();
-            let answer = reach(&report.cluster, words[1], words[2]).unwrap_or_else(|problem| panic!("{question}: {problem}"));
+            let answer = reach(&report.cluster, words[0], words[1]).unwrap_or_else(|problem| panic!("{question}: {problem}"));
             let hop = answer.hops.iter().find(|it| it.outcome == answer.outcome && it.outcome != Outcome::Passes);
             let found: Vec<&str> = [answer.outcome.id()].into_iter().chain(hop.map(|it| it.stage.id())).collect();
-            if found != words[3..] {
-                wrong.push(format!("{why}\n  {question}\n  finds {found:?} {:?}", hop.map(|it| &it.what.en)));
+            if found != words[2..] {
+                wrong.push(format!("{}\n  {question}\n  finds {found:?} {:?}", case.name, hop.map(|it| &it.what.en)));
             }
             count += 1;
         }

@@ -165,7 +165,7 @@ fn a_text_with_other_names_tells_the_same() {
         let mut paths: Vec<_> = walk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(folder));
         paths.sort();
         cases.extend(
-            paths.iter().map(|path| (path.display().to_string(), vec![("paste".to_owned(), std::fs::read(path).expect("a file"))])),
+            paths.iter().map(|path| (path.display().to_string(), vec![("paste".to_owned(), crate::support::fixture::bytes(path))])),
         );
     }
     let (mut differ, mut replaced) = (Vec::new(), 0);

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::support::fixture::{fixture, record, verdict};
+use crate::support::fixture::{fixture, is_recording, record, verdict};
 use porthole::catalogue::entries::{entries, entry};
 use porthole::diagnose::finding::{Finding, Severity};
 use porthole::diagnose::rules::RULES;
@@ -30,11 +30,9 @@ fn found(text: &str, path: &Path) -> Vec<Finding> {
     report.diagnosis.findings
 }
 
-/// `RECORD_VERDICTS=1` writes into the inputs what is found; read the difference before it is committed.
+/// `INSTA_UPDATE=always` writes the verdicts into the `fires-*` inputs. Read the diff before you commit it.
 #[test]
 fn every_rule_gives_its_verdict_and_stays_silent() {
-    #[expect(clippy::disallowed_methods, reason = "asks whoever runs the test, not the core")]
-    let records = std::env::var_os("RECORD_VERDICTS").is_some();
     let folders = std::fs::read_dir("tests/rules").unwrap().map(|it| it.unwrap().file_name().into_string().unwrap());
     let ids: BTreeSet<String> = folders.chain(RULES.iter().map(|rule| rule.id.to_owned())).collect();
     let mut wrong = String::new();
@@ -46,7 +44,7 @@ fn every_rule_gives_its_verdict_and_stays_silent() {
         for path in fires.iter().chain(&silent) {
             let (text, wanted) = fixture(path);
             let verdicts: Vec<String> = found(&text, path).iter().filter(|it| it.rule == *id).map(verdict).collect();
-            if records && fires.contains(path) && !verdicts.is_empty() {
+            if is_recording() && fires.contains(path) && !verdicts.is_empty() && verdicts != wanted {
                 record(path, &verdicts);
             } else if verdicts != wanted || verdicts.is_empty() == fires.contains(path) {
                 wrong += &format!("{}\n  wants {wanted:?}\n  finds {verdicts:?}\n", path.display());

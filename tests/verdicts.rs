@@ -4,6 +4,8 @@ use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::verdict::Verdict;
 use porthole::session::Session;
 
+use crate::support::fixture::Cases;
+
 /// `fault: web-1 is crash-looping`
 fn first(diagnosis: &Diagnosis) -> String {
     let incident = diagnosis.incidents.first().map(|it| it.headline.en.clone());
@@ -13,19 +15,15 @@ fn first(diagnosis: &Diagnosis) -> String {
     format!("{}: {line}", Verdict::from_diagnosis(diagnosis).id()).trim_end_matches(": ").to_owned()
 }
 
-/// Each block of the file: `### what it is about`, the paste, a line of `=====`, the answer.
 #[test]
 fn the_first_line_names_the_trouble() {
-    let cases = std::fs::read_to_string("tests/verdicts.txt").unwrap();
     let mut wrong = String::new();
-    for case in cases.split("### ").skip(1) {
-        let (name, rest) = case.split_once('\n').unwrap();
-        let (paste, wanted) = rest.split_once("\n=====\n").unwrap();
+    for case in Cases::read("tests/verdicts.txt").cases {
         let mut session = Session::default();
-        session.add("paste", paste.as_bytes().to_vec());
+        session.add("paste", case.paste().as_bytes().to_vec());
         let found = first(&session.analyze().diagnosis);
-        if found != wanted.trim_end() {
-            wrong += &format!("### {name}\n{paste}\n=====\n{found}\n\n");
+        if found != case.expected.join("\n") {
+            wrong += &format!("### {}\n{}#= {found}\n\n", case.name, case.input);
         }
     }
     assert!(wrong.is_empty(), "\n{wrong}");

@@ -1,23 +1,23 @@
 //! What if a part fails: every case was worked out by hand, from the documentation and the source of Kubernetes and etcd.
 //!
-//! `tests/whatif/*.txt` are pastes, a line of dashes, and cases. A paste of the form `@PATH` is read from that file.
+//! Each file in `tests/whatif/` is a paste, or `@PATH` to read it from that file, followed by cases:
 //!
 //! ```text
-//! ? node worker-1                   what fails, as after `porthole whatif --if`
-//! ~ v1.33.2 v1.31.9                 what stands in the paste instead
-//! ! Why, and where that is written
-//! 40-55 worker-1: NotReady > Act    when, what, and what somebody must do: every moment, in order
-//! works …                           what still works
-//! assumes …                         what is taken for granted
-//! asks kubectl …                    a command that would show it: every one
-//! ends shop/db-0 stuck, …           what became of an object at the end
-//! verdict hangs                     the verdict on a drain
-//! outcome …, says …, runs …         part of the outcome, part of any moment, a command of any moment
-//! never …                           what no text says
-//! partial                           the case does not list every moment and command
+//! ### node worker-1                    the failure, as for `porthole whatif --if`
+//! ~ v1.33.2 v1.31.9                    replaces text in the paste
+//! ! Reason and source
+//! #= 40-55 worker-1: NotReady > Act    time in seconds, event and required action: every moment, in order
+//! #= works …                           part of something that keeps working
+//! #= assumes …                         part of an assumption
+//! #= asks kubectl …                    a command for missing information: all must be listed
+//! #= ends shop/db-0 stuck, …           the final state of an object
+//! #= verdict hangs                     the verdict on a drain
+//! #= outcome …, says …, runs …         part of the outcome, part of any moment, a command of any moment
+//! #= never …                           text that appears nowhere
+//! #= partial                           the case does not list every moment and command
 //!
-//! ? any                             the single points of failure, the worst first
-//! node cp-1 < etcd cp-1             what fails, and what less is enough for it
+//! ### any                              the single points of failure, worst first
+//! #= node cp-1 < etcd cp-1             a failure, and the smaller failures that have the same effect
 //! ```
 
 use std::path::Path;
@@ -29,6 +29,7 @@ use porthole::whatif::ranking::{Point, single_points};
 use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict};
 
 use crate::support;
+use crate::support::fixture::Cases;
 
 /// What a case says, line by line, against what the product says.
 fn differences(cluster: &Cluster, course: &Course, wanted: &[&str]) -> Vec<String> {
@@ -126,17 +127,18 @@ fn what_follows_is_as_worked_out_by_hand() {
     let mut files: Vec<_> = std::fs::read_dir(Path::new("tests/whatif")).unwrap().map(|it| it.unwrap().path()).collect();
     files.sort();
     for path in files {
-        let text = std::fs::read_to_string(&path).unwrap();
-        let (paste, all) = text.rsplit_once("\n-----\n").expect("cases follow a line of dashes");
-        let paste = paste.strip_prefix('@').map_or_else(|| format!("{paste}\n"), |file| std::fs::read_to_string(file).unwrap());
-        for case in all.split("? ").filter(|it| !it.is_empty()) {
-            let (failures, lines) = case.split_once('\n').unwrap();
+        let file = Cases::read(&path);
+        let included = file.preamble.strip_prefix('@').map(|other| std::fs::read_to_string(other.trim_end()).unwrap());
+        let paste = included.unwrap_or(file.preamble);
+        for case in &file.cases {
+            let (failures, lines) = (case.name.as_str(), &case.input);
             let mut paste = paste.clone();
             for (old, new) in lines.lines().filter_map(|it| it.strip_prefix("~ ")?.split_once(' ')) {
                 paste = paste.replace(old, new);
             }
             assert!(lines.lines().any(|it| it.starts_with("! ")), "{failures}: without a source");
-            let wanted: Vec<&str> = lines.lines().filter(|it| !it.is_empty() && !it.starts_with(['~', '!'])).collect();
+            assert!(lines.lines().all(|it| it.is_empty() || it.starts_with(['~', '!'])), "{failures}: an expectation lacks its `#= `");
+            let wanted: Vec<&str> = case.expected.iter().map(String::as_str).collect();
             let cluster = support::read(paste).cluster;
             cases += 1;
             if failures == "any" {

@@ -125,7 +125,7 @@ pub fn corpus(folder: &str) -> Vec<(String, Vec<u8>)> {
         entries.sort();
         for entry in entries {
             let name = format!("{name}/{}", entry.file_name().unwrap().to_string_lossy());
-            if entry.is_dir() { walk(&entry, &name, found) } else { found.push((name, std::fs::read(&entry).unwrap())) }
+            if entry.is_dir() { walk(&entry, &name, found) } else { found.push((name, fixture::bytes(&entry))) }
         }
     }
     let mut found = Vec::new();
