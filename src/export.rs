@@ -1,6 +1,5 @@
-//! [`Report`](crate::report::Report) → what is handed on: JSON for programs, text for a terminal, Markdown for an issue or a chat;
-//! [`Scene`](crate::layout::scene::Scene) → Mermaid and draw.io.
-//! Knows codecs; does not know files, colours or the DOM.
+//! Exports a [`Report`](crate::report::Report) as JSON, terminal text or Markdown, and a [`Scene`](crate::layout::scene::Scene) as Mermaid
+//! or draw.io. Does no I/O.
 
 pub mod about;
 pub mod captions;

@@ -1,9 +1,8 @@
-//! Bytes → clean lines of text, read as a stream, and the commands in them.
-//! Knows encodings, escape codes, prompts and fences; knows nothing about Kubernetes.
+//! Streams input bytes as clean lines of text and finds the commands in them. Handles archives, encodings, escape codes, prompts and code
+//! fences.
 //!
-//! An input is an [`origin::Origin`]: bytes that can be read again from any position, in the page from a file that the browser holds.
-//! Neither the input nor its text is ever completely in memory: [`window`] shows a few lines ahead and drops what was read. Quoted lines
-//! are read again.
+//! An input is an [`origin::Origin`], which supports random access. Neither the input nor its text is ever fully in memory: [`window`]
+//! buffers a few lines ahead and drops those that were consumed. Lines are read again when they are quoted.
 
 pub mod bare_command;
 pub mod bundle;

@@ -1,8 +1,8 @@
-//! What leaves the page in a link or a file: the least of the texts that still gives the same report, tried out before it is handed over.
+//! Builds share links and files from the smallest excerpt of the input that still gives the same report.
 //!
-//! A link carries text, not a model: whoever opens it has it read like any other paste, so that no change of the model can break an old link.
-//! Too long for a link? Healthy pods become rows of a table, if the report stays the same; beyond that a link has the incidents with what
-//! they touch, and there are files.
+//! A link carries text, not the model, and is parsed like any other paste, so model changes cannot break old links. If a link is too long,
+//! healthy pods are reduced to table rows, and then only the incidents and related objects are kept. Each reduction is verified by
+//! analysing it again.
 
 pub mod contents;
 pub mod excerpt;
@@ -30,51 +30,51 @@ use crate::redact::hit::totals;
 use crate::report::Report;
 use crate::session::Session;
 
-/// A link up to here survives chats and issue trackers. Source: RFC 9110, section 4.1, recommends that every party supports 8,000 octets.
+/// The URL length that chats and issue trackers preserve. RFC 9110, section 4.1, recommends supporting at least 8,000 octets.
 pub const COMFORTABLE: usize = 8_000;
-/// Beyond, browsers keep an address, but lose it when the page is loaded again or put into their history.
+/// The maximum URL length. Browsers lose longer URLs on reload or in their history.
 pub const MOST: usize = 60_000;
 
-/// Something to hand over.
+/// The content of a link or a shared file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ShareInput {
-    /// What it holds.
+    /// The texts and notes.
     pub parcel: Payload,
-    /// How much of what is healthy it tells.
+    /// How much detail about healthy objects is included.
     pub detail: Detail,
-    /// What was hidden in it.
+    /// What was masked or replaced by pseudonyms.
     pub replaced: Vec<Replacement>,
 }
 
-/// What the page is told of it.
+/// An encoded link, as it is sent to the page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Handover {
     /// The payload of a link.
     pub payload: String,
-    /// How much of what is healthy it tells.
+    /// How much detail about healthy objects is included.
     pub detail: Detail,
-    /// What was hidden in it.
+    /// What was masked or replaced by pseudonyms.
     pub replaced: Vec<Replacement>,
 }
 
 impl ShareInput {
-    /// In letters, as the page hands it on.
+    /// Encodes the content as a link.
     pub fn handover(&self) -> Handover {
         Handover { payload: self.parcel.link(), detail: self.detail, replaced: self.replaced.clone() }
     }
 }
 
-/// For a link: everything, if that is short enough; else without the details of healthy pods, if the report stays the same; else the
-/// incidents with what they touch, if they stay the same.
+/// The content of a link. If the whole excerpt is too long, drops the details of healthy pods, and then everything unrelated to the
+/// incidents, provided that the findings stay the same.
 pub fn for_link(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
     let whole = of(session, report, notes, Detail::Whole);
     shortened(session, report, notes, &whole.parcel).unwrap_or(whole).hidden(session, report, hide)
 }
 
-/// Less than the `whole` parcel, if that is too long and less will do.
+/// A smaller payload, if `whole` is too long and a smaller one gives the same findings.
 fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload) -> Option<ShareInput> {
     let length = Some(whole.link_length(MOST)).filter(|it| *it > COMFORTABLE)?;
-    // Reading the texts again and packing them takes time, so neither is done where nothing can be gained.
+    // Rereading and packing the texts is slow, so skip it where it cannot help.
     let with = |detail| changes_texts(report, detail).then(|| of(session, report, notes, detail).parcel);
     let brief = with(Detail::ReportSummary);
     let measured = brief.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
@@ -90,17 +90,17 @@ fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload)
     shorter.map(|(it, _)| input(it.clone(), Detail::ReportSummary))
 }
 
-/// Whether a parcel begins with all texts of another, so that its link cannot be shorter.
+/// Whether a payload starts with all the texts of another, so that its link cannot be shorter.
 fn includes(parcel: &Payload, other: &Payload) -> bool {
     parcel.texts.starts_with(&other.texts)
 }
 
-/// For a file, whose length does not matter.
+/// The content of a shared file, which has no size limit.
 pub fn for_file(session: &Session, report: &Report, notes: &Notes, hide: HideOptions) -> ShareInput {
     of(session, report, notes, Detail::Whole).hidden(session, report, hide)
 }
 
-/// The pseudonyms for the names of all clusters of a report: the same ones every time.
+/// Deterministic pseudonyms for the names in all clusters of a report.
 pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
     let mut names = Names::default();
     for (cluster, _) in report.clusters() {
@@ -120,7 +120,7 @@ pub fn aliases(report: &Report, hide: HideOptions) -> Aliases {
 }
 
 impl ShareInput {
-    /// The same with pseudonyms, and a list of what was hidden.
+    /// Applies the pseudonyms and lists what was replaced.
     fn hidden(mut self, session: &Session, report: &Report, hide: HideOptions) -> Self {
         self.replaced = masked_secrets(session);
         if hide == HideOptions::default() {
@@ -147,7 +147,7 @@ fn of(session: &Session, report: &Report, notes: &Notes, detail: Detail) -> Shar
     ShareInput { parcel: link::parcel(report, notes, detail, |visit| session.walk(visit)), detail, replaced: Vec::new() }
 }
 
-/// The report that a parcel gives where it is opened.
+/// The report that the recipient of a payload will see.
 fn opened(parcel: &Payload) -> Report {
     let mut session = Session::default();
     let notes = Notes::read(&parcel.notes, link::NAME);
@@ -159,7 +159,7 @@ fn opened(parcel: &Payload) -> Report {
     opened
 }
 
-/// Whether two diagnoses say the same of what is wrong. Notes on what is well may differ.
+/// Whether two diagnoses report the same faults. Informational findings may differ.
 fn same(one: &Diagnosis, other: &Diagnosis) -> bool {
     let said = |it: &Diagnosis| {
         let wrong = it.findings.iter().filter(|finding| finding.severity > Severity::Info);

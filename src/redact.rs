@@ -1,10 +1,10 @@
-//! What must not be shown or handed on: text → the same text with the recognised secrets replaced. Knows the shapes of secrets and of kubectl's formats as text, no cluster and no parser.
+//! Masks secrets in text. Works on the text alone, without the parsers or the cluster model.
 //!
 //! ```text
 //! password: aHVudGVyMg==      →  password: <redacted>
 //! postgres://app:hunter2@db   →  postgres://app:<redacted>@db
 //! ```
-//! The number of lines, the keys and the format stay, so that the reader reads the masked text as it reads the other.
+//! Line count, keys and format are preserved, so masked text parses like the original.
 
 mod addresses;
 pub mod aliases;
@@ -38,7 +38,7 @@ use std::borrow::Cow;
 use crate::redact::hit::{Finds, Found, Secret};
 use crate::redact::scan::Scan;
 
-/// What stands in the place of a secret.
+/// The replacement for a secret.
 pub const MASK: &str = "<redacted>";
 
 /// What replaces a value under `data` of a Secret that the API server cannot decode.
@@ -47,7 +47,7 @@ pub(crate) const NOT_BASE64: &str = "<redacted: not base64>";
 /// A masked text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Redacted {
-    /// The text, as many lines as before.
+    /// The text, with the same number of lines as the original.
     pub text: String,
     /// What was replaced, in order.
     pub hits: Vec<Found>,
@@ -66,7 +66,7 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     changed(key, value).map_or(Cow::Borrowed(value), Cow::Owned)
 }
 
-/// The masked value, where it holds a secret. Most hold none, which is soon seen: every string of a cluster comes by here.
+/// The masked value; `None` if it contains no secret. Called for every string of a cluster, so that case must be fast.
 pub fn changed(key: &str, value: &str) -> Option<String> {
     if value.len() < 2 {
         return None;
@@ -92,7 +92,7 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
     }
 }
 
-/// Whether the name of an environment variable says that its value is a host: `DB_HOST`, `cartAddr`. Only then does a bare word stay.
+/// Whether the name of an environment variable implies a host: `DB_HOST`, `cartAddr`. Only then is a bare word left unmasked.
 pub(crate) fn is_host_variable(name: &str) -> bool {
     endpoints::names_host(name)
 }
@@ -108,12 +108,12 @@ pub(crate) fn key_of_named_value(item: &str, name: &str) -> String {
     if is_variable { format!("env.{name}") } else { name.to_owned() }
 }
 
-/// Whether an argument is a flag whose value, the next one, is a secret.
+/// Whether an argument is a flag that takes a secret as the next argument.
 fn is_flag(argument: &str) -> bool {
     argument.strip_prefix("--").is_some_and(|flag| keys::secret_of_key(flag).is_some())
 }
 
-/// A piece of a text that begins at the byte `from` of it, with what was found there replaced.
+/// Masks a piece of a text. `from` is its offset in the whole text, which `found` refers to.
 pub fn masked<'a>(piece: &'a str, from: usize, found: &[Found]) -> Cow<'a, str> {
     let to = from + piece.len();
     let first = found.partition_point(|it| it.to as usize <= from);

@@ -1,4 +1,4 @@
-//! All that one analysis yields; what the page shows and the terminal prints.
+//! The result of an analysis, as the page and the terminal program show it.
 
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +12,7 @@ use crate::parse::describe::reading::description_of;
 use crate::parse::format::MatchCertainty;
 use crate::parse::table::reading::NO_HEADER;
 
-/// The format of what the user answered in a word; its one row is a yes.
+/// The format of a yes-or-no answer from the user. A row count of 1 means yes.
 pub const ANSWER: &str = "answer";
 /// The name of a source that represents what was not read. Its problem says why reading stopped.
 pub(crate) const UNREAD_REST: &str = "…";
@@ -22,20 +22,20 @@ pub(crate) const UNREAD_REST: &str = "…";
 pub struct Report {
     /// What was read, input by input, in the order given.
     pub sources: Vec<SourceReport>,
-    /// The cluster.
+    /// The selected cluster.
     pub cluster: Cluster,
-    /// What is wrong with it.
+    /// Its diagnosis.
     pub diagnosis: Diagnosis,
-    /// Further clusters that the text shows, each with what is wrong with it.
+    /// The other clusters in the input, each with its diagnosis.
     pub others: Vec<(Cluster, Diagnosis)>,
-    /// The place of `cluster` among all of them; that with most objects has the first.
+    /// The index of `cluster` in [`Self::clusters`].
     pub shown: usize,
 }
 
 /// What was read from one input.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SourceReport {
-    /// Which input it is, or came in: an archive holds many.
+    /// The index of the input that contains it. An archive contains many sources.
     pub input: usize,
     /// File name, or the name the page gave a paste.
     pub name: String,
@@ -45,7 +45,7 @@ pub struct SourceReport {
     pub lines: u32,
     /// The blocks found, in order; they do not overlap.
     pub blocks: Vec<BlockReport>,
-    /// Why nothing of it could be used, where that is so.
+    /// Why none of it could be used, if that is the case.
     pub problem: Option<Phrase>,
 }
 
@@ -61,7 +61,7 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
     sources.iter().filter_map(SourceReport::stop_notice)
 }
 
-/// What one block was taken for.
+/// How one block of text was interpreted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockReport {
     /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`, `top`, `answer` or `unknown`.
@@ -70,7 +70,7 @@ pub struct BlockReport {
     pub resource: Option<String>,
     /// The command, as seen in the text.
     pub command: Option<String>,
-    /// The same with the context and the namespace that were chosen before it.
+    /// The command with the context and namespace that were selected before it.
     pub whole: Option<String>,
     /// Namespace of its objects; `*` = all, `None` = unknown.
     pub namespace: Option<String>,
@@ -78,9 +78,9 @@ pub struct BlockReport {
     pub lines: (u32, u32),
     /// Objects, rows, events or lines, by format.
     pub rows: u32,
-    /// What it was taken for, in words: "26 pods".
+    /// A description of the content, such as "26 pods".
     pub taken_for: Phrase,
-    /// How surely.
+    /// How certain the format detection is.
     pub sure: MatchCertainty,
     /// Lines that were not understood.
     pub issues: Vec<IssueReport>,
@@ -96,21 +96,21 @@ pub struct IssueReport {
 }
 
 impl IssueReport {
-    /// Whether the line was read all the same, and only its header is missing.
+    /// Whether the line was parsed anyway, and only its header is missing.
     pub fn is_read(&self) -> bool {
         self.message == NO_HEADER.phrase()
     }
 }
 
 impl Report {
-    /// All clusters, that with most objects first.
+    /// All clusters, starting with the one that has the most objects.
     pub fn clusters(&self) -> Vec<(&Cluster, &Diagnosis)> {
         let mut all: Vec<_> = self.others.iter().map(|(cluster, diagnosis)| (cluster, diagnosis)).collect();
         all.insert(self.shown.min(all.len()), (&self.cluster, &self.diagnosis));
         all
     }
 
-    /// Puts another cluster in the place of the one shown, by its place among all; the first where there is none so far down.
+    /// Selects a cluster by its index in [`Self::clusters`], or the first if the index is out of range.
     pub fn select_cluster(&mut self, at: usize) {
         let at = if at <= self.others.len() { at } else { 0 };
         let shown = (std::mem::take(&mut self.cluster), std::mem::take(&mut self.diagnosis));

@@ -1,4 +1,4 @@
-//! One sitting: inputs come and go, and every analysis looks at all of them.
+//! A session holds the user's inputs and analyses them together.
 
 mod masked;
 mod progress;
@@ -40,7 +40,7 @@ use crate::session::progress::{Callback, Progress};
 use crate::session::reading::{Reading, Scheduler, Sequential};
 use crate::session::text::Settings;
 
-/// The inputs of a sitting.
+/// A set of inputs, with the user's corrections and dismissals.
 #[derive(Default)]
 pub struct Session {
     inputs: Vec<Input>,
@@ -65,22 +65,22 @@ struct Input {
 }
 
 impl Session {
-    /// A session that can read GB18030 by the decoder given.
+    /// A session that decodes GB18030 with the given decoder.
     pub fn with_gb18030(make: MakeGb18030) -> Self {
         Self { gb18030: Some(make), ..Self::default() }
     }
 
-    /// Takes its texts for what somebody pastes one after the other: what a newer list leaves out is over.
+    /// Treats the inputs as successive pastes: an object that a newer list omits no longer exists.
     pub fn follow(&mut self) {
         self.successive = true;
     }
 
-    /// An empty one that reads as this one does.
+    /// An empty session with the same decoder.
     pub fn another(&self) -> Self {
         Self { gb18030: self.gb18030, ..Self::default() }
     }
 
-    /// Has its sources numbered from there on, so that a place in them is none in those of another session.
+    /// Numbers the sources from `first`, so that their spans do not collide with those of another session.
     pub fn number_from(&mut self, first: u32) {
         self.first = first;
     }
@@ -96,22 +96,22 @@ impl Session {
         self.add_origin(name, Box::new(bytes));
     }
 
-    /// Adds one input that is read where it lies.
+    /// Adds an input that is read on demand instead of being held in memory.
     pub fn add_origin(&mut self, name: &str, origin: Box<dyn Origin>) {
         self.inputs.push(Input { name: name.to_owned(), origin });
     }
 
-    /// What the user says of blocks, in place of what was said before.
+    /// Replaces the user's corrections of how blocks are parsed.
     pub fn correct(&mut self, corrections: Vec<Correction>) {
         self.corrections = corrections;
     }
 
-    /// What the user has dismissed, in place of what was before.
+    /// Replaces the user's dismissals.
     pub fn dismiss(&mut self, dismissals: Vec<Dismissal>) {
         self.dismissals = dismissals;
     }
 
-    /// Judges anew what was read, after something was dismissed or taken back.
+    /// Diagnoses the clusters of a report again, after the dismissals have changed.
     pub fn judge(&self, report: &mut Report) {
         report.diagnosis = self.diagnose(&report.cluster, &report.sources);
         for (cluster, diagnosis) in &mut report.others {
@@ -119,13 +119,13 @@ impl Session {
         }
     }
 
-    /// What identifies each text: its name and a digest of it.
+    /// The name and the content hash of each text.
     pub fn texts(&self) -> Vec<(String, u64)> {
         self.sources.iter().map(|it| (it.name.clone(), it.digest)).collect()
     }
 
-    /// The texts that an input gave, every secret masked, each with its path in the archive that it is, if it is one; `None` where one
-    /// was too large to be held or was not read. What was no text is left out.
+    /// The masked texts of an input, each with its path if the input is an archive. Files that are not text are omitted. `None` if a text
+    /// was too large to keep or was not read.
     pub fn held(&self, input: usize) -> Option<Vec<(Option<&str>, Cow<'_, str>)>> {
         let archive = &self.inputs.get(input).filter(|_| self.stopped_at.is_none_or(|at| input < at))?.name;
         let texts = self.sources.iter().filter(|it| it.input == input && it.problem.is_none());
@@ -136,7 +136,7 @@ impl Session {
         held.collect()
     }
 
-    /// Forgets every input.
+    /// Removes all inputs and corrections.
     pub fn clear(&mut self) {
         self.inputs.clear();
         self.corrections.clear();
@@ -144,10 +144,10 @@ impl Session {
         self.sources.clear();
     }
 
-    /// Reads all inputs and judges what they show. Total: any bytes give a report.
+    /// Reads and diagnoses all inputs. Never fails: any bytes produce a report.
     pub fn analyze(&mut self) -> Report {
         let (builder, sources) = self.read();
-        // By number: those before the first are of no text here.
+        // Indexed by source id. Ids below `first` belong to another session.
         let digests: Vec<u64> = (0..self.first).map(|_| 0).chain(self.sources.iter().map(|it| it.digest)).collect();
         let unread_lines = unread_lines(&sources);
         let mut clusters = builder.clusters(&digests).into_iter().map(|mut cluster| {
@@ -160,7 +160,7 @@ impl Session {
         Report { sources, cluster, diagnosis, others, shown: 0 }
     }
 
-    /// Reads all inputs: what they say, and what each block was taken for.
+    /// Parses all inputs. Returns the model builder and a report on each source.
     pub fn read(&mut self) -> (Builder, Vec<SourceReport>) {
         #[cfg(not(target_arch = "wasm32"))]
         let threads = workers::available();
@@ -205,7 +205,7 @@ impl Session {
         if from >= to {
             return Vec::new();
         }
-        // The last line before `from` whose place is known.
+        // The nearest indexed line at or before `from`.
         let step = (from - 1) / STEP;
         let known = step * STEP + 1;
         let start = source.index.get(step as usize).copied().unwrap_or_default() as usize;
@@ -216,12 +216,12 @@ impl Session {
         lines.into_iter().map(|(at, line)| masked(&line, at, self.secrets(source)).into_owned()).collect()
     }
 
-    /// The secrets that each text holds, counted. Looks for them, if that was not done yet.
+    /// The number of secrets in each text, by kind. Scans the texts if necessary.
     pub fn tallies(&self) -> Vec<Vec<Tally>> {
         self.sources.iter().map(|it| tally(self.secrets(it))).collect()
     }
 
-    /// The secrets of a text. They are looked for when the first of its lines is to be shown: reading does not wait for that.
+    /// The secrets of a text. The scan is deferred until a line is needed, so that it does not slow down reading.
     fn secrets<'a>(&self, source: &'a Source) -> &'a [Found] {
         source.secrets.get_or_init(|| {
             if let Some(text) = &source.text {
@@ -283,7 +283,7 @@ fn block_report(read: Block) -> BlockReport {
     let mut part = read.part;
     let command = read.command.map(|typed| {
         let shown = redact::value("", &typed).into_owned();
-        // What is said of a line may quote the command.
+        // An issue's message may quote the command.
         for issue in part.issues.iter_mut().filter(|_| shown != typed) {
             for text in [&mut issue.message.en, &mut issue.message.zh] {
                 *text = text.replace(&typed, &shown);
@@ -312,7 +312,7 @@ fn empty() -> Phrase {
     )
 }
 
-/// Where no block was understood: the best reason that a block gives, else what to run instead.
+/// If no block was recognised, the most specific reason, or else advice on what to run.
 fn nothing_known(blocks: &[BlockReport], lines: u32) -> Option<Phrase> {
     if blocks.iter().any(|block| block.format != "unknown") {
         return None;

@@ -1,15 +1,13 @@
-//! The two languages of the product and the texts that exist in both.
-//! A leaf: knows nothing of Kubernetes. A text with one language missing does not compile.
+//! Text in English and Chinese. A text that lacks one of the two does not compile.
 
 use std::fmt::{self, Display, Formatter};
 use std::str::Split;
 
 use serde::{Deserialize, Serialize};
 
-/// A language the page speaks.
+/// A supported language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Lang {
-    /// English.
     #[default]
     En,
     /// Simplified Chinese (简体中文).
@@ -17,7 +15,7 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// Both, in the order in which the page offers them.
+    /// All languages, in the order of the language menu.
     pub const ALL: [Self; 2] = [Self::En, Self::Zh];
 
     /// The BCP 47 tag, as for the `lang` attribute.
@@ -28,7 +26,7 @@ impl Lang {
         }
     }
 
-    /// The language of a BCP 47 tag such as `zh-Hans-CN` or `en_US`; `None` if the page does not speak it.
+    /// The language of a BCP 47 tag such as `zh-Hans-CN` or `en_US`; `None` if it is not supported.
     pub fn from_tag(tag: &str) -> Option<Self> {
         let primary = tag.split(['-', '_']).next().unwrap_or_default();
         match primary.to_ascii_lowercase().as_str() {
@@ -39,13 +37,12 @@ impl Lang {
     }
 }
 
-/// A fixed text in both languages; made by [`text!`](crate::text!). One string with a mark between them: with two, every text
-/// of the page would need a second address and length, which compress badly.
+/// A fixed text in both languages, created by [`text!`](crate::text!). Stored as one string with a separator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Text(&'static str);
 
 impl Text {
-    /// Both languages, as the macro joins them.
+    /// Wraps the joined string that the macro produces.
     pub const fn joined(both: &'static str) -> Self {
         Self(both)
     }
@@ -68,14 +65,14 @@ impl Text {
         parted(self.0).1
     }
 
-    /// The same as an owned phrase.
+    /// Converts to an owned phrase.
     pub fn phrase(self) -> Phrase {
         let (en, zh) = parted(self.0);
         Phrase { en: en.to_owned(), zh: zh.to_owned() }
     }
 }
 
-/// Between the parts that the macros join.
+/// Separates the parts that the macros join.
 const MARK: char = '\u{1f}';
 
 fn parted(both: &str) -> (&str, &str) {
@@ -85,7 +82,6 @@ fn parted(both: &str) -> (&str, &str) {
 /// A text with values filled in, in both languages; made by [`phrase!`](crate::phrase).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Phrase {
-    /// English.
     pub en: String,
     /// 简体中文.
     pub zh: String,
@@ -100,8 +96,7 @@ impl Phrase {
         }
     }
 
-    /// Two templates and the names of the values, joined, with `{name}` replaced by the value of that name; what
-    /// [`phrase!`](crate::phrase) expands to.
+    /// Fills in a template; [`phrase!`](crate::phrase) expands to this. `joined` holds the two templates, then the names of `values`.
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
         let mut parts = joined.split(MARK);
         let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
@@ -153,7 +148,7 @@ fn push_inflected(out: &mut String, mut words: &str, is_singular: bool) {
     out.push_str(words);
 }
 
-/// A number as both languages write it: with commas between the thousands from five digits on, `8000`, `65,301`.
+/// Formats a number with thousands separators if it has five digits or more: `8000`, `65,301`.
 pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     if digits.len() < 5 {
@@ -169,7 +164,7 @@ pub fn thousands(number: u64) -> String {
     out
 }
 
-/// So that a phrase can be a value of another one: `{}` is English, `{:#}` 中文.
+/// Lets a phrase be a value in another phrase: `{}` is English, `{:#}` is Chinese.
 impl Display for Phrase {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         f.write_str(if f.alternate() { &self.zh } else { &self.en })
@@ -206,7 +201,7 @@ macro_rules! phrase {
     }};
 }
 
-/// Two literals as one, and the names of their values, with the mark that parts them again.
+/// Joins two literals and the names of their values with the separator.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! both {

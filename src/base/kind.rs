@@ -1,4 +1,4 @@
-//! The kinds of objects, with the names kubectl accepts for them. One list.
+//! Kubernetes object kinds, with the names that kubectl accepts for them.
 
 use std::fmt;
 
@@ -18,8 +18,8 @@ macro_rules! kinds {
             /// The built-in kinds.
             pub const BUILT_IN: &'static [Self] = &[$(Self::$variant),*];
 
-            /// The kind behind a resource name, plural, short name or CamelCase kind, in any case, perhaps with its group
-            /// (`deployments.apps`). Another group's kind of the same name is another kind: `nodes.longhorn.io`.
+            /// Parses a resource name, short name or kind, ignoring case. A group may follow (`deployments.apps`); a third-party group
+            /// makes it a custom kind (`nodes.longhorn.io`).
             pub fn parse(name: &str) -> Self {
                 let lower = name.to_ascii_lowercase();
                 let (bare, group) = lower.split_once('.').unwrap_or((&lower, ""));
@@ -63,7 +63,7 @@ macro_rules! kinds {
     (@scope cluster) => { false };
 }
 
-/// Custom kinds of more than one word: a resource is called in small letters, its object as it calls itself.
+/// Well-known custom kinds of several words, whose capitalisation cannot be derived from the lowercase resource name.
 const CUSTOM: &[&str] = &[
     "AnalysisRun",
     "AppProject",
@@ -126,8 +126,8 @@ const CUSTOM: &[&str] = &[
     "VolumeSnapshotContent",
 ];
 
-/// The name that objects of a custom kind give themselves, of that or of the resource: `certificates.cert-manager.io` → `Certificate`.
-/// Where Kubernetes has a kind of that name, the group belongs to it: `nodes.longhorn.io`.
+/// Derives a custom kind from its resource name: `certificates.cert-manager.io` → `Certificate`. The group is kept if the name clashes with
+/// a built-in kind: `nodes.longhorn.io`.
 fn custom(name: &str, bare: &str) -> String {
     let built_in = name.len() > bare.len() && !matches!(Kind::parse(bare), Kind::Other(_));
     if built_in || bare.is_empty() || !bare.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit()) || name.contains([' ', '/']) {
@@ -144,7 +144,7 @@ fn custom(name: &str, bare: &str) -> String {
     known.map_or_else(capital, |it| (*it).to_owned())
 }
 
-/// Whether an API group is of Kubernetes itself: `apps`, `v1.apps`, `networking.k8s.io`.
+/// Whether an API group is built into Kubernetes: `apps`, `v1.apps`, `networking.k8s.io`.
 fn is_own_group(group: &str) -> bool {
     let versioned =
         |(first, _): &(&str, &str)| first.starts_with('v') && first.as_bytes().get(1).copied().is_some_and(|it| it.is_ascii_digit());
@@ -210,7 +210,7 @@ kinds! {
     Cluster "clusters" [] cluster;
 }
 
-/// Whether an API group is none of Kubernetes' own: Knative has Services, Longhorn has Nodes. A version may stand before it.
+/// Whether an API group, optionally preceded by a version, is third-party. Kind names can clash: Knative has Services, Longhorn has Nodes.
 pub fn is_foreign(group: &str) -> bool {
     let group =
         group.split_once('.').filter(|(version, _)| version.starts_with("v1") || version.starts_with("v2")).map_or(group, |it| it.1);

@@ -1,4 +1,6 @@
-//! Sorting, maps and sets that are compiled once for all types. A leaf: knows nothing.
+//! Maps and sets stored as sorted vectors, and sorting helpers.
+//!
+//! Unlike `BTreeMap` and `BTreeSet`, they give access by position, and they appear in released signatures.
 
 use std::cmp::Ordering;
 
@@ -8,7 +10,7 @@ pub use crate::base::order::set::Set;
 mod map;
 mod set;
 
-/// Sorts stably by a comparison.
+/// A stable sort that accepts a comparison which is not a total order. `slice::sort_by` may panic on one.
 pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) {
     if items.len() < 2 {
         return;
@@ -17,7 +19,7 @@ pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
         (Some(a), Some(b)) => compare(a, b),
         _ => Ordering::Equal,
     });
-    // order[new] = old; each swap puts one item into its place.
+    // `order[new] = old`. Each swap moves one item to its final position.
     let mut order = order;
     for at in 0..order.len() {
         let mut from = order.get(at).copied().unwrap_or(at);
@@ -31,7 +33,7 @@ pub fn sort_by<T>(items: &mut [T], mut compare: impl FnMut(&T, &T) -> Ordering) 
     }
 }
 
-/// How a text begins, as a number of the same order: tells most texts apart without a look at them, which lie far apart in memory.
+/// The first 16 bytes as a sort key. It decides most comparisons without a cache miss on the string itself.
 pub fn beginning(text: &str) -> u128 {
     beginning_of_bytes(text.as_bytes())
 }
@@ -55,12 +57,12 @@ pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, Ord::cmp);
 }
 
-/// A set of some items.
+/// Collects items into a [`Set`].
 pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
     items.into_iter().collect()
 }
 
-/// Positions `0..len` in sorted order, by merging runs of doubling length.
+/// Merge-sorts the indices `0..len`.
 fn order(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut sorted: Vec<usize> = (0..len).collect();
     let mut width = 1;
@@ -68,7 +70,7 @@ fn order(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<u
         let mut merged = Vec::with_capacity(len);
         for pair in sorted.chunks(width * 2) {
             let (mut left, mut right) = pair.split_at(width.min(pair.len()));
-            // Runs that follow each other already need no merging.
+            // Runs that are already in order need no merging.
             let mixed = matches!((left.last(), right.first()), (Some(a), Some(b)) if compare(*a, *b) == Ordering::Greater);
             while let (true, [a, after_a @ ..], [b, after_b @ ..]) = (mixed, left, right) {
                 if compare(*b, *a) == Ordering::Less {

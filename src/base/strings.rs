@@ -18,7 +18,7 @@ pub fn without_generated(name: &str, of_pod: bool) -> &str {
     without(name, 8, 10)
 }
 
-/// Whether a word in small letters is part of a text, whatever the case of its letters. Does not allocate for ASCII.
+/// Whether `text` contains the lowercase `word`, ignoring case. Does not allocate for ASCII.
 pub fn contains_word(text: &str, word: &str) -> bool {
     if !text.is_ascii() {
         return text.to_lowercase().contains(word);
@@ -44,7 +44,7 @@ pub fn truncate(text: &str, chars: usize) -> String {
     short
 }
 
-/// Cuts a line to about `most` bytes: a longer one keeps its beginning and more of its end.
+/// Shortens a line to about `most` bytes by cutting out its middle. Keeps twice as much of the end as of the start.
 pub fn shorten(line: &str, most: usize) -> String {
     let boundary = |mut at: usize| {
         while !line.is_char_boundary(at) {

@@ -1,4 +1,6 @@
-//! Instants and durations as kubectl prints them. A leaf: no clock is read anywhere.
+//! Timestamps and durations as kubectl prints them. Never reads the system clock.
+//!
+//! Hand-written because only two fixed layouts occur and they are on the hot path; a property test compares the results with chrono.
 
 use serde::{Deserialize, Serialize};
 
@@ -17,7 +19,7 @@ impl Stamp {
     /// Reads RFC 3339 (`2025-03-06T10:41:13.37+08:00`) or RFC 1123 with zone (`Thu, 20 Nov 2025 11:21:30 +0800`, as describe prints):
     /// the two forms that Kubernetes writes.
     pub fn parse(text: &str) -> Option<Self> {
-        // `2025-03-06T10:41:13Z`: an object has a dozen of them.
+        // Fast path for `2025-03-06T10:41:13Z`, which occurs a dozen times per object.
         let &[y1, y2, y3, y4, b'-', m1, m2, b'-', d1, d2, b'T', h1, h2, b':', n1, n2, b':', s1, s2, b'Z'] = text.as_bytes() else {
             return Self::of_any(text.trim());
         };
@@ -211,7 +213,7 @@ mod tests {
     }
 
     proptest! {
-        /// chrono, which the page does not carry, is the judge.
+        /// Uses chrono as the reference.
         #[test]
         fn dates_are_those_of_chrono(seconds in -60_000_000_000i64..250_000_000_000, hours in -12i32..14) {
             let at = chrono::DateTime::from_timestamp(seconds, 0).unwrap();

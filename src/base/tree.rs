@@ -1,11 +1,10 @@
-//! JSON and YAML text as a tree whose every value knows where it stands.
+//! JSON and YAML parsed into a tree in which every value has a source position.
 //!
-//! Every byte of a large input passes through it. Knows nothing of Kubernetes.
-//! The page is compiled for size, where `#[inline]` alone is no reason to inline: `always` reads JSON twice as fast there. Bytes are matched
-//! with patterns for the same reason: `==` between options and slices is a call, which compares byte by byte.
+//! Not serde, which drops the positions needed to quote evidence and rejects a truncated or hand-edited paste as a whole.
 //!
-//! Deserialising into structures would lose the place of each value, which Porthole needs to quote the line that proves a fact,
-//! and fails as a whole where a paste is cut or was edited by hand. A tree keeps what was read so far.
+//! Every byte of a large input passes through here. The page is optimised for size, where plain `#[inline]` is often ignored;
+//! `#[inline(always)]` doubles the speed of JSON parsing there. For the same reason bytes are matched with patterns: `==` on options and
+//! slices compiles to a call.
 #![expect(clippy::inline_always, reason = "see above")]
 
 pub mod bytes;

@@ -11,7 +11,7 @@ pub fn reveal_hidden(text: &str) -> String {
     shown
 }
 
-/// The same for the page, where tabs and line breaks are harmless.
+/// Like [`reveal_hidden`], but keeps tabs and line breaks, which are harmless on the page.
 pub fn reveal_for_page(text: &str) -> String {
     let mut shown = String::with_capacity(text.len());
     for c in text.chars() {
@@ -20,7 +20,7 @@ pub fn reveal_for_page(text: &str) -> String {
     shown
 }
 
-/// Adds one character, or the sign for it.
+/// Appends a character, or a visible symbol for it.
 pub fn push(shown: &mut String, c: char) {
     match c {
         // Unicode has a symbol for each.

@@ -1,13 +1,12 @@
-//! Words about Porthole itself and the software that it contains; the terminal program says them, too.
+//! The "About" texts, shared by the page and the terminal program.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Heading, and the button that leads to it.
+/// The heading, and the label of the button that opens it.
 pub const HEADING: Text = text!("About Porthole", "关于 Porthole");
-/// At the end of the first screen, the way there.
+/// The link at the bottom of the start screen.
 pub const LICENCES: Text = text!("About Porthole and its licences", "关于 Porthole 及许可证");
-/// What it is.
 pub const WHAT: Text = text!(
     "Porthole reads kubectl output and shows what is wrong with a Kubernetes cluster, why, and what to do next. It sends nothing anywhere.",
     "Porthole 读取 kubectl 的输出，指出 Kubernetes 集群哪里出了问题、原因是什么，以及接下来该做什么。它不会向任何地方发送数据。",
@@ -18,7 +17,7 @@ pub const OTHERS: Text = text!("Third-party licences", "第三方许可证");
 pub const OTHERS_WHY: Text =
     text!("Porthole contains the following open-source software.", "Porthole 包含以下开源软件。许可证与版权声明保留英文原文。");
 
-/// Its version and its own licence.
+/// The version, copyright and licence.
 pub fn version() -> Phrase {
     phrase!(
         "Version {version}. Copyright © 2026 The Porthole authors. Licensed under MIT or Apache-2.0, at your option.",

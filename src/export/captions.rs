@@ -1,4 +1,4 @@
-//! Captions → words, in both languages. Pure; knows no DOM.
+//! The text of diagram captions, in both languages.
 
 use crate::base::i18n::{Lang, Phrase, Text, thousands};
 use crate::base::kind::Kind;
@@ -14,7 +14,7 @@ use crate::model::part::Section;
 use crate::model::products;
 use crate::{phrase, text};
 
-/// A caption in the reader's language. What a paste hides in it is seen.
+/// A caption in the user's language, with hidden characters made visible.
 pub fn caption_text(caption: &Caption, lang: Lang) -> String {
     reveal_for_page(phrase_of(caption).get(lang))
 }
@@ -86,7 +86,7 @@ fn phrase_of(caption: &Caption) -> Phrase {
     }
 }
 
-/// Captions of the picture of all nodes.
+/// Captions of the nodes view.
 fn of_nodes(caption: &Caption) -> Phrase {
     match caption {
         Caption::NodesReady(n, ready) => nodes_ready(*n, *ready),
@@ -113,7 +113,7 @@ fn of_nodes(caption: &Caption) -> Phrase {
     }
 }
 
-/// Captions of the pictures of workloads and of traffic.
+/// Captions of the workloads and traffic views.
 fn of_objects(caption: &Caption) -> Phrase {
     match caption {
         Caption::Fold(true) => text!("collapsed", "已折叠").phrase(),
@@ -179,7 +179,7 @@ fn grouped(n: u32) -> String {
     thousands(u64::from(n))
 }
 
-/// The quorum in two parts: who lives, and what that allows.
+/// The etcd quorum in two parts: how many members are alive, and how many more can fail.
 pub fn quorum(caption: &Caption) -> (Phrase, Phrase) {
     let Caption::Quorum { members, alive, needed, spare } = caption else { return Default::default() };
     (

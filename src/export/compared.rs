@@ -112,7 +112,7 @@ impl Composer<'_> {
         }
     }
 
-    /// The note for a line: its text, and what it shows.
+    /// The note for a quoted line: which side it is from, and what it shows.
     fn noted(&self, it: &Evidence, side: Text) -> String {
         let between = match self.lang {
             Lang::En => ": ",

@@ -1,5 +1,5 @@
-//! [`Report`] → [`Block`]s in one language: incidents first, then notes, then what was read and what it does not cover.
-//! Decides on order and length; does not know how a block looks.
+//! [`Report`] → [`Block`]s in one language: incidents, then notes, then what was read and what it does not cover. Decides order and length,
+//! but not formatting.
 
 mod background;
 pub mod summary;
@@ -28,7 +28,7 @@ use crate::report::{BlockReport, Report, SourceReport, has_output_of};
 
 /// Quoted lines for one finding of an incident.
 const MOST_QUOTES: usize = 6;
-/// Effects of one rule with reason and evidence; of further ones only the statement follows.
+/// Maximum number of consecutive effects of one rule that get a reason and evidence. Further ones only get their title.
 const MOST_ALIKE: usize = 3;
 /// Quoted lines for one note.
 const MOST_QUOTES_OF_A_NOTE: usize = 2;

@@ -1,5 +1,4 @@
-//! A report in one language, as a sequence of plain blocks that every renderer takes.
-//! Does not know how a block looks.
+//! A format-independent report: a sequence of blocks in one language.
 
 use crate::diagnose::finding::Severity;
 
@@ -10,16 +9,14 @@ pub enum Block {
     Title(String),
     /// Begins an incident or a section.
     Heading {
-        /// Its rank; `None` for a section.
+        /// The severity of the incident; `None` for a section.
         severity: Option<Severity>,
-        /// Its text.
         text: String,
     },
     /// A small heading inside a section.
     Label(String),
     /// What a finding says, with its rule and confidence.
     Statement {
-        /// Its rank.
         severity: Severity,
         /// One line; empty if the heading above says it.
         text: String,
@@ -32,7 +29,6 @@ pub enum Block {
     Item {
         /// 0 for the list itself, 1 for a list inside it.
         depth: usize,
-        /// Its text.
         text: String,
     },
     /// Lines of the user's text that prove the statement above.

@@ -7,7 +7,7 @@ use crate::export::xml::xml;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Edge, Health, Part, Scene, Shape};
 
-/// How many squares are drawn. If there are more, only their number is shown.
+/// Maximum number of squares drawn. If there are more, only their count is shown.
 const MOST_CELLS: usize = 2_000;
 
 /// The document.

@@ -1,4 +1,4 @@
-//! What a line says: who talks to whom, what for, and to which port. Pure; knows no DOM.
+//! Describes the edges of a diagram: which component connects to which, why, and on which port.
 
 use crate::base::i18n::{Lang, Phrase};
 use crate::export::captions::caption_text;
@@ -29,7 +29,7 @@ pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
     Phrase { en: format!("{}; {}", what.en, port.en), zh: format!("{}；{}", what.zh, port.zh) }
 }
 
-/// The whole of it; nothing for a line that only shows what belongs together.
+/// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
     let purpose = caption_text(edge.purpose.as_ref()?, lang);
     let end = |id: &PartId| scene.parts.iter().find(|it| it.id == *id).map(|it| name(scene, it, lang));
@@ -50,18 +50,18 @@ fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
     node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
 }
 
-/// The line at a point, with some reach to both sides.
+/// The index of the edge within `reach` of a point.
 pub fn line_at(scene: &Scene, at: Point, reach: f32) -> Option<usize> {
     let near = |a: Point, b: Point| {
         let inside = |at: f32, a: f32, b: f32| at >= a.min(b) - reach && at <= a.max(b) + reach;
         inside(at.x, a.x, b.x) && inside(at.y, a.y, b.y)
     };
-    // Lines run upright or level: the box around a stretch is the stretch.
+    // Segments are horizontal or vertical, so testing the bounding box is exact.
     let passes = |edge: &Edge| edge.points.windows(2).any(|pair| matches!(pair, [a, b] if near(*a, *b)));
     scene.edges.iter().position(|it| it.purpose.is_some() && passes(it))
 }
 
-/// The lines that begin or end at a part, in words.
+/// The descriptions of the edges that start or end at a part.
 pub fn lines_of(scene: &Scene, part: &PartId, lang: Lang) -> Vec<String> {
     let own = scene.edges.iter().filter(|it| it.from == *part || it.to == *part);
     own.filter_map(|it| line(scene, it, lang)).collect()

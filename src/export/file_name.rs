@@ -1,4 +1,4 @@
-//! Names of exported files. A date in a name comes from the text.
+//! Names of exported files.
 
 use crate::base::visible::hides;
 

@@ -1,4 +1,4 @@
-//! The guided lesson and the work sheet as blocks, for a terminal or a printer.
+//! The guided lesson and the worksheet as blocks, for a terminal or a printer.
 
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::diagnose::finding::{Evidence, Place};
@@ -12,7 +12,7 @@ const SHEET: Text = text!("Worksheet", "练习题");
 const KEY: Text = text!("Worksheet with answers", "练习题（附答案）");
 const COVERED: Text = text!("Hidden until revealed", "先遮住，问过再揭示");
 
-/// The steps, with the trainer's notes and what is covered.
+/// The steps, with the trainer's notes and the hidden answers.
 pub fn steps(steps: &[Step], lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     let minutes: u32 = steps.iter().map(|it| it.notes.minutes).sum();
     let title = phrase!(
@@ -53,7 +53,7 @@ pub fn steps(steps: &[Step], lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     out
 }
 
-/// The questions to be answered on paper; with the solutions, if wanted.
+/// The worksheet, with the answers if `key` is set.
 pub fn sheet(questions: &[Question], key: bool, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
     let mut out = vec![Block::Title(if key { KEY } else { SHEET }.get(lang).to_owned())];
     for (at, question) in questions.iter().enumerate() {

@@ -82,7 +82,7 @@ fn escape(text: &str) -> String {
             '<' => escaped.push_str("&lt;"),
             '>' => escaped.push_str("&gt;"),
             '&' => escaped.push_str("&amp;"),
-            // A zero-width space: no backslash stops GitHub from notifying a person.
+            // Insert a zero-width space, because a backslash does not stop GitHub from treating this as a mention.
             '@' => escaped.push_str("@\u{200B}"),
             '\\' | '`' | '*' | '_' | '[' | ']' | '|' | '~' | '$' => {
                 escaped.push('\\');

@@ -1,17 +1,17 @@
-//! Shared by the drawings for other programs: parts, their nesting and their text.
+//! The parts of a scene with their nesting and text, shared by the Mermaid and draw.io exporters.
 
 use crate::base::i18n::Lang;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::phrase;
 
-/// Turns a caption into words.
+/// Renders a caption as text.
 pub type CaptionText<'a> = &'a dyn Fn(&Caption) -> String;
 
-/// A scene by nesting.
+/// The parts of a scene as a tree.
 pub struct Outline<'a> {
     /// Its parts by their index in the scene, without meters and axis lines, which need the exact layout.
     pub parts: Vec<Option<&'a Part>>,
-    /// By part: the parts directly inside.
+    /// The direct children of each part.
     pub inside: Vec<Vec<usize>>,
 }
 

@@ -11,9 +11,9 @@ use crate::export::words;
 use crate::report::{Report, answered, stop_notices};
 use crate::{phrase, text};
 
-/// A longer line is cut: whoever wants more opens the link.
+/// Longer lines are truncated.
 const MOST: usize = 300;
-/// So much of what is hit, or works, is told.
+/// Number of sentences shown for the impact and for what still works.
 const TOLD: usize = 2;
 /// How many other incidents are named; the rest are counted.
 const MAX_OTHER_INCIDENTS: usize = 5;
@@ -25,7 +25,8 @@ const NEXT: Text = text!("Next", "下一步");
 /// A value that the text does not show. The summary leaves such rows out.
 pub const NOT_SHOWN: Text = text!("unknown", "未知");
 
-/// The incident at that place in the report, in up to five lines, and a line for each other one. Where there is no incident, the verdict.
+/// Summarises the incident with this index in up to five lines, plus one line for each other incident. Without incidents, gives the
+/// verdict.
 pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
     let diagnosis = &report.diagnosis;
     let lines = match diagnosis.incidents.get(incident) {
@@ -74,7 +75,7 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     lines
 }
 
-/// Text of a paste that calls nobody and steers nothing.
+/// Removes mentions and control characters from pasted text.
 fn plain(text: &str) -> String {
     printable(text, MOST).replace(" @", " @\u{200B}")
 }

@@ -1,8 +1,8 @@
-//! The words of a quoted line that prove something, and a line that is shortened around them, never through them.
+//! Highlights the significant words of a quoted line, and shortens long lines around them.
 
 use std::ops::Range;
 
-/// How states that tell of trouble end, or are written: whole words of a line.
+/// Suffixes of words that indicate an unhealthy state.
 const STATES: &[&str] = &[
     "BackOff",
     "Error",
@@ -31,7 +31,7 @@ const STATES: &[&str] = &[
     "panic:",
 ];
 
-/// How programs say that something did not work: from there to the end of the clause.
+/// Phrases that report a failure. The highlight extends to the end of the clause.
 const COMPLAINTS: &[&str] = &[
     "couldn't ",
     "could not ",
@@ -67,10 +67,10 @@ const COMPLAINTS: &[&str] = &[
 
 /// A longer line is shortened.
 const LONG: usize = 260;
-/// So much of it stays before the first telling word.
+/// Bytes of context kept before the first highlight.
 const BEFORE: usize = 60;
 
-/// The telling parts of a line, in order; they do not touch.
+/// The ranges to highlight, in order and without overlaps.
 pub fn highlights(line: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = words(line).filter(|at| line.get(at.clone()).is_some_and(is_state)).collect();
     let lower = line.to_ascii_lowercase();
@@ -78,7 +78,7 @@ pub fn highlights(line: &str) -> Vec<Range<usize>> {
         found.extend(lower.find(complaint).map(|at| clause(line, at, at + complaint.len())));
     }
     if found.is_empty() {
-        // A log in JSON says what it has to say in one field.
+        // Fall back to the message field of a JSON log line.
         found.extend(["\"msg\":\"", "\"message\":\""].iter().find_map(|field| {
             let from = line.find(field)? + field.len();
             Some(from..from + line.get(from..)?.find('"')?)
@@ -95,7 +95,7 @@ pub fn highlights(line: &str) -> Vec<Range<usize>> {
     apart
 }
 
-/// The line as pieces, those that tell marked; of a long one what stands around the first of them.
+/// Splits a line into pieces, each with whether it is highlighted. A long line is cut to the part around the first highlight.
 pub fn pieces(line: &str) -> Vec<(String, bool)> {
     let marks = highlights(line);
     let first = marks.first().map_or(0, |it| it.start);
@@ -140,20 +140,20 @@ fn is_state(word: &str) -> bool {
     STATES.iter().any(|it| word.ends_with(it)) || word.starts_with("OutOf") || unready() == Some(true)
 }
 
-/// To the end of the clause, but not through half of the line.
+/// Extends a match to the end of its clause, by at most 120 bytes.
 fn clause(line: &str, from: usize, to: usize) -> Range<usize> {
     let rest = line.get(to..).unwrap_or_default();
     let stop = [". ", "; ", ", ", ": ", "\",", "\"}"].iter().filter_map(|it| rest.find(it)).min().unwrap_or(rest.len());
     from..to + boundary(rest, stop.min(120))
 }
 
-/// What is shown of a long line whose first telling word begins there.
+/// The visible range of a long line whose first highlight starts at `first`.
 fn window(line: &str, first: usize) -> (usize, usize) {
     let from = boundary(line, if first <= BEFORE * 2 { 0 } else { first - BEFORE });
     (from, boundary(line, from + LONG))
 }
 
-/// The last place up to there at which a character begins.
+/// The last character boundary at or before `at`.
 fn boundary(text: &str, at: usize) -> usize {
     (0..=at.min(text.len())).rev().find(|it| text.is_char_boundary(*it)).unwrap_or(0)
 }

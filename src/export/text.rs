@@ -1,4 +1,4 @@
-//! [`Block`]s → text for a terminal, as pieces with a tone. Knows columns; colours are the terminal program's.
+//! [`Block`]s → wrapped text for a terminal. Each piece has a tone, which the terminal program maps to a colour.
 
 use crate::base::i18n::Lang;
 use crate::diagnose::finding::Severity;
@@ -13,13 +13,13 @@ pub enum Tone {
     Plain,
     /// A heading.
     Strong,
-    /// Places, tags, purposes.
+    /// Locations, tags and command purposes.
     Dim,
     /// A line of the user's own text.
     Quoted,
     /// A command to run.
     Command,
-    /// The rank of an incident or finding.
+    /// The severity of an incident or finding.
     Rank(Severity),
 }
 

@@ -1,4 +1,4 @@
-//! What follows from a failure as blocks, for a terminal or an issue, and as JSON for programs.
+//! Failure simulations as blocks and as JSON.
 
 use serde_json::{Value, json};
 
@@ -10,14 +10,14 @@ use crate::whatif::ranking::Point;
 use crate::whatif::{Course, Fate, Loss, Moment};
 use crate::{phrase, text};
 
-/// So many single points of failure are listed.
+/// Maximum number of single points of failure listed.
 const MOST: usize = 12;
 
 const WORKS: Text = text!("What still works", "仍然正常的");
 const ASSUMED: Text = text!("Assumptions (not shown in the input)", "以下为假设，文本中没有显示");
 const ASK: Text = text!("To verify, run", "执行以下命令来确认");
 
-/// The course of a failure.
+/// The timeline of a simulated failure.
 pub fn course(course: &Course, lang: Lang) -> Vec<Block> {
     let mut out = vec![Block::Title(course.title.get(lang).to_owned()), Block::Paragraph(course.outcome.get(lang).to_owned())];
     for moment in &course.moments {
@@ -42,7 +42,7 @@ pub fn course(course: &Course, lang: Lang) -> Vec<Block> {
     out
 }
 
-/// The rule of a moment, and where it is written down.
+/// The rule behind a step of the timeline, with its source.
 fn rule(moment: &Moment) -> Phrase {
     phrase!("{rule} {source}", "{rule} {source}", rule = moment.rule, source = moment.source)
 }
@@ -59,7 +59,7 @@ fn commands(steps: &[Step], lang: Lang) -> Option<Block> {
     (!steps.is_empty()).then(|| Block::Commands(steps.iter().map(command).collect()))
 }
 
-/// The single points of failure, the worst first, of so many failures that were tried.
+/// The single points of failure, worst first. `tried` is the number of failures simulated.
 pub fn ranking(points: &[Point], tried: usize, lang: Lang) -> Vec<Block> {
     let title = match points.len() {
         0 => phrase!(
@@ -107,7 +107,7 @@ pub fn enough(point: &Point) -> Phrase {
     }
 }
 
-/// The course of a failure for programs.
+/// The timeline as JSON.
 pub fn course_json(course: &Course, lang: Lang) -> Value {
     let say = |phrases: &[Phrase]| phrases.iter().map(|it| it.get(lang).to_owned()).collect::<Vec<_>>();
     let run = |steps: &[Step]| steps.iter().map(|it| it.command.clone()).collect::<Vec<_>>();
@@ -135,7 +135,7 @@ pub fn course_json(course: &Course, lang: Lang) -> Value {
     })
 }
 
-/// The single points of failure for programs.
+/// The single points of failure as JSON.
 pub fn ranking_json(points: &[Point], tried: usize, lang: Lang) -> Value {
     let point = |it: &Point| json!({ "if": it.failure.words(), "enough": it.enough.iter().map(Failure::words).collect::<Vec<_>>(), "outcome": it.outcome.get(lang), "loss": loss_json(it.loss) });
     json!({ "schema": 1, "tried": tried, "single_points_of_failure": points.iter().map(point).collect::<Vec<_>>() })

@@ -1,4 +1,4 @@
-//! Words for ranks and headings. The page and the terminal report share them.
+//! Labels and headings shared by the page and the terminal report.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Confidence, Severity};
@@ -63,9 +63,9 @@ pub const FURTHER: Text = text!("Other incidents", "其他故障");
 pub const NOTES: Text = text!("Notes", "其他发现");
 /// Heading: findings about hardening.
 pub const POSTURE: Text = text!("Security posture", "安全配置");
-/// Below it.
+/// The text below that heading.
 pub const POSTURE_WHY: Text = text!("These are not faults. Harden these settings when you have time.", "这些不是故障，有空时再加固。");
-/// Heading: what the user has set aside, with the reasons.
+/// Heading: dismissed findings, with the reasons.
 pub const DISMISSED: Text = text!("Dismissed by you", "你已忽略的发现");
 /// Heading: inputs and blocks.
 pub const READ: Text = text!("What was read", "已读取的内容");
@@ -77,14 +77,14 @@ pub(crate) const HISTORY: Text = text!("History: errors that are no longer activ
 pub(crate) const REASONING: Text = text!("How this verdict was reached", "得出此结论的过程");
 /// Heading: errors that nothing explains.
 pub const UNEXPLAINED: Text = text!("Reported in the text, cause unknown", "文本中报告的问题，原因未知");
-/// Said where nothing was understood.
+/// Shown when no input was recognised.
 pub const NOT_KUBECTL: Text = text!(
     "No kubectl output found. Run these commands and paste their full output:",
     "没有找到 kubectl 的输出。请执行以下命令，并粘贴完整输出："
 );
-/// Said of an input without text.
+/// Shown for an empty input.
 pub const EMPTY: Text = text!("empty", "空");
-/// Marks a command that does not only read.
+/// Marks a command that modifies the cluster.
 pub const CHANGES: Text = text!("makes changes", "会做出更改");
 
 /// Heading: what differs between outputs of one object.
@@ -100,7 +100,7 @@ pub const STORY: Text = text!("Incidents", "各故障的变化");
 pub const DIFFERENCES: Text = text!("What changed", "有哪些变化");
 /// Heading: what cannot be compared.
 pub const ONE_SIDED: Text = text!("Present in only one input", "仅其中一份文本显示的内容");
-/// Said of two clusters.
+/// Shown when the inputs are from different clusters.
 pub const NOT_COMPARED: Text = text!("These were not compared.", "因此没有比较它们。");
 
 /// Before the first of several clusters.
@@ -117,7 +117,7 @@ pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
     Phrase { en: format!("{}: {}", said.en, what.en), zh: format!("{}：{}", said.zh, what.zh) }
 }
 
-/// The folded history.
+/// A one-line summary of the history.
 pub(crate) fn history(n: usize) -> Phrase {
     match n {
         1 => phrase!("History: 1 error in the input is no longer active.", "历史记录：文本中有 1 种报错不属于当前故障。"),

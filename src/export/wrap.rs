@@ -31,7 +31,7 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     lines
 }
 
-/// No Chinese character stands alone on the last line.
+/// Avoids a single Chinese character on the last line.
 fn keep_company(lines: &mut [String]) {
     let [.., before, last] = lines else { return };
     let movable = |c: char| wide(c) && !CLOSING.contains(c) && !OPENING.contains(c);
@@ -47,7 +47,7 @@ fn keep_company(lines: &mut [String]) {
     }
 }
 
-/// What may not be broken: words, code, and single Chinese characters with their punctuation. Each with whether a space is before it.
+/// The unbreakable units, each with whether a space precedes it: words, code spans, and Chinese characters with their punctuation.
 fn units(text: &str) -> Vec<(bool, String)> {
     let mut units: Vec<(bool, String)> = Vec::new();
     let mut spaced = false;
@@ -57,7 +57,7 @@ fn units(text: &str) -> Vec<(bool, String)> {
     for c in text.chars() {
         if c == '`' {
             ticks -= 1;
-            // The last one may lack its partner.
+            // The last backtick may be unmatched.
             code = !code && ticks > 0;
         } else if let Some((_, unit)) = units.last_mut().filter(|_| code) {
             unit.push(c);

@@ -144,7 +144,7 @@ fn after_broken_escape(after: &str) -> Option<&str> {
     (digits <= 11 && !end.starts_with(']') && (digits > 0 || !end.starts_with(|c: char| c.is_ascii_lowercase()))).then_some(end)
 }
 
-/// Escaped characters with what they stand for.
+/// Escape sequences and their replacements.
 const ENTITIES: [(&str, &str); 12] = [
     ("&lt;", "<"),
     ("&gt;", ">"),

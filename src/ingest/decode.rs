@@ -24,9 +24,9 @@ pub enum Encoding {
     Gb18030,
 }
 
-/// Decodes GB18030 as a stream. Its tables take 50 KB and every browser has them, so the caller provides the decoder.
+/// A streaming GB18030 decoder. The caller provides it, so that the page can use the browser's.
 pub trait Gb18030 {
-    /// Appends the text of more bytes; `last` marks the end.
+    /// Decodes more bytes into `out`; `last` marks the end.
     fn push(&mut self, bytes: &[u8], last: bool, out: &mut String);
 }
 
@@ -72,7 +72,7 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
     Ok(found)
 }
 
-/// Stands in for the caller's decoder where only the number of characters matters.
+/// Replaces the caller's decoder where only the number of characters matters.
 struct Placeholders;
 
 impl Placeholders {
@@ -111,7 +111,7 @@ pub struct Decoder {
     narrow: Narrow,
     /// The byte order, while the text is in UTF-16.
     order: Option<Order>,
-    /// The last bytes, if what they mean depends on the next ones.
+    /// Trailing bytes that cannot be decoded until more arrive.
     cut: Vec<u8>,
     /// Whether the last character in UTF-16 was ASCII.
     after_ascii: bool,
@@ -139,7 +139,7 @@ impl Decoder {
         }
     }
 
-    /// Appends the text of more bytes; `last` marks the end.
+    /// Decodes more bytes into `out`; `last` marks the end.
     pub fn push(&mut self, bytes: &[u8], last: bool, out: &mut String) {
         let mut joined = std::mem::take(&mut self.cut);
         let mut rest = if joined.is_empty() {
@@ -171,7 +171,7 @@ impl Decoder {
         (used + if has_mark { UTF8_MARK.len() } else { 0 }, next.is_none())
     }
 
-    /// The same up to the start of UTF-16.
+    /// Decodes up to the start of UTF-16. Returns the number of bytes, and whether UTF-16 follows.
     fn push_narrow(&mut self, bytes: &[u8], last: bool, out: &mut String) -> (usize, bool) {
         let end = match wide::find_start(bytes, self.in_line, last) {
             NarrowEnd::None => bytes.len(),

@@ -45,7 +45,7 @@ impl LinePrefix {
         if lines.len() > 2 && lines.iter().any(|line| line.starts_with('+')) && share(lines, differing) > 94 {
             return Some(Self(DIFFERENCE.to_owned()));
         }
-        // No text has many of them, and each is sought on every line.
+        // Narrow the list first: a text contains few of them, and each is searched for on every line.
         let beginnings: Vec<&str> = BEGINNINGS.into_iter().filter(|it| memmem::find(text.as_bytes(), it.as_bytes()).is_some()).collect();
         lines.iter().enumerate().find_map(|(at, line)| {
             let margin = Self::before_output(line, &beginnings).or_else(|| Self::before_json(line, lines.get(at + 1)?))?;
@@ -115,7 +115,7 @@ fn pattern(margin: &str) -> String {
     pattern
 }
 
-/// How many of a hundred lines must have it.
+/// The percentage of lines that match.
 fn share(lines: &[&str], which: impl Fn(&str) -> bool) -> usize {
     lines.iter().filter(|line| which(line)).count() * 100 / lines.len().max(1)
 }

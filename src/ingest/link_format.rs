@@ -1,10 +1,9 @@
-//! Texts packed small enough for a link: columns and repeated keys are put beside each other, and the rest is left to deflate, which
-//! begins with a dictionary of what kubectl prints. The form is frozen: what was packed once can be opened for ever.
-//! Knows lines and bytes; does not know what they say.
+//! The compression format of share links. Hand-written and frozen: every link that was ever created must still open.
 //!
-//! Tables are packed column by column, lines with keys key by key where that is shorter. flate2's Rust backend takes no dictionary, so it is
-//! compressed before the text and its bytes are left out. A better way of packing gets a new mark beside `1d`; dictionary and layout of a mark never
-//! change. A length and a check value tell what was cut or altered; then nothing is shown.
+//! Tables are stored column by column, and keyed lines key by key if that is shorter. The result is deflated with a preset dictionary of
+//! kubectl output, and framed with a length and a checksum to detect truncated or altered links.
+//!
+//! The dictionary and layout of a version never change. An improved format needs a new version mark in addition to `1d`.
 
 pub mod flaw;
 pub mod letters;
@@ -22,32 +21,32 @@ use named::Named;
 use squeeze::{expand, squeeze, store};
 use weave::{unweave, weave};
 
-/// How it is packed: version and codec, as they stand before the dot in a link. A new way gets a new mark, and this one stays readable.
+/// The version and codec, which precede the dot in a link.
 pub const MARK: &str = "1d";
 
-/// Bytes of the check value.
+/// Length of the checksum in bytes.
 const CHECK: usize = 3;
 
-/// Texts with their names, and notes on how to look at them.
+/// The contents of a link: named texts, and notes on how to display them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Payload {
-    /// In the words of whoever packs and opens it.
+    /// Opaque to the codec.
     pub notes: String,
     /// The texts, in order.
     pub texts: Vec<Named>,
 }
 
 impl Payload {
-    /// Its bytes: their length, a check value, and the texts, deflated.
+    /// Encodes the payload as length, checksum and deflated body.
     pub fn pack(&self) -> Vec<u8> {
         self.pack_up_to(usize::MAX)
     }
 
-    /// The same, but incomplete if the deflated texts are longer than `most`.
+    /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `most` bytes.
     fn pack_up_to(&self, most: usize) -> Vec<u8> {
         let plain = weave(self, false);
         let mut body = squeeze(&plain, most);
-        // Which of the two is smaller depends on how much repeats itself.
+        // Which layout is smaller depends on how repetitive the text is.
         let woven = weave(self, true);
         if woven != plain {
             let other = squeeze(&woven, most.min(body.len()));
@@ -58,12 +57,12 @@ impl Payload {
         framed(body)
     }
 
-    /// Bytes that open to the same parcel, without the time that compressing takes.
+    /// Encodes the payload without compression, which is faster.
     fn pack_loosely(&self) -> Vec<u8> {
         framed(store(&weave(self, false)))
     }
 
-    /// The parcel of these bytes. What follows its end is left out: mail and chat programs add a dot or a bracket to a link.
+    /// Decodes a payload. Trailing bytes are ignored, because mail and chat programs append dots or brackets to links.
     pub fn open(bytes: &[u8]) -> Result<Self, Flaw> {
         let mut rest = bytes;
         let length = number::read(&mut rest).ok_or(Flaw::Cut { have: bytes.len(), of: None })?;
@@ -76,7 +75,7 @@ impl Payload {
     }
 }
 
-/// Deflated texts behind their length and check value.
+/// Prepends the length and the checksum.
 fn framed(mut body: Vec<u8>) -> Vec<u8> {
     let mut packed = Vec::with_capacity(body.len() + 8);
     number::write(body.len(), &mut packed);
@@ -90,7 +89,7 @@ pub fn fnv_1a(bytes: impl IntoIterator<Item = u8>) -> u32 {
     bytes.into_iter().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
 
-/// 24 bits of the hash, folded as its authors say.
+/// The hash, XOR-folded to 24 bits as the FNV authors recommend.
 fn check(bytes: &[u8]) -> [u8; CHECK] {
     let hash = fnv_1a(bytes.iter().copied());
     let [a, b, c, _] = (hash >> 24 ^ hash & 0x00ff_ffff).to_le_bytes();

@@ -202,7 +202,7 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
         return None;
     }
     let mut line = line;
-    // `(prod) ops@laptop:~$`: virtual environments and contexts stand in parentheses before the prompt.
+    // `(prod) ops@laptop:~$`: a virtual environment or context may precede the prompt.
     if let Some((_, rest)) = line.strip_prefix('(').and_then(|inside| inside.split_once(") ")) {
         line = rest;
     }

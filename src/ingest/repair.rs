@@ -21,12 +21,12 @@ use crate::ingest::viewer_prefix::ViewerPrefix;
 
 /// Replaces a line that was removed. It is white space, so JSON can still be read without splitting it into lines.
 pub(crate) const FILLER: &str = "\t \t \t";
-/// Ends a line of YAML whose indentation is a guess, so that its reader can say so.
+/// Ends a line of YAML whose indentation was guessed, so that the parser can report that.
 pub(crate) const GUESSED: &str = " \t \t";
 
 /// A line of the copy.
 struct Line<'t> {
-    /// What a viewer or a quotation put before it.
+    /// The prefix that a viewer or a quotation added.
     margin: &'t str,
     text: Cow<'t, str>,
     is_removed: bool,
@@ -63,7 +63,7 @@ pub(crate) fn repair(text: &str) -> (ViewerPrefix, Option<String>) {
     (frame, repaired.or(one_pane))
 }
 
-/// Repairs each description and each object in YAML or JSON. Tables and logs know their own columns and are left to their readers.
+/// Repairs each description and each YAML or JSON object. Tables and logs are left to their parsers, which know their columns.
 fn repair_objects(text: &str, frame: &ViewerPrefix) -> Option<String> {
     let mut lines: Vec<Line<'_>> = text.lines().map(|line| Line::new(line, frame)).collect();
     let mut rest = lines.as_mut_slice();
@@ -93,7 +93,7 @@ fn repair_objects(text: &str, frame: &ViewerPrefix) -> Option<String> {
     Some(repaired)
 }
 
-/// Removes the blank lines of JSON that has one after its opening brace.
+/// Removes the blank lines from double-spaced JSON, which is recognised by one after the opening brace.
 fn remove_doubled_line_ends(section: &mut [Line<'_>]) {
     if section.get(1).is_some_and(Line::is_blank) {
         for line in section.iter_mut().filter(|line| line.is_blank()) {

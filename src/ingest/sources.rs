@@ -26,7 +26,7 @@ pub struct Source {
     pub index: Vec<u32>,
     /// Its secrets, in order, once a line was requested. They are never shown.
     pub secrets: OnceCell<Vec<Found>>,
-    /// A hash of the content: equal texts have equal numbers.
+    /// A hash of the content, to detect identical texts.
     pub digest: u64,
     /// Why it could not be read.
     pub problem: Option<Phrase>,

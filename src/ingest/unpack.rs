@@ -1,8 +1,7 @@
-//! Unpacks gzip, tar and zip, also nested, as a stream that is never completely in memory.
+//! Streams the files in gzip, tar and zip archives, which may be nested. Nothing is written to disk.
 //!
-//! Files are identified by their first bytes. Other archives and compressions (zstd, xz, bzip2, 7z, rar) are passed on unchanged and
-//! reported by the text reader. tar and zip are read by our own code, because the crates take 86 KB of the page; flate2 inflates.
-//! Limits protect against archives made to exhaust memory. Nothing is ever written to disk.
+//! Files are identified by their first bytes. Other formats (zstd, xz, bzip2, 7z, rar) are passed on unchanged and reported by the text
+//! reader. Limits protect against decompression bombs.
 
 mod crc;
 mod guard;
@@ -49,13 +48,13 @@ pub struct Packed<'a> {
 /// Receives the files.
 pub type Visit<'a> = dyn FnMut(Packed<'_>) -> ControlFlow<()> + 'a;
 
-/// Passes on every file of an input in the archive's order; an input that is not an archive is passed on itself. Content that the
-/// receiver does not read is skipped, and a break ends the whole run. Returns what was not opened.
+/// Visits every file of an input in archive order, or the input itself if it is not an archive. Unread content is skipped, and a break
+/// stops unpacking. Returns what could not be opened.
 pub fn unpack(name: &str, origin: &dyn Origin, limits: Limits, visit: &mut Visit<'_>) -> Vec<Refused> {
     unpack_with(name, origin, limits, None, visit)
 }
 
-/// The same with a decoder for the names of files in GBK.
+/// Like [`unpack`], with a decoder for file names in GBK.
 pub(crate) fn unpack_with(
     name: &str,
     origin: &dyn Origin,
@@ -99,7 +98,7 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// Opens the input itself, the only place where a zip can be read from any position.
+    /// Opens the top-level input, which supports the random access that a zip needs.
     fn input(&mut self, name: &str, origin: &dyn Origin) {
         let (size, deepest) = (origin.size(), self.meter.limits.depth);
         let mut tap = Tap::new(origin, self.meter);
@@ -130,7 +129,7 @@ impl Walk<'_> {
         self.refuse([archive, "/", &name].concat(), why);
     }
 
-    /// Opens content at this depth of archives; `gzips` counts the gzip layers since the last one.
+    /// Opens content that is nested in `level` archives; `gzips` counts the gzip layers inside the innermost one.
     fn open(&mut self, path: String, content: &mut dyn Stream, size: Option<u64>, level: u8, gzips: u8) {
         let deepest = self.meter.limits.depth;
         let mut peeked = Peeked::new(content);

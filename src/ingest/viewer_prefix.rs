@@ -10,7 +10,7 @@ use crate::ingest::line_prefix::LinePrefix;
 #[expect(clippy::struct_excessive_bools, reason = "each is something else that a viewer does to the lines")]
 pub struct ViewerPrefix {
     numbered: bool,
-    /// Whether lines are quoted, so that a mark alone is an empty line.
+    /// Whether lines are quoted with `>`, so that a lone `>` is an empty line.
     pub quoted: bool,
     margin: Option<LinePrefix>,
     /// The indentation that all lines have.

@@ -25,7 +25,7 @@ use crate::redact::scan::Scan;
 pub(crate) const AHEAD: usize = 32;
 /// How many bytes are read at a time.
 const CHUNK: usize = 256 * 1024;
-/// Longer lines are shown in pieces, because they are data.
+/// Longer lines are split into pieces.
 const LONGEST: usize = 64 * 1024;
 /// A damaged copy is repaired in one piece, up to this size.
 const MAX_REPAIRED: usize = 16 * 1024 * 1024;
@@ -193,7 +193,7 @@ impl<'a> Window<'a> {
             return false;
         }
         self.let_go();
-        // Reads as much again as is still unread, so that an object larger than a chunk is not examined again and again.
+        // Double the unread part, so that an object larger than a chunk is only rescanned a logarithmic number of times.
         let wanted = CHUNK.max(self.raw.len() - self.split);
         let mut chunk = std::mem::take(&mut self.chunk);
         if chunk.len() < wanted {

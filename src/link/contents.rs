@@ -1,11 +1,11 @@
-//! Report → a parcel that gives the same report when it is opened.
+//! Builds the payload that reproduces a report when it is opened.
 
 use crate::ingest::link_format::Payload;
 use crate::link::excerpt::{Detail, Visit, excerpt};
 use crate::link::notes::Notes;
 use crate::report::Report;
 
-/// The name of the input with the texts of a parcel.
+/// The name of the input that holds the texts of an opened payload.
 pub const NAME: &str = "shared";
 /// The prefix of the names of these texts.
 pub const PREFIX: &str = "shared/";

@@ -20,7 +20,7 @@ use crate::link::excerpt::plain::Plain;
 use crate::link::excerpt::spread::Spread;
 use crate::report::{BlockReport, Report};
 
-/// Takes a line: number of the source, number of the line, its text.
+/// Receives a source index, a line number and the text of that line.
 pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 
 /// A longer line of an object is JSON on one line.
@@ -29,7 +29,7 @@ const LONG: usize = 1_000;
 /// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
 const HOST_PROMPT: &str = "root@";
 
-/// How much of a healthy cluster goes along.
+/// How much detail about healthy objects an excerpt includes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Detail {
     /// Everything.
@@ -37,20 +37,20 @@ pub enum Detail {
     Whole,
     /// Pods without findings only as rows of `kubectl get pods`.
     ReportSummary,
-    /// The same for nodes, and only those pods that the incidents touch.
+    /// Like `ReportSummary`, but healthy nodes also become rows, and only pods related to the incidents are kept.
     Incidents,
 }
 
-/// The texts, and the new places of the blocks.
+/// The excerpted texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Excerpt {
     /// In the order of the sources; none is empty.
     pub texts: Vec<Named>,
-    /// The new places of the blocks.
+    /// The new positions of the blocks.
     pub moved: Vec<Moved>,
 }
 
-/// The first line of a block: number of the source and line there, name of the text and line in it.
+/// Maps the first line of a block from (source index, line) to (text name, line).
 pub type Moved = ((u32, u32), (String, u32));
 
 /// The excerpt of the texts of a report. `walk` visits all lines in order.
@@ -79,7 +79,7 @@ struct Text<'a> {
     lines: u32,
     /// Whether a blank line came last.
     apart: bool,
-    /// The blocks that come, and the one that the last line was in.
+    /// The remaining blocks; `open` contains the previous line.
     blocks: &'a [BlockReport],
     open: Option<&'a BlockReport>,
     command: Option<&'a str>,

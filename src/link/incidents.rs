@@ -1,4 +1,4 @@
-//! A link for a cluster that is too large for one: its incidents, with what they touch.
+//! Reduces a cluster that is too large for a link to its incidents and the related objects.
 
 use std::cmp::Reverse;
 
@@ -13,22 +13,22 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 use crate::report::Report;
 
-/// How many texts may be tried for whether the incidents need them: each time the others are read again.
+/// Maximum number of texts to try dropping. Each attempt analyses the remaining texts again.
 const TRIES: usize = 16;
 
-/// A parcel with the incidents and what they touch, made of one with all pods; `best` is the shortest so far, and `length` that of its link.
+/// Reduces `all` to the incidents and related objects. `best` is the shortest payload so far, and `length` is the length of its link.
 pub fn parcel(report: &Report, all: &Payload, best: &Payload, length: usize) -> Option<Payload> {
     let told = Told::of(report);
     let remains = |parcel: &Payload| told.remains(&opened(parcel));
     let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
     parcels.sort_by_key(size);
     parcels.dedup();
-    // An only text that nothing was cut from can neither stay nor be left out.
+    // A single text from which nothing was cut cannot be reduced.
     parcels.retain(|it| best.texts.len() > 1 || !includes(it, best));
-    // Packing takes time: what is longer than a parcel that is too long is not tried.
+    // Packing is slow, so stop at the first candidate that is too long.
     let short = parcels.iter().take_while(|it| !includes(it, best) && fits(it, COMFORTABLE)).count();
     let (short, long) = parcels.split_at(short);
-    // Of those that arrive everywhere, the one that tells most.
+    // Prefer the most detailed candidate that fits the safe URL length.
     if let Some(parcel) = short.iter().rev().find(|it| remains(it)) {
         return Some(parcel.clone());
     }
@@ -54,13 +54,13 @@ fn without(parcel: &Payload, names: &[String]) -> Payload {
     Payload { notes: parcel.notes.clone(), texts: parcel.texts.iter().filter(|it| !names.contains(&it.name)).cloned().collect() }
 }
 
-/// Its letters before it is packed.
+/// The size of the texts before compression.
 fn size(parcel: &Payload) -> usize {
     parcel.texts.iter().map(|it| it.text.len()).sum()
 }
 
-/// Leaves out texts without which the incidents remain the same, the longest first, until a link arrives everywhere.
-/// `None` once it is certain that no link can hold the rest.
+/// Drops texts that do not affect the incidents, longest first, until the link has a safe length. `None` once the rest cannot fit into any
+/// link.
 fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> Option<Payload> {
     let names = longest(&parcel);
     let mut untried = names.as_slice();
@@ -89,7 +89,7 @@ fn topic_of<'a>(sentence: &Phrase, statements: &'a [Statement]) -> Option<&'a To
     statements.iter().find(|it| it.phrase == *sentence).map(|it| &it.topic)
 }
 
-/// What a reader is told of the incidents.
+/// The incidents as the user sees them.
 struct Told<'a> {
     report: &'a Report,
     /// One for each incident.
@@ -107,12 +107,12 @@ impl<'a> Told<'a> {
         Self { report, pictures, statements: statements_by_incident(&report.cluster, &report.diagnosis) }
     }
 
-    /// Whether another report tells the same, though perhaps less of what still works.
+    /// Whether another report shows the same incidents. It may list less of what still works.
     fn remains(&self, opened: &Report) -> bool {
         if !same(&opened.diagnosis, &self.report.diagnosis) {
             return false;
         }
-        // Of many workloads that lost a pod only some are named. Others may be, if all their pods came along.
+        // Only some of the workloads that lost a pod are named. The link may name others, if it includes all their pods.
         let is_complete = |topic: &Topic| {
             let Topic::Workload { name, .. } = topic else { return false };
             let pods = |it: &Report| {
@@ -131,7 +131,7 @@ impl<'a> Told<'a> {
     }
 }
 
-/// Without the lines that prove it, which stand elsewhere, and without what may have been left out.
+/// Removes line references, which change in an excerpt, and items that may have been dropped.
 fn unplaced(items: &mut Vec<Item>) {
     items.retain(|it| it.state != State::NotShown);
     for item in items {

@@ -1,5 +1,5 @@
-//! Notes in a parcel: corrections, dismissals and the shown cluster. They are lines with tabs; unknown lines are skipped, so that later
-//! versions can add some.
+//! The notes of a payload: corrections, dismissals and the selected cluster, as tab-separated lines. Unknown lines are skipped, so that
+//! later versions can add more.
 
 use crate::base::kind::Kind;
 use crate::base::time::Stamp;
@@ -9,14 +9,14 @@ use crate::model::object_ref::ObjectRef;
 use crate::parse::correction::{CorrectedFields, Correction};
 use crate::report::Report;
 
-/// The notes of a parcel.
+/// The user's choices that are shared with the texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Notes {
     /// The version that wrote them.
     pub version: String,
     /// Corrections by the user.
     pub corrections: Vec<Correction>,
-    /// What the user has set aside.
+    /// Dismissed findings.
     pub dismissals: Vec<Dismissal>,
     /// The index of the shown cluster.
     pub cluster: usize,
@@ -36,7 +36,7 @@ impl Notes {
         Self { version: env!("CARGO_PKG_VERSION").to_owned(), corrections, ..self.clone() }
     }
 
-    /// As lines.
+    /// Serialises the notes.
     pub fn to_text(&self) -> String {
         let mut out = self.version.clone();
         let mut line = |words: &[&str]| {
@@ -63,7 +63,7 @@ impl Notes {
         out
     }
 
-    /// Reads these lines; `input` is the name of the input with the texts.
+    /// Parses notes. `input` is the name of the input that holds the texts.
     pub fn read(text: &str, input: &str) -> Self {
         let mut lines = text.lines();
         let mut notes = Self { version: lines.next().unwrap_or_default().to_owned(), ..Self::default() };

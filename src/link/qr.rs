@@ -10,7 +10,7 @@ const QUIET: i32 = 4;
 /// A QR code.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Qr {
-    /// Units a side, with the border.
+    /// The side length in modules, including the border.
     pub side: i32,
     /// `M4 4h7v1h-7z…`
     pub path: String,

@@ -1,4 +1,4 @@
-//! What the incidents of a large cluster touch: the pods without which a reader would be told something else of them.
+//! Selects the pods that a link must keep for its incidents to read the same.
 
 use crate::base::kind::Kind;
 use crate::base::order::{self, Map, Set};
@@ -12,25 +12,25 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::{workload_name, youngest_sibling};
 use crate::report::Report;
 
-/// Ready pods that stay of each affected workload. With only one, the workload would be reported as at risk.
+/// Number of ready pods kept for each affected workload. With only one, the workload would be reported as at risk.
 const READY_PODS_KEPT: usize = 2;
 
-/// What stays beside the pods that an incident is about.
+/// Which pods are kept in addition to those directly involved in an incident.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Beside {
     /// None.
     Nothing,
-    /// Those of workloads that lost several: of two pods alone it would be said that none serves.
+    /// All pods of workloads that lost several. Otherwise such a workload would appear to be down.
     Several,
-    /// The pods of workloads of which is said how many still serve.
+    /// All pods of workloads whose ready count the impact mentions.
     Counted,
-    /// Those of every workload that lost a pod.
+    /// All pods of every workload that lost one.
     Workloads,
-    /// In addition, all pods of the cluster itself: that one of them is missing may be the fault.
+    /// Also all `kube-system` pods, because a missing one may be the fault.
     System,
 }
 
-/// Parcels with more or less of what the incidents do not touch. `pictures` and `statements` are those of the incidents.
+/// Candidate payloads that keep different amounts of context. `pictures` and `statements` have one entry per incident.
 pub(super) fn parcels(
     report: &Report,
     pictures: &[Vec<Group>],
@@ -60,7 +60,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     let objects: Set<&ObjectRef> = order::set(objects);
     let near = cluster.pods.values().filter(|pod| {
         let on = pod.node.as_ref().is_some_and(|it| nodes.contains(it.value.as_str()));
-        // Findings count those that are not well, and name some of them.
+        // Findings count the unhealthy pods and name some of them.
         on || pod.is_well() == Some(false) || objects.contains(&pod.id) || pod.component.as_ref().is_some_and(|it| it.role.is_core())
     });
     let path = |pod: &Pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod));
@@ -72,7 +72,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
         }
     }
     let others = cluster.pods.values().filter(|pod| workloads.contains(&path(pod)));
-    // When a pod was lost is known from the one that took its place.
+    // The age of its replacement shows when a pod was lost.
     let instead = near.clone().filter_map(|pod| youngest_sibling(cluster, pod));
     let mut touched: Set<&ObjectRef> = order::set(near.clone().chain(others).chain(instead).map(|pod| &pod.id));
     // Without a few ready pods, a workload that lost one would seem to be down, which changes the order of the incidents.
@@ -95,7 +95,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     }
 }
 
-/// The other objects in namespaces that share no name with what is touched: `shop/web` belongs to `shop/web-5d4f-x7k2p`, and
+/// Other namespaced objects whose names are unrelated to the kept ones. `shop/web` is related to `shop/web-5d4f-x7k2p`, and
 /// `shop/web-k8x2p` to `shop/web`.
 fn others_left_out<'a, 'b>(cluster: &'a Cluster, touched: impl Iterator<Item = &'b ObjectRef>) -> Set<(&'a str, &'a str)> {
     let kin: Set<(&str, &str)> =
@@ -104,7 +104,6 @@ fn others_left_out<'a, 'b>(cluster: &'a Cluster, touched: impl Iterator<Item = &
     order::set(others.filter(|(namespace, name)| !names(name).take(2).any(|it| kin.contains(&(*namespace, it)))))
 }
 
-/// Its namespace and its name.
 fn path(id: &ObjectRef) -> Option<(&str, &str)> {
     Some((id.namespace.as_deref()?, id.name.as_str()))
 }
@@ -114,7 +113,7 @@ fn names(name: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(name), |it| Some(it.rsplit_once('-')?.0))
 }
 
-/// The objects of a picture of words, without the nodes that stand there by their names alone.
+/// Collects the objects in an incident's picture, except nodes without nested items.
 fn shown<'a>(items: &'a [Item], into: &mut Vec<&'a ObjectRef>) {
     for item in items {
         into.extend(item.about.iter().filter(|it| it.kind != Kind::Node || !item.then.is_empty()));

@@ -1,26 +1,26 @@
-//! IP addresses → others in the same relation: what shared a network shares one afterwards, the first address of a range stays the first.
+//! Pseudonyms for IP addresses. Addresses in one network stay in one network, and the host part is kept.
 //!
-//! Of an address in a private range only the bits that name its /24 are changed: bits in which none of the addresses differ become zero. So
-//! ranges still hold what they held, and addresses that are met in their order keep it. What every cluster has is left as it is: the defaults
-//! of kubeadm, flannel, k3s and docker, loopback, link-local.
+//! In private ranges only the bits that identify the /24 change, and bits in which no addresses differ become zero. Ranges therefore
+//! contain the same addresses as before, and addresses that are registered in ascending order keep that order. Loopback, link-local and the
+//! default ranges of kubeadm, flannel, k3s and Docker are left unchanged.
 
-// The types alone: `core` has no sockets.
+// Address types only: `core` has no sockets.
 use core::net::{Ipv4Addr, Ipv6Addr};
 
 use crate::base::order::Map;
 
-/// Networks that tell nothing, by their first two bytes.
+/// The first two bytes of default networks, which identify nobody.
 const COMMON: [[u8; 2]; 6] = [[10, 96], [10, 244], [10, 42], [10, 43], [10, 233], [172, 17]];
 
-/// 10.0.2.0, where every machine of `VirtualBox` has the same address: a fault that is known by it.
+/// 10.0.2.0, the NAT network of `VirtualBox`. Every VM has the same address in it, and a diagnosis depends on recognising that.
 const NAT: u32 = 0x0a00_0200;
 
-/// Which address stands for which.
+/// The mapping from addresses to aliases.
 #[derive(Clone, Debug)]
 pub(super) struct Addresses {
-    /// For each place where networks may part, named by its bit and those before it, the way that was taken first: it becomes zero.
+    /// For each bit position and prefix, the first value seen for that bit. That value is mapped to zero.
     turns: Map<(u32, u32), u32>,
-    /// Public networks and those of version 6, in the order in which they were met.
+    /// Public and IPv6 networks, numbered in order of appearance.
     networks: Map<u128, u32>,
 }
 
@@ -37,7 +37,7 @@ impl Default for Addresses {
 }
 
 impl Addresses {
-    /// The alias of an address, or of the network with so many bits that it stands for.
+    /// The alias of an address, or of a network with a prefix length of `bits`; `None` if it is unchanged.
     pub fn alias(&mut self, word: &str, bits: Option<u32>) -> Option<String> {
         if let Ok(address) = word.parse::<Ipv4Addr>() {
             let alias = self.v4(address, bits.unwrap_or(32));
@@ -59,7 +59,7 @@ impl Addresses {
             [0 | 127 | 224..=255, ..] | [169, 254, ..] => return address,
             _ if address.is_documentation() || bits < 24 => return address,
             [.., last] => {
-                // A range for tests, so that nobody's address comes out.
+                // 198.18.0.0/15 is reserved for benchmarks, so the alias is nobody's real address.
                 let [.., high, low] = self.network(u128::from(number >> 8)).to_be_bytes();
                 return Ipv4Addr::new(198, 18 + (high & 1), low, last);
             }
@@ -74,7 +74,7 @@ impl Addresses {
         Ipv4Addr::from(alias)
     }
 
-    /// Makes a network come out as it is, and no other as this one.
+    /// Maps a network to itself, and so keeps other networks from being mapped to it.
     fn keep(&mut self, number: u32, bits: u32) {
         for bit in 8..bits {
             self.turns.slot((bit, number >> (32 - bit)), || 0);
@@ -87,7 +87,7 @@ impl Addresses {
         if network == 0 || address.is_unicast_link_local() || address.is_multicast() {
             return address;
         }
-        // What is counted by hand stays; what was made of a network card's address does not.
+        // A small host part was assigned by hand and is kept. A large one may be derived from a MAC address.
         let host = if host < 0x1_0000 { host } else { 0x1_0000 + u128::from(self.network(host | 1 << 127)) };
         let top: u128 = if address.is_unique_local() { 0xfd00 << 48 } else { 0x2001_0db8 << 32 };
         Ipv6Addr::from((top | u128::from(self.network(network))) << 64 | host)

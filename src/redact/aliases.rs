@@ -1,4 +1,4 @@
-//! Names and addresses → pseudonyms that keep their relations: the same name is the same one everywhere, `etcd-cp-1` still belongs to `cp-1`.
+//! Consistent pseudonyms for names and addresses. Derived names change with their base: `etcd-cp-1` still belongs to `cp-1`.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +8,7 @@ use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 use crate::text;
 
-/// What is to be hidden beside secrets.
+/// What to hide in addition to secrets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[expect(clippy::struct_excessive_bools, reason = "four switches of the user")]
 pub struct HideOptions {
@@ -22,18 +22,18 @@ pub struct HideOptions {
     pub registries: bool,
 }
 
-/// The names that a text is known to hold.
+/// The names that are known to occur in a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     /// Nodes.
     pub nodes: Vec<String>,
-    /// Other hosts: of the API server, of ways in.
+    /// Other hosts, such as the API server and ingress hosts.
     pub hosts: Vec<String>,
     /// Namespaces.
     pub namespaces: Vec<String>,
     /// Image registries, without port.
     pub registries: Vec<String>,
-    /// IP addresses. Those that are named here keep their order.
+    /// IP addresses. The aliases of those listed here keep their order.
     pub addresses: Vec<String>,
 }
 
@@ -55,7 +55,7 @@ pub enum AliasKind {
 }
 
 impl AliasKind {
-    /// Its name; of a secret only that it is one, its kind has words of its own.
+    /// The display name. All secrets share one, because [`Secret`] has its own wording.
     pub fn label(self) -> Text {
         match self {
             Self::Secret(_) => text!("secret", "敏感信息"),
@@ -68,35 +68,35 @@ impl AliasKind {
     }
 }
 
-/// One line of the preview.
+/// One replacement, as listed in the preview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replacement {
-    /// What it is.
+    /// What was replaced.
     pub kind: AliasKind,
-    /// What stood there; empty for secrets.
+    /// The original; empty for secrets.
     pub was: String,
-    /// What stands there now.
+    /// The replacement.
     pub is: String,
-    /// How often.
+    /// Number of occurrences.
     pub count: u32,
 }
 
-/// Words that tell nothing of whoever uses them; many also stand in kubectl's own output, where they must stay.
+/// Generic names that identify nobody. Many also occur in kubectl's own output, where they must not be replaced.
 const COMMON: &str = " admin api app application apps argocd auth backend build cache ci cluster com config control-plane controlplane core data database db \
     default demo dev development dns docker docker-desktop edge env events example frontend gateway image infra infrastructure ingress internal io \
     jobs k3s k8s kind kind-control-plane kube kubernetes lab labels local localhost logging logs main management master metrics minikube monitor \
     monitoring name namespace net network node nodes ops org platform pod pods prod production proxy public qa queue registry secret security \
     server service services shared spec stage staging state status storage svc system test testing tools type users volume web worker ";
 
-/// Names that stand for those of workloads, in their order.
+/// Pseudonyms for workloads, in alphabetical order.
 const PLANTS: &str = "acacia alder almond aspen bamboo beech birch cedar cherry clover cypress elder fern hazel holly juniper larch laurel linden \
     magnolia maple myrtle olive poplar quince rowan spruce sycamore thistle walnut willow yarrow";
 
-/// Pseudonyms, given out for as long as it lives.
+/// Assigns pseudonyms and remembers them.
 #[derive(Clone, Debug, Default)]
 pub struct Aliases {
     hide: HideOptions,
-    /// The place of each name among the replacements.
+    /// The index in `all` of each name.
     names: Map<String, usize>,
     addresses: Addresses,
     all: Vec<Replacement>,
@@ -126,7 +126,7 @@ impl Aliases {
         it
     }
 
-    /// In their order, so that a list stays sorted.
+    /// Numbers the names in sorted order, so that sorted lists stay sorted.
     fn give(&mut self, mut names: Vec<String>, kind: AliasKind, before: &str, after: &str) {
         names.retain(|name| name.len() > 1 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
         names.sort();
@@ -148,13 +148,13 @@ impl Aliases {
         }
     }
 
-    /// Gives workloads names that read like some, as far as they have none that tells nothing. What is called after them changes with them.
+    /// Assigns readable pseudonyms to workloads, except those with generic names. Names derived from them change too.
     pub fn workloads(&mut self, mut names: Vec<String>) {
         names.retain(|name| name.len() > 2 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
         names.sort();
         names.dedup();
         let plants: Vec<&str> = PLANTS.split(' ').collect();
-        // As many rounds as needed: `cedar`, `cedar-2`.
+        // With more names than plants, each plant is used several times: `cedar`, `cedar-2`.
         let each = names.len().div_ceil(plants.len()).max(1);
         for (at, name) in names.into_iter().enumerate() {
             let plant = plants.get(at / each).copied().unwrap_or_default();
@@ -164,11 +164,11 @@ impl Aliases {
         }
     }
 
-    /// The text with pseudonyms. The columns of a table stay where they are, as far as there is room between them.
+    /// Replaces the names and addresses in a text. Table columns stay aligned if the gaps are wide enough.
     pub fn text(&mut self, text: &str) -> String {
         let mut out = String::with_capacity(text.len());
         let mut rest = text;
-        // So many characters were added to the line, or taken from it.
+        // How much longer the current line has become; negative if it is shorter.
         let mut moved = 0isize;
         while let Some(first) = rest.chars().next() {
             let blanks = rest.len() - rest.trim_start_matches(' ').len();
@@ -204,7 +204,7 @@ impl Aliases {
         all
     }
 
-    /// A word: names and addresses, with what hangs on to them.
+    /// Appends a word, with the names and addresses inside it replaced.
     fn word(&mut self, word: &str, later: &str, out: &mut String) {
         let ends = |at: usize| word.as_bytes().get(at).is_none_or(|it| !it.is_ascii_alphanumeric());
         let mut from = 0;
@@ -225,12 +225,12 @@ impl Aliases {
         }
     }
 
-    /// The longest name that begins there: where it ends, and its place among the replacements.
+    /// The end and the index of the longest known name at `from`.
     fn name(&self, word: &str, from: usize, ends: &dyn Fn(usize) -> bool) -> Option<(usize, usize)> {
         (from + 1..=word.len()).rev().filter(|to| ends(*to)).find_map(|to| Some((to, *self.names.get(word.get(from..to)?)?)))
     }
 
-    /// The same for an address: `10.0.0.1` of `10.0.0.1:6443`, all of `2001:db8::1`.
+    /// The end and the index of the address at `from`: `10.0.0.1` in `10.0.0.1:6443`, or all of `2001:db8::1`.
     fn address(&mut self, word: &str, from: usize, later: &str) -> Option<(usize, usize)> {
         let rest = word.get(from..).filter(|_| self.hide.addresses)?;
         let run = |part: fn(&u8) -> bool| rest.get(..rest.bytes().take_while(part).count()).unwrap_or_default().trim_end_matches('.');
@@ -241,7 +241,7 @@ impl Aliases {
         let whole = address.len() > 3
             && address.bytes().any(|it| it.is_ascii_digit())
             && !word.as_bytes().get(to).is_some_and(u8::is_ascii_alphanumeric);
-        // The bits of a range: `/16`.
+        // The prefix length of a CIDR range: `/16`.
         let bits = later
             .strip_prefix('/')
             .filter(|_| to == word.len())

@@ -1,22 +1,22 @@
-//! Secrets among the arguments of a command, one after the other: a flag tells what the next one is.
+//! Masks a list of command arguments, in which a flag can mark the next argument as a secret.
 
 use crate::redact::labels::is_label;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::{MASK, changed, is_flag};
 
-/// Goes through the arguments of one command.
+/// The state carried from one argument of a command to the next.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Arguments {
-    /// The one before was a flag whose value is a secret.
+    /// The previous argument was a flag whose value is a secret.
     flag: bool,
-    /// The one before was a flag whose value is a secret if it looks generated.
+    /// The previous argument was a flag whose value is a secret if it looks generated.
     label: bool,
     program: Option<Program>,
 }
 
 impl Arguments {
-    /// The next argument masked, where it holds a secret. Its `key` may be a path.
+    /// Masks the next argument; `None` if it contains no secret. `key` may be a path.
     pub fn changed(&mut self, key: &str, argument: &str) -> Option<String> {
         let is_labelled = std::mem::take(&mut self.label) && is_random(argument);
         if std::mem::take(&mut self.flag) && !argument.starts_with('-') || is_labelled {

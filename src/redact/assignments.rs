@@ -37,7 +37,7 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     }
 }
 
-/// The extent of an argument of a shell, without the quotes around it.
+/// The extent of a shell argument, without its quotes.
 fn argument(text: &str, start: usize) -> (usize, usize) {
     let rest = text.get(start..).unwrap_or_default();
     if rest.starts_with(['"', '\'']) {

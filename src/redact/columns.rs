@@ -1,19 +1,19 @@
-//! Secrets in the cells of tables: a column whose header names one, a row whose first cell does.
+//! Secrets in tables, identified by the header of their column or the first cell of their row.
 
 use crate::redact::hit::Finds;
 use crate::redact::keys::{secret, secret_of_key};
 
-/// The table that is read, as far as it holds secrets.
+/// Tracks the current table, if it may contain secrets.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Columns {
-    /// There is none.
+    /// Not inside such a table.
     #[default]
     None,
-    /// A command named the columns: the next line may be their header, in letters of any case.
+    /// A command specified custom columns, so the next line may be a header in any case.
     Named,
-    /// The line before is a header if this one underlines it.
+    /// The previous line is a header if the next line underlines it.
     Likely(Table),
-    /// Rows follow.
+    /// Inside the rows.
     Rows(Table),
 }
 
@@ -25,20 +25,20 @@ pub(super) struct Table {
 
 #[derive(Clone, Debug)]
 struct Head {
-    /// Its name, if it is one of a secret.
+    /// The column name, if it indicates a secret.
     secret: Option<String>,
-    /// Its first character in the line.
+    /// The offset of the header cell.
     at: usize,
 }
 
-/// What stands between cells.
+/// The separator between cells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Split {
     /// A character.
     Mark(char),
-    /// Two blanks or more.
+    /// Two or more spaces.
     Gap,
-    /// A single one, where a table was pasted into something that joins them.
+    /// One space, in a table whose spaces were collapsed when it was pasted.
     Blank,
 }
 
@@ -48,9 +48,9 @@ impl Columns {
         !matches!(self, Self::None)
     }
 
-    /// Notes the secrets of a line that is a row, or remembers it as a header.
+    /// Records the secrets in a row, or remembers the line as a header.
     pub fn line(&mut self, line: &str, finds: &mut Finds<'_>) {
-        // A quotation.
+        // The table may be quoted with `> `.
         let line = line.trim_end();
         let table = line.trim_start_matches("> ");
         let finds = &mut finds.within(line.len() - table.len());
@@ -65,9 +65,9 @@ impl Columns {
     }
 }
 
-/// The table that a line is the header of.
+/// Parses a line as the header of a table with secrets.
 fn header(line: &str, named: bool) -> Option<Columns> {
-    // Nearly every line ends here, at its first colon.
+    // Nearly every line is rejected here, at its first colon.
     if line.len() > 2000 || !line.chars().all(|it| it.is_ascii_alphanumeric() || " \t|│,;\"_-./()%#".contains(it)) {
         return None;
     }
@@ -80,12 +80,12 @@ fn header(line: &str, named: bool) -> Option<Columns> {
         let mut heads = Vec::new();
         for (from, to) in cells {
             let name = line.get(from..to).unwrap_or_default();
-            // `one, two` is prose, and what begins with a digit is a value.
+            // `one, two` is prose, and a cell that starts with a digit is a value.
             let apart = name.is_empty() || name.contains(' ') || line.get(..from).is_some_and(|it| it.ends_with(' '));
             if name.starts_with(|c: char| c.is_ascii_digit()) || apart && matches!(split, Split::Mark(',' | ';')) {
                 return None;
             }
-            // A column `SECRET` has the names of Secrets, `PASS` stands beside `FAIL`.
+            // A `SECRET` column lists the names of Secrets, and `PASS` is usually a test result.
             let names = ["secret", "pass", "sig"].iter().any(|it| name.eq_ignore_ascii_case(it));
             let secret = (!names && secret_of_key(name).is_some()).then(|| name.to_owned());
             heads.push(Head { secret, at: from });
@@ -105,7 +105,7 @@ fn header(line: &str, named: bool) -> Option<Columns> {
 }
 
 impl Table {
-    /// Notes the secrets of a row. Whether it was one.
+    /// Records the secrets in a row. Returns `false` if the line is not a row.
     fn row(&self, line: &str, finds: &mut Finds<'_>) -> bool {
         let cells = self.split.cells(line);
         let text = |(from, to): (usize, usize)| line.get(from..to).unwrap_or_default();
@@ -117,7 +117,7 @@ impl Table {
         {
             return false;
         }
-        // `Key  Value`: the first cell names what the second holds.
+        // In a `Key  Value` table, the first cell names the second.
         if self.heads.iter().all(|it| it.secret.is_none()) {
             if let [key, value] = cells.as_slice()
                 && let Some(kind) = secret(text(*key), text(*value))
@@ -131,10 +131,10 @@ impl Table {
             let head = if have == want {
                 self.heads.get(number)
             } else if self.split == Split::Blank {
-                // `7 (2m ago)` stands further to the left.
+                // Count from the right, because cells with spaces, such as `7 (2m ago)`, are further left.
                 (number + want).checked_sub(have).and_then(|it| self.heads.get(it))
             } else {
-                // A cell is empty.
+                // A cell is empty, so match by position.
                 let at = line.get(..cell.0).map_or(0, |it| it.chars().count());
                 self.heads.iter().rfind(|it| it.at <= at)
             };
@@ -142,7 +142,7 @@ impl Table {
                 finds.push(cell.0, cell.1, kind);
             }
             if value == super::MASK && have != want {
-                // What follows does not stand below its header any more.
+                // The mask has shifted the remaining cells away from their headers.
                 break;
             }
         }
@@ -151,7 +151,7 @@ impl Table {
 }
 
 impl Split {
-    /// Where the cells of a line begin and end, without blanks and quotes around them.
+    /// The extents of the cells, without surrounding spaces and quotes.
     fn cells(self, line: &str) -> Vec<(usize, usize)> {
         let (mut all, mut from, mut quoted) = (Vec::new(), 0, false);
         let mut cell = |from: usize, to: usize| {
@@ -182,7 +182,7 @@ impl Split {
     }
 }
 
-/// Whether a command says which columns its output has.
+/// Whether a command specifies the columns of its output.
 pub(super) fn has_named_columns(command: &str) -> bool {
     command.contains("custom-columns=")
 }

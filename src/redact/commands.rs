@@ -1,4 +1,4 @@
-//! Secrets in what is typed at a prompt: after short flags, as last argument, on their way through a pipe.
+//! Secrets in shell commands: after short flags, as the last argument, or piped to another program.
 
 use crate::base::shell;
 use crate::redact::hit::{Finds, Secret};
@@ -6,7 +6,7 @@ use crate::redact::keys::{is_harmless_value, secret_of_key};
 use crate::redact::loose::extent;
 use crate::redact::program::{Argument, Program};
 
-/// What makes something else of a secret, or takes it from its input.
+/// Commands and flags that encode a secret or read one from standard input.
 const TAKERS: [&str; 17] = [
     "base64",
     "-stdin",
@@ -27,7 +27,7 @@ const TAKERS: [&str; 17] = [
     "versions add",
 ];
 
-/// Commands whose last argument is a secret, if they have as many as that.
+/// Commands whose last argument is a secret, each with its minimum number of arguments.
 const LAST: [(&str, usize); 7] = [
     ("vault login ", 1),
     ("rabbitmqctl add_user ", 2),
@@ -38,7 +38,7 @@ const LAST: [(&str, usize); 7] = [
     ("openssl passwd ", 1),
 ];
 
-/// Notes them all. Whether the text ends in a command that prints the secret in base64, or decoded.
+/// Records the secrets. Returns whether the command passes one to `base64`, so that its output is a secret too.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
     // The programs whose flags have been read in the current command, and where that command ends.
     let (mut read, mut end) = (Vec::new(), 0);
@@ -74,7 +74,7 @@ fn short_flags(text: &str, from: usize, end: usize, program: Program, finds: &mu
         }
         let rest = text.get(dash..end).unwrap_or_default();
         let (word, after) = rest.split_at_checked(rest.find([' ', '"', '\'', '\\', ',', ']']).unwrap_or(rest.len())).unwrap_or_default();
-        // The quote that ends the flag, where the command is a list, or the one that begins its value: `-p'x y'`.
+        // A quote here either closes the flag in a list of arguments or opens its value: `-p'x y'`.
         let inside = after.trim_start_matches(['\\', '"', '\'']);
         let quoted = inside.len() < after.len() && !inside.is_empty() && !inside.starts_with([',', ' ', ']']);
         let value = match program.argument(word) {
@@ -94,7 +94,7 @@ fn short_flags(text: &str, from: usize, end: usize, program: Program, finds: &mu
     }
 }
 
-/// The last argument of a command.
+/// Records the last argument, if there are at least `least`.
 fn last(text: &str, from: usize, least: usize, finds: &mut Finds<'_>) {
     // The command may be the last string of a list: `["sh", "-c", "vault login x"]`.
     let list_end = text.get(from..).and_then(|it| it.find("\"]")).map_or(text.len(), |at| from + at);
@@ -129,7 +129,7 @@ fn set(text: &str, finds: &mut Finds<'_>) {
     }
 }
 
-/// `echo -n x | base64`. Whether there was one.
+/// `echo -n x | base64`. Returns whether a secret was found.
 fn piped(text: &str, finds: &mut Finds<'_>) -> bool {
     if !text.contains('|') {
         return false;
@@ -157,7 +157,7 @@ fn piped(text: &str, finds: &mut Finds<'_>) -> bool {
     any
 }
 
-/// `base64 <<< x`. Whether there was one.
+/// `base64 <<< x`. Returns whether a secret was found.
 fn here(text: &str, finds: &mut Finds<'_>) -> bool {
     let Some(at) = text.find("<<<") else { return false };
     let value = text.get(at + 3..).unwrap_or_default().trim_start();
@@ -170,7 +170,7 @@ fn here(text: &str, finds: &mut Finds<'_>) -> bool {
     any
 }
 
-/// The words of a command, without the quotes around them.
+/// The extents of the words of a command, without their quotes.
 fn words(text: &str, mut from: usize, end: usize) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     loop {
@@ -184,7 +184,7 @@ fn words(text: &str, mut from: usize, end: usize) -> Vec<(usize, usize)> {
     }
 }
 
-/// Where a word of a shell begins and ends, which may have several parts: `'it'\''s'`, `a\ b`.
+/// The extent of a shell word, which may have several parts: `'it'\''s'`, `a\ b`.
 pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
     let (from, to) = extent(text, at);
     let after = text.get(to..).unwrap_or_default();

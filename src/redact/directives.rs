@@ -10,7 +10,7 @@ const REDIS_DIRECTIVES: [(&str, usize); 4] = [("requirepass ", 0), ("masterauth 
 /// Password, passphrase, key (in two spellings) and token.
 const CHINESE_LABELS: [&str; 5] = ["密码", "口令", "密钥", "秘钥", "令牌"];
 
-/// Finds all of them.
+/// Records the passwords in a text.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     for (directive, skipped) in REDIS_DIRECTIVES {
         let mut from = 0;

@@ -14,7 +14,7 @@ const HOST_WORDS: &[&str] = &[
     "host", "hosts", "hostname", "pghost", "dbhost", "addr", "addrs", "address", "addresses", "server", "servers", "service", "svc",
     "endpoint", "endpoints", "broker", "brokers", "fqdn",
 ];
-/// Words in names whose value is the program's own name, and not one that it calls: `ALLOWED_HOSTS`, `DD_SERVICE`.
+/// Words which indicate that a variable holds the program's own name, not one that it calls: `ALLOWED_HOSTS`, `DD_SERVICE`.
 const OWN_NAME_WORDS: [&str; 7] = ["allowed", "virtual", "bind", "listen", "advertised", "dd", "k"];
 /// Parts of names under which `admin:1234` is a login.
 const LOGIN_PARTS: [&str; 12] = ["auth", "login", "user", "cred", "account", "pass", "pw", "pin", "admin", "basic", "key", "access"];
@@ -31,7 +31,7 @@ const SCHEMES: &[&str] = &[
 /// The parts of a value that must be masked.
 type Parts = Vec<(Range<usize>, Secret)>;
 
-/// Notes a secret `value` that begins at `from`. The addresses in an ordinary variable stay; an unknown `name` is empty.
+/// Records the secret `value` at `from`, except for the addresses in an ordinary variable. `name` is empty if unknown.
 pub(super) fn push(name: &str, value: &str, from: usize, kind: Secret, finds: &mut Finds<'_>) {
     let may_keep = kind == Secret::Env && !name.is_empty();
     let parts = if may_keep { private_parts(name, value) } else { None };

@@ -1,19 +1,18 @@
-//! Escapes resolved, whatever syntax they are of, with the way back to where each byte stood: `token\u003a x`, `token&#58; x`, `token%3Dx`.
+//! Resolves escapes and maps offsets back to the original text: `token\u003a x`, `token&#58; x`, `token%3Dx`.
 
 use memchr::{memchr, memchr2};
 
 use crate::redact::hit::{Finds, Found};
 
-/// A text without escapes.
+/// A text with its escapes resolved.
 #[derive(Debug, Default)]
 pub(super) struct Resolved {
-    /// The text.
     pub text: String,
-    /// After each escape: the byte here, and the byte there.
+    /// The offset after each escape, in the resolved and in the original text.
     steps: Vec<(usize, usize)>,
 }
 
-/// Names of HTML for characters that matter here.
+/// The HTML entities that can affect the detection of a secret.
 const ENTITIES: [(&str, char); 9] = [
     ("quot;", '"'),
     ("apos;", '\''),
@@ -27,12 +26,12 @@ const ENTITIES: [(&str, char); 9] = [
 ];
 
 impl Resolved {
-    /// Escapes of strings and of HTML, by which a whole text was written.
+    /// Resolves backslash escapes and HTML entities; `None` if there are none.
     pub fn new(text: &str) -> Option<Self> {
         Self::by(text, |bytes| memchr2(b'\\', b'&', bytes))
     }
 
-    /// Escapes of URLs, which are those of a part.
+    /// Resolves percent-encoding; `None` if there is none.
     pub fn of_url(text: &str) -> Option<Self> {
         Self::by(text, |bytes| memchr(b'%', bytes))
     }
@@ -43,7 +42,7 @@ impl Resolved {
         while let Some(at) = text.as_bytes().get(from..).and_then(&next).map(|at| at + from) {
             let rest = text.get(at..).unwrap_or_default();
             let Some((length, character)) = escape(rest) else {
-                // Backslashes that belong together say nothing one by one.
+                // Skip the whole run of backslashes, because the rest of it cannot start an escape either.
                 from = at + rest.bytes().take_while(|it| *it == b'\\').count().max(1);
                 continue;
             };
@@ -57,7 +56,7 @@ impl Resolved {
         (!out.steps.is_empty()).then_some(out)
     }
 
-    /// Notes what was found in the resolved text at the places of the other.
+    /// Records matches in the resolved text at their original offsets.
     pub fn map_back(&self, found: &[Found], finds: &mut Finds<'_>) {
         for it in found {
             finds.push(self.place(it.from as usize), self.place(it.to as usize), it.kind);
@@ -76,11 +75,11 @@ impl Resolved {
     }
 }
 
-/// The escape that a text begins with: how long it is, and what it means.
+/// The length and the character of the escape at the start of `rest`.
 fn escape(rest: &str) -> Option<(usize, char)> {
     match rest.as_bytes().first()? {
         b'\\' => {
-            // A string in a string doubles them.
+            // Each level of nested strings doubles the backslashes.
             let slashes = rest.bytes().take_while(|it| *it == b'\\').count();
             let after = rest.get(slashes..)?;
             let digits = match after.as_bytes().first()? {

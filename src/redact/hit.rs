@@ -1,4 +1,4 @@
-//! The kinds of secrets, with their words, and where one was found.
+//! Kinds of secrets, their locations and their counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,7 +6,7 @@ use crate::base::i18n::Phrase;
 use crate::phrase;
 use crate::redact::MASK;
 
-/// What kind of secret it is.
+/// The kind of a secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Secret {
     /// A private key, as PEM or in base64.
@@ -17,9 +17,9 @@ pub enum Secret {
     Token,
     /// A value of a Secret.
     SecretData,
-    /// A value of a map that may belong to a Secret or a ConfigMap: its kind is printed after it, or cut off.
+    /// A value of a Secret or a ConfigMap whose kind is unknown, because `kind` comes later or was cut off.
     Data,
-    /// What a command printed that was asked for a secret.
+    /// The output of a command that prints a secret.
     Output,
     /// A value of a ConfigMap.
     ConfigData,
@@ -30,7 +30,7 @@ pub enum Secret {
 }
 
 impl Secret {
-    /// All of them, the gravest first.
+    /// All kinds, most sensitive first.
     pub const ALL: [Self; 9] = [
         Self::PrivateKey,
         Self::Password,
@@ -43,12 +43,12 @@ impl Secret {
         Self::Mail,
     ];
 
-    /// Whether whoever reads it can do something with it. The others are masked because they may hold anything.
+    /// Whether this is likely a credential. The other kinds are masked as a precaution.
     pub fn grave(self) -> bool {
         !matches!(self, Self::ConfigData | Self::Env | Self::Mail)
     }
 
-    /// So many of them, in words.
+    /// A count with its noun, such as "2 passwords".
     pub fn count_phrase(self, count: u32) -> Phrase {
         match (self, count) {
             (Self::PrivateKey, 1) => phrase!("1 private key", "1 个私钥"),
@@ -73,21 +73,19 @@ impl Secret {
     }
 }
 
-/// How many secrets of a kind a text holds.
+/// The number of secrets of one kind in a text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
-    /// The kind.
     pub kind: Secret,
-    /// How many.
     pub count: u32,
-    /// The lines of the first of them, 1-based.
+    /// The 1-based lines of the first few.
     pub lines: Vec<u32>,
 }
 
-/// So many lines are named for each kind.
+/// Maximum number of lines listed per kind.
 const LINES: usize = 20;
 
-/// Counts what was found, the gravest kinds first.
+/// Counts secrets by kind, most sensitive first.
 pub fn tally(found: &[Found]) -> Vec<Tally> {
     let mut all = Secret::ALL.map(|kind| Tally { kind, count: 0, lines: Vec::new() });
     for it in found {
@@ -101,7 +99,7 @@ pub fn tally(found: &[Found]) -> Vec<Tally> {
     all.into_iter().filter(|it| it.count > 0).collect()
 }
 
-/// How many there are of each kind in several texts.
+/// Sums the tallies of several texts by kind.
 pub fn totals<'a>(tallies: impl Iterator<Item = &'a Tally>) -> Vec<(Secret, u32)> {
     let mut all: Vec<(Secret, u32)> = Vec::new();
     for tally in tallies {
@@ -113,7 +111,7 @@ pub fn totals<'a>(tallies: impl Iterator<Item = &'a Tally>) -> Vec<(Secret, u32)
     all
 }
 
-/// The place of a secret in a text. Offsets have 32 bits, as those of spans.
+/// The location of a secret. Offsets are 32-bit, as in spans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
     /// Its first byte.
@@ -122,22 +120,21 @@ pub struct Found {
     pub to: u32,
     /// Its line, 1-based.
     pub line: u32,
-    /// What kind.
     pub kind: Secret,
 }
 
-/// What was found in a line, gathered with offsets of the whole text.
+/// Collects the secrets of a line and converts their offsets to those of the whole text.
 pub(super) struct Finds<'a> {
     /// Everything found so far in the text.
     pub all: &'a mut Vec<Found>,
-    /// Where the line begins, or the part of it that is looked at.
+    /// The offset of the line, or of the part being scanned.
     pub base: usize,
-    /// Its number.
+    /// The 1-based line number.
     pub line: u32,
 }
 
 impl Finds<'_> {
-    /// Notes a secret by its place in the line.
+    /// Records a secret. The offsets are relative to `base`.
     pub fn push(&mut self, from: usize, to: usize, kind: Secret) {
         let short = |at: usize| u32::try_from(self.base + at).unwrap_or(u32::MAX);
         if from < to {
@@ -145,13 +142,13 @@ impl Finds<'_> {
         }
     }
 
-    /// The same, for a part of the line that begins at `at`.
+    /// A collector for the part of the line that starts at `at`.
     pub fn within(&mut self, at: usize) -> Finds<'_> {
         Finds { all: self.all, base: self.base + at, line: self.line }
     }
 }
 
-/// Puts what was found in a line in order; what overlaps becomes one. What is masked already is no secret.
+/// Sorts the matches from index `before` on, merges overlapping ones and drops those that are already masked.
 pub(super) fn tidy(line: &str, base: usize, before: usize, all: &mut Vec<Found>) {
     let mut fresh = all.split_off(before);
     fresh.sort_by_key(|it| it.from);

@@ -31,7 +31,7 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     read(Reader::default(), text, finds);
 }
 
-/// The same for an item below `env:` in flow style: `- {name: A, value: b}`.
+/// Like [`find`], for a flow-style item below `env:`: `- {name: A, value: b}`.
 pub(super) fn find_in_variable(text: &str, finds: &mut Finds<'_>) {
     read(Reader { inside: Some((Collection::Env, 1)), ..Reader::default() }, text, finds);
 }

@@ -15,21 +15,21 @@ use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::triggers::{self, Triggers};
 
-/// A line longer than this is not read string by string.
+/// Longer lines are only scanned near trigger words.
 const LONG: usize = 1_000;
 
-/// Where in the nesting the reader stands: it goes on from line to line, from the first one that mattered.
+/// The state of the JSON scanner. It carries over between lines, starting at the first line with a trigger word.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Json {
     depth: i32,
-    /// The map or list whose values are masked: its depth, and what it is.
+    /// The depth and the kind of the collection whose values are being masked.
     hide: Option<(i32, Collection)>,
     key: String,
     /// The `name` of the current object, if its `value` may be a secret.
     name: String,
-    /// The string before was a flag whose value is a secret.
+    /// The previous string was a flag whose value is a secret.
     flag: bool,
-    /// The string before was a flag whose value is a secret if it looks generated.
+    /// The previous string was a flag whose value is a secret if it looks generated.
     label: bool,
     /// The program whose arguments are read, if it takes a password in a short flag.
     program: Option<Program>,
@@ -41,13 +41,13 @@ impl Json {
         Self { hide: Some((1, collection)), ..Self::default() }
     }
 
-    /// Whether something that began before the next line goes on in it.
+    /// Whether the state affects the next line.
     pub fn open(&self) -> bool {
         self.hide.is_some() || self.flag || self.label || self.program.is_some() || !self.name.is_empty()
     }
 
-    /// Notes the secrets of a piece; `quote` is how many backslashes stand before the quotes of its strings. How much was read: all, unless
-    /// the piece ends inside a string and is not the last of its line.
+    /// Records the secrets in a piece of a line; `quote` is the number of backslashes before each string delimiter. Returns the number of
+    /// bytes consumed: all of them, unless the piece is not the `last` and ends in a string.
     pub fn find(&mut self, text: &str, quote: usize, last: bool, finds: &mut Finds<'_>) -> usize {
         let bytes = text.as_bytes();
         let (mut at, mut calm) = (0, 0);
@@ -57,7 +57,7 @@ impl Json {
                 && !self.open()
                 && let Some(triggers) = &mut ahead
             {
-                // Most of a long line is passed over: between two places that matter the depth does not.
+                // Skip to the next trigger word. The depth is irrelevant outside a masked collection.
                 let next = triggers.next(text, at);
                 if next.is_none() && last {
                     return text.len();
@@ -78,7 +78,7 @@ impl Json {
                         return at.saturating_sub(quote);
                     }
                     let value = text.get(from..end.unwrap_or(text.len())).unwrap_or_default();
-                    // `"password" => "x"` is Ruby's.
+                    // Ruby prints `"password" => "x"`.
                     if matches!(next, Some(b':' | b'=')) {
                         self.key = Resolved::new(value).map_or_else(|| value.to_owned(), |it| it.text);
                     } else {
@@ -115,7 +115,7 @@ impl Json {
                 b'0'..=b'9' => {
                     let rest = text.get(at..).unwrap_or_default();
                     let end = rest.find([',', '}', ']', ' ', '\n', '"', '\\']).unwrap_or(rest.len());
-                    // A number is hardly a token, but may be a password.
+                    // A number is unlikely to be a token, but may be a password.
                     if let Some(kind @ Secret::Password) = secret(&self.key, rest.get(..end).unwrap_or_default()) {
                         finds.push(at, at + end, kind);
                     }
@@ -192,7 +192,7 @@ impl Json {
     }
 }
 
-/// Where the string ends that begins at `from`: before the quote that has as many backslashes as the one that opened it.
+/// The end of the string that starts at `from`. Quotes of more deeply nested strings are skipped.
 fn close(text: &str, from: usize, quote: usize) -> Option<usize> {
     let rest = text.as_bytes().get(from..)?;
     let ends = memchr_iter(b'"', rest).find_map(|at| {
@@ -202,7 +202,7 @@ fn close(text: &str, from: usize, quote: usize) -> Option<usize> {
     Some(from + ends)
 }
 
-/// How many strings a quote is inside of, by the backslashes before it: each string doubles them and adds one.
+/// The nesting level of a quote, given the backslashes before it. Each level doubles them and adds one.
 fn level(mut slashes: usize) -> u32 {
     let mut level = 0;
     while slashes % 2 == 1 {
@@ -212,7 +212,7 @@ fn level(mut slashes: usize) -> u32 {
     level
 }
 
-/// Once the kind of an object is read, which is printed after its data, it is known whose values stand before it.
+/// Reclassifies the preceding `data` values once the object's `kind`, which is printed after them, is known.
 pub(super) fn resolve(kind: &str, all: &mut [Found]) {
     let kind = match kind {
         "Secret" => Secret::SecretData,

@@ -1,9 +1,9 @@
-//! What the name of a key tells of its value, and values that are no secret whatever their key is called.
+//! Decides from a key and its value whether the value is a secret.
 
 use crate::redact::hit::Secret;
 use crate::redact::labels;
 
-/// Ends of keys whose value is a secret, in small letters without `_`, `-` and `.`; `true` where a whole word must end there.
+/// Suffixes of keys that hold secrets, in lowercase and without `_`, `-` and `.`. `true` if the suffix must be a whole word.
 const STEMS: &[(&str, Secret, bool)] = &[
     ("password", Secret::Password, false),
     ("passwd", Secret::Password, false),
@@ -47,7 +47,7 @@ const ENDS: [[u8; 2]; 19] = [
     *b"pw", *b"de",
 ];
 
-/// Variables of Kubernetes' own parts begin so; what they set up is no secret and may be what is wrong.
+/// Prefixes of the variables that configure Kubernetes components. Their values are not secret and may explain a fault.
 const PARTS: [&str; 10] = [
     "CALICO_",
     "FELIX_",
@@ -64,8 +64,8 @@ const PARTS: [&str; 10] = [
 /// Keys that end in `secret` and name a Secret.
 const NAMING: [&str; 5] = ["pullsecret", "existingsecret", "tlssecret", "authsecret", "certsecret"];
 
-/// Files of a ConfigMap that set up Kubernetes' own parts. They are shown, since much that is wrong with a cluster stands there; what has
-/// the shape of a secret is masked in them too.
+/// ConfigMap files that configure Kubernetes components. They stay readable because they explain many faults; anything in them that looks
+/// like a secret is still masked.
 const KEPT: [&str; 16] = [
     "Corefile",
     "kubelet",
@@ -85,7 +85,7 @@ const KEPT: [&str; 16] = [
     "ca-bundle.crt",
 ];
 
-/// What kind of secret the value of a key is.
+/// The kind of secret that a key indicates.
 pub(super) fn secret_of_key(key: &str) -> Option<Secret> {
     if !ends_like_one(key) {
         return None;
@@ -98,12 +98,12 @@ pub(super) fn secret_of_key(key: &str) -> Option<Secret> {
     Some(*kind)
 }
 
-/// Nearly every key has another end.
+/// A fast check that rules out nearly every key.
 fn ends_like_one(key: &str) -> bool {
     key.as_bytes().last_chunk().is_some_and(|end: &[u8; 2]| ENDS.contains(&end.map(|it| it | 32)))
 }
 
-/// Whether the value of a key, by its path in an object, may be a secret at all. Asked of every string of a cluster.
+/// A fast check whether the value at a path can be a secret. Called for every string of a cluster.
 pub(super) fn may_be_secret(path: &str) -> bool {
     let bytes = path.as_bytes();
     let of_map = || ["env.", "data.", "stringData.", "binaryData."].iter().any(|it| path.starts_with(it));
@@ -114,7 +114,7 @@ pub(super) fn may_be_secret(path: &str) -> bool {
     }
 }
 
-/// Whether the key ends with a stem, and where that begins. What joins words is passed over.
+/// The start of `stem` if the key ends with it, ignoring case and word separators.
 fn ends(key: &str, stem: &str) -> Option<usize> {
     let mut left = key.bytes().enumerate().rev().filter(|(_, byte)| !matches!(byte, b'_' | b'-' | b'.'));
     let mut begins = None;
@@ -139,7 +139,7 @@ fn begins_word(key: &str, at: usize) -> bool {
     before.is_none_or(|it| !it.is_ascii_alphabetic() || it.is_ascii_lowercase() && bytes.get(at).is_some_and(u8::is_ascii_uppercase))
 }
 
-/// Whether the value of a key is a secret, by both.
+/// The kind of secret, judged by both key and value.
 pub(super) fn secret(key: &str, value: &str) -> Option<Secret> {
     let Some(kind) = secret_of_key(key) else { return labels::is_secret(key, value).then_some(Secret::Token) };
     (!is_harmless_value(value) && !names(key, value)).then_some(kind)
@@ -203,7 +203,7 @@ fn patched_collection(path: &str) -> Option<(Collection, &str)> {
     collection(parent).filter(|it| *it == Collection::Data).map(|it| (it, key))
 }
 
-/// Whether a value names a Secret, where its key could mean one or the other.
+/// Whether the value is the name of a Secret, for keys that can hold either a name or a secret.
 fn names(key: &str, value: &str) -> bool {
     let name = |it: &str| !it.is_empty() && it.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'));
     ends(key, "secret").is_some()
@@ -213,7 +213,7 @@ fn names(key: &str, value: &str) -> bool {
         }
 }
 
-/// Whether a value says nothing: a switch, a reference, a path, a place-holder.
+/// Whether a value reveals nothing: a boolean, a reference, a path or a placeholder.
 pub(super) fn is_harmless_value(value: &str) -> bool {
     let value = value.trim().trim_matches(['"', '\'']);
     let bytes = value.strip_suffix(" bytes").or_else(|| value.strip_suffix(" byte"));
@@ -235,7 +235,7 @@ fn place_holder(value: &str) -> bool {
     let words = |it: &str| {
         it.bytes().all(|it| matches!(it, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\'' | b'.' | b'_' | b'-' | b'/' | b':'))
     };
-    // Quotes and brackets may have been changed on the way: `&lt;set to the key ’x’ …`.
+    // Quotes and brackets may have been mangled: `&lt;set to the key ’x’ …`.
     value.trim_start_matches("&lt;").trim_start_matches('<').starts_with("set to the key ")
         || closed("<", ">").is_some_and(|(name, rest)| words(name) && (rest.is_empty() || rest.starts_with([' ', '\t'])))
         || closed("(v1:", ")").is_some_and(|(name, rest)| words(name) && rest.is_empty())
@@ -244,7 +244,7 @@ fn place_holder(value: &str) -> bool {
         || closed("{{", "}}").is_some_and(|(_, rest)| rest.is_empty())
 }
 
-/// `$PASSWORD`, `$token`, and the beginning of `$(kubectl …)`, of which the rest is judged by itself.
+/// `$PASSWORD`, `$token`, or the start of `$(kubectl …)`, whose remainder is scanned separately.
 fn of_shell(value: &str) -> bool {
     let Some(name) = value.strip_prefix('$') else { return false };
     let upper = name.bytes().all(|it| matches!(it, b'A'..=b'Z' | b'0'..=b'9' | b'_'));
@@ -252,7 +252,7 @@ fn of_shell(value: &str) -> bool {
     upper || cut || secret_of_key(name).is_some() && name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'_'))
 }
 
-/// A path of a machine; base64 can begin with a slash too, but has capitals.
+/// Whether a value is a file path. Base64 can also start with a slash, but contains capitals.
 fn path(value: &str) -> bool {
     const TOPS: [&str; 8] = ["etc", "var", "run", "usr", "opt", "home", "root", "mnt"];
     let plain = |it: u8| it.is_ascii_alphanumeric() || matches!(it, b'/' | b'.' | b'_' | b'-' | b'@');
@@ -261,7 +261,7 @@ fn path(value: &str) -> bool {
     top.is_some_and(|(top, _)| TOPS.contains(&top) || small()) && value.bytes().all(plain)
 }
 
-/// Whether the value of an environment variable is no secret: a port, a size, a time, an address. Rules compare ports with them.
+/// Whether a variable's value is a port, size, duration, IP address or otherwise harmless. Rules need these values to compare ports.
 pub(super) fn is_plain_value(value: &str) -> bool {
     let value = value.trim().trim_matches(['"', '\'']);
     let digits = value.trim_start_matches(|c: char| c.is_ascii_digit());
@@ -280,12 +280,12 @@ pub(super) fn variable(name: &str, value: &str) -> Option<Secret> {
     }
 }
 
-/// Whether a key of a ConfigMap is a file that sets up Kubernetes' own parts. In a Secret such a value is one word of base64.
+/// Whether a ConfigMap key is the configuration file of a Kubernetes component. In a Secret, such a value is one word of base64.
 pub(super) fn is_system_file(key: &str) -> bool {
     KEPT.contains(&key)
 }
 
-/// The same for a value by its path in an object: `data.password`, `spec.containers.0.env.0.value`, `env.DB_HOST`.
+/// The kind of secret at a path in an object: `data.password`, `spec.containers.0.env.0.value`, `env.DB_HOST`.
 pub(super) fn of_path(path: &str, value: &str) -> Option<Secret> {
     if value.is_empty() {
         return None;

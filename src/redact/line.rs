@@ -1,4 +1,4 @@
-//! What a line of text is made of, as far as masking needs it.
+//! Classifies lines for masking.
 
 use crate::redact::keys::{Collection, collection, secret_of_key};
 use crate::redact::loose::extent;
@@ -8,7 +8,7 @@ use crate::redact::loose::extent;
 pub(super) struct Pair<'a> {
     /// Without quotes.
     pub key: &'a str,
-    /// Where the key begins, behind the dashes of a list.
+    /// The offset of the key, after any list dashes.
     pub at: usize,
     /// Where the value begins.
     pub value: usize,
@@ -31,7 +31,7 @@ pub(super) fn leading_pair(content: &str) -> Option<Pair<'_>> {
     named.then_some(Pair { key, at, value: at + colon + 1 + blank })
 }
 
-/// Where the text of a line begins, behind blanks, marks of a quotation or a diff, and a line number.
+/// The offset of a line's content, after indentation, quote marks, diff markers and a line number.
 pub(super) fn column(line: &str) -> usize {
     let blank = |c: char| matches!(c, ' ' | '\t' | '>' | '|' | '│' | '┃');
     let rest = without_diff_marker(line).trim_start_matches(blank);
@@ -49,7 +49,7 @@ fn without_diff_marker(line: &str) -> &str {
     if is_indented || rest.strip_suffix(':').and_then(collection).is_some() && !rest.starts_with('-') { rest } else { line }
 }
 
-/// Whether a line is one of JSON, not a time or a level in brackets.
+/// Whether a line looks like JSON, as opposed to a log line with a time or level in brackets.
 pub(super) fn is_json(content: &str) -> bool {
     let after = |open: char| content.strip_prefix(open).map(str::trim_start);
     after('{').is_some_and(|it| it.is_empty() || it.starts_with(['"', '}']))
@@ -58,7 +58,7 @@ pub(super) fn is_json(content: &str) -> bool {
         || content.strip_prefix('"').is_some_and(quoted)
 }
 
-/// Whether a string ends as one of JSON does: before its value, before the next one, with the line.
+/// Whether a quoted string is followed by what JSON allows: a value, a comma, a closing bracket or the end of the line.
 fn quoted(rest: &str) -> bool {
     let mut escaped = false;
     let end = rest.bytes().position(|byte| {
@@ -101,13 +101,13 @@ pub(super) fn prints_variables(content: &str) -> bool {
     command.ends_with("printenv") || command.contains("exec ") && command.ends_with(" env")
 }
 
-/// The prompt that a command was typed at.
+/// The prompt at the start of a line.
 pub(super) fn typed(content: &str) -> Option<&str> {
     let end = ["$ ", "# ", "% ", "> ", "❯ "].iter().filter_map(|sign| Some(content.find(sign)? + sign.len())).min()?;
     content.get(..end)
 }
 
-/// The value of a pair that takes the rest of the line: the text between its quotes, or all of it.
+/// The extent of a value: the text between its quotes, or the rest of the line.
 pub(super) fn whole(content: &str, value: usize) -> (usize, usize) {
     let rest = content.get(value..).unwrap_or_default();
     if rest.starts_with(['"', '\'']) { extent(content, value) } else { (value, content.len()) }

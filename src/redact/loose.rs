@@ -1,4 +1,4 @@
-//! Secrets in text without form: a line of a log, a command, a message. By the words before them, and by their shape.
+//! Secrets in unstructured text such as log lines, commands and messages, detected by the preceding words or by their shape.
 
 use memchr::{memchr, memchr2_iter};
 
@@ -8,7 +8,7 @@ use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{ends_with_word, is_harmless_value, secret, secret_of_key};
 use crate::redact::{assignments, directives, inline, labels, shapes};
 
-/// What of a secret is still to come.
+/// State that carries over to the next line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is about a different kind of secret")]
 pub(super) struct Open {
@@ -22,13 +22,13 @@ pub(super) struct Open {
     pub coded: bool,
 }
 
-/// Notes every secret in a text.
+/// Records every secret in a text.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> Open {
     let open = match Resolved::new(text) {
         Some(whole) => resolved(&whole, finds),
         None => plain(text, finds),
     };
-    // What was escaped for a URL is a part of one: the whole was looked at before.
+    // Percent-encoding applies to only a part of the text, so it is scanned in addition to the original.
     if let Some(url) = Resolved::of_url(text) {
         resolved(&url, finds);
     }
@@ -42,7 +42,7 @@ fn resolved(text: &Resolved, finds: &mut Finds<'_>) -> Open {
     open
 }
 
-/// The same for a text without escapes.
+/// Scans a text whose escapes have been resolved.
 fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
     let mut masked_to = 0;
     for at in memchr2_iter(b'=', b':', text.as_bytes()) {
@@ -85,7 +85,7 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
         return None;
     }
     let (from, to) = if text.as_bytes().get(at) == Some(&b'=') { word_of(text, begins) } else { extent(text, begins) };
-    // `password=x` and `"password": "x"` are meant; `token: x y z` may be a sentence.
+    // `password=x` and `"password": "x"` are assignments, but `token: x y z` may be a sentence.
     let meant = from > begins || begins == at + 1;
     let value = text.get(from..to).unwrap_or_default();
     let kind = if literal { Some(Secret::SecretData).filter(|_| !is_harmless_value(value)) } else { secret(key, value) };
@@ -101,7 +101,7 @@ fn is_secret_volume(value: &str) -> bool {
     value.strip_prefix('{').is_some_and(|rest| fields.iter().any(|it| rest.starts_with(it)))
 }
 
-/// Where the `; name=value` pairs end that follow the first cookie of a header.
+/// The end of the `; name=value` pairs that follow the first cookie of a header.
 fn cookies_end(text: &str, mut end: usize) -> usize {
     while let Some(rest) = text.get(end..).and_then(|it| it.strip_prefix("; ")) {
         let cookie = rest.split([' ', ';', '"', '\'', '\\']).next().unwrap_or_default();
@@ -126,7 +126,7 @@ fn elements(text: &str, finds: &mut Finds<'_>) {
     }
 }
 
-/// Where a value begins and ends: between its quotes, which may be escaped, else up to a blank.
+/// The extent of a value: between its quotes, which may be escaped, or else up to whitespace or a delimiter.
 pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
     let rest = text.get(at..).unwrap_or_default();
     let slashes = rest.bytes().take_while(|it| *it == b'\\').count();
@@ -150,7 +150,7 @@ pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
         match c {
             c if c.is_whitespace() => true,
             '"' | '\'' | '`' => true,
-            // `a=1&token=x&b=2`: the next pair, or nothing.
+            // `a=1&token=x&b=2`: punctuation only ends the value before another pair or at the end.
             ',' | '&' | ';' | ')' | ']' | '}' => {
                 let key = next().trim_start_matches(|c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | ' '));
                 next().is_empty() || next().starts_with([' ', ',', ')', ']', '}', '"', '\'', '\\']) || key.starts_with(['=', ':'])
@@ -162,14 +162,14 @@ pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
     (at, at + rest.char_indices().find(|it| end(*it)).map_or(rest.len(), |(at, _)| at))
 }
 
-/// Whether words follow that belong together: `invalid token: it has expired`.
+/// Whether `value` is the first word of a sentence: `invalid token: it has expired`.
 pub(super) fn prose(value: &str, rest: &str) -> bool {
     let word = value.trim_end_matches([':', ',', '.']);
     let plain = word.bytes().skip(1).all(|it| it.is_ascii_lowercase() || matches!(it, b'-' | b'/' | b'\''));
     plain && rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('))
 }
 
-/// Words after the name of a flag that tell of it: `--token is required`.
+/// Words that follow a flag in prose: `--token is required`.
 const ABOUT: [&str; 18] = [
     "flag", "flags", "option", "is", "are", "was", "must", "may", "can", "cannot", "has", "and", "or", "to", "for", "not", "argument",
     "requires",
@@ -180,7 +180,7 @@ pub(super) fn is_prose_about_flag(word: &str) -> bool {
     ABOUT.contains(&word.trim_end_matches([',', '.']))
 }
 
-/// `--password x`, `-storepass x`, `["--password", "x"]`. Whether the value of the last one is still to come.
+/// `--password x`, `-storepass x`, `["--password", "x"]`. Returns whether the text ends before the value of such a flag.
 fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
     let list_start = text.find(": [");
     let mut at = 0;
@@ -245,7 +245,7 @@ fn told(text: &str, word: &str, finds: &mut Finds<'_>) {
     }
 }
 
-/// Where a word in small letters begins, whatever the case of the text.
+/// Finds the lowercase `word`, ignoring case.
 pub(super) fn position(text: &str, word: &str) -> Option<usize> {
     let (text, word) = (text.as_bytes(), word.as_bytes());
     let first = *word.first()?;

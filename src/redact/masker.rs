@@ -1,4 +1,4 @@
-//! Secrets by where they stand: below `data:`, `env:`, `Environment:`, after a command that prints one. One text, line by line.
+//! Finds secrets by their context, line by line: below `data:`, `env:` or `Environment:`, or after a command that prints one.
 
 mod area;
 
@@ -16,52 +16,52 @@ use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::siblings::Siblings;
 
-/// Goes through a text. What it remembers is what began on earlier lines.
+/// Scans a text line by line and tracks the constructs that span lines.
 #[derive(Clone, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is about something else that an earlier line began")]
 pub struct Masker {
     json: Json,
-    /// The rest of a line of which parts were read already is JSON.
+    /// The scanner is in the middle of a long line of JSON.
     inside: bool,
-    /// What the lines further to the right belong to, and the column of its key.
+    /// The current indented block, with the column of its key.
     area: Option<(usize, Area)>,
-    /// The text below `key: |`: the column of its key, and whether it is masked as a whole.
+    /// The current block scalar (`key: |`): the column of its key, and the kind of secret if it is masked entirely.
     block: Option<(usize, Option<Secret>)>,
-    /// The name of the environment variable whose value comes.
+    /// The name of the current environment variable.
     name: String,
-    /// A private key goes on.
+    /// The scanner is inside a private key.
     key: bool,
-    /// The line before ended with a flag whose value is a secret.
+    /// The previous line ended with a flag whose value is a secret.
     flag: bool,
-    /// The line before ended with a name whose value is a secret if it looks generated.
+    /// The previous line ended with a name whose value is a secret if it looks generated.
     label: bool,
     /// The `name` that belongs to the next `value`.
     siblings: Siblings,
-    /// The collection that the command on the line before prints.
+    /// The collection that the command on the previous line prints.
     expected: Option<Collection>,
     /// The column of a list of arguments, and the program that they are for, if it takes a password in a short flag.
     program: Option<(usize, Program)>,
-    /// The line before was `Data`, which describe underlines.
+    /// The previous line was the `Data` heading of `kubectl describe`.
     heading: bool,
-    /// The prompt before a command that prints a secret: what follows up to the next one is masked.
+    /// The prompt of a command that prints a secret. Output is masked until the next prompt.
     output: Option<String>,
-    /// The line before printed a secret in base64, after no prompt.
+    /// The previous line was a command without a prompt that passed a secret to `base64`.
     coded: bool,
     /// A table with secrets in a column.
     columns: Columns,
-    /// So many lines are looked at whatever they hold.
+    /// Number of following lines to scan unconditionally.
     watch: u8,
 }
 
 impl Masker {
-    /// The line with the recognised secrets replaced. To be called with each line of a text in turn.
+    /// Masks the secrets in a line. Call it for each line of a text, in order.
     pub fn line<'a>(&mut self, line: &'a str) -> Cow<'a, str> {
         let mut found = Vec::new();
         self.find(line, 0, 1, &mut found);
         masked(line, 0, &found)
     }
 
-    /// Whether nothing of an earlier line matters for the next.
+    /// Whether no state carries over, so that lines without a trigger word can be skipped.
     pub(super) fn idle(&self) -> bool {
         let Self {
             json,
@@ -91,7 +91,7 @@ impl Masker {
             && program.is_none()
     }
 
-    /// Notes the secrets of a line; `base` is where it begins in the text, `number` counts from 1.
+    /// Records the secrets in a line. `base` is its offset in the text, and `number` is 1-based.
     pub(super) fn find(&mut self, line: &str, base: usize, number: u32, all: &mut Vec<Found>) {
         let before = all.len();
         let line = line.trim_end_matches(['\n', '\r']);
@@ -104,12 +104,12 @@ impl Masker {
         tidy(line, base, before, all);
     }
 
-    /// The same for a part of a line that is too long to wait for its end. How much was read.
+    /// Scans a part of a line that is too long to buffer. Returns the number of bytes consumed.
     pub(super) fn part(&mut self, part: &str, base: usize, number: u32, all: &mut Vec<Found>) -> usize {
         let before = all.len();
         let mut finds = Finds { all, base, line: number };
         if !self.inside && !is_json(part.trim_start()) {
-            // Cut after a blank; what has none is no text.
+            // Stop at the last space, so that no word is split. A part without spaces is not ordinary text.
             let end = part.rfind(' ').map_or(part.len(), |at| at + 1);
             let whole = part.get(..end).unwrap_or_default();
             loose::find(whole, &mut finds);
@@ -159,7 +159,7 @@ impl Masker {
         match self.area {
             Some((_, Area::Described(shown))) => return self.described(content, shown, finds),
             Some((at, area)) if column > at || column == at && item && area == Area::Env => {
-                // A list is no data of a Secret; in a description, a volume or container can be called `data`.
+                // Secret data is never a list, and in `describe` output a volume or container may be named `data`.
                 let described = ["Type:  ", "Container ID:  ", "Image:  "].iter().any(|it| content.starts_with(it));
                 if matches!(area, Area::Data | Area::Secrets) && item || described {
                     self.area = None;
@@ -213,7 +213,7 @@ impl Masker {
         }
     }
 
-    /// An argument of a command that is printed as a list, a line each. Whether it holds a password, or the next one does.
+    /// Scans one line of an argument list. Returns whether this argument or the next contains a password.
     fn argument(&mut self, column: usize, content: &str, finds: &mut Finds<'_>) -> bool {
         let argument = content.trim_start_matches("- ");
         let before = content.len() - argument.len();
@@ -231,7 +231,7 @@ impl Masker {
         true
     }
 
-    /// Notes what begins with a line.
+    /// Updates the state for any construct that starts on this line.
     fn begin(&mut self, column: usize, content: &str, finds: &mut Finds<'_>) {
         self.heading = matches!(content, "Data" | "BinaryData");
         if let Some(prompt) = prints_secret(content) {
@@ -265,7 +265,7 @@ impl Masker {
         }
     }
 
-    /// A line without a place that makes it secret.
+    /// Scans a line whose context does not make it a secret.
     fn free(&mut self, content: &str, finds: &mut Finds<'_>) {
         if let Some(Pair { key, value, .. }) = leading_pair(content) {
             let (from, to) = whole(content, value);
@@ -289,13 +289,13 @@ impl Masker {
         }
     }
 
-    /// A line of a private key. Whether it was one.
+    /// Masks a line of a private key. Returns whether the line belongs to the key.
     fn private_key(&mut self, content: &str, finds: &mut Finds<'_>) -> bool {
         self.key = false;
         if content.contains("-----END") {
             return true;
         }
-        // A log has the time before each line.
+        // In a log, each line starts with a timestamp.
         let word = content.rfind([' ', '\t']).map_or(0, |at| at + 1);
         let body = content.get(word..).is_some_and(|it| base64(it) && (word == 0 || it.len() > 15));
         let header = content.starts_with("Proc-Type:") || content.starts_with("DEK-Info:");
@@ -306,10 +306,10 @@ impl Masker {
         self.key
     }
 
-    /// A line that a command printed which was asked for a secret. Whether it was one.
+    /// Masks the output of a command that prints a secret. Returns whether the line is such output.
     fn printed(&mut self, line: &str, content: &str, finds: &mut Finds<'_>) -> bool {
         let prompt = self.output.as_deref().unwrap_or_default();
-        // The value has no line end: the next prompt stands right behind it.
+        // The value has no trailing newline, so the next prompt follows on the same line.
         let next = if prompt.is_empty() { None } else { content.find(prompt) };
         let said = ["Error", "error", "NAME", "No resources", "Unable", "Warning"].iter().any(|it| content.starts_with(it));
         if said || next.is_some() || line.contains("kubectl ") {

@@ -1,17 +1,17 @@
-//! Programs that take a password in a short flag, and what their arguments hold where a command is printed as a list.
+//! Programs that take a password in a short flag.
 
 use crate::base::tree::needles::Needles;
 
 /// A program and its flags.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Program {
-    /// What its name begins with: `mysql` is `mysqladmin`, too.
+    /// A prefix of the program's name: `mysql` also matches `mysqladmin`.
     pub name: &'static str,
     /// The flags before the password.
     flags: &'static [&'static str],
 }
 
-/// What one argument after the program's name is.
+/// The role of an argument.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Argument {
     /// The flag: the next argument is the password.
@@ -22,7 +22,7 @@ pub(super) enum Argument {
     Other,
 }
 
-/// All that are known. `login` is that of docker, podman, helm, oc, az.
+/// `login` is the subcommand of docker, podman, helm, oc and az.
 const ALL: [Program; 15] = [
     Program { name: "curl", flags: &["-u", "--user", "-U", "--proxy-user"] },
     Program { name: "mysql", flags: &["-p"] },
@@ -66,12 +66,12 @@ impl Program {
         ALL.into_iter().find(|it| it.called(name))
     }
 
-    /// The next program that a text names from a byte on, and where its arguments begin.
+    /// The first program at or after `from`, and the offset of its arguments.
     pub fn next(text: &str, mut from: usize) -> Option<(Self, usize)> {
         while let Some(at) = NAMES.find(text.as_bytes(), from) {
             let before = text.get(..at).unwrap_or_default();
             let rest = text.get(at..).unwrap_or_default();
-            // `svc/login`, `pod-login`, `http://web/login` are no programs.
+            // `svc/login`, `pod-login` and `http://web/login` are not programs.
             let alone =
                 before.ends_with("bin/") || !before.ends_with(|c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | '='));
             let found = ALL.into_iter().find(|it| rest.starts_with(it.name)).filter(|_| alone);
@@ -93,22 +93,22 @@ impl Program {
         more.is_some_and(|it| it.is_empty() || self.name != "login" && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_'))
     }
 
-    /// Whether the password may be an argument of its own: `mysql -p shop` asks for one, and `shop` is the database.
+    /// Whether the password may be a separate argument. `mysql -p shop` prompts for it, and `shop` is the database.
     fn apart(self) -> bool {
         !matches!(self.name, "mysql" | "mariadb")
     }
 
-    /// Whether the user's name stands before the password: `jane:password`.
+    /// Whether the user name precedes the password: `jane:password`.
     pub fn with_user(self) -> bool {
         matches!(self.name, "curl" | "etcdctl")
     }
 
-    /// Whether the password may stand right behind a flag. The flags of openssl are words: `-keyout`.
+    /// Whether the password may be attached to the flag. The flags of openssl are words, such as `-keyout`.
     pub fn attaches(self, flag: &str) -> bool {
         flag.len() == 2 && self.name != "openssl" && self.flags.contains(&flag)
     }
 
-    /// What an argument is.
+    /// Classifies an argument.
     pub fn argument(self, argument: &str) -> Argument {
         for flag in self.flags {
             match argument.strip_prefix(flag) {

@@ -2,7 +2,7 @@
 
 /// The shortest run of letters and digits in a generated value. The hash in a pod name has ten characters.
 const MIN_RUN: usize = 12;
-/// The same for a lowercase value with hyphens, which is usually the name of an object.
+/// The minimum for a lowercase value with hyphens, which is usually the name of an object.
 const MIN_RUN_IN_NAME: usize = 24;
 
 /// Whether a value looks generated: a UUID, or a long run of hex, base62 or base64.

@@ -1,4 +1,4 @@
-//! Secrets of a text that comes in pieces. Lines that hold none are passed over.
+//! Finds secrets in streamed text. Lines without a trigger word are skipped.
 
 use memchr::{memchr, memrchr};
 
@@ -6,15 +6,15 @@ use crate::redact::hit::Found;
 use crate::redact::masker::Masker;
 use crate::redact::triggers::Triggers;
 
-/// A line longer than this is not waited for: a whole cluster can be one line of JSON.
+/// Longer lines are scanned in parts, because a whole cluster can be one line of JSON.
 const LONGEST: usize = 1024 * 1024;
 
-/// Looks through a text.
+/// An incremental scan of one text.
 #[derive(Debug)]
 pub struct Scan {
     masker: Masker,
     found: Vec<Found>,
-    /// The last line, as long as its end has not come, and where it begins.
+    /// The incomplete last line; `at` is its offset.
     rest: String,
     at: usize,
     /// The number of the next line.
@@ -28,7 +28,7 @@ impl Default for Scan {
 }
 
 impl Scan {
-    /// Takes more text.
+    /// Scans the next chunk.
     pub fn push(&mut self, text: &str) {
         let Some(last) = memrchr(b'\n', text.as_bytes()) else { return self.hold(text) };
         let (whole, rest) = text.split_at_checked(last + 1).unwrap_or_default();
@@ -47,7 +47,7 @@ impl Scan {
         self.hold(rest);
     }
 
-    /// Everything found, in order.
+    /// Returns all secrets, in order.
     pub fn finish(mut self) -> Vec<Found> {
         let rest = std::mem::take(&mut self.rest);
         self.lines(&rest);
@@ -63,15 +63,15 @@ impl Scan {
         }
     }
 
-    /// Goes through whole lines.
+    /// Scans complete lines.
     fn lines(&mut self, text: &str) {
         let bytes = text.as_bytes();
         let mut triggers = Triggers::new(text);
-        // The first line has no line end before it in this piece, which some words need.
+        // Always scan the first line: some trigger words start with a newline, which was in the previous chunk.
         let (mut at, mut least) = (0, 1);
         while at < text.len() {
             if least == 0 && self.masker.idle() {
-                // Words that begin with a line end are about the line that follows it.
+                // A trigger word that starts with a newline refers to the following line.
                 let Some(next) = triggers.next(text, at.saturating_sub(1)) else { break };
                 least = 1 + u8::from(next >= at && bytes.get(next) == Some(&b'\n'));
                 let begins = bytes.get(at..next).and_then(|passed| memrchr(b'\n', passed)).map_or(at, |end| at + end + 1);

@@ -1,10 +1,10 @@
-//! Secrets that are known by their shape, wherever they stand.
+//! Secrets that are recognised by their shape, in any context.
 
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::random::is_random;
 use crate::redact::url;
 
-/// How tokens of clouds and forges begin, and how many characters follow at least.
+/// Token prefixes of well-known services, each with the minimum number of characters after it.
 const PREFIXES: &[(&str, usize)] = &[
     ("AKIA", 16),
     ("ASIA", 16),
@@ -49,18 +49,18 @@ const PREFIXES: &[(&str, usize)] = &[
     ("shpat_", 20),
 ];
 
-/// A PEM block in base64 begins so; a certificate goes on with [`CERTIFICATE`].
+/// The start of a base64-encoded PEM block. A certificate continues with [`CERTIFICATE`].
 const PEM_IN_BASE64: &str = "LS0tLS1CRUdJTi";
 const CERTIFICATE: &str = "BDRVJUSUZJQ0FURS0";
 
-/// Notes every secret in a text that its shape gives away. Whether a private key begins that goes on in the next line.
+/// Records the secrets in a text. Returns whether a private key continues on the next line.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
     let mut before = b' ';
     let mut until = 0;
     for (at, byte) in text.bytes().enumerate() {
         let begins = !before.is_ascii_alphanumeric() && before != b'_';
         before = byte;
-        // `\n` of a string in JSON is no letter of the word that follows.
+        // The `n` of a JSON `\n` escape is not part of the next word.
         let escaped = at > 1 && matches!(text.as_bytes().get(at - 2..at), Some([b'\\', b'n' | b't' | b'r']));
         if at < until || !(begins || escaped) || !byte.is_ascii_alphanumeric() {
             continue;
@@ -75,12 +75,12 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
     private_key(text, finds)
 }
 
-/// The token that a text begins with.
+/// The length and kind of the token at the start of `rest`.
 fn token(rest: &str) -> Option<(usize, Secret)> {
     let run =
         |more: &[u8]| rest.bytes().take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-') || more.contains(it)).count();
     if rest.starts_with("eyJ") {
-        // A token of a list (`continue`) is base64 too, but has no second part.
+        // A pagination token (`continue`) is also base64, but has only one part.
         let length = run(b".");
         let parts = rest.get(..length).unwrap_or_default().split('.');
         return (length > 30 && parts.clone().count() > 1 && parts.take(2).all(|it| it.len() > 3)).then_some((length, Secret::Token));
@@ -100,7 +100,7 @@ fn token(rest: &str) -> Option<(usize, Secret)> {
     bootstrap(rest).then_some((23, Secret::Token))
 }
 
-/// `abcdef.0123456789abcdef`, by which a node joins. The names of events end like it, but with the nanoseconds since 1970 in hexadecimal.
+/// A bootstrap token: `abcdef.0123456789abcdef`. Event names look similar, but end in a hexadecimal timestamp in nanoseconds.
 fn bootstrap(rest: &str) -> bool {
     let Some((id, after)) = rest.split_at_checked(6) else { return false };
     let Some((secret, end)) = after.strip_prefix('.').and_then(|it| it.split_at_checked(16)) else { return false };
@@ -109,7 +109,7 @@ fn bootstrap(rest: &str) -> bool {
     plain(id) && plain(secret) && !nanoseconds && !end.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'))
 }
 
-/// Notes the body of private keys in PEM. Whether one has no end in this text.
+/// Records the bodies of PEM private keys. Returns whether the last one is unterminated.
 fn private_key(text: &str, finds: &mut Finds<'_>) -> bool {
     let mut from = 0;
     while let Some(begins) = text.get(from..).and_then(|rest| rest.find("-----BEGIN ")).map(|at| at + from) {

@@ -1,10 +1,9 @@
-//! Where a text may hold a secret at all. Nearly every line has none of these words and is passed over at the speed of a search.
+//! A prefilter for secrets. Nearly every line lacks these trigger words and is skipped at the speed of a substring search.
 
 use crate::base::tree::needles::Needles;
 use memchr::{memchr, memchr2_iter};
 
-/// Every rule of this layer needs one of these, an `@` or `pw` on its line, or stands below a line that has one. Four bytes at least, in any
-/// case of letters.
+/// A secret is only found on or below a line with one of these words, `@` or `pw`. Each has at least four bytes; case is ignored.
 #[rustfmt::skip]
 const WORDS: &[&str] = &[
     // Maps of Secrets and ConfigMaps, not `metadata:`, and the heading `Data` of describe.
@@ -14,7 +13,7 @@ const WORDS: &[&str] = &[
     // Environment, and a variable as Go's `%v` prints it.
     "env:", "env\"", "env\\", "env'", "env=", "env}", "envs", "envvar", "env_var", "/env/", " env ", "--env", "--set", " -e ", "nvironment:",
     " nil}", "<nil>}", "/data/",
-    // The kind of the map that was read before.
+    // The `kind` that follows a `data` map.
     "kind: configmap", "kind\": \"configmap", "kind\":\"configmap",
     // Keys.
     "token", "pass", "secret", "credential", "private", "bearer ", "basic ", "auth", "cookie", "connectionstr", "connection_str",
@@ -34,7 +33,7 @@ const WORDS: &[&str] = &[
     "--begin", "ls0tls1crudjti",
     // JSON Web Tokens: `{"a…`, `{"t…`, `{"k…` and so on in base64.
     "eyjh", "eyj0", "eyjr", "eyjp", "eyjl", "eyjj", "eyjq", "eyj4", "eyj6", "eyj1", "eyji", "eyjw", "eyju", "eyjz",
-    // Clouds and forges, as in `shapes.rs`.
+    // Token prefixes, as in `shapes.rs`.
     "akia", "asia", "aiza", "ya29", "gocs", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "github_", "glpat", "gldt-", "glrt-", "glcbt", "glptt",
     "xoxb", "xoxp", "xoxa", "xoxr", "xoxs", "xoxe", "xapp-", "sk_l", "sk_t", "rk_l", "rk_t", "whsec", "npm_", "pypi-", "dckr_",
     "sk-a", "sk-p", " sk-", "\"sk-", "'sk-", "=sk-", "dop_v", "hvs.", "hvb.", "glsa_", "glc_", "sha256~", "age-s", "shpat",
@@ -42,25 +41,24 @@ const WORDS: &[&str] = &[
 
 const NEEDLES: Needles = Needles::new(WORDS);
 
-/// The places of a text that may have to do with a secret.
+/// Finds the trigger words in a text, in order.
 #[derive(Debug, Default)]
 pub(super) struct Triggers {
-    /// The next place that each of [`SEARCHES`] finds.
+    /// The next match of each of [`SEARCHES`].
     places: [Option<usize>; 3],
 }
 
-/// Finds the first trigger of one kind from a byte on.
+/// Finds the first trigger of one kind at or after an offset.
 type Search = fn(&[u8], usize) -> Option<usize>;
 
 const SEARCHES: [Search; 3] = [|text, from| NEEDLES.find(text, from), at_sign, pw];
 
 impl Triggers {
-    /// Those of a text.
     pub fn new(text: &str) -> Self {
         Self { places: SEARCHES.map(|search| search(text.as_bytes(), 0)) }
     }
 
-    /// The first from a byte on. The same text is to be given, and bytes that only grow.
+    /// The first trigger at or after `from`. Every call must pass the same text, and `from` must not decrease.
     pub fn next(&mut self, text: &str, from: usize) -> Option<usize> {
         for (place, search) in self.places.iter_mut().zip(SEARCHES) {
             if place.is_some_and(|at| at < from) {
@@ -71,7 +69,6 @@ impl Triggers {
     }
 }
 
-/// Whether there is any.
 pub(super) fn has_trigger(text: &str) -> bool {
     SEARCHES.iter().any(|search| search(text.as_bytes(), 0).is_some())
 }

@@ -14,11 +14,11 @@ const MAX_LOGIN: usize = 4096;
 const PUBLIC_PARAMETERS: [&str; 14] =
     ["id", "uid", "uuid", "name", "ref", "sha", "hash", "digest", "commit", "version", "continue", "selector", "container", "command"];
 
-/// Last labels that are no domain: units of systemd, names inside a cluster.
+/// Suffixes that rule out an e-mail address: systemd units and cluster-internal names.
 const NO_DOMAIN: [&str; 12] =
     ["service", "socket", "mount", "target", "slice", "timer", "scope", "local", "svc", "internal", "path", "localdomain"];
 
-/// Notes them all.
+/// Records the credentials and e-mail addresses in a text.
 pub(super) fn find(text: &str, finds: &mut Finds<'_>) {
     let mut url_end = 0;
     for (at, _) in text.match_indices("://") {
@@ -93,7 +93,7 @@ fn login(word: &str, after: &str) -> Option<(usize, Secret)> {
     }
 }
 
-/// Where an address begins before the `@`, and how long its domain is after it.
+/// The start of an e-mail address before the `@`, and the length of its domain.
 fn mail(before: &str, after: &str) -> Option<(usize, usize)> {
     let local = before.bytes().rev().take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'.' | b'_' | b'%' | b'+' | b'-')).count();
     let domain = after.bytes().take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'.' | b'-')).count();
@@ -104,7 +104,7 @@ fn mail(before: &str, after: &str) -> Option<(usize, usize)> {
     let (opens, rest) = (before.get(..from)?.chars().next_back(), after.get(domain.len()..)?);
     // The prompt `[root@master-1.example.com ~]#`, `root@master-1.example.com:~#`.
     let prompt = opens == Some('[') || [":~", ":/", " ~", "#", "$"].iter().any(|it| rest.starts_with(it));
-    // `git@github.com:group/project`, and what follows a slash is a part of a path.
+    // `git@github.com:group/project`, or an `@` inside a path.
     let place = before.ends_with("git") || opens == Some('/');
     (local > 0 && named && !prompt && !place).then_some((from, domain.len()))
 }

@@ -1,4 +1,4 @@
-//! The text that a span points at, masked and short enough to quote.
+//! The text that a span refers to, masked and short enough to quote.
 
 use crate::base::span::Span;
 use crate::diagnose::render::quote::shorten_quote;
@@ -8,14 +8,14 @@ use crate::redact::hit::Found;
 use crate::redact::masked;
 use crate::session::Session;
 
-/// A line longer than this is shown around the place that matters: a whole JSON file can be one line.
+/// Longer lines are cut to the part around the span, because a whole JSON file can be one line.
 const LONG_LINE: usize = 400;
-/// Most lines of a message, such as an event with the output of `mount`.
+/// Maximum number of lines in a message, such as an event with the output of `mount`.
 const LONG_MESSAGE: u32 = 14;
 
 impl Session {
-    /// Source name, 1-based line and text of the line at which a span begins, with the further lines of an event's message; of a very
-    /// long line the part around it.
+    /// The source name, 1-based number and text of the line where a span begins. Includes the continuation lines of an event's message; a
+    /// very long line is cut to the part around the span.
     pub fn line_text(&self, span: Span) -> (String, u32, String) {
         let Some(source) = self.source(span.source.0) else { return (String::new(), 0, String::new()) };
         if is_deep_in_long_line(source, span)
@@ -35,7 +35,7 @@ impl Session {
         }
         let text = match line.len() {
             0..=LONG_LINE => line,
-            // The whole line is meant, such as an event.
+            // The span covers most of the line, as for an event.
             length if (span.end - span.start) as usize >= length / 2 => shorten_quote(&line, LONG_LINE),
             _ => excerpt(source, span, self.secrets(source)).unwrap_or(line),
         };
@@ -60,7 +60,7 @@ fn excerpt(source: &Source, span: Span, secrets: &[Found]) -> Option<String> {
         }
         at
     };
-    // Not from the line before.
+    // Do not include the previous line.
     let earliest = boundary((span.start as usize).saturating_sub(LONG_LINE), false);
     let begin = earliest + text.get(earliest..boundary(span.start as usize, false))?.rfind('\n').map_or(0, |at| at + 1);
     let from = boundary((span.start as usize).saturating_sub(LONG_LINE / 8), false).max(begin);

@@ -51,7 +51,7 @@ pub(super) struct Reading<'a> {
     pub notices: Vec<(usize, Phrase)>,
     /// The input from which on nothing more is read.
     pub stopped_at: Option<usize>,
-    /// What further texts may add.
+    /// The remaining budget.
     pub left: Amounts,
     may_keep: usize,
     /// The number of the first source.
@@ -128,7 +128,7 @@ impl<'a> Reading<'a> {
             // The reason that ended all reading comes first.
             self.notices.rotate_right(1);
         }
-        // A file that was not begun is not empty.
+        // Do not report a file that was never started as empty.
         if is_partial && source.bytes == 0 {
             return;
         }
@@ -145,7 +145,7 @@ impl<'a> Reading<'a> {
         }
     }
 
-    /// Notes a limit; returns whether it is one.
+    /// Adds a notice if `stop` is a limit, and returns whether it is.
     fn note(&mut self, input: usize, name: &str, stop: Stop) -> bool {
         stop.notice(name).map(|notice| self.notices.push((input, notice))).is_some()
     }
@@ -158,7 +158,7 @@ impl<'a> Reading<'a> {
                 noted.push(discriminant(&why));
                 continue;
             }
-            // What could not be unpacked says more than what its bytes looked like.
+            // The reason why unpacking failed is more useful than a guess from the file's bytes.
             let mut own = self.reports.iter_mut().rev().take_while(|it| it.input == input);
             match own.find(|it| it.name == path && it.blocks.is_empty()) {
                 Some(known) => known.problem = Some(why.phrase()),

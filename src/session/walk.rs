@@ -1,4 +1,4 @@
-//! A second look at every line, without keeping the texts.
+//! Rereads every line of the inputs without keeping the texts in memory.
 
 use std::io::Read;
 use std::ops::ControlFlow;
@@ -10,8 +10,7 @@ use crate::ingest::window::Window;
 use crate::session::Session;
 
 impl Session {
-    /// Shows every line of every text in order, as it was read: number of the text, number of the line, the line as a terminal would show it, with every secret
-    /// masked.
+    /// Visits every line in order with its source index, line number and text. The text is cleaned and its secrets are masked.
     pub fn walk(&self, visit: &mut dyn FnMut(u32, u32, &str)) {
         for (at, input) in self.inputs.iter().enumerate() {
             // The files of an input come in the order of its sources. Files after the last source were not read.

@@ -1,33 +1,29 @@
-//! An ordered map in a vector: look-up in logarithmic time, insertion at the end in constant time, elsewhere in linear time.
-//! Built in order of its keys it is as fast as any; large maps are to be built so.
+//! A map in a sorted vector, so that entries have positions. Inserting is O(n) except at the end: build large maps in key order.
 
 use std::borrow::Borrow;
 use std::cmp::Ordering;
 
-/// Keys in order, each with a value.
+/// A map from `K` to `V`, sorted by key.
 pub type Map<K, V> = Entries<(K, V)>;
 
-/// The entries of a map, in the order of their keys.
+/// Map entries, sorted by key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Entries<E>(Vec<E>);
 
-/// A key with its value, which may hold the key itself.
+/// A key and its value. The key may be stored inside the value.
 pub trait Entry {
-    /// What it is found by.
     type Key;
-    /// What is found.
     type Value;
 
-    /// Joins both.
+    /// Builds an entry.
     fn of(key: Self::Key, value: Self::Value) -> Self;
 
-    /// Both.
     fn pair(&self) -> (&Self::Key, &Self::Value);
 
-    /// The value, to change.
+    /// Borrows the value mutably.
     fn value_mut(&mut self) -> &mut Self::Value;
 
-    /// The value, for good.
+    /// Consumes the entry and returns its value.
     fn into_value(self) -> Self::Value;
 }
 
@@ -52,7 +48,7 @@ impl<K, V> Entry for (K, V) {
     }
 }
 
-/// What iterates over a borrowed map.
+/// An iterator over the keys and values of a map.
 pub type Iter<'a, E> = std::iter::Map<std::slice::Iter<'a, E>, fn(&'a E) -> (&'a <E as Entry>::Key, &'a <E as Entry>::Value)>;
 
 impl<E> Default for Entries<E> {
@@ -62,22 +58,18 @@ impl<E> Default for Entries<E> {
 }
 
 impl<E> Entries<E> {
-    /// An empty map.
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// How many keys it has.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether it has none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Takes everything out.
     pub fn clear(&mut self) {
         self.0.clear();
     }
@@ -99,22 +91,22 @@ impl<E: Entry> Entries<E> {
         self.0.iter().map(|it| it.pair().1)
     }
 
-    /// Values, in the order of their keys, for good.
+    /// Consumes the map and returns its values in key order.
     pub fn into_values(self) -> impl Iterator<Item = E::Value> {
         self.0.into_iter().map(E::into_value)
     }
 
-    /// Values to change, in the order of their keys.
+    /// Mutable values, in key order.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut E::Value> {
         self.0.iter_mut().map(E::value_mut)
     }
 
-    /// The key at a place in their order, with its value.
+    /// The entry at a position in key order.
     pub fn nth(&self, at: usize) -> Option<(&E::Key, &E::Value)> {
         self.0.get(at).map(E::pair)
     }
 
-    /// The keys for which `place` says `Equal`, with their values, in order: those before them are to be `Less`, those after them `Greater`.
+    /// The range of entries for which `place` returns `Equal`. It must return `Less` for earlier keys and `Greater` for later ones.
     pub fn part(&self, place: &dyn Fn(&E::Key) -> Ordering) -> Iter<'_, E> {
         let from = self.0.partition_point(|it| place(it.pair().0) == Ordering::Less);
         let rest = self.0.get(from..).unwrap_or_default();
@@ -122,14 +114,14 @@ impl<E: Entry> Entries<E> {
         rest.get(..many).unwrap_or_default().iter().map(E::pair)
     }
 
-    /// Puts an entry behind all others, where its key belongs.
+    /// Appends an entry. Its key must be greater than all others.
     pub fn push(&mut self, last: E) {
         self.0.push(last);
     }
 }
 
 impl<K, V> Map<K, V> {
-    /// Keys, and values to change, in order.
+    /// Keys with mutable values, in key order.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
@@ -145,7 +137,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         self.0.get(at).map(|it| it.pair().1)
     }
 
-    /// The value of a key, to change.
+    /// The value of a key, mutably.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut E::Value>
     where
         E::Key: Borrow<Q>,
@@ -154,7 +146,6 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         self.0.get_mut(at).map(E::value_mut)
     }
 
-    /// Whether it has a key.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         E::Key: Borrow<Q>,
@@ -162,7 +153,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         self.find(key).is_ok()
     }
 
-    /// Sets the value of a key; gives back the one it had.
+    /// Sets the value of a key and returns the previous one.
     pub fn insert(&mut self, key: E::Key, value: E::Value) -> Option<E::Value> {
         match self.find(&key) {
             Ok(at) => self.0.get_mut(at).map(|have| std::mem::replace(have, E::of(key, value)).into_value()),
@@ -173,7 +164,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         }
     }
 
-    /// Adds entries whose keys it has not. All at once: each alone would move what stands behind it.
+    /// Adds entries whose keys are not in the map yet. Sorts once, which is cheaper than inserting one by one.
     pub fn extend(&mut self, more: Vec<E>) {
         if !more.is_empty() {
             self.0.extend(more);
@@ -181,7 +172,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         }
     }
 
-    /// Takes a key out.
+    /// Removes a key and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<E::Value>
     where
         E::Key: Borrow<Q>,
@@ -190,7 +181,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         Some(self.0.remove(at).into_value())
     }
 
-    /// The value of a key, made first if it is not there.
+    /// The value of a key, inserted with `make` if it is missing.
     #[expect(clippy::indexing_slicing, reason = "it was found there, or has just been put there")]
     pub fn slot(&mut self, key: E::Key, make: impl FnOnce() -> E::Value) -> &mut E::Value {
         let at = match self.find(&key) {
@@ -203,7 +194,7 @@ impl<E: Entry<Key: Ord>> Entries<E> {
         self.0[at].value_mut()
     }
 
-    /// Where a key is, or would be. The end is tried first: maps are mostly built in order.
+    /// Binary search. Checks the end first, because maps are usually built in order.
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         E::Key: Borrow<Q>,

@@ -1,11 +1,11 @@
-//! An ordered set in a vector; see [`map`](super::map).
+//! A set in a sorted vector, so that items have positions.
 
 use std::borrow::Borrow;
 
 /// Up to this size, inserting into the middle costs less than sorting.
 const SMALL: usize = 512;
 
-/// Items in order, each once.
+/// Unique items in sorted order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Set<T>(Vec<T>);
 
@@ -16,12 +16,10 @@ impl<T> Default for Set<T> {
 }
 
 impl<T> Set<T> {
-    /// How many items it has.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether it has none.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -33,7 +31,7 @@ impl<T> Set<T> {
 }
 
 impl<T: Ord> Set<T> {
-    /// Adds an item; whether it is new. The end is tried first: sets are mostly built in order.
+    /// Adds an item and returns whether it is new. Checks the end first, because sets are usually built in order.
     pub fn insert(&mut self, item: T) -> bool {
         if self.0.last().is_none_or(|last| *last < item) {
             self.0.push(item);
@@ -48,7 +46,7 @@ impl<T: Ord> Set<T> {
         }
     }
 
-    /// Where in their order an item is.
+    /// The position of an item in sorted order.
     pub fn place<Q: Ord + ?Sized>(&self, item: &Q) -> Option<usize>
     where
         T: Borrow<Q>,
@@ -56,7 +54,7 @@ impl<T: Ord> Set<T> {
         self.0.binary_search_by(|have| have.borrow().cmp(item)).ok()
     }
 
-    /// The item that is equal to another.
+    /// The stored item that equals `item`.
     pub fn get<Q: Ord + ?Sized>(&self, item: &Q) -> Option<&T>
     where
         T: Borrow<Q>,
@@ -64,7 +62,6 @@ impl<T: Ord> Set<T> {
         self.0.get(self.place(item)?)
     }
 
-    /// Whether an item is in it.
     pub fn contains<Q: Ord + ?Sized>(&self, item: &Q) -> bool
     where
         T: Borrow<Q>,

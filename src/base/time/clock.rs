@@ -1,4 +1,4 @@
-//! Times in logs, which often lack the year, the zone or the date. They are good for measuring within one log.
+//! Timestamps in logs. They often lack the year, zone or date, so they can only be compared within one log.
 
 use crate::base::time::Stamp;
 

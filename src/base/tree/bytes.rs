@@ -1,9 +1,9 @@
-//! What every byte of an input passes through: here, because this crate is built for speed.
+//! Byte-level routines that run over the whole input.
 
 use memchr::memchr;
 
-/// Passes over strings of JSON, from a place between two of them up to the one that reaches a byte: where the string before that one begins,
-/// which may be its key.
+/// Skips JSON strings, starting outside a string at `from`, up to the last one that opens at or before `until`. Returns the start of the
+/// string before that one, which may be its key.
 pub fn pass_strings(text: &[u8], from: usize, until: usize) -> usize {
     let (mut before, mut this, mut at) = (from, from, from);
     while at <= until
@@ -16,7 +16,7 @@ pub fn pass_strings(text: &[u8], from: usize, until: usize) -> usize {
     before
 }
 
-/// Where the string ends whose first letter that is: at a quote that no backslash takes back.
+/// The offset of the first unescaped quote at or after `from`.
 fn string_end(text: &[u8], from: usize) -> Option<usize> {
     let mut at = from;
     loop {
@@ -29,18 +29,19 @@ fn string_end(text: &[u8], from: usize) -> Option<usize> {
     }
 }
 
-/// A number made of all bytes of a text, however it is cut into pieces: FNV-1a over words, four at a time that do not wait for each other.
-/// No guard against malice.
+/// A streaming, non-cryptographic hash: FNV-1a over 64-bit words, in four independent lanes.
+///
+/// Not std's `Hasher`, which does not promise the same result when the input is split into different chunks.
 #[derive(Clone, Debug, Default)]
 pub struct Digest {
     lanes: [u64; 4],
-    /// Bytes that are not four words yet, and how many.
+    /// Bytes that do not fill a block yet; `held` is their count.
     pending: [u8; 32],
     held: usize,
 }
 
 impl Digest {
-    /// Takes more bytes.
+    /// Hashes more bytes.
     pub fn push(&mut self, bytes: &[u8]) {
         let missing = if self.held == 0 { 0 } else { bytes.len().min(self.pending.len() - self.held) };
         let (first, rest) = bytes.split_at(missing);
@@ -57,7 +58,7 @@ impl Digest {
         self.hold(last);
     }
 
-    /// The number, `extra` mixed in.
+    /// Returns the hash, with `extra` mixed in.
     pub fn finish(mut self, extra: u64) -> u64 {
         for byte in self.pending.iter_mut().skip(self.held) {
             *byte = 0;
@@ -77,7 +78,7 @@ impl Digest {
 
     #[inline(always)]
     fn mix(&mut self, block: &[u8; 32]) {
-        // Written out: no loop is unrolled where the compiler looks for size.
+        // Unrolled by hand, because the compiler does not unroll loops when it optimises for size.
         let [first, second, third, fourth] = &mut self.lanes;
         if let [a, b, c, d] = block.as_chunks::<8>().0 {
             (*first, *second) = (mixed(*first, u64::from_le_bytes(*a)), mixed(*second, u64::from_le_bytes(*b)));

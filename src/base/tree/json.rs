@@ -1,4 +1,4 @@
-//! JSON, as kubectl and jq print it: pretty or on one line, cut anywhere, several documents after each other.
+//! A JSON parser for the output of kubectl and jq: pretty or compact, possibly truncated, possibly several documents.
 
 pub mod documents;
 mod read;
@@ -7,19 +7,19 @@ mod strings;
 
 pub use crate::base::tree::json::read::{Filter, read};
 
-/// Why a value could not be read to its end.
+/// Why a value could not be parsed completely.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The text ends inside it.
+    /// The text ends inside the value.
     Cut,
-    /// This byte cannot stand here.
+    /// The byte at this offset is invalid.
     Bad(usize),
 }
 
-/// Eight spaces: pretty JSON is mostly these, and a word at a time is faster than a byte.
+/// Eight spaces. Indentation dominates pretty-printed JSON, so it is skipped a word at a time.
 const SPACES: u64 = u64::from_le_bytes([b' '; 8]);
 
-/// Passes over white space and counts line ends.
+/// Skips whitespace and counts newlines.
 #[inline(always)]
 fn blank(bytes: &[u8], at: usize, line: &mut usize) -> usize {
     if bytes.get(at).is_some_and(|byte| *byte > b' ') { at } else { blanks(bytes, at, line) }
@@ -39,7 +39,7 @@ fn blanks(bytes: &[u8], mut at: usize, line: &mut usize) -> usize {
     }
 }
 
-/// Passes over spaces.
+/// Skips spaces.
 #[inline(always)]
 fn spaces(bytes: &[u8], mut at: usize) -> usize {
     while let Some(odd) = word(bytes, at).map(|word| word ^ SPACES) {
@@ -54,13 +54,13 @@ fn spaces(bytes: &[u8], mut at: usize) -> usize {
     at
 }
 
-/// The eight bytes that begin there, the first one lowest.
+/// The eight bytes at `at` as a little-endian word.
 #[inline(always)]
 fn word(bytes: &[u8], at: usize) -> Option<u64> {
     bytes.get(at..at + 8)?.try_into().ok().map(u64::from_le_bytes)
 }
 
-/// The place of the first byte that is not zero.
+/// The index of the first non-zero byte.
 #[inline(always)]
 fn first(word: u64) -> usize {
     (word.trailing_zeros() / 8) as usize

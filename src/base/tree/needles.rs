@@ -1,26 +1,28 @@
-//! Many words sought at once in passing, whatever their case: the text is looked at in steps of up to three bytes (Wu and Manber, 1994).
+//! Case-insensitive search for many words at once, skipping up to three bytes per step (Wu and Manber, 1994).
+//!
+//! Not `aho-corasick`, whose automaton is built at run time: these tables are constants, and the type is part of the released API.
 
-/// Pairs of bytes, by the five bits of each that do not depend on the case of a letter.
+/// Number of byte pairs, using the low five bits of each byte, which do not depend on case.
 const PAIRS: usize = 1024;
-/// What is looked at of a word: its first bytes.
+/// Length of the prefix of each word that is indexed.
 const WINDOW: usize = 4;
-/// No more words than this.
+/// Maximum number of words.
 const MOST: usize = 200;
 
-/// Words to be sought, each of four bytes at least.
+/// A set of words to search for. Each must have at least four bytes.
 #[derive(Debug)]
 pub struct Needles {
     words: &'static [&'static str],
-    /// How far the window may move on when it ends with a pair; 0 where a word has it there.
+    /// How far the window can advance, by its last pair of bytes; 0 if a word may match.
     shift: [u8; PAIRS],
-    /// The first word, counted from 1, whose window ends with a pair; 0 for none.
+    /// For each pair, the 1-based index of the first word whose window ends with it; 0 for none.
     first: [u8; PAIRS],
-    /// The next one with the same pair.
+    /// For each word, the next word with the same pair.
     next: [u8; MOST + 1],
 }
 
 impl Needles {
-    /// Prepares the search, in a constant.
+    /// Builds the tables. Intended for `const` contexts.
     #[expect(clippy::indexing_slicing, clippy::cast_possible_truncation, reason = "computed by the compiler, which refuses a wrong list")]
     pub const fn new(words: &'static [&'static str]) -> Self {
         let mut it = Self { words, shift: [WINDOW as u8 - 1; PAIRS], first: [0; PAIRS], next: [0; MOST + 1] };
@@ -45,7 +47,7 @@ impl Needles {
         it
     }
 
-    /// Where the next word begins, from a place on.
+    /// The start of the first match at or after `from`.
     pub fn find(&self, text: &[u8], from: usize) -> Option<usize> {
         let mut end = from + WINDOW - 1;
         while let (Some(a), Some(b)) = (text.get(end - 1), text.get(end)) {

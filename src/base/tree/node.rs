@@ -1,13 +1,13 @@
-//! The nodes of a tree, in the order of the text, in one vector that is used again for the next tree.
+//! Tree storage: nodes in document order, in a vector that is reused for the next tree.
 
 use crate::base::tree::value::{Sort, Value};
 
-/// A tree. Scalars without escapes are ranges of the text they were read from; the others lie in `scratch`.
+/// A parsed document. Scalars refer to the source text, except for unescaped or folded ones, which are copied to `scratch`.
 #[derive(Clone, Debug, Default)]
 pub struct Tree {
     pub(in crate::base::tree) nodes: Vec<Node>,
     pub(in crate::base::tree) scratch: String,
-    /// The ranges of `scratch`: beginnings and ends.
+    /// Start and end of each string in `scratch`.
     resolved: Vec<(u32, u32)>,
 }
 
@@ -17,21 +17,21 @@ pub(in crate::base::tree) struct Node {
     pub(in crate::base::tree) key: Slice,
     pub(in crate::base::tree) value: Slice,
     pub(in crate::base::tree) sort: Sort,
-    /// Line ends between the beginning of the text and the value.
+    /// Number of newlines before the value.
     pub(in crate::base::tree) line: u32,
     pub(in crate::base::tree) after: u32,
 }
 
-/// A range of the text; its characters may lie in `scratch`. Small: there are two in every node, and nodes are made by the million.
+/// A string in the source text or in `scratch`. Kept small, because each of millions of nodes has two.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in crate::base::tree) struct Slice {
-    /// Where it stands in the text.
+    /// The offset in the source text.
     pub(in crate::base::tree) at: u32,
-    /// Its length; or, marked, the place of its range in `resolved`.
+    /// The length, or an index into `resolved` if the `RESOLVED` bit is set.
     len: u32,
 }
 
-/// Marks a length that is a place in `resolved`.
+/// Marks `len` as an index into `resolved`.
 const RESOLVED: u32 = 1 << 31;
 
 impl Slice {
@@ -41,38 +41,37 @@ impl Slice {
         Self { at: to_u32(from), len: to_u32(to.saturating_sub(from)) & !RESOLVED }
     }
 
-    /// Whether there is nothing, not even quotes.
     pub(in crate::base::tree) fn is_empty(self) -> bool {
         self.len == 0
     }
 
-    /// Whether it may be of that length: that of characters with escapes is not known.
+    /// Whether the length may be `len`. Always true for a string in `scratch`.
     pub(in crate::base::tree) fn may_have(self, len: usize) -> bool {
         self.len as usize == len || self.len & RESOLVED != 0
     }
 
-    /// One past its end in the text. Where an escaped text ends is not known: it begins where its quote does.
+    /// The end in the source text. It is unknown for a string in `scratch`, so its start is returned.
     pub(in crate::base::tree) fn end(self) -> u32 {
         if self.len & RESOLVED == 0 { self.at + self.len } else { self.at }
     }
 }
 
 impl Tree {
-    /// Forgets the tree and keeps its memory.
+    /// Empties the tree and keeps its allocations.
     pub fn clear(&mut self) {
         self.nodes.clear();
         self.scratch.clear();
         self.resolved.clear();
     }
 
-    /// Characters that were put into the scratch from `begin` on; in the text they begin at `at`.
+    /// Registers `scratch[begin..]` as the string that starts at offset `at` of the source text.
     pub(in crate::base::tree) fn resolve(&mut self, begin: usize, at: usize) -> Slice {
         let place = to_u32(self.resolved.len());
         self.resolved.push((to_u32(begin), to_u32(self.scratch.len())));
         Slice { at: to_u32(at), len: place | RESOLVED }
     }
 
-    /// The characters of a range.
+    /// The contents of a slice.
     #[inline(always)]
     pub(in crate::base::tree) fn characters<'t>(&'t self, slice: Slice, text: &'t str) -> &'t str {
         let (text, from, to) = if slice.len & RESOLVED == 0 {
@@ -84,12 +83,12 @@ impl Tree {
         text.get(from as usize..to as usize).unwrap_or_default()
     }
 
-    /// The root, over the text that the tree was read from; `None` for an empty tree.
+    /// The root value; `None` for an empty tree. `text` must be the text that was parsed.
     pub fn root<'t>(&'t self, text: &'t str) -> Option<Value<'t>> {
         (!self.nodes.is_empty()).then_some(Value { tree: self, text, node: 0 })
     }
 
-    /// Of a tree whose text was cut: drops the last field of the root, which may lack a part that would say otherwise.
+    /// Drops the last field of the root. Used for truncated text, where that field may be incomplete and misleading.
     pub fn drop_unfinished(&mut self) {
         let mut at = 1;
         let mut last = at;
@@ -104,7 +103,7 @@ impl Tree {
         }
     }
 
-    /// Adds a node whose children, if any, follow; closed by [`close`](Self::close). Gives its index.
+    /// Adds a node and returns its index. Nodes added before [`close`](Self::close) become its descendants.
     #[inline(always)]
     pub(in crate::base::tree) fn open(&mut self, key: Slice, value: Slice, sort: Sort, line: usize) -> usize {
         let at = self.nodes.len();
@@ -112,7 +111,7 @@ impl Tree {
         at
     }
 
-    /// Ends a node: what follows is no child of it; `end` is one past its last byte.
+    /// Closes the container with index `at`; `end` is one past its last byte.
     pub(in crate::base::tree) fn close(&mut self, at: usize, end: usize) {
         let after = to_u32(self.nodes.len());
         if let Some(node) = self.nodes.get_mut(at) {
@@ -122,7 +121,7 @@ impl Tree {
     }
 }
 
-/// Texts beyond 4 GiB are refused before they come here.
+/// Saturates. Texts over 4 GiB are rejected earlier.
 #[inline(always)]
 pub(in crate::base::tree) fn to_u32(at: usize) -> u32 {
     u32::try_from(at).unwrap_or(u32::MAX)

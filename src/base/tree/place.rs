@@ -1,4 +1,4 @@
-//! Where a value stands in the text that was read.
+//! The source position of a value.
 
 /// A byte range, and the line it begins on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -7,6 +7,6 @@ pub struct Place {
     pub start: usize,
     /// One past the last byte.
     pub end: usize,
-    /// Line ends before it, counted from where reading began.
+    /// Number of newlines before it, counted from where parsing began.
     pub line: usize,
 }

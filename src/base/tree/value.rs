@@ -1,22 +1,22 @@
-//! Looking into a tree.
+//! Read access to a parsed tree.
 
 use crate::base::tree::node::{Node, Slice, Tree};
 use crate::base::tree::place::Place;
 
-/// What kind of value a node is.
+/// The type of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sort {
-    /// Keys with values.
+    /// A mapping.
     Map,
-    /// Values.
+    /// A sequence.
     List,
-    /// A text.
+    /// A string.
     Text,
-    /// A number, `true`, `false`: as written.
+    /// A number or a boolean, kept as written.
     Plain,
     /// `null`, `~`, or nothing.
     Null,
-    /// A container that was passed over.
+    /// A value that was skipped.
     Skipped,
 }
 
@@ -37,23 +37,23 @@ impl<'t> Value<'t> {
         self.tree.characters(slice, self.text)
     }
 
-    /// What kind of value it is.
+    /// The type of the value.
     pub fn sort(self) -> Sort {
         self.node().map_or(Sort::Null, |node| node.sort)
     }
 
-    /// Its key in the map it belongs to; empty in a list.
+    /// Its key in the parent map; empty for a list item.
     pub fn key(self) -> &'t str {
         self.node().map_or("", |node| self.slice(node.key))
     }
 
-    /// A scalar as text: what stands between the quotes, or the number as written. `None` for containers and null.
+    /// The contents of a string, or a number or boolean as written. `None` for containers and null.
     pub fn str(self) -> Option<&'t str> {
         let node = self.node()?;
         matches!(node.sort, Sort::Text | Sort::Plain).then(|| self.slice(node.value))
     }
 
-    /// A whole number.
+    /// The value as an integer.
     pub fn int(self) -> Option<i64> {
         self.str()?.parse().ok()
     }
@@ -67,12 +67,12 @@ impl<'t> Value<'t> {
         }
     }
 
-    /// The value of a key; `None` if it is not there or null. Letters of either case match: kubectl 1.8 dumped Go's own names.
+    /// The value of a key; `None` if it is missing or null. Ignores case, because kubectl 1.8 printed Go's field names.
     pub fn get(self, key: &str) -> Option<Self> {
         let Children { mut next, after, .. } = self.children();
         while next < after {
             let node = self.tree.nodes.get(next)?;
-            // Most keys have another length, and those that match mostly the same letters.
+            // Most keys differ in length, and those that match usually have the same case.
             let matches = |have: &str| have == key || have.eq_ignore_ascii_case(key);
             if node.key.may_have(key.len()) && matches(self.slice(node.key)) {
                 return Some(Self { node: next, ..self }).filter(|_| node.sort != Sort::Null);
@@ -82,12 +82,12 @@ impl<'t> Value<'t> {
         None
     }
 
-    /// The value behind keys joined by dots: `spec.nodeName`.
+    /// The value at a dotted path such as `spec.nodeName`.
     pub fn at(self, path: &str) -> Option<Self> {
         path.split('.').try_fold(self, Self::get)
     }
 
-    /// What a map or list holds, in order.
+    /// The entries of a map or the items of a list, in order.
     pub fn children(self) -> Children<'t> {
         let after = match self.node() {
             Some(node) if matches!(node.sort, Sort::Map | Sort::List) => node.after as usize,
@@ -96,7 +96,7 @@ impl<'t> Value<'t> {
         Children { of: self, next: self.node + 1, after }
     }
 
-    /// A map as it stands, which can be read again, and its place without its key; `None` for what is no map, or no whole one.
+    /// The source text of a JSON map and its position, without its key; `None` for other values and truncated maps.
     pub fn as_map_text(self) -> Option<(&'t str, Place)> {
         let node = self.node().filter(|node| node.sort == Sort::Map)?;
         let text = self.slice(node.value);
@@ -104,7 +104,7 @@ impl<'t> Value<'t> {
         text.ends_with('}').then_some((text, place))
     }
 
-    /// Where it stands: of a scalar in a map, from its key on.
+    /// The source position, including the key if there is one.
     pub fn place(self) -> Place {
         let Some(node) = self.node() else { return Place::default() };
         let from = if node.key.is_empty() { node.value.at } else { node.key.at };
@@ -112,7 +112,6 @@ impl<'t> Value<'t> {
     }
 }
 
-/// See [`Value::children`].
 #[derive(Clone, Debug)]
 pub struct Children<'t> {
     of: Value<'t>,

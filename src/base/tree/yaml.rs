@@ -1,13 +1,9 @@
-//! YAML, as kubectl, oc and the printers beneath them write it, and as people write it in manifests: a whole document, one
-//! item of a list, or any other run of lines.
+//! A tolerant parser for YAML as kubectl prints it and as people write it: a whole document, a list item, or any range of lines.
 //!
-//! Own code instead of a YAML crate because every value must know its place (the page quotes the line that proves a fact),
-//! because a paste that is cut or was edited by hand must give everything before and after the bad line where a library fails
-//! as a whole, because a run of lines from the middle of a document is no document, and because a library costs 60 to 150 KB
-//! of compressed WebAssembly, up to a fifth of the page's budget.
+//! Not a YAML crate, because values need source positions, and a fragment or a document with a bad line must still be parsed.
 //!
-//! Where YAML forbids what people write anyway, the likely meaning is read: `key: a: b` is the text `a: b`, and `{{ x }}` is
-//! text. Anchors and tags are dropped, an alias is its own name as text: expanding it could exhaust the memory.
+//! Common mistakes get their likely meaning: `key: a: b` has the value `a: b`, and `{{ x }}` is a string. Anchors and tags are dropped. An
+//! alias is read as a string, because expanding it could exhaust memory.
 
 mod block;
 mod document;
@@ -22,25 +18,25 @@ mod scan;
 use crate::base::tree::node::Tree;
 use crate::base::tree::yaml::reading::Reading;
 
-/// Deeper than this nothing is read: no object of an API goes there, and a paste must not exhaust the stack.
+/// Deeper containers are skipped, so that a paste cannot overflow the stack. No API object is nested this deeply.
 const DEEPEST: usize = 64;
 
-/// So many lines that were not understood are kept; the others are counted.
+/// Maximum number of unparsed lines whose offsets are recorded. The rest are only counted.
 const MOST_UNREAD: usize = 20;
 
-/// What a reading left over.
+/// The lines that could not be parsed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
-    /// Where the first lines that could not be understood begin, in order; of a quote or bracket without an end, its first line.
+    /// The offsets of the first such lines. An unclosed quote or bracket is reported on its opening line.
     pub unread: Vec<usize>,
-    /// How many there are.
+    /// Their total number.
     pub unread_lines: usize,
 }
 
-/// Reads one document, or a run of lines of one, into an empty tree. `line` is how many line ends stand before the text.
+/// Replaces `tree` by a document or a fragment of one. `line` is the number of newlines before `text`.
 ///
-/// Total: a line that fits nowhere is noted, and reading goes on with the next one that fits. The root of a text that begins in
-/// the middle of a document is a map of what is there; what had its key before the beginning has an empty key.
+/// Never fails: a bad line is recorded and skipped. If the text starts in the middle of a document, the root is a map, and a value whose
+/// key was cut off has an empty key.
 pub fn read(text: &str, line: usize, tree: &mut Tree) -> Outcome {
     tree.clear();
     let mut reading = Reading::new(text, line, tree);

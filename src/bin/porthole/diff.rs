@@ -61,8 +61,8 @@ pub fn diff(options: &Diagnose, lang: Lang) -> u8 {
     print(&page, color, if understood { verdict(&comparison, options.fail_on) } else { NOT_KUBECTL })
 }
 
-/// One side: everything behind a path. Its sources are numbered from `from`, so that spans of the two sides never collide.
-/// The numbers are the occurrences of each mask.
+/// Reads one side of the comparison, and counts the occurrences of each mask. Sources are numbered from `from`, so that spans of the two
+/// sides never collide.
 fn read(path: &Path, from: u32, options: &Diagnose) -> Result<(Session, Report, Vec<usize>), Phrase> {
     let mut session = Session::with_gb18030(gb18030::decoder);
     session.number_from(from);

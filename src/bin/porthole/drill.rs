@@ -1,4 +1,4 @@
-//! `porthole drill`: the search for a fault, with kubectl commands that the outputs answer.
+//! `porthole drill`: find a fault with a simulated kubectl that answers from saved output.
 
 use std::io::{self, BufRead, IsTerminal};
 use std::path::PathBuf;
@@ -15,7 +15,7 @@ use porthole::{phrase, text};
 
 use crate::{NOT_KUBECTL, analyze, fail, payload, print, session};
 
-/// Reads commands until there are no more.
+/// Runs the drill until the user exits or standard input ends.
 pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
     let drill = match given(paths, masks, lang) {
         Ok(drill) => drill,
@@ -75,7 +75,7 @@ pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
     }
 }
 
-/// The drill of a link, or of what the paths hold.
+/// Loads the drill from a link or a drill file, or builds one from the inputs.
 fn given(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<Drill, Phrase> {
     if let [one] = paths {
         let word = one.to_string_lossy();

@@ -1,4 +1,4 @@
-//! GB18030 by `encoding_rs`. The page uses the decoder of its browser instead.
+//! GB18030 decoding with `encoding_rs`. The page uses the browser's decoder instead.
 
 use encoding_rs::{CoderResult, Decoder, GB18030};
 use porthole::ingest::decode::Gb18030;

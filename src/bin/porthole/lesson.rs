@@ -1,4 +1,4 @@
-//! `porthole lesson`: the guided lesson and the work sheet.
+//! `porthole lesson`: the guided lesson and the worksheet.
 
 use porthole::base::i18n::Lang;
 use porthole::base::span::Span;
@@ -9,7 +9,7 @@ use porthole::teach::lesson::{questions, steps};
 use crate::options::Diagnose;
 use crate::{analyzed, look_up};
 
-/// Prints the lesson about what the paths hold, and a set of questions.
+/// Prints the lesson for the inputs, and a set of questions.
 pub fn lesson(options: &Diagnose, set: u32, key: bool, lang: Lang) -> u8 {
     let (session, report) = match analyzed(&options.paths, &options.masks, lang) {
         Ok(it) => it,

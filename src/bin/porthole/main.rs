@@ -105,7 +105,7 @@ fn main() -> ExitCode {
     ExitCode::from(code)
 }
 
-/// The inputs of some paths, in a session.
+/// Creates a session with the inputs at these paths.
 fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
     let mut session = Session::with_gb18030(gb18030::decoder);
     for input in inputs::read(paths)? {
@@ -114,7 +114,7 @@ fn session(paths: &[PathBuf]) -> Result<Session, Phrase> {
     Ok(session)
 }
 
-/// Analyses a session for a command whose output has no place to say that reading stopped.
+/// Analyses a session and warns on standard error if reading stopped, for commands whose output does not show that.
 fn analyze(session: &mut Session, masks: &Masks, lang: Lang) -> Report {
     let report = analyze_masked(session, masks, lang);
     warn_of_stops(&report, lang);
@@ -164,7 +164,7 @@ fn warn_of_unused_masks(counts: &[usize], lang: Lang) {
     }
 }
 
-/// What some paths hold, and what there is to say about it; else the exit code.
+/// Reads and analyses the inputs. The error is an exit code.
 fn analyzed(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<(Session, Report), u8> {
     let mut session = session(paths).map_err(|problem| fail(&problem, lang))?;
     let report = analyze(&mut session, masks, lang);
@@ -197,7 +197,7 @@ fn diagnose(options: &Diagnose, lang: Lang) -> u8 {
     }
 }
 
-/// Prints the report on what a session holds.
+/// Analyses a session and prints the report.
 fn say(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
     if let Some(what) = unknown_rule(options) {
         return fail(&what, lang);
@@ -228,7 +228,7 @@ fn say(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
     print(&page, color, verdict(&report, options.fail_on))
 }
 
-/// What is wrong with `--dismiss`, if anything is.
+/// The error for a `--dismiss` value that is not a rule id.
 fn unknown_rule(options: &Diagnose) -> Option<Phrase> {
     let it = options.dismissals.iter().find(|it| RULES.iter().all(|rule| rule.id != it.rule) && entry(&it.rule).is_none())?;
     Some(phrase!(

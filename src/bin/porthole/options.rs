@@ -41,11 +41,11 @@ pub enum Request {
     HelpDiff,
     /// `diff`: two paths, and the rest as for `diagnose`.
     Diff(Diagnose),
-    /// `lesson`: the options of a report, which set of questions, and whether with the solutions.
+    /// `lesson`: the report options, the question set, and whether to include the answers.
     Lesson(Diagnose, u32, bool),
     /// `help lesson`, `lesson --help`.
     HelpLesson,
-    /// `whatif`: the options of a report, and what fails, in words; empty for the single points of failure.
+    /// `whatif`: the report options and the failures to simulate; empty to list the single points of failure.
     Whatif(Diagnose, String),
     /// `help whatif`, `whatif --help`.
     HelpWhatif,
@@ -70,9 +70,9 @@ pub struct Diagnose {
     pub paths: Vec<PathBuf>,
     /// How the report is written.
     pub format: Format,
-    /// The least severity that makes the program fail.
+    /// The lowest severity that makes the program fail.
     pub fail_on: Option<Severity>,
-    /// What is set aside.
+    /// The findings to ignore.
     pub dismissals: Vec<Dismissal>,
     /// Whether text is coloured.
     pub color: ColorChoice,
@@ -100,15 +100,15 @@ pub struct Link {
 pub struct Draw {
     /// Files, folders, or `-`.
     pub paths: Vec<PathBuf>,
-    /// Which picture.
+    /// The view to draw.
     pub view: Picture,
-    /// For which program.
+    /// The output format.
     pub format: Drawing,
     /// The text to mask.
     pub masks: Masks,
 }
 
-/// A program that opens a drawing.
+/// The output format of a drawing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Drawing {
     /// Mermaid.
@@ -117,7 +117,7 @@ pub enum Drawing {
     Drawio,
 }
 
-/// How a report is written.
+/// The output format of a report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// For people at a terminal.
@@ -128,7 +128,7 @@ pub enum Format {
     Json,
 }
 
-/// Reads the arguments after the program's name. The language is known even where they are wrong.
+/// Parses the arguments after the program name. Returns the language even if they are invalid.
 pub fn read(arguments: &[OsString], preferred: Lang) -> (Lang, Result<Request, Phrase>) {
     let mut lang = preferred;
     let request = given::read(arguments, &mut lang).and_then(command::request);

@@ -1,4 +1,4 @@
-//! `porthole whatif`: the single points of failure, or what follows from one failure.
+//! `porthole whatif`: the single points of failure, or the effects of a given failure.
 
 use anstream::ColorChoice;
 use porthole::base::i18n::{Lang, Phrase};
@@ -10,7 +10,7 @@ use porthole::whatif::ranking::single_points;
 use crate::options::{Diagnose, Format};
 use crate::{analyzed, fail, look_up, print};
 
-/// Prints what follows if that fails; with nothing given, what would be lost the most by.
+/// Prints the effects of `failures`, or the single points of failure if it is empty.
 pub fn whatif(options: &Diagnose, failures: &str, lang: Lang) -> u8 {
     let (_, report) = match analyzed(&options.paths, &options.masks, lang) {
         Ok(it) => it,

@@ -78,7 +78,7 @@ impl Composer<'_> {
         if is_few { 0 } else { issues.len() }
     }
 
-    /// The files that gave nothing: each with its reason if they are few, else one line for all.
+    /// Lists the unusable files with their reasons, or in one line if there are many.
     fn unread_files(&mut self, answer: Answer) {
         let sources = files(self.inputs);
         let unread = || sources.iter().filter_map(|source| Some((source, source.problem.as_ref()?)));

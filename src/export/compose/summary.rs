@@ -16,7 +16,7 @@ use crate::model::cluster::Cluster;
 use crate::phrase;
 use crate::report::Report;
 
-/// Incidents that are told; of further ones only the headline follows.
+/// Maximum number of incidents shown in detail. Further ones only get their headline.
 const MOST_INCIDENTS: usize = 3;
 /// Incidents that are listed at all; the rest are counted.
 const MAX_LISTED_INCIDENTS: usize = 10;
@@ -27,7 +27,7 @@ const MOST_LINES: usize = 2;
 /// Notes, errors and gaps of a text without incidents.
 const MOST_OTHERS: usize = 3;
 
-/// Notes beside an incident: so many are named, more only counted.
+/// Maximum number of notes listed beside an incident. If there are more, they are only counted.
 const MOST_NOTES: usize = 2;
 
 /// The short report, and what the full one adds; empty if it adds nothing.
@@ -150,7 +150,7 @@ impl Composer<'_> {
         left.changes += changes.len().saturating_sub(MOST_OTHERS);
     }
 
-    /// What follows from the cause, by name.
+    /// Lists the titles of an incident's effects.
     fn effects(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
         let all: Vec<_> = chain_steps::effects(diagnosis, incident).collect();
         for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MOST_EFFECTS).enumerate() {

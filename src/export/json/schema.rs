@@ -14,7 +14,7 @@ pub struct Document<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) stopped: Vec<&'a str>,
     pub(super) sources: Vec<SourceJson<'a>>,
-    /// The one with the most objects.
+    /// The cluster with the most objects.
     pub(super) cluster: ClusterJson<'a>,
     /// All clusters, if there are several.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -48,7 +48,7 @@ pub(super) struct ResolvedJson<'a> {
 pub(super) struct SourceJson<'a> {
     pub(super) name: &'a str,
     pub(super) blocks: Vec<BlockJson<'a>>,
-    /// Problems with the input as a whole, such as a picture.
+    /// Problems with the input as a whole, such as an image file.
     pub(super) issues: Vec<IssueJson<'a>>,
 }
 

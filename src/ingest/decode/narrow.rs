@@ -5,7 +5,7 @@ use super::MakeGb18030;
 /// The bytes 0x80 to 0x9F of Windows-1252; the others are those of Latin-1. Source: the WHATWG Encoding Standard.
 const WINDOWS_1252: &str = "€\u{FFFD}‚ƒ„…†‡ˆ‰Š‹Œ\u{FFFD}Ž\u{FFFD}\u{FFFD}‘’“”•–—˜™š›œ\u{FFFD}žŸ";
 const NO_BREAK_SPACE: u8 = 0xA0;
-/// Maximum bytes of an unfinished line that wait for its end.
+/// Maximum number of bytes to buffer for an unfinished line.
 const MAX_WAITING: usize = 4096;
 
 /// Decodes text whose ASCII characters take one byte.

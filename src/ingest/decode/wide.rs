@@ -16,7 +16,7 @@ pub(super) enum Order {
 
 /// Where text with one byte for each ASCII character ends.
 pub(super) enum NarrowEnd {
-    /// With the bytes at hand.
+    /// Not within these bytes.
     None,
     /// Perhaps after this offset; more bytes will show it.
     Undecided(usize),

@@ -1,32 +1,32 @@
-//! Why something is no parcel, or no longer one.
+//! Errors in decoding a link or a shared file.
 
 use crate::base::i18n::Phrase;
 use crate::phrase;
 
-/// What is wrong with it.
+/// Why a payload cannot be opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flaw {
-    /// It ends too early; lengths in bytes, or in characters of a link.
+    /// It is truncated. Lengths are in bytes, or in characters for a link.
     Cut {
-        /// What there is.
+        /// The actual length.
         have: usize,
-        /// What there was, where that is known.
+        /// The expected length, if known.
         of: Option<usize>,
     },
-    /// A file of so many bytes that should be longer.
+    /// A file that is truncated after this number of bytes.
     Short(usize),
-    /// Something in it is not as it was packed.
+    /// The checksum does not match, or the body is malformed.
     Altered,
     /// It was packed by a newer version.
     Newer,
     /// It is a drill, not a diagnosis.
     Drill,
-    /// It is something else.
+    /// It was not created by Porthole.
     Foreign,
 }
 
 impl Flaw {
-    /// The reason in words, with what to do.
+    /// The error message, with advice.
     pub fn phrase(self) -> Phrase {
         match self {
             Self::Cut { have, of: Some(of) } => phrase!(

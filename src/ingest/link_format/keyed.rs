@@ -1,14 +1,14 @@
-//! Lines that begin with keys, as in YAML, JSON and descriptions: the keys once, and the values of one key beside each other. Of a hundred
-//! objects of one shape the keys then cost next to nothing.
+//! Encodes YAML, JSON and `describe` lines by storing each key once and grouping its values. Keys that repeat across objects then cost
+//! almost nothing.
 
 use crate::ingest::link_format::number;
 
-/// Codes of a line's key: one that is new, the one that followed its predecessor last time, or else its number from here on.
+/// Codes for a line's key: a new key, the key that followed the previous one last time, or `KNOWN` plus the key's index.
 const NEW: usize = 0;
 const NEXT: usize = 1;
 const KNOWN: usize = 2;
 
-/// Appends lines.
+/// Encodes lines into `out`.
 pub fn write(lines: &[&str], out: &mut Vec<u8>) {
     number::write(lines.len(), out);
     let mut keys = Keys::default();
@@ -42,7 +42,7 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) {
     }
 }
 
-/// Appends the lines as they were; `None` if there are none.
+/// Decodes lines into `text`; `None` if the data is malformed.
 pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     let count = number::read(from)?;
     if count > from.len() {
@@ -82,7 +82,7 @@ pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     Some(())
 }
 
-/// How much of a line is its key: the spaces before it, and all up to `: `, or the dash of a list.
+/// The length of a line's key: the indentation, plus the text through `: ` or a list dash.
 fn key(line: &str) -> usize {
     let inside = line.trim_start_matches(' ');
     let indent = line.len() - inside.len();
@@ -91,7 +91,7 @@ fn key(line: &str) -> usize {
     indent + end.unwrap_or(dash)
 }
 
-/// The keys so far, and which followed which.
+/// The keys seen so far, and the latest successor of each.
 #[derive(Default)]
 struct Keys<'a> {
     known: crate::base::order::Map<&'a str, usize>,
@@ -109,7 +109,7 @@ impl<'a> Keys<'a> {
         self.known.insert(key, at);
     }
 
-    /// The key that followed the last one when that stood there before.
+    /// The key that followed the previous key last time.
     fn expected(&self) -> Option<usize> {
         self.after.get(self.last?).copied().flatten()
     }

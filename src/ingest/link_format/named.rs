@@ -1,10 +1,10 @@
 //! A text with its name.
 
-/// One text.
+/// One text of a payload.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Named {
-    /// A file's name, or that of a paste.
+    /// The name of the file or paste.
     pub name: String,
-    /// Its lines, each ended by `\n`.
+    /// The lines, each terminated by `\n`.
     pub text: String,
 }

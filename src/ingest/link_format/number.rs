@@ -1,4 +1,4 @@
-//! Numbers as bytes: seven bits each, the lowest first.
+//! Variable-length integers (unsigned LEB128).
 
 /// Appends a number.
 pub fn write(mut number: usize, out: &mut Vec<u8>) {
@@ -9,7 +9,7 @@ pub fn write(mut number: usize, out: &mut Vec<u8>) {
     out.push(number.to_le_bytes()[0]);
 }
 
-/// Takes a number off the front; `None` if there is none that fits 28 bits.
+/// Consumes a number; `None` if it is truncated or exceeds 28 bits.
 pub fn read(from: &mut &[u8]) -> Option<usize> {
     let mut number = 0;
     for shift in (0..28).step_by(7) {

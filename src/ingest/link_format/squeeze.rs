@@ -1,23 +1,23 @@
-//! Raw deflate that begins with a dictionary. flate2's Rust backend takes none, so the dictionary goes before the bytes as a text of its own:
-//! what packs lets go of what that gave, and what unpacks puts it before the rest, stored as it is.
+//! Raw deflate with a preset dictionary. flate2's Rust backend does not support one, so the encoder compresses the dictionary first and
+//! discards that output, and the decoder prepends it as a stored block.
 
 use flate2::{Compress, Compression, Decompress, FlushCompress, FlushDecompress, Status};
 
-/// What kubectl prints. Frozen: links were made with it. The more usual stands further down, where it costs less to point at.
+/// Typical kubectl output. Frozen, because existing links depend on it. Common strings come last, where references are shorter.
 const WORDS: &[u8] = include_bytes!("words-1.txt");
-/// A parcel unpacks to no more than this: what a page can hold.
+/// Maximum size of a decompressed payload, which the page must be able to hold.
 const MOST: usize = 256 << 20;
-/// Bytes that are given at a time.
+/// How much the output buffer grows at a time.
 const STEP: usize = 64 << 10;
 
-/// The bytes, deflated. It stops early, with an incomplete result, once that is longer than `most`.
+/// Deflates the bytes. Stops with an incomplete result once the output exceeds `most` bytes.
 pub fn squeeze(bytes: &[u8], most: usize) -> Vec<u8> {
     let mut deflate = Compress::new(Compression::new(10), false);
     drop(run(&mut deflate, WORDS, FlushCompress::Sync, usize::MAX));
     run(&mut deflate, bytes, FlushCompress::Finish, most)
 }
 
-/// The bytes in the same format, but not compressed, which takes no time.
+/// Writes the bytes as stored (uncompressed) deflate blocks.
 pub(super) fn store(bytes: &[u8]) -> Vec<u8> {
     let mut out = Vec::with_capacity(bytes.len() + bytes.len() / STEP * 8 + 16);
     for block in bytes.chunks(usize::from(u16::MAX)) {
@@ -44,14 +44,14 @@ fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress, most: usize) 
         let ended = deflate.compress_vec(rest, &mut out, flush).is_ok_and(|status| status == Status::StreamEnd);
         let taken = usize::try_from(deflate.total_in() - taken).unwrap_or_default();
         rest = rest.get(taken..).unwrap_or_default();
-        // All is out when room is left.
+        // A flush is complete when it leaves spare capacity.
         if ended || out.len() > most || flush == FlushCompress::Sync && rest.is_empty() && out.len() < room {
             return out;
         }
     }
 }
 
-/// The bytes as they were; `None` if they are not deflated, or too many.
+/// Inflates the bytes; `None` if they are malformed or the result is too large.
 pub fn expand(body: &[u8]) -> Option<Vec<u8>> {
     let mut inflate = Decompress::new(false);
     let mut out = Vec::new();

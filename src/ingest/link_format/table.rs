@@ -1,4 +1,4 @@
-//! Aligned tables, column by column: what stands in a column is alike, and the spaces between follow from the cells.
+//! Encodes aligned tables column by column. Cells in a column are similar, and the padding can be recomputed.
 
 use crate::ingest::link_format::number;
 
@@ -8,20 +8,20 @@ const NARROWEST: usize = 6;
 const GET: usize = 3;
 /// The gap between the columns of a table in a description.
 const DESCRIBE: usize = 2;
-/// A table of fewer lines is shorter as it stands.
+/// Minimum number of rows. Smaller tables are shorter as plain lines.
 const LEAST: usize = 4;
-/// The tables of a description are alike: the dictionary has the most of them as they stand.
+/// Minimum number of rows for indented tables, as in `describe` output. The dictionary already has the common ones as plain lines.
 const LEAST_DESCRIBED: usize = 16;
 
-/// Where a table's columns stand: those before the last have a width.
+/// The layout of a table. Every column but the last has a width.
 struct Shape {
     indent: usize,
-    /// The gap from which the widths follow; 0 where they do not, and are told.
+    /// The gap from which the widths can be computed; 0 if they are stored explicitly.
     gap: usize,
     widths: Vec<usize>,
 }
 
-/// The table that begins these lines, appended to `out`; how many lines it has, 0 if none begins there.
+/// Encodes the table at the start of `lines`. Returns its number of lines, or 0 if there is no table.
 pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
     let Some(starts) = lines.first().and_then(|it| starts(it)) else { return 0 };
     let mut rows: Vec<Vec<&str>> = Vec::new();
@@ -51,7 +51,7 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
     rows.len()
 }
 
-/// Appends the lines of a table; `None` if there is none.
+/// Decodes a table into `text`; `None` if the data is malformed.
 pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     let (count, columns) = (number::read(from)?, number::read(from)?);
     let (indent, gap) = (number::read(from)?, number::read(from)?);
@@ -61,7 +61,7 @@ pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
             told.push(number::read(from)?);
         }
     }
-    // Each cell takes a byte at least.
+    // Each cell takes at least one byte.
     if count.checked_mul(columns)? > from.len() {
         return None;
     }
@@ -91,7 +91,7 @@ fn pad(text: &mut String, spaces: usize) {
     text.extend(std::iter::repeat_n(' ', spaces));
 }
 
-/// The characters at which the columns of a header begin: after two spaces or more. `None` for a line that is no header.
+/// The character positions at which columns start, after two or more spaces. `None` if the line is not a header.
 fn starts(header: &str) -> Option<Vec<usize>> {
     let mut starts = Vec::new();
     let mut spaces = 2;
@@ -108,7 +108,7 @@ fn starts(header: &str) -> Option<Vec<usize>> {
     (starts.len() >= 2 && spaces == 0).then_some(starts)
 }
 
-/// The cells of a line below those places; `None` if it has others.
+/// Splits a line at the column starts; `None` if it does not fit them.
 fn cut<'a>(line: &'a str, starts: &[usize]) -> Option<Vec<&'a str>> {
     let place = |at: usize| line.char_indices().nth(at).map_or(line.len(), |(byte, _)| byte);
     let mut places: Vec<usize> = if line.is_ascii() {
@@ -130,11 +130,11 @@ fn cut<'a>(line: &'a str, starts: &[usize]) -> Option<Vec<&'a str>> {
         }
         cells.push(cell);
     }
-    // A line that ends within the first column is one of its own.
+    // A line without a second cell is not a row.
     cells.get(1).is_some_and(|it| !it.is_empty()).then_some(cells)
 }
 
-/// The widths that kubectl gives the columns before the last, with that gap.
+/// The widths that kubectl would give all columns but the last.
 fn widths(rows: &[Vec<&str>], gap: usize) -> Vec<usize> {
     let columns = rows.first().map_or(0, Vec::len);
     let narrowest = if gap == GET { NARROWEST } else { 0 };

@@ -1,16 +1,16 @@
-//! Texts ↔ bytes in which like stands beside like.
+//! Serialises a payload so that similar text is adjacent and compresses well.
 
 use crate::ingest::link_format::named::Named;
 use crate::ingest::link_format::{Payload, keyed, table};
 
-/// What begins a part of a text, in place of a line; the end of a text, its name or the notes.
+/// Marker bytes. `END` terminates a text, a name or the notes; the others start an encoded section.
 const END: u8 = 0;
 const TABLE: u8 = 1;
 const KEYED: u8 = 2;
-/// Lines between tables that are fewer are put as they stand.
+/// Minimum number of lines for the keyed encoding.
 const FEW: usize = 64;
 
-/// The bytes of a parcel; `by_key` puts the values of one key beside each other.
+/// Serialises a payload. `by_key` groups the values of each key.
 pub fn weave(parcel: &Payload, by_key: bool) -> Vec<u8> {
     let mut out = Vec::new();
     word(&parcel.notes, &mut out);
@@ -35,7 +35,7 @@ pub fn weave(parcel: &Payload, by_key: bool) -> Vec<u8> {
     out
 }
 
-/// The parcel of those bytes; `None` if they are of none.
+/// The inverse of [`weave`]; `None` if the data is malformed.
 pub fn unweave(mut from: &[u8]) -> Option<Payload> {
     let mut parcel = Payload { notes: read_word(&mut from)?, texts: Vec::new() };
     while !from.is_empty() {
@@ -61,7 +61,7 @@ pub fn unweave(mut from: &[u8]) -> Option<Payload> {
     Some(parcel)
 }
 
-/// Takes a line off the front, without its end.
+/// Consumes a line and returns it without its newline.
 pub fn line<'a>(from: &mut &'a [u8]) -> Option<&'a str> {
     let end = memchr::memchr(b'\n', from)?;
     let (line, rest) = from.split_at_checked(end)?;
@@ -92,7 +92,7 @@ fn read_word(from: &mut &[u8]) -> Option<String> {
     std::str::from_utf8(word).ok().map(str::to_owned)
 }
 
-/// A text without the signs that have a meaning here. No program prints them.
+/// Removes the marker bytes, which do not occur in real output.
 fn plain(text: &str) -> std::borrow::Cow<'_, str> {
     let sign = |c: char| c <= '\u{2}';
     if text.contains(sign) { text.replace(sign, "").into() } else { text.into() }

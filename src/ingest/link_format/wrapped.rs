@@ -1,42 +1,42 @@
-//! A parcel as it travels: in a link, or as a file.
+//! The containers of a payload: a link or a file.
 
 use crate::ingest::link_format::flaw::Flaw;
 use crate::ingest::link_format::{MARK, Payload, letters};
 
-/// The mark of a drill, which is packed like the rest: whoever opens it is to find the cause, not to read it.
+/// The version mark of a drill. The format is the same, but the recipient must find the cause instead of seeing the diagnosis.
 pub const DRILL: &str = "1t";
 
-/// What stands before the payload in an address.
+/// Precedes the payload in a URL.
 const IN_LINK: &str = "#d=";
-/// What a file begins with; its mark and a line end follow.
+/// The signature of a file. The version mark and a newline follow.
 const FILE: &[u8] = b"porthole ";
-/// Addresses are told by their beginnings.
+/// Prefixes that identify a URL.
 const ADDRESSES: [&[u8]; 4] = [b"http://", b"https://", b"file://", IN_LINK.as_bytes()];
 
 impl Payload {
-    /// As the payload of a link: `1d.` and letters.
+    /// Encodes for a link: `1d.` followed by base64url.
     pub fn link(&self) -> String {
         format!("{MARK}.{}", letters::encode(&self.pack()))
     }
 
     /// The length of [`Self::link`], or `most + 1` if it is longer. Packing stops as soon as that is certain.
     pub(crate) fn link_length(&self, most: usize) -> usize {
-        // Four letters hold three bytes.
+        // Four characters encode three bytes.
         let packed = self.pack_up_to(most.div_ceil(4) * 3);
         (MARK.len() + 1 + letters::encode(&packed).len()).min(most + 1)
     }
 
-    /// As the payload of a drill's link.
+    /// Encodes for the link of a drill.
     pub fn drill_link(&self) -> String {
         format!("{DRILL}.{}", letters::encode(&self.pack()))
     }
 
-    /// The parcel of a link's payload.
+    /// Decodes the payload of a link.
     pub fn of_link(payload: &str) -> Result<Self, Flaw> {
         Self::marked(payload, MARK)
     }
 
-    /// The same of a drill.
+    /// Decodes the payload of a drill link.
     pub fn of_drill_link(payload: &str) -> Result<Self, Flaw> {
         Self::marked(payload, DRILL)
     }
@@ -46,24 +46,24 @@ impl Payload {
         if mark != wanted {
             return Err(known(mark).err().unwrap_or(Flaw::Foreign));
         }
-        // Lengths in letters are what the reader can count.
+        // Report lengths in characters, which the user can count.
         Self::open(&letters::read(rest)).map_err(|flaw| match flaw {
             Flaw::Cut { of, .. } => cut(payload, of.map(|bytes| mark.len() + 1 + (bytes * 4).div_ceil(3))),
             other => other,
         })
     }
 
-    /// As a file.
+    /// Encodes as a file.
     pub fn file(&self) -> Vec<u8> {
         [FILE, MARK.as_bytes(), b"\n", &self.pack()].concat()
     }
 
-    /// As a file that is opened at once, so that its size does not matter.
+    /// Encodes as an uncompressed file, for immediate use where size does not matter.
     pub(crate) fn loose_file(&self) -> Vec<u8> {
         [FILE, MARK.as_bytes(), b"\n", &self.pack_loosely()].concat()
     }
 
-    /// The parcel in a file, or in a link that was saved or pasted as text.
+    /// Decodes a file, or a link that was saved or pasted as text.
     pub fn of_file(bytes: &[u8]) -> Result<Self, Flaw> {
         if let Some(rest) = bytes.strip_prefix(FILE) {
             let end = rest.iter().position(|byte| *byte == b'\n').ok_or(Flaw::Short(bytes.len()))?;
@@ -80,13 +80,13 @@ impl Payload {
     }
 }
 
-/// The file that holds the same as the payload of a link.
+/// Converts the payload of a link to the equivalent file.
 pub fn file_of_link(payload: &str) -> Vec<u8> {
     let (mark, rest) = payload.split_once('.').unwrap_or_default();
     [FILE, mark.as_bytes(), b"\n", &letters::read(rest)].concat()
 }
 
-/// The payload of the drill in a file, or in a link that was saved or pasted as text; whether it is whole is seen when it is opened.
+/// Extracts the payload of a drill from a file, or from a link that was saved or pasted as text. Does not validate it.
 pub fn drill_of_file(bytes: &[u8]) -> Option<String> {
     if let Some(rest) = bytes.strip_prefix(FILE) {
         let body = rest.strip_prefix(DRILL.as_bytes())?.strip_prefix(b"\n")?;
@@ -97,7 +97,7 @@ pub fn drill_of_file(bytes: &[u8]) -> Option<String> {
     payload.starts_with(DRILL).then(|| payload.to_owned())
 }
 
-/// Whether a file that begins so is a parcel, or a link with one.
+/// Whether these first bytes belong to a shared file or a share link.
 pub fn is_parcel(head: &[u8]) -> bool {
     let text = head.trim_ascii_start();
     let text = text.strip_prefix(b"<").unwrap_or(text);

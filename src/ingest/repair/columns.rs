@@ -27,7 +27,7 @@ pub(super) fn ends_with_cell(row: &str) -> bool {
     if cell.get(3..4) == Some(",") { words == TIME_WORDS } else { words == 1 || cell.ends_with(')') && words <= 4 }
 }
 
-/// The first header that has the rest of its line between itself and its underline.
+/// The first header whose wrapped remainder is between it and its underline.
 pub(super) fn split_header<'l, 't>(lines: &'l [Line<'t>]) -> Option<&'l Line<'t>> {
     lines.windows(3).find_map(|it| {
         let [header, rest, rule] = it else { return None };
@@ -55,7 +55,7 @@ pub(super) fn realign(lines: &mut [Line<'_>]) {
     }
 }
 
-/// The rows with their cells below those of the header; `None` if a cell is missing, because nothing shows which one.
+/// Aligns the cells with the header; `None` if a cell is missing, because its column is unknown.
 fn aligned(rows: &[&str]) -> Option<Vec<String>> {
     let rows: Vec<Vec<&str>> = rows.iter().map(|row| row.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()).collect();
     let count = rows.first()?.len();

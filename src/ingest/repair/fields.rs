@@ -1,4 +1,4 @@
-//! Which fields belong to which map in the commonest objects. Source: `k8s.io/api`, groups core, apps and batch.
+//! The fields of each map in the most common objects. Source: `k8s.io/api`, groups core, apps and batch.
 
 const OBJECT: &str = "apiVersion binaryData data immutable items kind metadata rules secrets spec status stringData subsets type webhooks";
 
@@ -115,7 +115,7 @@ pub(super) fn is_known(key: &str) -> bool {
     FIELDS.iter().any(|(_, fields)| has(fields, key))
 }
 
-/// Whether a key is one at the left edge of an object.
+/// Whether a key is a top-level field of an object.
 pub(super) fn is_top_level(key: &str) -> bool {
     has(OBJECT, key)
 }

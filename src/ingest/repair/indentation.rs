@@ -7,7 +7,7 @@ use crate::ingest::repair::fields::{Fields, is_free, is_known};
 use crate::ingest::repair::section::yaml_key;
 use crate::ingest::repair::{GUESSED, Line};
 
-/// kubectl folds a text once its line is about this long, not counting the indentation.
+/// kubectl folds a scalar once its line is about this long, excluding indentation.
 const FOLDED: usize = 56;
 /// Deeper nesting means that the guesses went wrong.
 const MAX_DEPTH: usize = 32;
@@ -100,11 +100,11 @@ enum Pending<'t> {
     Nothing,
     /// A key without a value.
     Key(&'t str),
-    /// A text that may go on.
+    /// A plain scalar that may continue.
     Folded,
-    /// A text that goes on up to this quote.
+    /// A quoted scalar that continues up to this quote.
     Quoted(char),
-    /// A text below `|`.
+    /// A block scalar.
     Block,
 }
 
@@ -196,7 +196,7 @@ impl<'t> Nesting<'t> {
     fn next_key(&mut self, key: &str, value: &str, below: &[&str]) -> bool {
         let top = self.open.len().saturating_sub(1);
         let in_free_map = self.open.last().is_some_and(|map| map.is_free);
-        // A label can be called `name`; then the object's own name is still to come.
+        // A label may be called `name`, in which case the object's own name follows later.
         let plain_keys = below.iter().take(LOOK).map_while(|text| yaml_key(text).filter(|(_, value)| !value.is_empty()));
         let comes_again = in_free_map && !value.is_empty() && plain_keys.into_iter().any(|(other, _)| other == key);
         // `status: "True"` is the field of a condition, and `status:` that of an object.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::ingest::prompt::prompted;
 use crate::ingest::repair::Line;
 
-/// How a section is written.
+/// The format of a section.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Form {
     Describe,

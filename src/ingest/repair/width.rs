@@ -1,4 +1,4 @@
-//! How wide a text is. Programs that wrap lines disagree about characters outside ASCII.
+//! Measures the width of text. Programs that wrap lines disagree about non-ASCII characters.
 
 /// What a program counts.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -72,7 +72,7 @@ impl Wrap {
         let filled = || lines.iter().filter(|line| !line.is_blank());
         let base = if lines.first()?.text.starts_with(' ') { filled().map(|line| indent(&line.text)).min()? } else { 0 };
         let plain = Self { form, base, measure: Measure::Cells, width: 0, keeps_words: false };
-        // Intact output has no stray line. Without any indentation, a stray line cannot be told from the others.
+        // Intact output has no stray lines. Without indentation, stray lines cannot be detected.
         let has_structure = || form == Form::Json || filled().any(|line| plain.inner(line).starts_with("  "));
         let is_broken = filled().skip(1).any(|line| plain.is_stray(plain.inner(line))) || plain.split_header(lines).is_some();
         if !is_broken || !has_structure() {
@@ -144,7 +144,7 @@ impl Wrap {
     /// Every stray line with the line above it.
     fn breaks<'l>(self, lines: &'l [Line<'l>]) -> impl Iterator<Item = Break<'l>> {
         let is_stray = move |line: &Line<'_>| self.is_stray(self.inner(line));
-        // The text of a stray line that begins a paragraph, such as a log, is not the rest of anything.
+        // A stray line that starts a paragraph, such as a log, is not a continuation.
         let mut in_chain = false;
         lines.iter().zip(lines.iter().skip(1)).enumerate().filter_map(move |(at, (above, below))| {
             in_chain = !above.is_blank() && (!is_stray(above) || in_chain && self.width_of(above) >= MIN_WINDOW);
@@ -154,7 +154,7 @@ impl Wrap {
         })
     }
 
-    /// The number of spaces between a line and its rest; `None` if `next` is a line of its own. `width` is that of the last piece.
+    /// The number of spaces between a line and its continuation; `None` if `next` is a separate line. `width` is that of the last piece.
     fn gap(self, line: &str, width: usize, next: &Line<'_>, in_string: bool) -> Option<usize> {
         let below = self.inner(next);
         if next.is_blank() || width == 0 {

@@ -79,14 +79,14 @@ impl Meter {
     }
 }
 
-/// Size and checksum that a zip states.
+/// The size and checksum that a zip declares for an entry.
 #[derive(Clone, Copy)]
 pub struct Promise {
     pub size: u64,
     pub crc: u32,
 }
 
-/// A decoder with limits. Its first fault ends it and is reported by whoever created the guard.
+/// Enforces the limits on a decoder. The first fault ends the stream, and the creator of the guard reports it.
 pub struct Guard<'a> {
     decoder: &'a mut dyn Stream,
     meter: &'a Meter,
@@ -103,7 +103,7 @@ impl<'a> Guard<'a> {
         Self { decoder, meter, promise, crc: 0, begun: meter.taken.get(), given: 0, fault: None }
     }
 
-    /// The fault after more bytes, or after the last ones.
+    /// Checks the limits after a read. At the end of the stream, when `bytes` is empty, also verifies size and checksum.
     fn check(&mut self, bytes: &[u8]) -> Option<Refusal> {
         let limits = &self.meter.limits;
         self.given += bytes.len() as u64;

@@ -1,4 +1,6 @@
-//! Gzip with several members, as `cat a.gz b.gz` produces, and trailing zeros, as tapes have.
+//! Gzip framing, including several members (`cat a.gz b.gz`) and trailing zeros.
+//!
+//! Not flate2's `MultiGzDecoder`, which rejects trailing zeros; here truncation is also distinguished from corruption.
 
 use super::crc::crc;
 use super::inflate::Inflate;

@@ -1,4 +1,4 @@
-//! Deflate, the compression of gzip and zip, on flate2's lowest layer: its readers would add tables and types that are not needed.
+//! Streaming deflate for gzip and zip. Uses flate2's low-level API, which leaves the bytes after the compressed data to the caller.
 
 use flate2::{Decompress, FlushDecompress, Status};
 
@@ -73,7 +73,7 @@ impl Stream for Inflate<'_> {
             let piece = self.below.next()?;
             let at_end = piece.is_empty();
             let status = self.state.decompress(piece, into, FlushDecompress::None).or(Err(Fault::Corrupt))?;
-            // Neither can exceed what was there.
+            // Both are bounded by the buffer sizes, so they fit.
             let taken = usize::try_from(self.state.total_in() - taken).unwrap_or_default();
             let given = usize::try_from(self.state.total_out() - given).unwrap_or_default();
             self.below.pass(taken);

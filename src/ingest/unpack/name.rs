@@ -16,7 +16,7 @@ pub enum Name {
     File(String),
     /// A folder, or a file that an operating system adds for itself.
     Nothing,
-    /// A path out of the archive, or an invalid path.
+    /// A path that escapes the archive or is invalid.
     Trick,
 }
 
@@ -26,7 +26,7 @@ pub fn name(name: &str) -> Name {
         return Name::Nothing;
     }
     let drive = matches!(name.as_bytes(), [letter, b':', ..] if letter.is_ascii_alphabetic());
-    // A name may contain a backslash, but not one like these.
+    // A backslash is allowed in a name, but counts as a separator in these checks.
     if name.len() > LONGEST || name.contains('\0') || name.starts_with(['/', '\\']) || drive || name.split(['/', '\\']).any(|it| it == "..")
     {
         return Name::Trick;

@@ -1,4 +1,4 @@
-//! Opens what Porthole shared: its texts are passed on like the files of an archive.
+//! Opens a file or link that Porthole shared, and visits its texts like the files of an archive.
 
 use super::refusal::Refusal;
 use super::stream::{Stream, read_all};

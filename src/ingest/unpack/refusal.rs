@@ -9,7 +9,6 @@ use crate::phrase;
 pub struct Refused {
     /// Its path, as in [`Packed`](super::Packed).
     pub path: String,
-    /// Why.
     pub why: Refusal,
 }
 

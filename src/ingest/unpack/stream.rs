@@ -1,13 +1,13 @@
-//! The readers that unpacking is built from: a part of a stream, and a stream whose first bytes were examined.
+//! Stream adapters for unpacking.
 //!
-//! Not `std::io::Read`, because each type that implements it adds a dozen unused methods to the page.
+//! Not `std::io::Read`, because these streams can skip without reading and report typed faults.
 
 use std::io::{self, Read};
 
 /// Why a stream ended early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
-    /// The reason is already reported by whoever created the failed reader, so that each fault is reported once.
+    /// The creator of the failed reader reports the reason, so that each fault is reported once.
     Noted,
     /// Bytes are missing.
     Cut,

@@ -7,7 +7,7 @@ use super::stream::{Fault, Stream, copy};
 use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 
-/// How much is read at a time. Files held by the browser answer slowly, however little is requested.
+/// Size of the read-ahead buffer. Each read of a browser file is slow, regardless of its size.
 const AT_A_TIME: usize = 64 << 10;
 
 /// An origin's bytes from a position on.
@@ -76,7 +76,7 @@ impl Stream for Tap<'_> {
     }
 }
 
-/// Up to that many bytes of an origin from a position on. An error is only noted, because nothing else can be done.
+/// Reads up to `length` bytes at an offset. An error is recorded in the meter and ends the read.
 pub fn read_at(origin: &dyn Origin, meter: &Meter, at: u64, length: usize) -> Vec<u8> {
     let mut bytes = vec![0; length];
     let mut have = 0;

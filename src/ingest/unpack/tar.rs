@@ -1,6 +1,7 @@
-//! Tar, read by our own code: the `tar` crate takes 18 KB of the page for a header of 512 bytes. The tests compare with it.
+//! A tar reader. Not the `tar` crate: this one streams with bounded memory and distinguishes truncation from corruption.
 //!
-//! Reads ustar with its prefix, GNU's long names and large sizes, pax's `path` and `size`, and old archives without a magic number.
+//! Supports ustar prefixes, GNU long names and large sizes, pax `path` and `size`, and old archives without a magic number. The tests
+//! compare it with the crate.
 
 use super::name::looks_readable;
 use super::refusal::{Damage, Refusal};
@@ -8,7 +9,7 @@ use super::stream::{Fault, HEAD, Part, Stream, read_all, read_until_full};
 use super::tar_header::{Pax, header, pax, text};
 use super::{File, Walk};
 
-/// How much of a long name or of pax records is kept. Valid names are far shorter.
+/// Maximum size of a long name or of pax records. Valid names are far shorter.
 const LONGEST_NOTE: u64 = 64 << 10;
 
 impl Walk<'_> {

@@ -81,8 +81,7 @@ impl Directory {
         Some(Self { from, until, count, wide, shift })
     }
 
-    /// The indices of records that overlap earlier ones in the file, checked up to a limit. `None` if the records are
-    /// invalid.
+    /// For each record, up to `most`, whether it overlaps an earlier one in the file. `None` if the records are invalid.
     pub fn overlaps(&self, origin: &dyn Origin, meter: &Meter, most: u32) -> Option<Vec<bool>> {
         let mut tap = Tap::new(origin, meter);
         tap.go(self.from);

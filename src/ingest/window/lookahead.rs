@@ -3,7 +3,7 @@
 use crate::base::span::{SourceId, Span};
 use crate::ingest::sources::offset;
 
-/// Longer lines are data, not part of a text that continues below.
+/// Longer lines are treated as data, never as part of a multi-line message.
 const DATA: usize = 8 * 1024;
 
 /// A line in the window.
@@ -28,7 +28,6 @@ pub struct Lookahead<'a> {
 }
 
 impl<'a> Lookahead<'a> {
-    /// How many there are.
     pub fn len(self) -> usize {
         self.lines.len()
     }
@@ -49,7 +48,7 @@ impl<'a> Lookahead<'a> {
         self.text(at).len() > DATA
     }
 
-    /// A line as it is in the text.
+    /// A line as it appears in the text, without cleaning.
     pub fn as_it_stands(self, at: usize) -> &'a str {
         self.lines.get(at).and_then(|line| self.raw.get(line.start - self.base..line.end - self.base)).unwrap_or_default()
     }

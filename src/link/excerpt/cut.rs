@@ -1,5 +1,5 @@
-//! Lists cut to some of their rows, where all of them do not fit a link. The command of such a list ends in a filter, which keeps it from
-//! counting as complete: what it lacks was left out and is not missing.
+//! Drops rows from lists that do not fit into a link. The command of such a list gets a filter, so that the dropped objects are not
+//! reported as missing.
 
 use crate::base::order::Set;
 use crate::ingest::link_format::named::Named;
@@ -11,19 +11,19 @@ const FILTER: &str = " | grep -f incidents # ";
 /// The namespace where a missing pod is a fault by itself.
 const SYSTEM: &str = "kube-system";
 
-/// Whose rows are left out.
+/// The objects whose rows are dropped.
 #[derive(PartialEq, Eq)]
 pub struct LeftOut<'a> {
-    /// Pods, by their names: events name them, too.
+    /// Pod names. Events that mention them are dropped too.
     pub pods: Set<&'a str>,
     /// Other objects, by namespace and name.
     pub others: Set<(&'a str, &'a str)>,
-    /// Whether the list of the cluster's own pods stays complete.
+    /// Whether the list of `kube-system` pods stays complete.
     pub whole_system: bool,
 }
 
 impl LeftOut<'_> {
-    /// Whether a line goes. Those that are indented belong to a description, such as that of a node.
+    /// Whether a line is dropped. Indented lines belong to a description, such as that of a node, and are kept.
     fn takes(&self, line: &str) -> bool {
         let mut cells = line.split_ascii_whitespace();
         !line.starts_with(' ')
@@ -53,7 +53,7 @@ pub fn cut(texts: &[Named], left_out: &LeftOut<'_>) -> Vec<Named> {
     texts.iter().map(cut).collect()
 }
 
-/// How many lines of how many the cut lists among these texts have.
+/// The kept and the original number of lines of the cut lists in these sources.
 pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
     let commands = sources.iter().flat_map(|it| &it.blocks).filter_map(|it| it.command.as_deref());
     let counts = commands.filter_map(|it| it.rsplit_once(FILTER)?.1.strip_suffix(" lines")?.split_once(" of "));
@@ -61,7 +61,7 @@ pub fn cut_lines(sources: &[SourceReport]) -> Option<(u64, u64)> {
     counts.reduce(|a: (u64, u64), b| (a.0 + b.0, a.1 + b.1))
 }
 
-/// One command with its output.
+/// Appends one command with its filtered output.
 fn output(part: &str, left_out: &LeftOut<'_>, out: &mut String) {
     let (command, body) = part.split_once('\n').filter(|it| is_prompt(it.0) || it.0 == "```").unwrap_or(("", part));
     let mut all = 0;

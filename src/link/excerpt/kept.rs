@@ -1,4 +1,4 @@
-//! Lines that an excerpt must keep: those that findings quote or edit, and log lines with a meaning.
+//! Lines that an excerpt must keep: those that findings quote or edit, and recognised log lines.
 
 use crate::base::kind::Kind;
 use crate::base::order;
@@ -51,7 +51,7 @@ impl Kept {
         self.cited.contains(&(source, line))
     }
 
-    /// The number of repetitions of a log line; `None` if it has no meaning.
+    /// The number of repetitions of a log line; `None` if it was not recognised.
     pub fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
         self.said.get(&(source, line)).copied()
     }

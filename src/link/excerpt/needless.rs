@@ -29,7 +29,7 @@ const KEYS: &[&str] = &[
     "uid",
 ];
 
-/// Goes through the lines of a block.
+/// Filters the lines of one block.
 #[derive(Default)]
 pub struct Needless {
     /// The indentation of the key whose content is being left out.

@@ -1,4 +1,4 @@
-//! Objects without findings, as table rows: pods, and nodes where only the incidents go along.
+//! Reduces objects without findings to table rows: pods, and also nodes if only the incidents are shared.
 
 use std::fmt::Write as _;
 
@@ -14,16 +14,16 @@ use crate::model::node::Node;
 use crate::model::pod::Pod;
 use crate::report::Report;
 
-/// Their command. It has a filter, so that the list does not count as complete.
+/// The command for the pod rows. Its filter keeps the list from counting as complete.
 const PODS: &str = "$ kubectl get pods -A -o wide --show-labels --field-selector=status.phase!=Failed";
 const POD_COLUMNS: [&str; 9] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "IP", "NODE", "LABELS"];
-/// The same for nodes: those with a finding are not among them.
+/// The command for the node rows, likewise filtered.
 const NODES: &str = "$ kubectl get nodes --selector=!node-role.kubernetes.io/control-plane";
 const NODE_COLUMNS: [&str; 5] = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
 /// The gap between columns of `kubectl get`.
 const GAP: usize = 3;
 
-/// The lines that name such objects.
+/// The lines that name the objects to be reduced.
 #[derive(Default)]
 pub struct Plain {
     /// By source and line.
@@ -41,12 +41,12 @@ impl Plain {
         Self { lines: order::set(pods.chain(nodes).map(|span| (span.source.0, span.line))), nodes: are_nodes }
     }
 
-    /// Whether that line names one.
+    /// Whether a line names one of these objects.
     pub fn names(&self, source: u32, line: u32) -> bool {
         self.lines.contains(&(source, line))
     }
 
-    /// The rows of those that the texts show in more detail.
+    /// Tables of the reduced objects that no existing table lists.
     pub fn rows(&self, report: &Report) -> Vec<Named> {
         if self.lines.is_empty() {
             return Vec::new();
@@ -59,21 +59,21 @@ impl Plain {
     }
 }
 
-/// Pods that are in no finding and belong to no control plane, whose flags are explained.
+/// Pods without findings, except static control-plane pods, whose flags are explained.
 fn pods(report: &Report) -> impl Iterator<Item = &Pod> {
     let said = report.diagnosis.by_object();
     let is_static = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
     report.cluster.pods.values().filter(move |pod| said.findings_about(&pod.id).next().is_none() && !is_static(pod))
 }
 
-/// Workers with which nothing is wrong.
+/// Healthy worker nodes.
 fn nodes(report: &Report) -> impl Iterator<Item = &Node> {
     let said = report.diagnosis.by_object();
     let is_well = move |node: &Node| said.findings_about(&node.id).all(|it| it.severity == Severity::Info);
     report.cluster.nodes.values().filter(move |node| !node.is_control_plane() && is_well(node))
 }
 
-/// Whether a row of the texts shows it already.
+/// Whether an existing table already lists the object.
 fn listed(report: &Report, sightings: &[Span]) -> bool {
     sightings.iter().any(|span| is_row(report, *span))
 }
@@ -84,7 +84,7 @@ fn is_row(report: &Report, span: Span) -> bool {
     rest.iter().take_while(|it| it.lines.0 <= span.line).any(|it| it.format == "table")
 }
 
-/// Whether a level of detail may give other texts than the level before it. Objects that only tables show stay as they are.
+/// Whether a level of detail can change the texts, compared with the previous level. Objects that only appear in tables are unaffected.
 pub(crate) fn changes_texts(report: &Report, detail: Detail) -> bool {
     let is_detailed = |sightings: &[Span]| sightings.is_empty() || !sightings.iter().all(|span| is_row(report, *span));
     match detail {

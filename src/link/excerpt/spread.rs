@@ -1,4 +1,4 @@
-//! Formats JSON on one line like kubectl, on many lines. It takes the text in pieces; other text is unchanged.
+//! Pretty-prints single-line JSON as kubectl would. The input may arrive in pieces.
 
 /// Spaces for each level.
 const INDENT: usize = 4;
@@ -45,7 +45,7 @@ impl Spread {
                 }
                 '}' | ']' => {
                     self.depth = self.depth.saturating_sub(1);
-                    // An empty one stays on its line.
+                    // An empty map or list stays on one line.
                     if !self.line.ends_with(['{', '[']) {
                         self.end(out);
                     }

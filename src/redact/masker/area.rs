@@ -20,17 +20,17 @@ pub(super) enum Area {
     Secrets,
     /// `Environment:` of describe.
     Environment,
-    /// Below `Data` and `====` of describe; whether the file is one that is shown.
+    /// Below `Data` and `====` in `describe` output; `true` if the current file stays readable.
     Described(bool),
     /// What `env` prints.
     Printed,
 }
 
 impl Masker {
-    /// A line of a map whose values are masked.
+    /// Scans a line inside such a block.
     pub(super) fn within(&mut self, area: Area, column: usize, content: &str, finds: &mut Finds<'_>) {
         if area == Area::Env && content.starts_with('-') {
-            // The name of the item above says nothing about this one.
+            // A new item must not inherit the name of the previous one.
             self.name.clear();
             if is_flow_variable(content) {
                 inline::find_in_variable(content, finds);
@@ -43,7 +43,7 @@ impl Masker {
             leading_pair(content)
         };
         let Some(Pair { key, at, value }) = found else {
-            // A value that goes on, or a comment, which keeps its mark so that the YAML stays valid.
+            // A continuation line or a comment. A comment keeps its `#`, so that the YAML stays valid.
             let kind = if area == Area::Data { Secret::Data } else { Secret::Env };
             if !is_harmless_value(content) {
                 finds.push(usize::from(content.starts_with('#')), content.len(), kind);
@@ -88,7 +88,7 @@ impl Masker {
         finds.push(to - comment.len(), to, kind.unwrap_or(Secret::Env));
     }
 
-    /// A line below `Data` of describe: a name, its underline, then the value.
+    /// Scans a line below `Data` in `describe` output: a name, its underline or the value.
     pub(super) fn described(&mut self, content: &str, shown: bool, finds: &mut Finds<'_>) {
         let name = content.strip_suffix(':').filter(|it| !it.contains([' ', '"', '\'']));
         let ends =

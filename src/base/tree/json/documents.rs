@@ -1,10 +1,9 @@
-//! A stream of JSON documents → the objects in them, one at a time: a document itself, or the items of a list.
-//! Needs no more text at a time than one object.
+//! Streams the objects of JSON documents: a document itself, or the items of a list. Only one object needs to be in memory.
 
 use crate::base::tree::json::{Fault, Filter, blank, read, skip, strings};
 use crate::base::tree::node::Tree;
 
-/// Walks a text that is given bit by bit. Positions count from the beginning of the text that is at hand.
+/// An incremental parser. Offsets are relative to the start of the current buffer.
 #[derive(Clone, Debug)]
 pub struct Documents {
     at: usize,
@@ -13,12 +12,12 @@ pub struct Documents {
     head: Head,
 }
 
-/// What stands in a document beside its items, as far as it was met.
+/// The fields of a document other than its items, as far as they have been read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Head {
     /// `kind` of the document.
     pub kind: Option<String>,
-    /// Whether it is a list that the server gave in pieces, and this is not the last.
+    /// Whether this is one page of a paginated list, and more pages follow.
     pub goes_on: bool,
 }
 
@@ -26,65 +25,65 @@ pub struct Head {
 enum State {
     /// Between documents.
     Between,
-    /// In the map of a document that begins there.
+    /// Inside the top-level map of the document that begins at `start`.
     Document { start: usize, line: usize, list: bool },
-    /// In the items of a list; `array` where the document is nothing but an array.
+    /// Inside the items of a list; `array` if the document is a bare array.
     Items { array: bool },
 }
 
-/// What comes next.
+/// The result of one parsing step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// An object, now in the tree: its range, and the line ends before it.
+    /// An object was parsed into the tree.
     Object {
         /// First byte.
         start: usize,
         /// One past its last byte.
         end: usize,
-        /// Line ends before it.
+        /// Number of newlines before it.
         line: usize,
         /// Whether it is an item of a list rather than a document.
         item: bool,
-        /// The byte from which on nothing of it could be read.
+        /// The offset of a syntax error, after which the object was not parsed.
         broken: Option<usize>,
     },
-    /// The text at hand ends inside an object, or after one: give more.
+    /// The buffer is exhausted; supply more text.
     More,
     /// A list has ended.
     ListEnd,
-    /// Nothing more: what stands here begins no document.
+    /// The following text is not a JSON document.
     Done,
-    /// This cannot stand here; the rest of the document is lost.
+    /// A syntax error; the rest of the document is lost.
     Bad,
 }
 
 impl Documents {
-    /// Begins at a byte of the text, `line` line ends after where lines are counted from.
+    /// Starts at byte `at`, which is preceded by `line` newlines.
     pub fn new(at: usize, line: usize) -> Self {
         Self { at, line, state: State::Between, head: Head::default() }
     }
 
-    /// Where reading goes on.
+    /// The offset at which parsing continues.
     pub fn at(&self) -> usize {
         self.at
     }
 
-    /// Line ends before [`at`](Self::at).
+    /// Number of newlines before [`at`](Self::at).
     pub fn line(&self) -> usize {
         self.line
     }
 
-    /// What is known of the document at hand.
+    /// The fields read so far of the current document.
     pub fn head(&self) -> &Head {
         &self.head
     }
 
-    /// Whether the text at hand ended inside a list.
+    /// Whether the parser is inside a list.
     pub fn in_list(&self) -> bool {
         matches!(self.state, State::Items { .. } | State::Document { list: true, .. })
     }
 
-    /// The first byte that is still needed, and the line ends before it.
+    /// The first byte that must stay in the buffer, and the number of newlines before it.
     pub fn needed(&self) -> (usize, usize) {
         match self.state {
             State::Document { start, line, list: false } => (start, line),
@@ -92,7 +91,7 @@ impl Documents {
         }
     }
 
-    /// The object that the text at hand ends in: where it begins, and the line ends before.
+    /// The start of the incomplete object at the end of the buffer, and the number of newlines before it.
     pub fn unfinished(&self, text: &str) -> Option<(usize, usize)> {
         match self.state {
             State::Between => None,
@@ -105,7 +104,7 @@ impl Documents {
         }
     }
 
-    /// Tells that so many bytes and lines were taken away in front of the text.
+    /// Adjusts the offsets after `bytes` and `lines` were dropped from the front of the buffer.
     pub fn shift(&mut self, bytes: usize, lines: usize) {
         self.at -= bytes;
         self.line -= lines;
@@ -115,7 +114,7 @@ impl Documents {
         }
     }
 
-    /// Finds what comes next in the text at hand. An object is read into the tree.
+    /// Parses up to the next event. An object is stored in `tree`.
     pub fn next(&mut self, text: &str, filter: Filter, tree: &mut Tree) -> Step {
         let bytes = text.as_bytes();
         loop {
@@ -150,7 +149,7 @@ impl Documents {
                         Err(Fault::Cut) => return Step::More,
                         Err(Fault::Bad(_)) => return self.bad(),
                     },
-                    // A second brace where a key should be: someone typed it. The document begins here.
+                    // A second brace in place of a key is a typo. Restart the document here.
                     b'{' if !list => self.go(at + 1, line, State::Document { start: at, line, list: false }),
                     _ => return self.bad(),
                 },
@@ -174,7 +173,7 @@ impl Documents {
         }
     }
 
-    /// An item that begins there. One that is broken ends where its brackets say.
+    /// Parses the list item at `at`. After a syntax error, its end is found by matching brackets.
     fn item(&mut self, text: &str, at: usize, line: usize, filter: Filter, tree: &mut Tree) -> Step {
         let (end, last, broken) = match read(text, at, line, filter, tree) {
             Ok((end, last)) => (end, last, None),
@@ -182,7 +181,7 @@ impl Documents {
                 Ok((end, lines)) => (end, line + lines, Some(byte)),
                 Err(_) => return Step::More,
             },
-            // Either the text at hand ends inside it, or a quote is missing: then the brackets end nowhere, but the indentation tells.
+            // Either the buffer ends inside the item or a quote is missing. In the latter case, the indentation still shows the end.
             Err(Fault::Cut) => match skip::by_indent(text.as_bytes(), at) {
                 Some((end, lines)) => (end, line + lines, None),
                 None => return Step::More,
@@ -201,7 +200,7 @@ impl Documents {
         Step::Bad
     }
 
-    /// A key of the document with its value; goes into `items`, over everything else.
+    /// Parses a top-level field. Enters `items` and skips any other value.
     fn field(&mut self, bytes: &[u8], at: usize, line: usize) -> Result<(), Fault> {
         let mut line = line;
         let (end, _) = strings::closing_quote(bytes, at + 1)?;

@@ -1,21 +1,21 @@
-//! One JSON value → a tree.
+//! Parses one JSON value into a tree.
 
 use crate::base::tree::json::{Fault, blank, skip, strings};
 use crate::base::tree::node::{Slice, Tree};
 use crate::base::tree::value::Sort;
 
-/// Deeper than this nothing is read: no object of an API goes there, and a paste must not exhaust the stack.
+/// Deeper containers are skipped, so that a paste cannot overflow the stack. No API object is nested this deeply.
 const DEEPEST: usize = 64;
 
-/// What is passed over.
+/// Selects values that are skipped instead of parsed.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Filter {
     /// The values of these keys, at any depth.
     pub skip: &'static [&'static str],
 }
 
-/// Reads the value at `from`, which stands `line` lines below the beginning, into an empty tree; gives one past its end, and the line
-/// ends before that. Where the value is cut or broken, the tree holds what came before.
+/// Replaces `tree` by the value at `from`, which is preceded by `line` newlines. Returns its end and the number of newlines before that. On
+/// an error, the tree holds everything before it.
 pub fn read(text: &str, from: usize, line: usize, filter: Filter, tree: &mut Tree) -> Result<(usize, usize), Fault> {
     tree.clear();
     let mut reading = Reading { text, bytes: text.as_bytes(), at: from, line, filter, tree };
@@ -43,7 +43,7 @@ impl Reading<'_> {
         self.at = blank(self.bytes, self.at, &mut self.line);
     }
 
-    /// Passes over the comma that mostly follows at once.
+    /// Fast path for the comma that usually follows a value directly.
     #[inline(always)]
     fn comma(&mut self) {
         if matches!(self.peek(), Some(b',')) {
@@ -100,7 +100,7 @@ impl Reading<'_> {
                 }
             }
             self.blank();
-            // Most keys have another length.
+            // Comparing the length first rules out most keys.
             if self.filter.skip.iter().any(|it| key.may_have(it.len()) && self.tree.characters(key, self.text) == *it) {
                 self.pass(key)?;
             } else {
@@ -135,7 +135,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// The string that begins here; leaves the position after its closing quote.
+    /// Parses the string at the current position and moves past its closing quote.
     #[inline(always)]
     fn string(&mut self) -> Result<Slice, Fault> {
         let from = self.at + 1;

@@ -1,10 +1,10 @@
-//! Finding the end of a value without looking into it.
+//! Finds the end of a JSON value without parsing it.
 
 use memchr::{memchr, memrchr};
 
 use crate::base::tree::json::{Fault, strings};
 
-/// One past the value that begins at `from`, and how many line ends it holds.
+/// The end of the value at `from`, and the number of newlines in it.
 pub fn skip(bytes: &[u8], from: usize) -> Result<(usize, usize), Fault> {
     match bytes.get(from) {
         None => Err(Fault::Cut),
@@ -14,15 +14,15 @@ pub fn skip(bytes: &[u8], from: usize) -> Result<(usize, usize), Fault> {
     }
 }
 
-/// One past a number or word.
+/// The end of a number or keyword.
 pub(super) fn scalar(bytes: &[u8], from: usize) -> Result<usize, Fault> {
     let rest = bytes.get(from..).unwrap_or_default();
     let len = rest.iter().position(|byte| !(byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'+' | b'.'))).ok_or(Fault::Cut)?;
     if len == 0 { Err(Fault::Bad(from)) } else { Ok(from + len) }
 }
 
-/// In pretty JSON a container ends at the first line that is indented as the line on which it began: no string holds a line end,
-/// so that line by line is enough. `None` where the text is not of that form, or ends before.
+/// Fast path for pretty-printed JSON: a container ends at the first line with the indentation of its opening line, because strings cannot
+/// contain newlines. `None` if the text is formatted differently or truncated.
 pub(super) fn by_indent(bytes: &[u8], from: usize) -> Option<(usize, usize)> {
     if bytes.get(from + 1) != Some(&b'\n') {
         return None;
@@ -34,7 +34,7 @@ pub(super) fn by_indent(bytes: &[u8], from: usize) -> Option<(usize, usize)> {
     loop {
         at += memchr(b'\n', bytes.get(at..)?)? + 1;
         lines += 1;
-        // The line is deeper, ends the container, or this is no pretty JSON.
+        // In pretty-printed JSON, each line is either indented further or closes the container.
         let head = bytes.get(at..=at + indent)?;
         let (last, blanks) = head.split_last()?;
         if blanks.iter().any(|byte| *byte != b' ') {

@@ -1,10 +1,10 @@
-//! Strings: where they end, and what their escapes stand for.
+//! Scans and unescapes JSON strings.
 
 use memchr::memchr2;
 
 use crate::base::tree::json::{Fault, first, word};
 
-/// From the byte after the opening quote: the index of the closing quote, and whether a backslash stands between.
+/// The offset of the closing quote, and whether the string contains a backslash. `from` is the byte after the opening quote.
 #[inline(always)]
 pub(super) fn closing_quote(bytes: &[u8], from: usize) -> Result<(usize, bool), Fault> {
     let mut at = from;
@@ -19,7 +19,7 @@ pub(super) fn closing_quote(bytes: &[u8], from: usize) -> Result<(usize, bool), 
     }
 }
 
-/// The first quote or backslash from there on. Most strings are short: four words by hand are faster than the call.
+/// Finds the next quote or backslash. Most strings are short, so four words are checked inline before calling `memchr2`.
 #[inline(always)]
 fn mark(bytes: &[u8], mut at: usize) -> Option<usize> {
     for _ in 0..4 {
@@ -36,13 +36,13 @@ fn mark(bytes: &[u8], mut at: usize) -> Option<usize> {
 /// A one in every byte.
 const ONES: u64 = u64::from_le_bytes([1; 8]);
 
-/// Marks the zero bytes of a word by their highest bit; exact up to the first one, which is all that is asked.
+/// Sets the high bit of each zero byte. Only exact up to the first zero byte, which is all that callers need.
 #[inline(always)]
 fn zeros(word: u64) -> u64 {
     word.wrapping_sub(ONES) & !word & (ONES << 7)
 }
 
-/// Appends a string's characters with escapes resolved. What is no escape is kept as it stands.
+/// Appends `raw` with its escapes resolved. An unknown escape loses its backslash.
 pub(super) fn unescape(raw: &str, out: &mut String) {
     let mut rest = raw;
     while let Some((plain, after)) = rest.split_once('\\') {
@@ -68,7 +68,7 @@ pub(super) fn unescape(raw: &str, out: &mut String) {
     out.push_str(rest);
 }
 
-/// `u003c`, or `ud83d\ude00`: the character, and how many bytes it took.
+/// Decodes `u003c` or `ud83d\ude00`. Returns the character and the number of bytes consumed.
 fn unicode(text: &str) -> (char, usize) {
     let unit = |from: usize| text.get(from..from + 4).and_then(|hex| u32::from_str_radix(hex, 16).ok());
     let Some(first) = unit(1) else { return (char::REPLACEMENT_CHARACTER, 1) };

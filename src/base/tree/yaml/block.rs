@@ -1,4 +1,4 @@
-//! Maps and lists whose shape is their indentation.
+//! Block-style maps and lists, which are structured by indentation.
 
 use crate::base::tree::node::Slice;
 use crate::base::tree::value::Sort;
@@ -6,7 +6,7 @@ use crate::base::tree::yaml::reading::{Name, Reading};
 use crate::base::tree::yaml::scan::Kind;
 
 impl Reading<'_> {
-    /// The value that begins at `at`, which has been scanned. Its lines are indented by `least` or more.
+    /// Parses the value at `at`, which has been scanned. Its lines are indented by at least `least`.
     pub(super) fn block(&mut self, name: Name, least: usize, deepest: usize) {
         match self.kind {
             Kind::Dash | Kind::Key { .. } if deepest == 0 => self.pass(name, least),
@@ -20,7 +20,7 @@ impl Reading<'_> {
         }
     }
 
-    /// A value on lines of its own. A text among keys or items of that depth is a remark (`[snip]`): it is noted, not read.
+    /// Parses a value that starts on its own line. Stray text among keys or items (`[snip]`) is recorded as unparsed.
     pub(super) fn own(&mut self, name: Name, least: usize, deepest: usize) {
         while let Kind::Other = self.kind {
             let (nodes, scratch, from) = (self.tree.nodes.len(), self.tree.scratch.len(), self.start);
@@ -38,7 +38,7 @@ impl Reading<'_> {
         self.block(name, least, deepest);
     }
 
-    /// The keys from here on that stand in one column.
+    /// Parses the map entries whose keys are in the current column.
     pub(super) fn entries(&mut self, deepest: usize) {
         let mut column = Column::new(self);
         loop {
@@ -48,7 +48,7 @@ impl Reading<'_> {
                 Kind::Key { from, to, value } if column.holds(self.indent) => {
                     let (begin, line) = (self.start, self.line);
                     if let Some(key) = self.key(from, to) {
-                        // A key with a question mark may have ended on a later line.
+                        // An explicit key (`? key`) may have ended on a later line.
                         self.at = value.max(self.at);
                         self.last = self.at;
                         self.value(Name::new(key, line), column.at + 1, deepest, true);
@@ -64,7 +64,7 @@ impl Reading<'_> {
         }
     }
 
-    /// The items from here on whose dashes stand in one column.
+    /// Parses the list items whose dashes are in the current column.
     pub(super) fn list(&mut self, name: Name, deepest: usize) {
         let node = self.open(name, Sort::List);
         let mut column = Column::new(self);
@@ -84,7 +84,7 @@ impl Reading<'_> {
         self.close(node);
     }
 
-    /// What stands behind the dash or colon at `at`: a map or list may begin there as on a line of its own.
+    /// Parses the value after the dash or colon at `at`, where a nested map or list may start.
     fn behind(&mut self, name: Name, least: usize, deepest: usize) {
         self.at = self.blanks(self.at + 1);
         self.indent = self.at - self.start;
@@ -92,7 +92,7 @@ impl Reading<'_> {
         self.block(name, least, deepest);
     }
 
-    /// The value of a key or item, from `at` on or on the lines below. The items of a key's list may stand below the key itself.
+    /// Parses the value of a key or item, at `at` or on the following lines. A list may have the same indentation as its key.
     fn value(&mut self, name: Name, least: usize, deepest: usize, of_key: bool) {
         let (hole, line) = (self.last, self.line);
         self.at = self.properties(self.at);
@@ -101,7 +101,7 @@ impl Reading<'_> {
         }
         self.next();
         let level = of_key && self.indent + 1 == least;
-        // Behind a key with a question mark the colon begins the next line.
+        // After an explicit key (`? key`), the colon starts the next line.
         if level && matches!(self.kind, Kind::Other) && self.peek() == Some(b':') && self.parts(self.at + 1) {
             self.last = self.at + 1;
             return self.behind(name, least, deepest);
@@ -115,12 +115,12 @@ impl Reading<'_> {
         }
     }
 
-    /// A value that is no map or list by indentation.
+    /// Parses a scalar or a flow-style container.
     fn single(&mut self, name: Name, least: usize, deepest: usize) {
         let next = self.bytes.get(self.at + 1);
         match self.peek() {
             Some(b'[') => self.bracketed(name, least, deepest),
-            // `{{` is a template's.
+            // `{{` starts a template expression.
             Some(b'{') if next != Some(&b'{') => self.bracketed(name, least, deepest),
             Some(b'"' | b'\'') => {
                 let (begin, line) = (self.start, name.line.unwrap_or(self.line));
@@ -141,12 +141,12 @@ impl Reading<'_> {
         }
     }
 
-    /// A key without a value.
+    /// Adds a null value.
     pub(super) fn nothing(&mut self, name: Name, at: usize, line: usize) {
         self.tree.open(name.key, Slice::new(at, at), Sort::Null, name.line.unwrap_or(line));
     }
 
-    /// The characters of a key, without quotes; `None` if its closing quote is missing.
+    /// Parses a key and removes its quotes; `None` if the closing quote is missing.
     fn key(&mut self, from: usize, to: usize) -> Option<Slice> {
         if matches!(self.bytes.get(from), Some(b'"' | b'\'')) {
             self.at = from;
@@ -157,7 +157,7 @@ impl Reading<'_> {
         Some(Slice::new(from, from + key.len()))
     }
 
-    /// Passes over a map or list that is too deep.
+    /// Skips a map or list that is nested too deeply.
     fn pass(&mut self, name: Name, least: usize) {
         let node = self.open(name, Sort::Skipped);
         loop {
@@ -170,7 +170,7 @@ impl Reading<'_> {
         self.close(node);
     }
 
-    /// Passes over lines that are no entry and, being indented less than `least`, no value either.
+    /// Skips lines that are neither keys nor items and are indented by less than `least`.
     pub(super) fn settle(&mut self, least: usize) {
         while matches!(self.kind, Kind::Other) && self.indent < least {
             self.miss();
@@ -178,11 +178,10 @@ impl Reading<'_> {
     }
 }
 
-/// Where the entries of a map or list begin.
+/// The indentation of the entries of a map or list.
 struct Column {
     at: usize,
-    /// Who copies a part of a document often begins behind the indentation of its first line, so that only the second entry
-    /// shows the column.
+    /// Whether the second entry may still set the column. A copied fragment often lacks the indentation of its first line.
     open: bool,
     count: usize,
 }
@@ -192,7 +191,7 @@ impl Column {
         Self { at: reading.indent, open: reading.line == reading.first, count: 0 }
     }
 
-    /// Whether the entry at this position belongs to it.
+    /// Whether an entry with this indentation belongs to the container.
     fn holds(&mut self, indent: usize) -> bool {
         if self.open && self.count == 1 && indent > self.at {
             self.at = indent;

@@ -1,4 +1,4 @@
-//! A document from its first line to its last, also if it is only a part of one.
+//! Parses the top level of a document or fragment.
 
 use crate::base::tree::node::{Node, Slice, to_u32};
 use crate::base::tree::value::Sort;
@@ -24,7 +24,7 @@ impl Reading<'_> {
         self.miss_all(self.rest, self.bytes.len());
     }
 
-    /// Goes to the first line that says something.
+    /// Moves to the first line with content; `false` if there is none.
     fn begin(&mut self) -> bool {
         while self.step() {
             let base = self.indent;
@@ -42,12 +42,12 @@ impl Reading<'_> {
         false
     }
 
-    /// `%YAML 1.2`, which may stand before a document.
+    /// Whether the line is a directive such as `%YAML 1.2`.
     fn directive(&self) -> bool {
         self.bytes.get(self.at..self.end).is_some_and(|line| line.starts_with(b"%YAML ") || line.starts_with(b"%TAG "))
     }
 
-    /// The root is over, but keys or items follow: the text begins inside a document, and these belong to one of its outer levels.
+    /// Parses keys or items that follow the root. They belong to an outer level of a document whose beginning was cut off.
     fn go_on(&mut self) {
         self.base = self.base.map(|base| base.min(self.indent));
         if self.tree.nodes.first().is_none_or(|root| root.sort != Sort::Map) {
@@ -60,7 +60,7 @@ impl Reading<'_> {
         self.close(0);
     }
 
-    /// Makes the root the only child of a map without its key.
+    /// Wraps the root in a map, under an empty key.
     fn enclose(&mut self) {
         for node in &mut self.tree.nodes {
             node.after += 1;

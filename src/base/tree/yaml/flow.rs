@@ -1,20 +1,20 @@
-//! Maps and lists in brackets, on one line or several.
+//! Flow-style maps and lists (`{…}`, `[…]`), on one line or several.
 
 use crate::base::tree::node::Slice;
 use crate::base::tree::value::Sort;
 use crate::base::tree::yaml::plain;
 use crate::base::tree::yaml::reading::{Name, Reading};
 
-/// Why a value in brackets was not read to its end.
+/// Why a flow-style value could not be parsed completely.
 pub(super) enum Broken {
-    /// The byte at this position cannot stand there.
+    /// The current byte is invalid.
     Here,
-    /// The line at this position is no part of it, or the text is over.
+    /// The value is unclosed: the current line is not part of it, or the text has ended.
     Before,
 }
 
 impl Reading<'_> {
-    /// The map or list in brackets at `at`, as the value of a key or item.
+    /// Parses the flow-style map or list at `at` as the value of a key or item.
     pub(super) fn bracketed(&mut self, name: Name, least: usize, deepest: usize) {
         let begin = self.start;
         match self.container(name, least, deepest) {
@@ -95,7 +95,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    /// A key with what follows it.
+    /// Parses the colon and the value after `key`.
     fn pair(&mut self, key: Slice, line: usize, least: usize, deepest: usize) -> Result<(), Broken> {
         let name = Name::new(key, line);
         let hole = if key.is_empty() { key.at as usize } else { self.last };
@@ -111,7 +111,7 @@ impl Reading<'_> {
         }
     }
 
-    /// The value of a key, or an item.
+    /// Parses a map value or a list item.
     fn element(&mut self, name: Name, item: bool, least: usize, deepest: usize) -> Result<(), Broken> {
         let (hole, line) = (if item { self.at } else { self.last }, self.line);
         let token = self.token(least).and_then(|_| {
@@ -142,7 +142,7 @@ impl Reading<'_> {
         end
     }
 
-    /// A text or word. Its end is an error where the closing quote is missing, or nothing follows.
+    /// Parses a quoted or plain scalar. The result is an error if the closing quote is missing or nothing follows.
     fn scalar(&mut self, least: usize) -> (Slice, Sort, Result<(), Broken>) {
         if !matches!(self.peek(), Some(b'"' | b'\'')) {
             return self.word(least);
@@ -183,7 +183,7 @@ impl Reading<'_> {
     /// Where the word at `at` ends on this line.
     fn word_end(&self) -> usize {
         let mut at = self.at;
-        // One past the last byte that is no white space.
+        // One past the last non-whitespace byte.
         let mut to = at;
         while at < self.end {
             match self.bytes.get(at) {
@@ -198,7 +198,7 @@ impl Reading<'_> {
         to
     }
 
-    /// The byte that comes next, past white space, comments and line ends. A bracket or comma may be indented less.
+    /// The next byte after whitespace, comments and newlines. Brackets and commas may be indented by less than `least`.
     fn token(&mut self, least: usize) -> Result<u8, Broken> {
         loop {
             self.at = self.blanks(self.at);

@@ -1,4 +1,4 @@
-//! From line to line.
+//! Moves the parser through the lines of a document.
 
 use memchr::memchr;
 
@@ -6,7 +6,7 @@ use crate::base::tree::yaml::reading::Reading;
 use crate::base::tree::yaml::scan::Kind;
 
 impl Reading<'_> {
-    /// Goes to the next line, whatever it holds. `false` at the end of the text or document.
+    /// Advances by one line. Returns `false` at the end of the text or document.
     pub(super) fn step(&mut self) -> bool {
         let rest = self.bytes.get(self.next..).unwrap_or_default();
         if rest.is_empty() {
@@ -18,7 +18,7 @@ impl Reading<'_> {
         self.next += len + 1;
         self.line = self.ahead;
         self.ahead += 1;
-        // A tab counts as one column: where every line is indented by tabs, that is right.
+        // A tab counts as one column, which is correct if all lines are indented with tabs.
         self.indent = line.iter().take_while(|byte| matches!(byte, b' ' | b'\t')).count();
         self.at = self.start + self.indent;
         self.eol = self.start + len - usize::from(line.ends_with(b"\r"));
@@ -38,14 +38,14 @@ impl Reading<'_> {
         false
     }
 
-    /// Goes to the next line that is neither blank nor a comment, and says what it is.
+    /// Advances to the next line that is neither blank nor a comment, and scans it.
     pub(super) fn next(&mut self) {
         if self.step() {
             self.arrive();
         }
     }
 
-    /// The same, where [`step`](Self::step) has already gone to a line.
+    /// Like [`next`](Self::next), but starts with the current line.
     pub(super) fn arrive(&mut self) {
         while self.at >= self.end || self.remark() {
             if !self.step() {
@@ -55,7 +55,7 @@ impl Reading<'_> {
         self.scan();
     }
 
-    /// A line that says nothing: a comment, an anchor or tag alone, dots.
+    /// Whether the line has no content: a comment, a lone anchor or tag, or `...`.
     pub(super) fn remark(&self) -> bool {
         match self.peek() {
             Some(b'#') => true,
@@ -67,22 +67,22 @@ impl Reading<'_> {
         }
     }
 
-    /// `...`, which ends a document, or stands for what someone left out.
+    /// Whether the line is `...`, which ends a document or marks an omission.
     pub(super) fn dots(&self) -> bool {
         self.bytes.get(self.at..self.end) == Some(b"...") && self.base.is_none_or(|base| self.indent <= base)
     }
 
-    /// `---`, which begins a document.
+    /// Whether the line starts with `---`, which begins a document.
     pub(super) fn marker(&self) -> bool {
         self.bytes.get(self.at..self.end).is_some_and(|line| line.starts_with(b"---")) && self.parts(self.at + 3)
     }
 
-    /// Whether white space or the end of the line stands here.
+    /// Whether `at` is whitespace or the end of the line.
     pub(super) fn parts(&self, at: usize) -> bool {
         at >= self.end || matches!(self.bytes.get(at), Some(b' ' | b'\t'))
     }
 
-    /// The first byte from here on that is no white space; at the line's end, that.
+    /// The first non-whitespace offset at or after `from`, or the end of the line.
     pub(super) fn blanks(&self, from: usize) -> usize {
         let mut at = from;
         while at < self.end && self.parts(at) {
@@ -91,12 +91,12 @@ impl Reading<'_> {
         at
     }
 
-    /// Whether the line holds nothing more. `at` stands after white space.
+    /// Whether the rest of the line is empty or a comment. Whitespace must have been skipped.
     pub(super) fn bare(&self) -> bool {
         self.at >= self.end || self.peek() == Some(b'#')
     }
 
-    /// After a value that has an end of its own: nothing else belongs on its line.
+    /// Advances after a closing quote or bracket. Trailing content marks the line as unparsed.
     pub(super) fn finish(&mut self) {
         let after = self.at;
         self.at = self.blanks(after);
@@ -106,7 +106,7 @@ impl Reading<'_> {
         self.next();
     }
 
-    /// Goes on to the next line; this one was not understood.
+    /// Records the current line as unparsed and advances.
     pub(super) fn miss(&mut self) {
         self.note(self.start);
         self.next();
@@ -119,7 +119,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Notes every line from one place to another.
+    /// Records every line with content in `from..to` as unparsed.
     pub(super) fn miss_all(&mut self, from: usize, to: usize) {
         let mut at = from;
         while let Some(rest) = self.bytes.get(at..to).filter(|rest| !rest.is_empty()) {

@@ -1,21 +1,21 @@
-//! Texts below a `|` or `>`, as they stand or with their lines joined.
+//! Block scalars: literal (`|`) and folded (`>`).
 
 use crate::base::tree::value::Sort;
 use crate::base::tree::yaml::reading::{Name, Reading};
 
-/// What stands behind the `|` or `>`.
+/// The indicators of a block scalar.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Header {
     folded: bool,
-    /// What becomes of the line ends after the last line: `+` keeps them, `-` drops them, otherwise there is one.
+    /// Trailing newlines: `+` keeps all, `-` strips all, and the default keeps one.
     keep: bool,
     strip: bool,
-    /// How much deeper than its key the text is indented; where it is not said, the first line shows.
+    /// The explicit indentation, relative to the key. By default the first line sets it.
     indent: Option<usize>,
 }
 
 impl Reading<'_> {
-    /// The header at `at`; `None` if this is text that begins with a bar.
+    /// Parses the header at `at`; `None` if this is plain text that starts with `|` or `>`.
     pub(super) fn header(&self) -> Option<Header> {
         let mut header = Header { folded: self.peek() == Some(b'>'), ..Header::default() };
         let mut at = self.at + 1;
@@ -35,18 +35,18 @@ impl Reading<'_> {
         Some(header)
     }
 
-    /// The text below the header at `at`.
+    /// Parses the block scalar whose header is at `at`.
     pub(super) fn literal(&mut self, name: Name, least: usize, header: Header) {
         let (at, line) = (self.at, name.line.unwrap_or(self.line));
         let begin = self.tree.scratch.len();
         let mut indent = header.indent.map(|more| least.saturating_sub(1) + more);
-        // Line ends since the last line of text, and whether that line or this is indented deeper: these are never joined.
+        // `breaks` counts the newlines since the last text. Lines that are indented `deeper` are never folded.
         let (mut breaks, mut empty, mut deeper) = (0, true, false);
         self.last = self.end;
         while self.step() {
             let text = self.bytes.get(self.start..self.eol).unwrap_or_default();
             let spaces = text.iter().take_while(|byte| **byte == b' ').count();
-            // A line of spaces is text as far as it is longer than the others' indentation.
+            // In a line of spaces, those beyond the indentation are content.
             if self.at >= self.end && indent.is_none_or(|indent| spaces < indent || text.len() <= indent) {
                 breaks += 1;
                 continue;

@@ -1,11 +1,11 @@
-//! Texts without quotes, numbers and words.
+//! Plain (unquoted) scalars.
 
 use crate::base::tree::node::Slice;
 use crate::base::tree::value::Sort;
 use crate::base::tree::yaml::reading::{Name, Reading};
 
 impl Reading<'_> {
-    /// The plain text that begins at `at`, with the lines below that continue it: those indented by `least` or more.
+    /// Parses the plain scalar at `at`, including continuation lines, which are indented by at least `least`.
     pub(super) fn plain(&mut self, name: Name, least: usize) {
         let (from, line) = (self.at, name.line.unwrap_or(self.line));
         let to = self.cut(from);
@@ -13,7 +13,7 @@ impl Reading<'_> {
         let (mut folded, mut last) = (false, to);
         loop {
             self.last = last;
-            // Nothing continues a text after a comment.
+            // A comment ends the scalar.
             if last < self.end {
                 self.next();
                 break;
@@ -36,8 +36,8 @@ impl Reading<'_> {
         }
     }
 
-    /// Goes to the next line that is not blank. If it continues a plain text, that is how many blank lines stand before it: none
-    /// that looks like a key does, while one that begins with a dash does.
+    /// Advances to the next non-blank line. If it continues a plain scalar, returns the number of blank lines skipped. A line with a key
+    /// never continues a scalar, but a line with a dash does.
     fn further(&mut self, least: usize) -> Option<usize> {
         let mut blank = 0;
         while self.step() {
@@ -54,7 +54,7 @@ impl Reading<'_> {
     }
 }
 
-/// What a word without quotes is. `yes`, `no`, `on` and `off` are text, as the API server takes them.
+/// The type of a plain scalar. `yes`, `no`, `on` and `off` are strings.
 pub(super) fn plain_sort(word: &str) -> Sort {
     match word {
         "" | "~" | "null" | "Null" | "NULL" => Sort::Null,

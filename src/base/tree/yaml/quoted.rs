@@ -1,4 +1,4 @@
-//! Texts in single or double quotes, on one line or several.
+//! Single- and double-quoted scalars, on one line or several.
 
 use memchr::{memchr, memchr2};
 
@@ -6,13 +6,13 @@ use crate::base::tree::node::Slice;
 use crate::base::tree::yaml::reading::Reading;
 
 impl Reading<'_> {
-    /// The text that begins with the quote at `at`; leaves the position after the closing quote. `false` where there is none
-    /// before a line that is indented less than `least`: the position is then at the beginning of that line.
+    /// Parses the quoted scalar at `at` and moves past its closing quote. Returns `false` if a line that is indented by less than `least`
+    /// comes first, and stops at that line.
     pub(super) fn quoted(&mut self, least: usize) -> (Slice, bool) {
         let quote = self.peek().unwrap_or_default();
         let from = self.at + 1;
         let begin = self.tree.scratch.len();
-        // What lies before this was written as an escape: not even white space is dropped from it.
+        // Scratch text before this offset ends in an escape, so its whitespace must not be trimmed.
         let mut kept = begin;
         let mut pure = true;
         self.at = from;
@@ -49,7 +49,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Goes to the next line of a text in quotes, joined to this one by a space or, after a backslash, without.
+    /// Continues a quoted scalar on the next line. Inserts a space unless the line ended in a backslash (`joined`).
     fn wrap(&mut self, joined: bool, kept: usize, least: usize) -> bool {
         if !joined {
             let added = self.tree.scratch.get(kept..).unwrap_or_default();
@@ -73,7 +73,7 @@ impl Reading<'_> {
         false
     }
 
-    /// Adds the character for the escape whose backslash stands before `at`; gives one past it. What is no escape stays as it is.
+    /// Appends the escape whose backslash precedes `at`, and returns its end. An unknown escape is kept as written.
     fn escape(&mut self, at: usize) -> usize {
         let (c, len) = match self.bytes.get(at) {
             Some(b'0') => ('\0', 1),
@@ -99,7 +99,7 @@ impl Reading<'_> {
         at + len
     }
 
-    /// `x1b`, `u003c`, `ud83d\ude00`, `U0001f600`: the character, and how many bytes it took.
+    /// Decodes `x1b`, `u003c`, `ud83d\ude00` or `U0001f600`. Returns the character and the number of bytes consumed.
     fn code(&self, at: usize, digits: usize) -> (char, usize) {
         let unit = |from: usize, len: usize| self.text.get(from..from + len).and_then(|hex| u32::from_str_radix(hex, 16).ok());
         let Some(first) = unit(at + 1, digits) else { return ('\\', 0) };

@@ -1,4 +1,4 @@
-//! The state of a reading: the line it stands on, and what it puts into the tree.
+//! The state of the YAML parser: the current line and the tree being built.
 
 use crate::base::tree::node::{Slice, Tree};
 use crate::base::tree::value::Sort;
@@ -10,33 +10,33 @@ pub(super) struct Reading<'a> {
     pub(super) bytes: &'a [u8],
     pub(super) tree: &'a mut Tree,
     pub(super) outcome: Outcome,
-    /// The byte that is read next.
+    /// The offset of the next byte.
     pub(super) at: usize,
-    /// What begins there.
+    /// The token at `at`.
     pub(super) kind: Kind,
-    /// In which column.
+    /// The column of `at`.
     pub(super) indent: usize,
-    /// The line it belongs to: its first byte, one past its last, the same without white space, and where the next one begins.
+    /// The current line: its start, its end (`eol`), its end without trailing whitespace (`end`), and the start of the `next` one.
     pub(super) start: usize,
     pub(super) eol: usize,
     pub(super) end: usize,
     pub(super) next: usize,
-    /// Line ends before this line, and before the next.
+    /// Number of newlines before the current line, and before the next (`ahead`).
     pub(super) line: usize,
     pub(super) ahead: usize,
     /// One past the last byte that went into the tree.
     pub(super) last: usize,
     /// The line on which the document began.
     pub(super) first: usize,
-    /// How far the whole document is indented; `None` before it begins.
+    /// The indentation of the whole document; `None` before it begins.
     pub(super) base: Option<usize>,
-    /// Where the document ended.
+    /// The offset at which the document ends.
     pub(super) rest: usize,
-    /// The line that was noted last.
+    /// The start of the last line that was recorded as unparsed.
     noted: Option<usize>,
 }
 
-/// The key of a value and the line on which it stands; nothing for an item of a list.
+/// The key of a value and its line. Both are empty for a list item.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Name {
     pub(super) key: Slice,
@@ -44,7 +44,7 @@ pub(super) struct Name {
 }
 
 impl Name {
-    /// A value without characters in its key stands where it begins itself.
+    /// A value with an empty key keeps its own line number.
     pub(super) fn new(key: Slice, line: usize) -> Self {
         Self { key, line: (!key.is_empty()).then_some(line) }
     }
@@ -78,12 +78,12 @@ impl<'a> Reading<'a> {
         self.bytes.get(self.at).copied()
     }
 
-    /// Puts a part of the text into the scratch.
+    /// Appends a range of the source text to the scratch buffer.
     pub(super) fn push(&mut self, from: usize, to: usize) {
         self.tree.scratch.push_str(self.text.get(from..to).unwrap_or_default());
     }
 
-    /// The line end between two lines of one text: a space, or the blank lines that stand there.
+    /// Appends a folded line break: a space, or one newline per blank line.
     pub(super) fn fold(&mut self, blank: usize) {
         if blank == 0 {
             self.tree.scratch.push(' ');
@@ -96,7 +96,7 @@ impl<'a> Reading<'a> {
         self.tree.scratch.extend(std::iter::repeat_n('\n', count));
     }
 
-    /// Begins a container at `at`.
+    /// Opens a container at `at`.
     pub(super) fn open(&mut self, name: Name, sort: Sort) -> usize {
         let line = name.line.unwrap_or(self.line);
         self.tree.open(name.key, Slice::new(self.at, self.at), sort, line)
@@ -106,7 +106,7 @@ impl<'a> Reading<'a> {
         self.tree.close(node, self.last);
     }
 
-    /// The line from `start` on was not understood. Lines come in order; one that comes again was noted before.
+    /// Records the line at `start` as unparsed, unless it or a later line is already recorded.
     pub(super) fn note(&mut self, start: usize) {
         if self.noted.is_some_and(|noted| start <= noted) {
             return;

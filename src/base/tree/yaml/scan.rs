@@ -1,31 +1,31 @@
-//! What a line, or what follows a dash, begins with.
+//! Classifies the start of a line, or the text after a dash.
 
 use memchr::memchr;
 
 use crate::base::tree::yaml::reading::Reading;
 
-/// What begins at a place.
+/// The token at the current position.
 #[derive(Clone, Copy)]
 pub(super) enum Kind {
-    /// A key from byte to byte, with its quotes; its value stands from `value` on, or on the lines below.
+    /// A key at `from..to`, including quotes. Its value starts at `value` or on a later line.
     Key { from: usize, to: usize, value: usize },
     /// An item of a list.
     Dash,
-    /// A value, or no YAML.
+    /// A value, or text that is not YAML.
     Other,
-    /// The document is over.
+    /// The end of the document.
     End,
 }
 
 impl Reading<'_> {
-    /// Looks at what begins at `at`.
+    /// Sets `kind` for the token at `at`.
     pub(super) fn scan(&mut self) {
         let from = self.properties(self.at);
         let key = |from, to| Kind::Key { from, to, value: to + 1 };
         self.kind = match self.bytes.get(from) {
             _ if from >= self.end => Kind::Other,
             Some(b'-') if from == self.at && self.parts(from + 1) => Kind::Dash,
-            // Printers write a key of more than 128 bytes like this.
+            // YAML printers use an explicit key (`? key`) for keys over 128 bytes.
             Some(b'?') if self.parts(from + 1) => {
                 let from = self.blanks(from + 1);
                 if from < self.end { Kind::Key { from, to: self.cut(from), value: self.end } } else { Kind::Other }
@@ -39,7 +39,7 @@ impl Reading<'_> {
         };
     }
 
-    /// The colon that ends the plain key from here on, if it is one.
+    /// The colon that ends the plain key at `from`; `None` if there is no key.
     pub(super) fn colon(&self, from: usize) -> Option<usize> {
         let line = self.bytes.get(from..self.end)?;
         let mut at = 0;
@@ -74,7 +74,7 @@ impl Reading<'_> {
         (self.bytes.get(colon) == Some(&b':') && self.parts(colon + 1)).then_some((at + 1, colon))
     }
 
-    /// Passes over white space, anchors and tags.
+    /// Skips whitespace, anchors and tags.
     pub(super) fn properties(&self, from: usize) -> usize {
         let mut at = self.blanks(from);
         while at < self.end && matches!(self.bytes.get(at), Some(b'&' | b'!')) {
@@ -86,14 +86,14 @@ impl Reading<'_> {
         at
     }
 
-    /// Where the plain text that begins here ends on this line: at a comment or the line's end.
+    /// The end of the plain scalar at `from` on this line, excluding any comment.
     pub(super) fn cut(&self, from: usize) -> usize {
         let line = self.bytes.get(from..self.end).unwrap_or_default();
         hash(line).map_or(self.end, |at| from + line.get(..at).unwrap_or_default().trim_ascii_end().len())
     }
 }
 
-/// Where a comment begins: a hash after white space.
+/// The start of a comment, which is a `#` after whitespace.
 fn hash(line: &[u8]) -> Option<usize> {
     let mut at = 0;
     loop {

@@ -14,10 +14,10 @@ use porthole::redact::masks::Masks;
 
 use super::{Diagnose, Drawing, Format};
 
-/// The command line, read but not yet understood.
+/// The parsed options and positional arguments, before the command is interpreted.
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct Given {
-    /// The command and what it is about.
+    /// The command and its positional arguments.
     pub words: Vec<OsString>,
     /// `--help`.
     pub help: bool,
@@ -99,7 +99,7 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
                 given.report.color = choice(&mut parser, "--color", &choices)?;
             }
             Value(word) => given.words.push(word),
-            // `porthole explain --etcd-servers`: the name of a flag is a name.
+            // In `porthole explain --etcd-servers`, the flag is the name to explain.
             Long(name) if given.words.first().is_some_and(|word| word == "explain") => given.words.push(format!("--{name}").into()),
             other => return Err(said(other.unexpected())),
         }
@@ -145,7 +145,7 @@ fn hidden(words: &OsStr) -> Result<HideOptions, Phrase> {
     Ok(hide)
 }
 
-/// The pictures by name.
+/// The values of `--view`.
 const VIEWS: [(&str, Picture); 5] = [
     ("architecture", Picture::Architecture),
     ("nodes", Picture::Nodes),
