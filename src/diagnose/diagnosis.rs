@@ -83,8 +83,8 @@ pub struct Gap {
 impl Diagnosis {
     /// The findings in no incident: first those about hardening, then the others.
     pub fn of_no_incident(&self) -> (Vec<usize>, Vec<usize>) {
-        let told: BTreeSet<_> = self.incidents.iter().flat_map(Incident::findings).collect();
-        (0..self.findings.len()).filter(|at| !told.contains(at)).partition(|at| self.posture.contains(at))
+        let in_incidents: BTreeSet<_> = self.incidents.iter().flat_map(Incident::findings).collect();
+        (0..self.findings.len()).filter(|at| !in_incidents.contains(at)).partition(|at| self.posture.contains(at))
     }
 
     /// The first finding in no incident that is not about hardening.

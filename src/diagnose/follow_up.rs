@@ -67,16 +67,16 @@ pub struct Round {
 /// neither prove nor contradict are left out.
 pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first_new: u32) -> Vec<Answer> {
     let new = |span: &Span| span.source.0 >= first_new;
-    let grave = before.findings.iter().filter(|it| it.severity >= Severity::Warning);
-    let answers: Vec<Answer> = grave.filter_map(|was| answer(was, before, cluster, after, &new)).collect();
+    let alarms = before.findings.iter().filter(|it| it.severity >= Severity::Warning);
+    let answers: Vec<Answer> = alarms.filter_map(|was| answer(was, before, cluster, after, &new)).collect();
     if answers.is_empty() { found(before, after, &new).into_iter().collect() } else { answers }
 }
 
 /// What the user has answered in a word to a suggested command. After a no another cause is named: that with this number.
-pub fn answered_by_hand(before: &Diagnosis, asked: &dyn Fn(&str) -> bool, yes: bool, line: Evidence, number: usize) -> Option<Answer> {
+pub fn answered_by_hand(before: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, yes: bool, line: Evidence, number: usize) -> Option<Answer> {
     let own = |it: &Incident| {
-        let effects = it.findings().filter_map(|at| before.findings.get(at)).flat_map(|it| &it.next);
-        it.settle.iter().chain(effects).find(|step| asked(&step.command)).map(|step| step.purpose.clone())
+        let effects = it.findings().filter_map(|at| before.findings.get(at)).flat_map(|finding| &finding.next);
+        it.settle.iter().chain(effects).find(|step| is_suggested(&step.command)).map(|step| step.purpose.clone())
     };
     let (incident, was) = before.incidents.iter().find_map(|it| Some((it, own(it)?)))?;
     let next = || {
@@ -101,7 +101,7 @@ fn is_known(before: &Diagnosis, it: &Finding) -> bool {
 
 fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
     let first = was.evidence.iter().next()?.clone();
-    let told = |outcome, now: Option<Phrase>, decides: Evidence| {
+    let make_answer = |outcome, now: Option<Phrase>, decides: Evidence| {
         Some(Answer { outcome, was: was.title.clone(), now, before: first.clone(), after: decides })
     };
     let fresh = |finding: &Finding| finding.evidence.iter().find(|it| new(&it.span)).cloned();
@@ -110,20 +110,20 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     if let Some(at) = after.findings.iter().position(same) {
         let now = after.findings.get(at)?;
         if was.confidence < now.confidence && now.confidence > Confidence::Possible {
-            return told(Outcome::Confirmed, (now.title != was.title).then(|| now.title.clone()), fresh(now)?);
+            return make_answer(Outcome::Confirmed, (now.title != was.title).then(|| now.title.clone()), fresh(now)?);
         }
         // A new cause, or one that was a separate incident.
         let was_at = before.findings.iter().position(|it| it == was)?;
         let is_same_cause =
             |root: &Finding| cause_of(before, was_at).is_some_and(|old| old.rule == root.rule && old.subject == root.subject);
         if let Some(root) = cause_of(after, at).filter(|root| !is_same_cause(root)) {
-            return told(Outcome::Explained, Some(root.title.clone()), fresh(root).or_else(|| fresh(now))?);
+            return make_answer(Outcome::Explained, Some(root.title.clone()), fresh(root).or_else(|| fresh(now))?);
         }
         // The same finding is more exact if it has a new kind of evidence or a different fix. New numbers alone are no news.
         let is_new_kind = |line: &Evidence| new(&line.span) && was.evidence.iter().all(|old| old.note != line.note);
         let is_more_exact = now.title != was.title && (now.fix != was.fix || now.evidence.iter().any(is_new_kind));
         let has_same_objects = now.subject == was.subject && now.also == was.also;
-        return (has_same_objects && is_more_exact).then(|| told(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
+        return (has_same_objects && is_more_exact).then(|| make_answer(Outcome::Explained, Some(now.title.clone()), fresh(now)?))?;
     }
     let health: Vec<Health> = was.objects().map(|id| health_now(cluster, id)).collect();
     let alarms = || after.findings.iter().enumerate().filter(|(_, it)| it.severity >= Severity::Warning);
@@ -135,7 +135,7 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
         if let Some(decides) = fresh(root).or_else(|| fresh(now)) {
             let is_healthy = health.iter().all(|it| *it == Health::Healthy);
             let is_over = was.confidence == Confidence::Certain && is_healthy && root.severity < Severity::Critical;
-            return told(if is_over { Outcome::Over } else { Outcome::Explained }, Some(root.title.clone()), decides);
+            return make_answer(if is_over { Outcome::Over } else { Outcome::Explained }, Some(root.title.clone()), decides);
         }
     }
     if after.dismissed.iter().any(|it| same(&it.finding)) {
@@ -144,7 +144,7 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     // What the pods seemed to share they do not: the list of nodes says so, whatever the pods do.
     let node = || cluster.nodes.values().flat_map(|it| &it.sightings).find(|span| new(span));
     if let Some(span) = node().filter(|_| was.rule == "pods-hang-together" && was.confidence < Confidence::Certain) {
-        return told(Outcome::Refuted, None, Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") });
+        return make_answer(Outcome::Refuted, None, Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") });
     }
     // A finding that disappears while its objects are still harmed has not recovered.
     let is_still_critical = |it: &Finding| it.severity == Severity::Critical && it.subject == was.subject;
@@ -152,13 +152,13 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
         return None;
     }
     if let Some(line) = replaced(cluster, was, new) {
-        return told(Outcome::Over, None, line);
+        return make_answer(Outcome::Over, None, line);
     }
     let shown = was.objects().find_map(|object| sightings(cluster, object).iter().find(|span| new(span)))?;
     // What has changed since was true before.
     let changed = || cluster.changes.iter().any(|it| new(&it.to.span) && was.objects().any(|id| *id == it.object));
     let outcome = if was.confidence == Confidence::Certain || changed() { Outcome::Over } else { Outcome::Refuted };
-    told(outcome, None, Evidence { span: *shown, note: phrase!("state in the newer output", "它在新输出中的状态") })
+    make_answer(outcome, None, Evidence { span: *shown, note: phrase!("state in the newer output", "它在新输出中的状态") })
 }
 
 /// The line that shows what took the place of its pods, if the newer list has none of them and all their successors are ready.

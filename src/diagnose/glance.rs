@@ -22,7 +22,7 @@ use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
 
 /// Objects that are named one by one.
-const NAMED: usize = 2;
+const MAX_NAMED: usize = 2;
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
@@ -86,8 +86,8 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
         return Vec::new();
     }
     let alike: Vec<&ObjectRef> = root.objects().filter(|it| it.kind == root.subject.kind).collect();
-    let names: Vec<String> = alike.iter().take(NAMED).map(|it| ObjectRef::path(it.namespace.as_deref(), &it.name)).collect();
-    let (kind, names, more) = (root.subject.kind.name(), names.join(", "), alike.len().saturating_sub(NAMED));
+    let names: Vec<String> = alike.iter().take(MAX_NAMED).map(|it| ObjectRef::path(it.namespace.as_deref(), &it.name)).collect();
+    let (kind, names, more) = (root.subject.kind.name(), names.join(", "), alike.len().saturating_sub(MAX_NAMED));
     vec![match more {
         0 => Phrase::untranslated(format!("{kind} {names}")),
         _ => phrase!("{kind} {names} and {more} more", "{kind} {names} 等，另有 {more} 个", kind = kind, names = names, more = more),

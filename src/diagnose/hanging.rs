@@ -18,11 +18,11 @@ const LONG_SECS: i64 = 300;
 /// Containers that restarted this close to each other did so with their node.
 const REBOOT_SECS: i64 = 600;
 /// This many are no coincidence.
-const REBOOTED: usize = 3;
+const MIN_REBOOTED_PODS: usize = 3;
 /// Pods of this many workloads do not hang together by chance. A rollout or a deletion is of one.
-const WORKLOADS: usize = 3;
+const MIN_WORKLOADS: usize = 3;
 /// No node holds more pods: what is deleted in such numbers was meant to be.
-const MOST: usize = 500;
+const MAX_PODS: usize = 500;
 /// kubectl prints older ages in hours: then nothing tells that they are of one minute.
 const EXACT_SECS: i64 = 8 * 3600;
 
@@ -49,14 +49,14 @@ fn dated(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
 
 /// Whether all running pods beside it restarted together, with the node or the cluster, and it did not: then its deletion is older.
 fn left_behind(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
-    let ago = |it: &Pod| it.restarts.as_ref().and_then(|it| it.value.last_ago_secs);
+    let ago = |it: &Pod| it.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs);
     let beside: Vec<&Pod> = match &pod.node {
         Some(node) => cluster.pods_on(&node.value).collect(),
         None => cluster.pods.values().collect(),
     };
     let running = || beside.iter().copied().filter(|it| pod_status(it) == "Running");
     let last = running().filter_map(ago).min()?;
-    let all = running().count() >= REBOOTED && running().all(|it| ago(it).is_some_and(|it| it - last <= REBOOT_SECS));
+    let all = running().count() >= MIN_REBOOTED_PODS && running().all(|it| ago(it).is_some_and(|secs| secs - last <= REBOOT_SECS));
     let older = pod.age_secs.as_ref().is_some_and(|it| it.value > last + REBOOT_SECS);
     let stopped = pod.is_ready() == Some(false) && ago(pod).is_none();
     (all && older && stopped).then(|| Some((last, pod_line(running().next()?))))?
@@ -78,8 +78,8 @@ pub struct Together<'a> {
 
 /// The pods that hang together; `None` where nothing ties them to each other, or their nodes differ.
 pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
-    let leaving: Vec<&Pod> = leaving(cluster).take(MOST + 1).collect();
-    if leaving.len() < WORKLOADS || leaving.len() > MOST {
+    let leaving: Vec<&Pod> = leaving(cluster).take(MAX_PODS + 1).collect();
+    if leaving.len() < MIN_WORKLOADS || leaving.len() > MAX_PODS {
         return None;
     }
     let dated: Vec<(&Pod, Option<(i64, Span)>)> = leaving.into_iter().map(|pod| (pod, dated(cluster, pod))).collect();
@@ -91,7 +91,7 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
         }
     }
     let (minute, workloads) = by_minute.iter().map(|(minute, of)| (*minute, of.len())).max_by_key(|(minute, count)| (*count, *minute))?;
-    if workloads < WORKLOADS {
+    if workloads < MIN_WORKLOADS {
         return None;
     }
     let near = |secs: i64| (minute - 1..=minute).contains(&(secs / 60));

@@ -17,19 +17,19 @@ pub fn messages_where(cluster: &Cluster, wanted: fn(&KubectlMessage) -> bool) ->
 }
 
 /// Whether the message matches an entry of the catalogue with this signal.
-pub(crate) fn has_signal(said: &KubectlMessage, signal: &str) -> bool {
-    look_up(&said.text, Circumstances::default()).sign == signal
+pub(crate) fn has_signal(message: &KubectlMessage, signal: &str) -> bool {
+    look_up(&message.text, Circumstances::default()).sign == signal
 }
 
 /// Whether the message is about the connection to the API server itself. `Error from server` is an answer of that server, about a kubelet
 /// or a webhook that it could not reach.
-pub fn is_connection_error(said: &KubectlMessage) -> bool {
-    let text = said.text.as_str();
+pub fn is_connection_error(message: &KubectlMessage) -> bool {
+    let text = message.text.as_str();
     let to_server = ["onnect to the server", "connection to the server", "API group list", "luster unreachable"];
-    let asked = text.contains("Get \"https://") && (text.contains("/api") || text.contains(":6443"));
+    let is_api_request = text.contains("Get \"https://") && (text.contains("/api") || text.contains(":6443"));
     // `kubectl apply -f https://…` prints the same about the server with the file.
     let manifest = ["github", "185.199.1", "unable to read URL"].iter().any(|it| text.contains(it));
-    !manifest && !is_answer(text) && (asked || to_server.iter().any(|it| text.contains(it)))
+    !manifest && !is_answer(text) && (is_api_request || to_server.iter().any(|it| text.contains(it)))
 }
 
 /// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself does, or it could not say so.
@@ -41,9 +41,9 @@ pub fn unavailable_api_groups(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The address that kubectl used, as `host:port` or `host`; else that of `cluster-info`.
-pub fn server_address(cluster: &Cluster, said: &[&KubectlMessage]) -> Option<String> {
-    let told = cluster.endpoints.first().map(|it| it.value.url.as_str()).and_then(address_in);
-    said.iter().find_map(|it| address_in(&it.text)).or(told).map(str::to_owned)
+pub fn server_address(cluster: &Cluster, messages: &[&KubectlMessage]) -> Option<String> {
+    let from_cluster_info = cluster.endpoints.first().map(|it| it.value.url.as_str()).and_then(address_in);
+    messages.iter().find_map(|it| address_in(&it.text)).or(from_cluster_info).map(str::to_owned)
 }
 
 fn address_in(text: &str) -> Option<&str> {
@@ -92,23 +92,23 @@ pub fn view_kubeconfig() -> Step {
 }
 
 /// Whether a later command in the same text got an answer.
-pub fn answered_later(cluster: &Cluster, said: &[&KubectlMessage]) -> bool {
-    said.last().is_some_and(|last| {
+pub fn answered_later(cluster: &Cluster, messages: &[&KubectlMessage]) -> bool {
+    messages.last().is_some_and(|last| {
         let lists = cluster.scope.listings.iter().map(|it| it.span);
         lists.chain(cluster.endpoints.iter().map(|it| it.span)).any(|it| it.source == last.span.source && it.start > last.span.end)
     })
 }
 
 /// One finding about the connection to the API server, with the messages as proof.
-pub fn finding(cluster: &Cluster, said: &[&KubectlMessage], draft: Draft) -> Vec<Finding> {
-    let Some((first, rest)) = said.split_first() else { return Vec::new() };
+pub fn finding(cluster: &Cluster, messages: &[&KubectlMessage], draft: Draft) -> Vec<Finding> {
+    let Some((first, rest)) = messages.split_first() else { return Vec::new() };
     let note = || phrase!("kubectl error", "kubectl 的报错");
     let mut evidence = Proof::new(first.span, note());
     if let Some(last) = rest.last() {
         evidence = evidence.and(last.span, note());
     }
     let mut found = draft.proof(evidence);
-    if answered_later(cluster, said) {
+    if answered_later(cluster, messages) {
         (found.severity, found.confidence) = (Severity::Warning, Confidence::Possible);
         let over = phrase!(
             "A later command succeeded, so the fault is resolved or intermittent, or that command used a different address.",
@@ -120,6 +120,6 @@ pub fn finding(cluster: &Cluster, said: &[&KubectlMessage], draft: Draft) -> Vec
 }
 
 /// Whether it has that class and is about the connection to the server.
-pub fn is_connection_error_of(said: &KubectlMessage, class: MessageClass) -> bool {
-    said.class == class && is_connection_error(said)
+pub fn is_connection_error_of(message: &KubectlMessage, class: MessageClass) -> bool {
+    message.class == class && is_connection_error(message)
 }

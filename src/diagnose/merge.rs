@@ -54,11 +54,11 @@ fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
         let pod = messages.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false));
         pod.and_then(|pod| pod.age_secs.as_ref()).is_some_and(|age| age.value > RECENT_SECS)
     };
-    let is_calm = |it: &Message<'_>| {
+    let is_harmless = |it: &Message<'_>| {
         it.statement.count < MAX_PASSING_COUNT && it.chain.as_ref().is_some_and(|chain| matches!(chain.harm(), Harm::None | Harm::Info))
     };
     !candidate.messages.is_empty()
-        && candidate.messages.iter().filter_map(|at| messages.get(*at)).all(is_calm)
+        && candidate.messages.iter().filter_map(|at| messages.get(*at)).all(is_harmless)
         && !candidate.finding.objects().any(has_lasted)
 }
 
@@ -221,11 +221,11 @@ fn explain_failures(
 fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate], rule: &Candidate) -> Option<usize> {
     let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).collect::<Vec<_>>();
     let reasons: Vec<Option<&str>> = quoted(rule).iter().map(|it| it.statement.reason).collect();
-    let is_same_sort =
+    let is_same_kind =
         |it: &&Message<'_>| it.speaker != Some(Speaker::Pod) && (reasons.is_empty() || reasons.contains(&it.statement.reason));
     let on_line = rule.messages.iter().flat_map(|at| index.quoting(*at));
     let on_workload = rule.finding.objects().flat_map(|id| index.about(messages.cluster, id));
-    let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_sort)));
+    let on_workload = on_workload.filter(|at| of_entries.get(**at).is_some_and(|it| it.is_alarm() && quoted(it).iter().any(is_same_kind)));
     let deepest = |indices: &mut dyn Iterator<Item = &usize>| {
         let usable = indices.filter_map(|at| Some((*at, of_entries.get(*at)?))).filter(|(_, it)| it.is_alarm() || rule.is_alarm());
         usable.min_by_key(|(_, it)| (!it.is_alarm(), Reverse(it.depth))).map(|(at, _)| at)

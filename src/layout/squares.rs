@@ -13,7 +13,7 @@ const SIDE: f32 = 12.0;
 const BELOW: f32 = 8.0;
 
 /// Maximum number of pods named by a card.
-const ILL: usize = 200;
+const MAX_UNHEALTHY: usize = 200;
 
 /// A card with the objects of its squares. Their ids are copied only when the card is drawn.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ impl Filled<'_> {
 
     /// The unhealthy pods, which the card names beside the squares, so that findings about them lead there.
     pub fn ill(cells: &[(&ObjectRef, Health)]) -> impl Iterator<Item = ObjectRef> {
-        cells.iter().filter(|it| it.1 > Health::Ok).take(ILL).map(|it| it.0.clone())
+        cells.iter().filter(|it| it.1 > Health::Ok).take(MAX_UNHEALTHY).map(|it| it.0.clone())
     }
 
     /// Its height.

@@ -19,7 +19,7 @@ use crate::model::part::PartId;
 use crate::report::Report;
 
 /// More rows than this are not sent at once.
-const MOST: u32 = 400;
+const MAX_ROWS: u32 = 400;
 
 /// Which rows are wanted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -88,11 +88,11 @@ pub struct Row {
 /// The rows of a report, with the order that was made last: scrolling lists and sorts nothing anew.
 #[derive(Default)]
 pub struct TableData {
-    made: Option<Made>,
+    cached: Option<SortedRows>,
 }
 
 /// What is made once for all ranges.
-struct Made {
+struct SortedRows {
     of: RowsRequest,
     kinds: Vec<(Kind, u32)>,
     kind: Kind,
@@ -106,31 +106,31 @@ struct Made {
 impl TableData {
     /// The rows that are wanted.
     pub fn page(&mut self, report: &Report, request: &RowsRequest) -> Rows {
-        let made = match self.made.take().filter(|it| it.of.is_like(request)) {
-            Some(made) => self.made.insert(made),
-            None => match make(report, request) {
-                Some(made) => self.made.insert(made),
+        let cached = match self.cached.take().filter(|it| it.of.is_like(request)) {
+            Some(cached) => self.cached.insert(cached),
+            None => match sorted_rows(report, request) {
+                Some(cached) => self.cached.insert(cached),
                 None => return Rows::default(),
             },
         };
-        let total = u32::try_from(made.order.len()).unwrap_or(u32::MAX);
+        let total = u32::try_from(cached.order.len()).unwrap_or(u32::MAX);
         let from = request.from.min(total);
-        let to = request.to.min(from.saturating_add(MOST)).clamp(from, total);
-        let wanted = made.order.get(from as usize..to as usize).unwrap_or_default();
-        let items: Vec<Item<'_>> = wanted.iter().filter_map(|at| item(&report.cluster, &made.kind, made.first + at)).collect();
+        let to = request.to.min(from.saturating_add(MAX_ROWS)).clamp(from, total);
+        let wanted = cached.order.get(from as usize..to as usize).unwrap_or_default();
+        let items: Vec<Item<'_>> = wanted.iter().filter_map(|at| item(&report.cluster, &cached.kind, cached.first + at)).collect();
         let ids: BTreeSet<_> = items.iter().map(Item::id).collect();
         let ranked = Ranked::among(report, &|id| ids.contains(id));
-        let rows = items.iter().map(|item| row(&ranked, item, &made.columns)).collect();
-        Rows { kinds: made.kinds.clone(), kind: Some(made.kind.clone()), columns: made.columns.clone(), total, from, rows }
+        let rows = items.iter().map(|item| row(&ranked, item, &cached.columns)).collect();
+        Rows { kinds: cached.kinds.clone(), kind: Some(cached.kind.clone()), columns: cached.columns.clone(), total, from, rows }
     }
 
     /// Forgets the order: another report is to come.
     pub fn close(&mut self) {
-        self.made = None;
+        self.cached = None;
     }
 }
 
-fn make(report: &Report, request: &RowsRequest) -> Option<Made> {
+fn sorted_rows(report: &Report, request: &RowsRequest) -> Option<SortedRows> {
     let kinds = kinds(&report.cluster);
     let kind = request.kind.clone().filter(|kind| kinds.iter().any(|(have, _)| have == kind));
     let kind = kind.or_else(|| kinds.first().map(|(kind, _)| kind.clone()))?;
@@ -138,7 +138,7 @@ fn make(report: &Report, request: &RowsRequest) -> Option<Made> {
     let columns = columns(&report.cluster, &kind, &items);
     let order = ordered(&Ranked::new(report), &items, &columns, request);
     let first = report.cluster.others.keys().position(|id| id.kind == kind).unwrap_or(0);
-    Some(Made { of: request.clone(), kinds, kind, first, columns, order })
+    Some(SortedRows { of: request.clone(), kinds, kind, first, columns, order })
 }
 
 fn row(report: &Ranked<'_>, item: &Item<'_>, columns: &[Column]) -> Row {

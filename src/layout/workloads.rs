@@ -24,7 +24,7 @@ use crate::model::part::{PartId, Section};
 use crate::report::Report;
 
 /// Kinds between an owner and its pods that are drawn.
-const BRANCHES: usize = 8;
+const MAX_BRANCHES: usize = 8;
 
 /// Draws the picture.
 pub fn layout(report: &Report, request: &LayoutRequest) -> Scene {
@@ -57,9 +57,9 @@ fn alone(report: &Ranked<'_>, guard: &crate::model::cluster::Other, target: Opti
     let (card, _) = guards::scaler(report, guard);
     let Some(target) = target else { return Tree::single_card(Filled::without_squares(card)) };
     let listed = report.cluster.scope.covering(&target.kind, target.namespace.as_deref()).is_some();
-    let (presence, health, said) =
+    let (presence, health, absence) =
         if listed { (Drawn::Absent, Health::Broken, Some(Caption::ExpectedAbsent)) } else { (Drawn::NotShown, Health::Unknown, None) };
-    let captions = [Caption::Name(target.name.clone()), Caption::Verbatim(target.kind.name().to_owned())].into_iter().chain(said).collect();
+    let captions = [Caption::Name(target.name.clone()), Caption::Verbatim(target.kind.name().to_owned())].into_iter().chain(absence).collect();
     let ghost = Card { presence, health, objects: vec![target.clone()], ..Card::new(PartId::Pod(target), captions) };
     Tree { guards: vec![card], ..Tree::single_card(Filled::without_squares(ghost)) }
 }
@@ -74,7 +74,7 @@ fn grown<'a>(report: &Ranked<'_>, name: &str, drafts: &Drafts<'a>, lone: &mut BT
     let count = drafts.len();
     let mut trees: Vec<Tree<'a>> = drafts.values().map(|draft| grow::tree(report, namespace, draft)).collect();
     for tree in &mut trees {
-        few(tree);
+        cap_branches(tree);
     }
     trees.extend(lone.remove(name).into_iter().flatten());
     (space(name, count, pods, &trees), trees)
@@ -95,12 +95,12 @@ fn small(count: usize) -> u32 {
 }
 
 /// Merges surplus branches of a tree into one, with their pods.
-fn few(tree: &mut Tree<'_>) {
-    if tree.branches.len() <= BRANCHES {
+fn cap_branches(tree: &mut Tree<'_>) {
+    if tree.branches.len() <= MAX_BRANCHES {
         return;
     }
     tree.branches.sort_by_key(|it| Reverse(it.card.health));
-    let left = tree.branches.split_off(BRANCHES - 1);
+    let left = tree.branches.split_off(MAX_BRANCHES - 1);
     let of = tree.owner.card.captions.first().map(|it| if let Caption::Name(name) = it { name.as_str() } else { "" }).unwrap_or_default();
     let of = match &tree.owner.card.id {
         PartId::Pod(id) => id.to_string(),

@@ -48,7 +48,7 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
         Harm::Warning => Severity::Warning,
         Harm::Info | Harm::None => Severity::Info,
     };
-    let most = match message.standing {
+    let ceiling = match message.standing {
         // An object that is healthy loses nothing yet. In a bundle, its recurring warnings are ordinary.
         Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Info,
         Standing::Recurring => Severity::Warning,
@@ -57,7 +57,7 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
         _ if installer_went_on(messages, at, message) || is_leftover_task(messages.cluster, &message.statement) => Severity::Info,
         _ => Severity::Critical,
     };
-    of_entry.min(most)
+    of_entry.min(ceiling)
 }
 
 /// A line that an installer logs as a warning, and after which it goes on, is not why the run failed.

@@ -23,8 +23,8 @@ pub(super) fn candidate(messages: &Messages<'_>, others: &[Candidate]) -> Option
     if !is_unknown_error || is_answered || !ends_last_command(&messages.cluster.provenance, message) {
         return None;
     }
-    let said = truncate(headline(&message.statement.text.replace("\\\"", "\"")).trim().trim_end_matches('.'), MAX_TITLE_CHARS);
-    let chain = Chain::of(Meaning { entry: entry("command-ends-in-error")?, slots: vec![("said", said)] });
+    let error = truncate(headline(&message.statement.text.replace("\\\"", "\"")).trim().trim_end_matches('.'), MAX_TITLE_CHARS);
+    let chain = Chain::of(Meaning { entry: entry("command-ends-in-error")?, slots: vec![("said", error)] });
     Some(from_messages::candidate(messages, at, message, chain))
 }
 

@@ -202,8 +202,8 @@ fn reads(call: &[&str]) -> bool {
                 return reads(inner.get(count_wrappers(inner.iter().copied())..).unwrap_or_default());
             }
             // A lone option, such as `--version`, stands for a verb.
-            let told = if words.len() == 1 { words.concat() } else { without_options(words).join(" ") };
-            some.iter().any(|it| told == *it || told.strip_prefix(it).is_some_and(|rest| rest.starts_with(' ')))
+            let verbs = if words.len() == 1 { words.concat() } else { without_options(words).join(" ") };
+            some.iter().any(|it| verbs == *it || verbs.strip_prefix(it).is_some_and(|rest| rest.starts_with(' ')))
         }
         None => false,
     }

@@ -43,14 +43,14 @@ mod tests {
             Role::Written => ">",
         };
         let words = |call: &Call| call.words.iter().map(|it| [mark(it.role), it.text.as_str(), "|"].concat()).collect::<String>();
-        let told = |line: &str| parse(line).calls.iter().map(|call| "!".to_owned() + &words(call)).collect::<String>();
+        let summary = |line: &str| parse(line).calls.iter().map(|call| "!".to_owned() + &words(call)).collect::<String>();
         for (line, expected) in [
             ("kubectl get po -A | grep 'a | b'", "!kubectl|get|po|-A|!grep|a | b|"),
             ("crictl logs --tail 20 $(crictl ps -q | head -1) 2>&1", "!crictl|logs|--tail|20|!crictl|ps|-q|!head|-1|<1|"),
             ("a \"x $(id -u); y\" && b > c.txt 2>/dev/null; d >>e <f", "!a|x |!id|-u|; y|!b|>c.txt|>/dev/null|!d|>e|<f|"),
             ("it 'a'\\''b' &> c", "!it|a'b|>c|"),
         ] {
-            assert_eq!(told(line), expected, "{line}");
+            assert_eq!(summary(line), expected, "{line}");
         }
     }
 }

@@ -204,7 +204,7 @@ pub fn pressure_taint(cluster: &Cluster, cause: &Finding, effect: &Finding) -> O
     // `node-disk-pressure` brings `node.kubernetes.io/disk-pressure`.
     let kind = cause.rule.strip_prefix("node-")?;
     let named = |it: &str| it.strip_prefix("node.kubernetes.io/") == Some(kind);
-    let shown = refusal.of_sort(RefusalReason::Taint).filter_map(Reason::taint).any(named);
+    let shown = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(named);
     shown.then(|| phrase!("a node under pressure is tainted and accepts no new pods", "处于压力状态的节点带有污点，不接受新 Pod"))
 }
 
@@ -219,14 +219,14 @@ pub fn evicts(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Ph
         "node-memory-pressure" => Pressure::Memory,
         _ => Pressure::Pids,
     };
-    let told = |pod: &Pod| {
+    let fits_pressure = |pod: &Pod| {
         let message = pod.fields.get("message").map(|it| it.value.as_str());
-        let said = message.into_iter().chain(pod.events.iter().filter(|it| it.reason == "Evicted").map(|it| it.message.as_str()));
+        let messages = message.into_iter().chain(pod.events.iter().filter(|it| it.reason == "Evicted").map(|it| it.message.as_str()));
         let silent = message.is_none() && pod.events.iter().all(|it| it.reason != "Evicted");
-        silent || said.flat_map(pressures).any(|it| it == pressure)
+        silent || messages.flat_map(pressures).any(|it| it == pressure)
     };
     pods(cluster, effect)
-        .any(|pod| here(pod) && told(pod))
+        .any(|pod| here(pod) && fits_pressure(pod))
         .then(|| phrase!("the kubelet evicts pods to relieve the pressure", "该节点的 kubelet 为缓解压力而驱逐 Pod"))
 }
 
@@ -280,8 +280,8 @@ pub fn nobody_listens(_: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
 
 /// etcd has no leader, by a log, so no heartbeat is stored.
 pub fn nothing_stored(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
-    let told = !log_findings::current_facts(cluster, "etcd-no-leader").is_empty();
-    told.then(|| phrase!("etcd has no leader, so node status updates cannot be stored", "etcd 没有领导者，无法保存节点状态的更新"))
+    let has_no_leader = !log_findings::current_facts(cluster, "etcd-no-leader").is_empty();
+    has_no_leader.then(|| phrase!("etcd has no leader, so node status updates cannot be stored", "etcd 没有领导者，无法保存节点状态的更新"))
 }
 
 /// The failed check is that of etcd.
@@ -293,7 +293,7 @@ pub fn check_of_etcd(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phra
 /// The pods are the device plugin that provides the resource.
 pub fn announces(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let refusal = refused_by_nodes(cluster, effect)?;
-    let resource = refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource).find(|it| it.contains('/'))?;
+    let resource = refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource).find(|it| it.contains('/'))?;
     // `nvidia.com/gpu`: the plugin is named after the vendor or the device.
     let words = storage::driver_name_parts(resource);
     let plugin = |pod: &Pod| pod.id.name.contains("device-plugin") && words.iter().any(|word| pod.id.name.contains(word));

@@ -16,7 +16,7 @@ pub fn pull_error(pod: &Pod) -> Option<Seen<String>> {
     let waits = pod
         .containers
         .iter()
-        .filter(|it| it.reason.as_ref().is_some_and(|it| matches!(it.value.as_str(), "ErrImagePull" | "ImagePullBackOff")));
+        .filter(|it| it.reason.as_ref().is_some_and(|reason| matches!(reason.value.as_str(), "ErrImagePull" | "ImagePullBackOff")));
     let message = waits.filter_map(|it| it.message.clone()).find(|it| classify_pull_error(&it.value).is_some());
     event.map(|it| Seen::new(it.message.clone(), it.span)).or(message)
 }
@@ -34,7 +34,7 @@ pub fn image_to_pull(pod: &Pod) -> Option<String> {
     let waited_for =
         || pod.events.iter().filter(|it| setback(&it.message) == Some(Setback::PullBackOff)).find_map(|it| quoted(&it.message));
     let named = pull_error(pod).and_then(|it| quoted(&it.value)).or_else(waited_for);
-    let waits = |it: &&crate::model::pod::Container| it.reason.as_ref().is_some_and(|it| it.value.contains("Image"));
+    let waits = |it: &&crate::model::pod::Container| it.reason.as_ref().is_some_and(|reason| reason.value.contains("Image"));
     named.or_else(|| pod.containers.iter().find(waits)?.image.as_ref().map(|it| it.value.clone()))
 }
 

@@ -22,8 +22,8 @@ pub enum Trouble {
     NetworkAgent,
     /// Its kubelet reports that the container runtime does not answer.
     Runtime,
-    /// Unknown.
-    Untold,
+    /// The text shows no reason.
+    Unknown,
 }
 
 /// Why a node is not Ready, and the clearest line.
@@ -56,7 +56,7 @@ pub fn node_trouble(cluster: &Cluster, node: &Node) -> Option<(Trouble, Span)> {
     if let Some(agent) = failing_agent(cluster, node) {
         return Some((Trouble::NetworkAgent, pod_line(agent)));
     }
-    Some((Trouble::Untold, status.span))
+    Some((Trouble::Unknown, status.span))
 }
 
 /// What the kubelet writes into the Ready condition. Source: kubelet `runtime.go` (`errors`), `kubelet.go` (`updateRuntimeUp`).
@@ -75,14 +75,14 @@ pub fn kubelet_facts<'a>(cluster: &'a Cluster, node: &'a Node, signature: &'stat
     let alone = cluster.nodes.len() == 1;
     let own = move |host: &str| alone || host == name || host.split('.').next() == name.split('.').next();
     cluster.logs.iter().filter(move |it| {
-        let kubelet = it.program.as_deref().is_none_or(|it| it.starts_with("kubelet")) && it.namespace.is_none();
+        let kubelet = it.program.as_deref().is_none_or(|program| program.starts_with("kubelet")) && it.namespace.is_none();
         it.signature == signature && kubelet && it.name.as_deref().map_or(alone, own)
     })
 }
 
 /// Nodes that only a kubelet log shows, if it repeats the line, with the last such line.
 pub fn nodes_from_logs(cluster: &Cluster, signature: &str) -> Vec<(Node, Span)> {
-    let of_kubelet = |it: &&LogFact| it.namespace.is_none() && it.program.as_deref().is_some_and(|it| it.starts_with("kubelet"));
+    let of_kubelet = |it: &&LogFact| it.namespace.is_none() && it.program.as_deref().is_some_and(|program| program.starts_with("kubelet"));
     let facts = cluster.logs.iter().filter(|it| it.signature == signature && it.count > 1 && cluster.nodes.is_empty()).filter(of_kubelet);
     // Some such lines are normal at every start.
     let facts = facts.filter(|it| !is_up(cluster, it));

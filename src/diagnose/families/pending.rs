@@ -57,11 +57,11 @@ pub struct Stuck<'a> {
 /// All pods that wait for a node, by workload, with the scheduler's reason for one of them if the text has it.
 pub fn pending_groups(cluster: &Cluster) -> Vec<(Group<'_>, Option<(&Pod, Refusal<'_>)>)> {
     let all = groups(cluster, |pod| is_unscheduled(pod) && (pod_status(pod) == "Pending" || refusal(pod).is_some()));
-    let told = |group: &Group<'_>| -> Option<usize> {
+    let refused_at = |group: &Group<'_>| -> Option<usize> {
         std::iter::once(group.first).chain(group.rest.iter().copied()).position(|pod| refusal(pod).is_some())
     };
     let with = |group| {
-        let at = told(&group);
+        let at = refused_at(&group);
         let pod: Option<&Pod> = at.and_then(|at| if at == 0 { Some(group.first) } else { group.rest.get(at - 1).copied() });
         (group, pod.and_then(|pod| Some((pod, refusal(pod)?))))
     };
@@ -70,11 +70,11 @@ pub fn pending_groups(cluster: &Cluster) -> Vec<(Group<'_>, Option<(&Pod, Refusa
 
 /// The pods of one verdict, by workload.
 pub fn pending_by_verdict(cluster: &Cluster, wanted: Verdict) -> Vec<Stuck<'_>> {
-    let told = pending_groups(cluster).into_iter().filter_map(|(group, told)| {
-        let (pod, refusal) = told?;
+    let refused = pending_groups(cluster).into_iter().filter_map(|(group, refused)| {
+        let (pod, refusal) = refused?;
         Some(Stuck { group, pod, refusal })
     });
-    told.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted).collect()
+    refused.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted).collect()
 }
 
 /// How long an event of an unlisted pod counts. The scheduler tries again within five minutes.
@@ -101,9 +101,9 @@ fn unlisted(cluster: &Cluster) -> Vec<Pod> {
 /// The findings of the rule for one verdict.
 pub fn check(cluster: &Cluster, wanted: Verdict, words: fn(&Cluster, &Stuck<'_>) -> Words) -> Vec<Finding> {
     let unlisted = unlisted(cluster);
-    let told = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
-    let told = told.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted);
-    let all = pending_by_verdict(cluster, wanted).into_iter().chain(told);
+    let unlisted_stuck = unlisted.iter().filter_map(|pod| Some(Stuck { group: Group::new(pod), pod, refusal: refusal(pod)? }));
+    let unlisted_stuck = unlisted_stuck.filter(|it| verdict(cluster, it.pod, &it.refusal) == wanted);
+    let all = pending_by_verdict(cluster, wanted).into_iter().chain(unlisted_stuck);
     if wanted != Verdict::Insufficient {
         return all.map(|stuck| finding(cluster, &stuck, words(cluster, &stuck))).collect();
     }
@@ -163,7 +163,7 @@ fn verdict(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
         RefusalReason::Taint if refusal.reasons.iter().any(Reason::is_cordon) && only_control_plane_is_tainted(cluster, refusal) => {
             Verdict::Unschedulable
         }
-        RefusalReason::Selector if refusal.of_sort(RefusalReason::Taint).next().is_some() && tainted_match(cluster, pod) => Verdict::Taint,
+        RefusalReason::Selector if refusal.of_kind(RefusalReason::Taint).next().is_some() && tainted_match(cluster, pod) => Verdict::Taint,
         RefusalReason::Selector => Verdict::Selector,
         RefusalReason::Taint => Verdict::Taint,
         RefusalReason::Unschedulable => Verdict::Unschedulable,
@@ -190,7 +190,7 @@ fn is_only_cordoned(pod: &Pod, node: &Node) -> bool {
 fn only_control_plane_is_tainted(cluster: &Cluster, refusal: &Refusal<'_>) -> bool {
     let control_plane = cluster.nodes.values().filter(|node| node.is_control_plane() && !node.is_cordoned()).count();
     let is_of_role = |it: &Reason<'_>| it.taint().map_or(it.nodes as usize <= control_plane, |key| key.starts_with("node-role."));
-    refusal.of_sort(RefusalReason::Taint).all(is_of_role)
+    refusal.of_kind(RefusalReason::Taint).all(is_of_role)
 }
 
 /// The cordoned nodes that could take a waiting pod. A control-plane node is often kept cordoned, and counts only if it is the last choice.
@@ -211,7 +211,7 @@ fn tainted_match(cluster: &Cluster, pod: &Pod) -> bool {
 }
 
 fn lacking(cluster: &Cluster, pod: &Pod, refusal: &Refusal<'_>) -> Verdict {
-    let resources = || refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource);
+    let resources = || refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource);
     let whole = refusal.of.is_some_and(|of| cluster.nodes.len() >= of as usize);
     let largest = |resource: &str| cluster.nodes.values().map(|node| allocatable(node, resource)).max().flatten();
     let shown = |node: &Node| node.fields.keys().any(|it| it.starts_with("status.allocatable."));
@@ -339,9 +339,9 @@ pub fn node_taint(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Optio
     let refusal = refusal(pod).filter(|it| matches!(it.closest(), RefusalReason::Taint | RefusalReason::Unschedulable))?;
     let own = |key: &str| matches!(key, "node.kubernetes.io/not-ready" | "node.kubernetes.io/unreachable");
     let node = cluster.nodes.get(cause.subject.name.as_str())?;
-    let named = refusal.of_sort(RefusalReason::Taint).filter_map(Reason::taint).any(own);
-    let shown = refusal.of_sort(RefusalReason::Taint).next().is_some()
+    let named = refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).any(own);
+    let shown = refusal.of_kind(RefusalReason::Taint).next().is_some()
         && untolerated(pod, node).iter().any(|it| it.split(':').next().is_some_and(own));
-    (named || shown || refusal.of_sort(RefusalReason::Unschedulable).next().is_some())
+    (named || shown || refusal.of_kind(RefusalReason::Unschedulable).next().is_some())
         .then(|| phrase!("a node that is not ready accepts no new pods", "未就绪的节点不接受新的 Pod"))
 }

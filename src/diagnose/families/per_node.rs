@@ -24,9 +24,9 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     let product = first.component.as_ref()?.product.as_str();
     let all: Vec<&Pod> = std::iter::once(first).chain(pods).collect();
     let same = all.iter().all(|pod| pod.component.as_ref().is_some_and(|it| it.product == product));
-    let told = all.iter().all(|pod| pod.node.is_some() && pod.id.namespace == first.id.namespace);
+    let all_placed = all.iter().all(|pod| pod.node.is_some() && pod.id.namespace == first.id.namespace);
     let listed = cluster.scope.covers_all(&Kind::Node) && cluster.scope.covering(&Kind::Pod, first.id.namespace.as_deref()).is_some();
-    if !(same && told && listed) {
+    if !(same && all_placed && listed) {
         return None;
     }
     let with: BTreeSet<_> = all.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()).collect();

@@ -125,13 +125,13 @@ fn has_generated_part(name: &str) -> bool {
 /// Groups refusals by permission. It stays limited to one object if no other was requested.
 pub fn by_right<'a, T>(refused: impl Iterator<Item = (Right<'a>, T)>) -> Vec<(Right<'a>, Vec<T>)> {
     let mut found: Vec<(Right<'a>, Vec<T>)> = Vec::new();
-    for (right, said) in refused {
+    for (right, source) in refused {
         match found.iter_mut().find(|(have, _)| Right { name: right.name, ..*have } == right) {
             Some((have, all)) => {
                 have.name = have.name.filter(|name| Some(*name) == right.name);
-                all.push(said);
+                all.push(source);
             }
-            None => found.push((right, vec![said])),
+            None => found.push((right, vec![source])),
         }
     }
     found

@@ -41,8 +41,8 @@ pub fn not_ready(cluster: &Cluster, role: Role, impact: impl Fn(usize) -> Phrase
         let mut found = finding(pod, severity, &node, &impact(others));
         if let Some(words) = log_findings::worst_line(cluster, &pod.id) {
             found.evidence = found.evidence.and(words.last_span, phrase!("log line", "日志原文"));
-            let said = phrase!("Its log says: \"{said}\".", "其日志写道：“{said}”。", said = log_findings::excerpt(&words.message));
-            found.why = Phrase { en: format!("{} {}", said.en, found.why.en), zh: said.zh + &found.why.zh };
+            let log_quote = phrase!("Its log says: \"{said}\".", "其日志写道：“{said}”。", said = log_findings::excerpt(&words.message));
+            found.why = Phrase { en: format!("{} {}", log_quote.en, found.why.en), zh: log_quote.zh + &found.why.zh };
         }
         // One replica leads, so they are one fault.
         let one = matches!(role, Role::ControllerManager | Role::Scheduler) && !node.is_empty();

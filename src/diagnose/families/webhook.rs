@@ -70,7 +70,7 @@ pub fn webhook_failure(error: &str) -> Option<Failure> {
 
 /// The webhooks that fail in one way.
 pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> {
-    let said = cluster.messages.iter().map(|it| (it.text.as_str(), it.span));
+    let kubectl_errors = cluster.messages.iter().map(|it| (it.text.as_str(), it.span));
     let recent = cluster.events.iter().chain(cluster.pods.values().flat_map(|it| &it.events));
     let recent = recent.filter(|it| it.age_secs.is_none_or(|age| age <= PAST_SECS)).map(|it| (it.message.as_str(), it.span));
     let logs = cluster.logs.iter().filter(|it| !is_past(cluster, it)).map(|it| (it.message.as_str(), it.last_span));
@@ -79,7 +79,7 @@ pub fn failing_webhooks(cluster: &Cluster, wanted: Failure) -> Vec<Failing<'_>> 
     let fields = workloads.iter().flat_map(|kind| cluster.others_of(kind)).flat_map(|it| it.fields.iter());
     let conditions = fields.filter(|(path, _)| path.ends_with(".message")).map(|(_, it)| (it.value.as_str(), it.span));
     let mut res: BTreeMap<&str, Failing<'_>> = BTreeMap::new();
-    for (text, span) in said.chain(recent).chain(logs).chain(conditions) {
+    for (text, span) in kubectl_errors.chain(recent).chain(logs).chain(conditions) {
         let Some(call) = FailedCall::read(text) else { continue };
         let FailedCall { webhook: name, is_ignored: ignored, error: rest } = call;
         if webhook_failure(rest) != Some(wanted) {

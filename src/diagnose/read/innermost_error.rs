@@ -6,14 +6,14 @@ use std::borrow::Cow;
 use crate::catalogue::complaint::tells_of_failure;
 
 /// Shortest reason: `not found` alone says nothing.
-const SHORTEST: usize = 24;
+const MIN_REASON_LEN: usize = 24;
 /// Longest reason: more does not fit a title.
-const LONGEST: usize = 120;
+const MAX_REASON_LEN: usize = 120;
 /// Longest path in a longer text; of others, the end says most.
-const LONGEST_PATH: usize = 32;
+const MAX_PATH_LEN: usize = 32;
 
 /// Last links without a reason. The one before is used.
-const EMPTY: &[&str] = &[
+const UNINFORMATIVE: &[&str] = &[
     "context deadline exceeded",
     "context canceled",
     "timed out waiting for the condition",
@@ -27,7 +27,7 @@ const EMPTY: &[&str] = &[
 /// The innermost reason of a message; `None` if it has only one.
 pub fn innermost(message: &str) -> Option<&str> {
     let reason = whole_reason(message)?;
-    let end = reason.floor_char_boundary(LONGEST);
+    let end = reason.floor_char_boundary(MAX_REASON_LEN);
     let reason = match reason.get(..end)? {
         // Not if only the beginning of the sentence would be left: `exited with reason: {{shutdown,…`.
         cut if end < reason.len() => cut.rsplit_once(' ').map_or(cut, |(whole, _)| if whole.ends_with(':') { cut } else { whole }),
@@ -58,7 +58,7 @@ fn whole_reason(message: &str) -> Option<&str> {
         // A number or date belongs to the part before it: `Limit: 10. Please …`. The scheduler counts nodes.
         let link = link.trim_start();
         let value = link.starts_with(|c: char| c.is_ascii_digit()) && !link.starts_with("0/");
-        value || link.len() < SHORTEST || link.starts_with(['[', '(', '-', '/', '{']) || EMPTY.iter().any(|it| link.starts_with(it))
+        value || link.len() < MIN_REASON_LEN || link.starts_with(['[', '(', '-', '/', '{']) || UNINFORMATIVE.iter().any(|it| link.starts_with(it))
     };
     let links = inner.rmatch_indices(": ").map(|(at, _)| at + 2);
     let from = links.into_iter().find(|at| !inner.get(*at..).is_none_or(empty)).unwrap_or(0);
@@ -77,7 +77,7 @@ pub fn outermost(message: &str) -> Option<&str> {
     let (first, _) = message.split_once(": ")?;
     // klog writes `"Sync failed" err="…"`.
     let first = first.split_once("\" err=").map_or(first, |(action, _)| action).trim_matches('"');
-    let is_action = first.split(' ').count() > 2 && first.len() <= LONGEST && !first.contains(['"', '`']) && tells_of_failure(first);
+    let is_action = first.split(' ').count() > 2 && first.len() <= MAX_REASON_LEN && !first.contains(['"', '`']) && tells_of_failure(first);
     is_action.then_some(first)
 }
 
@@ -88,7 +88,7 @@ pub(crate) fn headline(message: &str) -> String {
     let mark = if whole_reason(message).is_some_and(|whole| whole.len() > reason.len()) { "…" } else { "" };
     match action {
         // What follows a complaint is only a detail unless it complains, too.
-        Some(action) if action.len() + reason.len() <= LONGEST || !tells_of_failure(reason) => [action, ": ", reason, mark].concat(),
+        Some(action) if action.len() + reason.len() <= MAX_REASON_LEN || !tells_of_failure(reason) => [action, ": ", reason, mark].concat(),
         _ => [reason, mark].concat(),
     }
 }
@@ -102,8 +102,8 @@ fn message_field(text: &str) -> Option<&str> {
 
 /// `open /run/containerd/io.containerd.runtime.v2.task/k8s.io/4f2a…/rootfs/etc/hosts` → `open …/etc/hosts`, where the text is long.
 pub fn with_short_paths(text: &str) -> Cow<'_, str> {
-    let is_long = |word: &str| word.len() > LONGEST_PATH && word.contains('/') && !word.contains("://");
-    if text.len() <= LONGEST || !text.split(' ').any(is_long) {
+    let is_long = |word: &str| word.len() > MAX_PATH_LEN && word.contains('/') && !word.contains("://");
+    if text.len() <= MAX_REASON_LEN || !text.split(' ').any(is_long) {
         return text.into();
     }
     let short = |word: &str| {
@@ -111,7 +111,7 @@ pub fn with_short_paths(text: &str) -> Cow<'_, str> {
         let ends = [word.rmatch_indices('/').nth(1), word.rmatch_indices('/').next()].into_iter().flatten();
         let mut ends = ends.filter_map(|(at, _)| word.get(at..)).filter(|_| is_long(word));
         ends.clone()
-            .find(|it| it.len() <= LONGEST_PATH)
+            .find(|it| it.len() <= MAX_PATH_LEN)
             .or_else(|| ends.next_back())
             .map_or_else(|| word.to_owned(), |end| format!("…{end}"))
     };
@@ -132,7 +132,7 @@ fn fields(text: &str) -> usize {
         let (before, name) = text.get(..at)?.rsplit_once('"')?;
         // Quoted IDs have digits: `sandbox "4f2c9a": plugin …`.
         let plain = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'_');
-        (plain && before.len() >= SHORTEST && before.ends_with([' ', '\t'])).then_some(before.len())
+        (plain && before.len() >= MIN_REASON_LEN && before.ends_with([' ', '\t'])).then_some(before.len())
     };
     text.match_indices("\": ").find_map(|(at, _)| name(at)).unwrap_or(text.len())
 }

@@ -21,7 +21,7 @@ pub struct Refusal<'a> {
 
 impl<'a> Refusal<'a> {
     /// The reasons of one kind.
-    pub fn of_sort(&self, what: RefusalReason) -> impl Iterator<Item = &Reason<'a>> {
+    pub fn of_kind(&self, what: RefusalReason) -> impl Iterator<Item = &Reason<'a>> {
         self.reasons.iter().filter(move |it| it.what == what)
     }
 
@@ -52,7 +52,7 @@ pub fn is_unscheduled(pod: &Pod) -> bool {
 /// Whether a later event shows that it was placed.
 fn started(pod: &Pod) -> bool {
     pod.status.is_none()
-        && pod.events.iter().any(|it| it.source.as_deref().is_some_and(|it| it.starts_with("kubelet")) || it.reason == "Scheduled")
+        && pod.events.iter().any(|it| it.source.as_deref().is_some_and(|source| source.starts_with("kubelet")) || it.reason == "Scheduled")
 }
 
 fn read(message: &str, span: Span) -> Refusal<'_> {

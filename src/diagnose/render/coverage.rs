@@ -15,7 +15,7 @@ use crate::model::health::Health;
 use crate::phrase;
 
 /// How many kinds are counted by name; the others are counted together.
-const MOST: usize = 6;
+const MAX_KINDS: usize = 6;
 
 /// `Node 3 · Pod 26 · Event 41 · Service 12 · 310 log messages`; empty if there is nothing.
 pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
@@ -26,8 +26,8 @@ pub(crate) fn coverage(cluster: &Cluster) -> Phrase {
     let first = [(Kind::Node, cluster.nodes.len()), (Kind::Pod, cluster.pods.len()), (Kind::Event, cluster.events.len())];
     let count = |name: &str, n: usize| Phrase::untranslated(format!("{name} {}", thousands(n as u64)));
     let mut all: Vec<Phrase> = first.iter().filter(|(_, n)| *n > 0).map(|(kind, n)| count(kind.name(), *n)).collect();
-    all.extend(kinds.iter().take(MOST).map(|(kind, n)| count(kind, *n)));
-    let rest: usize = kinds.iter().skip(MOST).map(|(_, n)| n).sum();
+    all.extend(kinds.iter().take(MAX_KINDS).map(|(kind, n)| count(kind, *n)));
+    let rest: usize = kinds.iter().skip(MAX_KINDS).map(|(_, n)| n).sum();
     if rest > 0 {
         all.push(phrase!("{n} ‹other|others›", "其他 {n} 个", n = rest));
     }

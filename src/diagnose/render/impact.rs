@@ -21,7 +21,7 @@ use crate::model::query::replicas::{Replicas, Serving};
 use crate::phrase;
 
 /// How many workloads and Services are named.
-const MOST: usize = 3;
+const MAX_NAMED: usize = 3;
 
 /// A sentence about the impact of an incident.
 pub(crate) struct Statement {
@@ -103,7 +103,7 @@ fn statements(cluster: &Cluster, replicas: &Replicas<'_>, members: &[&Finding]) 
     }
     all.extend(of_workloads(&workloads, &down));
     services.sort_by_key(|it| tier_of(it));
-    for service in services.into_iter().take(MOST) {
+    for service in services.into_iter().take(MAX_NAMED) {
         let name = &service.name;
         let phrase = phrase!("Service {name} is down: it has no ready pods.", "Service {name} 不可用：后端没有就绪的 Pod。", name = name);
         all.push(hit(Topic::Other, phrase));
@@ -175,7 +175,7 @@ fn namespace_counts(counts: &[(&str, usize)]) -> Phrase {
     let mut parts: Vec<Phrase> = Vec::new();
     let mut elsewhere: usize = 0;
     for &(namespace, n) in counts {
-        if parts.len() < MOST && namespace != "?" {
+        if parts.len() < MAX_NAMED && namespace != "?" {
             parts.push(phrase!("{n} in {namespace}", "{namespace} 中 {n} 个", n = n, namespace = namespace));
         } else {
             elsewhere += n;
@@ -198,7 +198,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
         let topic = Topic::Workload { name: workload.name.clone(), is_minor: ready * 10 >= workload.pods.len() * 9 };
         all.push(Statement { section, topic, phrase });
     };
-    for (workload, _) in lost.into_iter().take(MOST) {
+    for (workload, _) in lost.into_iter().take(MAX_NAMED) {
         let (name, n) = (&workload.name, workload.pods.len());
         add(
             Section::Hit,
@@ -210,7 +210,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
     let has_applications = workloads.iter().any(|it| tier_of(it) < Tier::System);
     for (at, (workload, ready)) in degraded.into_iter().enumerate() {
         let (name, n) = (&workload.name, workload.pods.len());
-        let is_named = at < MOST && (tier_of(workload) < Tier::System || !has_applications);
+        let is_named = at < MAX_NAMED && (tier_of(workload) < Tier::System || !has_applications);
         if is_named {
             let phrase = phrase!(
                 "{name} still has {ready} of {n} pods ready.",

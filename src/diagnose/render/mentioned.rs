@@ -39,19 +39,19 @@ pub(super) fn holder(cluster: &Cluster, address: &str) -> Option<(Phrase, Span)>
     // Pods on the network of their node share its address.
     if let Some(pod) = pods.next().filter(|_| pods.next().is_none()) {
         let node = pod.node.as_ref().map_or("?", |it| it.value.as_str());
-        let said = phrase!(
+        let sentence = phrase!(
             "{host} is pod {pod} on node {node}.",
             "{host} 是节点 {node} 上的 Pod {pod}。",
             host = host,
             pod = pod.id.name,
             node = node
         );
-        return Some((said, queries::pod_line(pod)));
+        return Some((sentence, queries::pod_line(pod)));
     }
-    let own = |it: &&Other| it.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|it| it.value == host);
+    let own = |it: &&Other| it.field(&["CLUSTER-IP", "IP", "spec.clusterIP"]).is_some_and(|field| field.value == host);
     let service = cluster.others_of(&Kind::Service).find(own)?;
-    let said = phrase!("{host} is Service {service}.", "{host} 是 Service {service}。", host = host, service = service.id.name);
-    Some((said, *service.sightings.first()?))
+    let sentence = phrase!("{host} is Service {service}.", "{host} 是 Service {service}。", host = host, service = service.id.name);
+    Some((sentence, *service.sightings.first()?))
 }
 
 /// An object with the name of a missing ConfigMap or Secret: of the other kind, or in another namespace.
@@ -65,11 +65,11 @@ pub(super) fn namesake(cluster: &Cluster, meaning: &Meaning, subject: &ObjectRef
         return None;
     }
     let other = named().find(own).or_else(|| named().find(|it| it.id.kind == kind))?;
-    let said = phrase!(
+    let sentence = phrase!(
         "A {kind} with that name exists in namespace {namespace}.",
         "命名空间 {namespace} 中有同名的 {kind}。",
         kind = other.id.kind,
         namespace = other.id.namespace.as_deref()?
     );
-    Some((said, *other.sightings.first()?))
+    Some((sentence, *other.sightings.first()?))
 }

@@ -46,14 +46,14 @@ pub(super) fn slot(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain
 fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning: &Meaning) -> Phrase {
     // Only the last link of a chain of errors fits a title.
     let value =
-        |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { brief(&it) } else { it });
+        |name: &str| slot(messages, message, chain, meaning, name).map(|it| if REASON_SLOTS.contains(&name) { shorten_error(&it) } else { it });
     let title = meaning.entry.phrase(|text| text.title, &value);
     let uses = |template: &str, name: &str| slots(template).any(|(slot, _)| slot == name);
     let text = &meaning.entry.en;
     let passed_on = meaning.slots.iter().find(|(name, _)| REASON_SLOTS.contains(name) && uses(text.why, name) && !uses(text.title, name));
     let is_by_person = message.speaker == Some(Speaker::Person) || is_of_people(message.statement.text);
     match passed_on {
-        Some((_, reason)) => with_reason(title, &Phrase::untranslated(brief(reason))),
+        Some((_, reason)) => with_reason(title, &Phrase::untranslated(shorten_error(reason))),
         None if meaning.entry.general && !is_by_person => with_reason(title, &quote(message)),
         None => title,
     }
@@ -62,10 +62,10 @@ fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning
 /// The title with the name of whom it is about; `who` is empty if that is unknown.
 pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase {
     // The titles of harmless entries begin with that word.
-    let calm = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
-    match calm {
+    let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
+    match harmless {
         _ if who.en.is_empty() || title.en.split([' ', '/', ':', '"']).any(|word| word == who.en) => {
-            Phrase { en: capital(title.en), zh: title.zh }
+            Phrase { en: capitalize(title.en), zh: title.zh }
         }
         Some((en, zh)) => {
             phrase!("{who}: {it} (harmless)", "{who}：{it}（无害）", who = who, it = Phrase { en: en.to_owned(), zh: zh.to_owned() })
@@ -90,16 +90,16 @@ pub(super) fn trim_end(title: &mut Phrase) {
 
 /// The innermost words of a message.
 fn quote(message: &Message<'_>) -> Phrase {
-    Phrase::untranslated(truncate(brief(message.statement.text).trim(), MAX_QUOTE_CHARS))
+    Phrase::untranslated(truncate(shorten_error(message.statement.text).trim(), MAX_QUOTE_CHARS))
 }
 
 /// An error as it fits a title.
-fn brief(error: &str) -> String {
+fn shorten_error(error: &str) -> String {
     let error = with_short_paths(error);
     innermost(&error).map_or_else(|| error.to_string(), str::to_owned)
 }
 
-fn capital(text: String) -> String {
+fn capitalize(text: String) -> String {
     // Names at the beginning keep their lower case.
     const NAMES: [&str; 13] = [
         "etcd",

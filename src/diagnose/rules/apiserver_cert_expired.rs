@@ -29,10 +29,10 @@ pub(super) const RULE: Rule = Rule {
 const NOT_YET_VALID: [&str; 2] = ["kubeadm-cert-not-yet-valid", "x509-not-yet-valid"];
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
     let listed = log_findings::current_facts(cluster, "kubeadm-cert-expired");
-    let Some(first) = said.first() else { return of_list(cluster, &listed) };
-    let address = kubectl_errors::server_address(cluster, &said);
+    let Some(first) = errors.first() else { return of_list(cluster, &listed) };
+    let address = kubectl_errors::server_address(cluster, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
     let validity = Validity::read(&first.text);
@@ -66,7 +66,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         command!("curl -kvI --max-time 5 https://{target} 2>&1 | grep -e date: -e subject: -e issuer:", target)
             .step(phrase!("the certificate actually being served", "实际使用的证书")),
     ];
-    let mut found = kubectl_errors::finding(cluster, &said, Finding::critical(title).why(why).fix(fix).steps(next));
+    let mut found = kubectl_errors::finding(cluster, &errors, Finding::critical(title).why(why).fix(fix).steps(next));
     if let (Some(found), Some(fact)) = (found.first_mut(), listed.first()) {
         found.evidence = found.evidence.clone().and(fact.span, expired());
     }
@@ -152,8 +152,8 @@ fn both_expired(_: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
 
 /// The nodes stopped reporting within an hour after it expired.
 fn expired_then(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
-    let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
-    let until = said.iter().find_map(|it| Stamp::parse(Validity::read(&it.text).ended?))?;
+    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateExpired));
+    let until = errors.iter().find_map(|it| Stamp::parse(Validity::read(&it.text).ended?))?;
     let since = lost_together(cluster).into_iter().find_map(ready_changed)?;
     (0..3600)
         .contains(&(since - until.0))

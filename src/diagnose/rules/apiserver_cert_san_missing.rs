@@ -15,15 +15,15 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         let other_name = ["certificate is valid for", "doesn't contain any IP SANs", "doesn't match the"];
         kubectl_errors::is_connection_error_of(it, MessageClass::Certificate) && other_name.iter().any(|words| it.text.contains(words))
     });
-    let Some(first) = said.first() else { return Vec::new() };
-    let address = kubectl_errors::server_address(cluster, &said);
+    let Some(first) = errors.first() else { return Vec::new() };
+    let address = kubectl_errors::server_address(cluster, &errors);
     // The message ends with the address that was asked.
-    let asked = first.text.rsplit_once(", not ").and_then(|(_, rest)| rest.split([' ', '"']).next()).filter(|it| !it.is_empty());
-    let host = asked.unwrap_or_else(|| kubectl_errors::host_of(kubectl_errors::server_name(address.as_deref())));
+    let requested_host = first.text.rsplit_once(", not ").and_then(|(_, rest)| rest.split([' ', '"']).next()).filter(|it| !it.is_empty());
+    let host = requested_host.unwrap_or_else(|| kubectl_errors::host_of(kubectl_errors::server_name(address.as_deref())));
     let names = first.text.split_once("valid for ").and_then(|(_, rest)| rest.split_once(", not ")).map_or("", |(names, _)| names);
     // Go checks the name before the CA, so the message says nothing about trust. Source: golang/go src/crypto/x509/verify.go.
     let mut why = phrase!(
@@ -42,7 +42,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!("The API server's certificate does not include {host}", "API 服务器的证书不包含 {host}", host = host))
             .why(why)
             .fix(phrase!(

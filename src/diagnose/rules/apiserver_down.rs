@@ -20,25 +20,25 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
             && kubectl_errors::is_connection_error(it)
     });
-    let Some(first) = said.first() else { return Vec::new() };
-    let address = kubectl_errors::server_address(cluster, &said);
+    let Some(first) = errors.first() else { return Vec::new() };
+    let address = kubectl_errors::server_address(cluster, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let host = kubectl_errors::host_of(at);
     let (title, why, fix) = words(first, at, host);
     let mut next = Vec::new();
     // A name that this machine cannot resolve says nothing about the cluster.
-    let asked = !Failure::read(&first.text).is_some_and(Failure::is_of_name);
-    if let Some(address) = address.as_deref().filter(|_| asked) {
+    let is_resolved = !Failure::read(&first.text).is_some_and(Failure::is_of_name);
+    if let Some(address) = address.as_deref().filter(|_| is_resolved) {
         next.push(command!("curl -k --max-time 5 {url}", url = format!("https://{address}/livez")).step(phrase!(
             "no response means no API server is running there; \"ok\" or JSON means it is up",
             "没有响应说明那里没有 API 服务器在运行；返回 \"ok\" 或 JSON 则说明它在运行"
         )));
     }
-    if asked {
+    if is_resolved {
         next.push(command!("crictl ps -a --name 'kube-apiserver|etcd'").step_at(
             kubectl_errors::control_plane(cluster, address.as_deref()),
             phrase!(
@@ -48,17 +48,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         ));
     }
     next.push(kubectl_errors::view_kubeconfig());
-    let severity = if asked { Severity::Critical } else { Severity::Warning };
-    kubectl_errors::finding(cluster, &said, Finding::with_severity(severity, title).why(why).fix(fix).steps(next))
+    let severity = if is_resolved { Severity::Critical } else { Severity::Warning };
+    kubectl_errors::finding(cluster, &errors, Finding::with_severity(severity, title).why(why).fix(fix).steps(next))
 }
 
 // In one paste some commands time out while the load balancer refuses others.
 const SAME: Because = |_, _, _| Some(phrase!("the same server at a different time", "同一台服务器，只是时刻不同"));
 
-fn words(said: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase) {
-    let failure = Failure::read(&said.text);
+fn words(error: &KubectlMessage, at: &str, host: &str) -> (Phrase, Phrase, Phrase) {
+    let failure = Failure::read(&error.text);
     let title = phrase!("kubectl cannot reach the API server at {at}", "kubectl 连不上 API 服务器 {at}", at = at);
-    if said.class == MessageClass::Refused {
+    if error.class == MessageClass::Refused {
         return (
             phrase!(
                 "Nothing is listening on {at}: the API server is down, or the address is wrong",

@@ -17,7 +17,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "apiserver-etcd-unreachable");
     facts.retain(|it| log_findings::is_from_program(it, "kube-apiserver"));
     // A few attempts fail while both start.
-    let Some(first) = facts.first().filter(|_| log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
+    let Some(first) = facts.first().filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("kube-apiserver-")).unwrap_or("control-plane");
     log_findings::finding(
@@ -56,4 +56,4 @@ const SAME: Because = |cluster, cause, effect| {
 };
 
 /// Fewer lines than this are normal at a start.
-const FEWEST: u64 = 3;
+const MIN_LINES: u64 = 3;

@@ -14,8 +14,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::NotTls));
-    let address = kubectl_errors::server_address(cluster, &said);
+    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::NotTls));
+    let address = kubectl_errors::server_address(cluster, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
     let next = vec![
@@ -25,7 +25,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!("{at} does not serve TLS", "{at} 没有使用 TLS", at = at))
             .why(phrase!(
                 "kubectl sent an HTTPS request and received a plain-text response. The port probably belongs to a proxy, a \

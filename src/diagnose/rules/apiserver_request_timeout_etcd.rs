@@ -21,17 +21,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     // A full database has a rule of its own.
     let of_etcd =
         |it: &&KubectlMessage| it.class == MessageClass::Etcd && !has_signal(it, "etcd-nospace-alarm") && !Said::DiskFull.is_in(&it.text);
-    let said = cluster.messages.iter().find(of_etcd);
-    let evidence = match (said, facts.first()) {
-        (Some(said), _) => Proof::new(said.span, phrase!("kubectl reports the etcd error", "kubectl 显示了 etcd 的错误")),
-        (None, Some(fact)) if log_findings::line_count(&facts) >= FEWEST => log_findings::log_proof(fact),
+    let error = cluster.messages.iter().find(of_etcd);
+    let evidence = match (error, facts.first()) {
+        (Some(error), _) => Proof::new(error.span, phrase!("kubectl reports the etcd error", "kubectl 显示了 etcd 的错误")),
+        (None, Some(fact)) if log_findings::line_count(&facts) >= MIN_LINES => log_findings::log_proof(fact),
         _ => return Vec::new(),
     };
     let evidence = facts.iter().fold(evidence, |proof, fact| proof.and(fact.last_span, log_findings::log_note(fact)));
-    let no_leader = said.is_some_and(|it| has_signal(it, "etcd-no-leader"));
+    let no_leader = error.is_some_and(|it| has_signal(it, "etcd-no-leader"));
     vec![
         Finding::with_severity(
-            if said.is_some() { Severity::Critical } else { Severity::Warning },
+            if error.is_some() { Severity::Critical } else { Severity::Warning },
             if no_leader {
                 phrase!("etcd has no leader: the API cannot read or write", "etcd 没有领导者：API 无法读写")
             } else {
@@ -69,4 +69,4 @@ const RENEWALS: Because =
     |_, _, _| Some(phrase!("lease renewals go through etcd, which is timing out", "续租要写入 etcd，而 etcd 未能及时应答"));
 
 /// Fewer lines than this are one short stall.
-const FEWEST: u64 = 3;
+const MIN_LINES: u64 = 3;

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // `(get nodes.metrics.k8s.io)`: a name with a group is an aggregated API; the server itself answers.
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         it.class == MessageClass::Unavailable
             && !it.text.contains("URL")
             // Only the way to a kubelet is closed.
@@ -24,7 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             && kubectl_errors::unavailable_api_groups(&it.text).next().is_none()
             && !Request::read(&it.text).is_some_and(Request::reads_group)
     });
-    let address = kubectl_errors::server_address(cluster, &said);
+    let address = kubectl_errors::server_address(cluster, &errors);
     let next = vec![
         kubectl_errors::view_kubeconfig(),
         command!("curl -k 'https://127.0.0.1:6443/readyz?verbose'").step_at(
@@ -41,7 +41,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::critical(phrase!(
             "The API returns 503: no API server is ready at this address",
             "API 返回 503：该地址后面没有就绪的 API 服务器"

@@ -63,8 +63,8 @@ fn service(it: &Other) -> Option<(&str, &str)> {
 /// APIs that only kubectl's errors name: each command asks all of them first.
 fn unlisted(cluster: &Cluster) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
-    for said in cluster.messages.iter().filter(|it| it.class == MessageClass::Unavailable) {
-        for (group, version) in kubectl_errors::unavailable_api_groups(&said.text).filter_map(|it| it.split_once('/')) {
+    for error in cluster.messages.iter().filter(|it| it.class == MessageClass::Unavailable) {
+        for (group, version) in kubectl_errors::unavailable_api_groups(&error.text).filter_map(|it| it.split_once('/')) {
             let id = ObjectRef { kind: Kind::APIService, namespace: None, name: format!("{version}.{group}") };
             if cluster.others.contains_key(&id) || found.iter().any(|it| it.subject == id) {
                 continue;
@@ -86,7 +86,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Finding> {
                         command!("kubectl describe apiservice {name}", name)
                             .step(phrase!("the backing Service, and why it is unavailable", "它背后的 Service，以及不可用的原因")),
                     )
-                    .proof(Proof::new(said.span, phrase!("kubectl's error", "kubectl 的报错"))),
+                    .proof(Proof::new(error.span, phrase!("kubectl's error", "kubectl 的报错"))),
             );
         }
     }

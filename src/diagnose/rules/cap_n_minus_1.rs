@@ -26,15 +26,15 @@ fn finding(cluster: &Cluster, resource: &str) -> Option<Finding> {
     if workers.len() < 2 || workers.iter().any(|node| node.taints.is_none()) {
         return None;
     }
-    let (mut have, mut asked, mut largest) = (0, 0, None);
+    let (mut have, mut requested, mut largest) = (0, 0, None);
     for node in &workers {
         let room = allocatable(node, resource)?;
         have += room;
-        asked += requested_on_node(cluster, &node.id.name, resource)?;
+        requested += requested_on_node(cluster, &node.id.name, resource)?;
         largest = largest.max(Some((room, &node.id)));
     }
     let (room, id) = largest?;
-    if asked <= have - room {
+    if requested <= have - room {
         return None;
     }
     let path = format!("status.allocatable.{resource}");
@@ -45,7 +45,7 @@ fn finding(cluster: &Cluster, resource: &str) -> Option<Finding> {
             "If {name} fails, its pods will not fit elsewhere: {asked} {resource} requested, {rest} left",
             "{name} 故障后 Pod 放不下：请求 {asked} {resource}，只剩 {rest}",
             name = name,
-            asked = format_quantity(resource, asked),
+            asked = format_quantity(resource, requested),
             resource = resource,
             rest = format_quantity(resource, have - room)
         ))
@@ -62,7 +62,7 @@ fn finding(cluster: &Cluster, resource: &str) -> Option<Finding> {
             resource = resource,
             room = format_quantity(resource, room),
             name = name,
-            asked = format_quantity(resource, asked)
+            asked = format_quantity(resource, requested)
         ))
         .fix(phrase!("Add a node, or lower any requests that exceed actual usage.", "增加节点，或降低超出实际用量的请求。"))
         .run(command!("kubectl top nodes").step(phrase!("actual usage", "实际用量")))

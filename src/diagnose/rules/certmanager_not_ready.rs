@@ -138,7 +138,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
         return None;
     }
     let (name, of) = (it.id.name.as_str(), namespace_flag(&it.id));
-    let said = stated.map_or("", |it| it.message);
+    let details = stated.map_or("", |it| it.message);
     let why = phrase!(
         "Secret {secret} is missing, or still holds the old certificate, which will expire. Usually the ACME challenge cannot \
         reach the cluster (DNS record, port 80, ingress class), the issuer is not ready, or its rate limit has been reached.",
@@ -149,7 +149,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     Some(
         Finding::warning(phrase!("Certificate {name} has not been issued", "证书 {name} 没有签发", name = name))
             .about(&it.id)
-            .why(if said.is_empty() { why } else { join_sentences(&why, &Phrase::untranslated(shorten_message(said))) })
+            .why(if details.is_empty() { why } else { join_sentences(&why, &Phrase::untranslated(shorten_message(details))) })
             .fix(phrase!(
                 "Follow the chain Certificate → CertificateRequest → Order → Challenge. The last object that exists shows the reason.",
                 "沿着 Certificate → CertificateRequest → Order → Challenge 查看：链上最后一个存在的对象会说明原因。"

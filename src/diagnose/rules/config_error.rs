@@ -24,8 +24,8 @@ fn waiting(pod: &Pod) -> bool {
 }
 
 /// The kubelet's current error: the message of the waiting container, else the newest event. Older ones may be fixed by now.
-fn said(pod: &Pod) -> Option<Seen<String>> {
-    let mut waits = pod.containers.iter().filter(|it| it.reason.as_ref().is_some_and(|it| it.value.starts_with("CreateContainer")));
+fn current_error(pod: &Pod) -> Option<Seen<String>> {
+    let mut waits = pod.containers.iter().filter(|it| it.reason.as_ref().is_some_and(|reason| reason.value.starts_with("CreateContainer")));
     let message = waits.find_map(|it| it.message.clone());
     let event = newest_event(pod.events.iter().filter(|it| error_of(it).is_some()));
     message.or_else(|| event.and_then(|it| Some(Seen::new(error_of(it)?.to_owned(), it.span))))
@@ -42,18 +42,18 @@ fn finding(group: &Group<'_>) -> Finding {
     let name = pod.id.name.as_str();
     let state = pod_reason(pod);
     let mut evidence = group.proof_of_status(phrase!("STATUS is {state}", "STATUS 为 {state}", state = state));
-    let said = group.pods().find_map(said);
-    if let Some(said) = &said {
-        evidence = evidence.and(said.span, phrase!("the kubelet's error", "kubelet 报告的原因"));
+    let error = group.pods().find_map(current_error);
+    if let Some(error) = &error {
+        evidence = evidence.and(error.span, phrase!("the kubelet's error", "kubelet 报告的原因"));
     }
     let tells = if state == "CreateContainerError" {
         phrase!("the runtime's error", "容器运行时报告的原因")
     } else {
         phrase!("the name of the missing object or key", "缺失对象的名称")
     };
-    let (why, fix) = match &said {
-        Some(said) => (
-            phrase!("The container cannot be created: `{said}`.", "无法创建容器：`{said}`。", said = shorten_message(&said.value)),
+    let (why, fix) = match &error {
+        Some(error) => (
+            phrase!("The container cannot be created: `{said}`.", "无法创建容器：`{said}`。", said = shorten_message(&error.value)),
             phrase!("Fix the error in the message. The kubelet retries automatically.", "修复消息中的错误；kubelet 会自行重试。"),
         ),
         // Source: kubelet, `startContainer`: what is missing in the configuration is a CreateContainerConfigError.

@@ -28,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let Some(first) = facts.first() else { return Vec::new() };
     let name = part(first);
     // The list begins with the container's id.
-    let id = first.message.split(' ').next().filter(|it| it.len() > 8 && it.bytes().all(|it| it.is_ascii_hexdigit()));
+    let id = first.message.split(' ').next().filter(|it| it.len() > 8 && it.bytes().all(|byte| byte.is_ascii_hexdigit()));
     let id = id.map_or_else(|| command!("$(crictl ps -a -q --name {name} | head -1)", name), |id| command!("{id}", id));
     let tool = if ["Exited (", "Restarting (", " Up "].iter().any(|it| first.message.contains(it)) { "docker" } else { "crictl" };
     let host = first.node(cluster);
@@ -65,6 +65,6 @@ const GONE: Because = |cluster, _, _| {
 
 /// The program that exits; the kubelet names it as `container=etcd`.
 fn part(fact: &LogFact) -> &str {
-    let told = fact.message.split_once("container=").and_then(|(_, rest)| rest.split(' ').next());
-    told.or(fact.program.as_deref()).unwrap_or_default()
+    let container = fact.message.split_once("container=").and_then(|(_, rest)| rest.split(' ').next());
+    container.or(fact.program.as_deref()).unwrap_or_default()
 }

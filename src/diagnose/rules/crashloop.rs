@@ -29,12 +29,12 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Between two starts a crashing container shows how it exited: `Error`. With fewer restarts it may be an attempt of a Job.
-const TRIES: u64 = 3;
+const MIN_RESTARTS: u64 = 3;
 /// Pods that failed earlier are leftovers that nobody has deleted.
 const TODAY_SECS: i64 = 86_400;
 
 /// Whether its containers are not started again.
-fn for_good(pod: &Pod) -> bool {
+fn never_restarts(pod: &Pod) -> bool {
     pod_status(pod).ends_with("Error") && pod.fields.get("restartPolicy").is_some_and(|it| it.value == "Never")
 }
 
@@ -42,11 +42,11 @@ fn crashing(pod: &Pod) -> bool {
     let static_pod = pod.component.as_ref().is_some_and(|it| it.role.is_core());
     let restarts = pod.restarts.as_ref().map_or(0, |it| it.value.count);
     !static_pod
-        && !for_good(pod)
+        && !never_restarts(pod)
         && match pod_reason(pod) {
             "CrashLoopBackOff" | "RunContainerError" | "StartError" | "ContainerCannotRun" => true,
-            "Error" => restarts >= TRIES || pod_status(pod) == "Init:Error",
-            "Running" => restarts >= TRIES && pod.containers.iter().any(runs_again),
+            "Error" => restarts >= MIN_RESTARTS || pod_status(pod) == "Init:Error",
+            "Running" => restarts >= MIN_RESTARTS && pod.containers.iter().any(runs_again),
             // Pods of a Deployment should never complete. Those on a node that was shut down remain, but are not started again.
             "Completed" => {
                 replica_set(pod).is_some()
@@ -67,7 +67,7 @@ fn runs_again(it: &Container) -> bool {
 fn gave_up(cluster: &Cluster, pod: &Pod) -> bool {
     let well = |it: &Pod| it.is_well() == Some(true) && job_family(it) == job_family(pod);
     let recent = pod.age_secs.as_ref().is_none_or(|it| it.value < TODAY_SECS);
-    (pod_status(pod) == "Error" || for_good(pod))
+    (pod_status(pod) == "Error" || never_restarts(pod))
         && recent
         && !is_job_finished(cluster, pod)
         && !cluster.pods_in(pod.id.namespace.as_deref()).any(well)
@@ -152,7 +152,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
             "查看容器状态中的消息，确认是哪个命令或挂载失败。"
         );
     }
-    let mut told = never;
+    let mut is_explained = never;
     let failed = group.pods().find_map(culprit);
     if let Some((container, code)) = failed.and_then(|it| Some((it, it.exit_code.as_ref()?))) {
         let name = if container.name == CONTAINER_NAME {
@@ -171,7 +171,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
             let meaning = exit_code_meaning(code.value);
             (why, fix) = (join_sentences(&why, &meaning.why.phrase()), meaning.fix.phrase());
         }
-        told = true;
+        is_explained = true;
     }
     // Another output shows it between two starts: it exited without an error.
     let completed = |pod: &Pod| {
@@ -189,13 +189,13 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
     {
         evidence = evidence.and(seen, phrase!("Completed: that run exited successfully", "Completed：那次运行正常结束"));
         (why, fix) = (exit_code_meaning(0).why.phrase(), exit_code_meaning(0).fix.phrase());
-        told = true;
+        is_explained = true;
     }
     let refused = group.pods().find_map(start_error);
     let what = if let Some(refused) = &refused {
         evidence = evidence.and(refused.span, phrase!("the runtime's message", "容器运行时报告的原因"));
-        let (what, because, mend) = explain_start_error(&refused.value);
-        (why, fix) = (because, mend);
+        let (what, because, start_fix) = explain_start_error(&refused.value);
+        (why, fix) = (because, start_fix);
         Some(what)
     } else if let Some(log) = group.pods().find_map(|pod| worst_line(cluster, &pod.id)) {
         evidence = evidence.and(log.last_span, phrase!("from the log", "日志原文"));
@@ -203,13 +203,13 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
         fix = fix_for_log(log);
         None
     } else {
-        if !told {
+        if !is_explained {
             why = join_sentences(&why, &phrase!("The input does not show why the container exits.", "仅凭输入看不出退出原因。"));
         }
         let is_own = |name: &str| group.pods().any(|pod| pod.id.name == name);
         let has_log = cluster.log_texts.iter().any(|it| it.name.as_deref().is_some_and(is_own)) && unread(cluster, &pod.id).is_none();
         // The advice for an exit without a more specific code is to read the log.
-        if has_log && (!told || fix == exit_code_meaning(2).fix.phrase()) {
+        if has_log && (!is_explained || fix == exit_code_meaning(2).fix.phrase()) {
             fix = phrase!(
                 "Check what changed before the first crash: the image, the configuration or a dependency. The pasted log does \
                 not show why the container exits.",

@@ -13,9 +13,9 @@ pub(super) const RULE: Rule = Rule {
     needs: "kubectl get csr",
     check,
     explains: &[
-        Link { effect: "client-cert-expired", because: asks_in_vain },
-        Link { effect: "node-unknown-lost-heartbeat", because: asks_in_vain },
-        Link { effect: "node-not-ready", because: asks_in_vain },
+        Link { effect: "client-cert-expired", because: awaits_approval },
+        Link { effect: "node-unknown-lost-heartbeat", because: awaits_approval },
+        Link { effect: "node-not-ready", because: awaits_approval },
     ],
     ..Rule::DEFAULT
 };
@@ -81,7 +81,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// The node requested a new client certificate that nobody has approved.
-fn asks_in_vain(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
+fn awaits_approval(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let of_node = |id: &ObjectRef| {
         cluster.others.get(id).is_some_and(|it| {
             it.signer() == "kubernetes.io/kube-apiserver-client-kubelet"
@@ -89,8 +89,8 @@ fn asks_in_vain(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<
         })
     };
     // On OpenShift a kubelet whose certificate expired while it was off joins again like a new node.
-    let anew = |id: &ObjectRef| cluster.others.get(id).is_some_and(|it| it.requestor().ends_with(":node-bootstrapper"));
-    if cause.objects().any(anew) {
+    let is_bootstrap = |id: &ObjectRef| cluster.others.get(id).is_some_and(|it| it.requestor().ends_with(":node-bootstrapper"));
+    if cause.objects().any(is_bootstrap) {
         return Some(phrase!(
             "the kubelets are requesting certificates with the bootstrap account because theirs have expired",
             "有 kubelet 通过引导账户申请证书，因为它们原来的证书已过期"

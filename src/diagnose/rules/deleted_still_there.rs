@@ -13,7 +13,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// A younger object was created again.
-const ANEW_SECS: i64 = 60;
+const RECREATED_SECS: i64 = 60;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let deleted = cluster.logs.iter().filter(|it| it.signature == "object-deleted");
@@ -22,16 +22,16 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The object, if a list after the deletion still has it. Other rules cover what is shown as Terminating.
 fn still<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a Other> {
-    let said = fact.program.as_deref()?;
+    let deleted_kind = fact.program.as_deref()?;
     // `certificate.cert-manager.io` of the list `certificates`.
     let bare = |name: &str| name.split('.').next().unwrap_or_default().trim_end_matches('s').to_ascii_lowercase();
-    let kind = |it: &Other| it.id.kind == Kind::parse(said) || bare(it.id.kind.name()) == bare(said);
+    let kind = |it: &Other| it.id.kind == Kind::parse(deleted_kind) || bare(it.id.kind.name()) == bare(deleted_kind);
     let named =
         |it: &Other| Some(it.id.name.as_str()) == fact.name.as_deref() && (fact.namespace.is_none() || it.id.namespace == fact.namespace);
     let it = cluster.others.values().find(|it| named(it) && kind(it))?;
     let after = it.sightings.iter().any(|at| at.source == fact.span.source && at.start > fact.span.start);
     let terminating = it.fields.values().any(|it| it.value == "Terminating");
-    (after && !terminating && cluster.age_of(it).is_none_or(|age| age > ANEW_SECS)).then_some(it)
+    (after && !terminating && cluster.age_of(it).is_none_or(|age| age > RECREATED_SECS)).then_some(it)
 }
 
 fn finding(cluster: &Cluster, fact: &LogFact, it: &Other) -> Finding {

@@ -22,12 +22,12 @@ pub(super) const RULE: Rule = Rule {
 /// Source: kubernetes.io, "Deployments": progressDeadlineSeconds is 600 by default.
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let of_objects = cluster.others.values().filter(|it| it.id.kind == Kind::Deployment && !is_zero(it)).filter_map(|it| {
-        let stuck = it.condition("Progressing").filter(|it| it.reason == "ProgressDeadlineExceeded")?;
+        let stuck = it.condition("Progressing").filter(|condition| condition.reason == "ProgressDeadlineExceeded")?;
         Some(finding(cluster, &it.id, Some(it), Proof::new(stuck.span, phrase!("no progress within the deadline", "在期限内没有进展"))))
     });
     let mut res: Vec<Finding> = of_objects.collect();
-    for said in &cluster.messages {
-        let Some(name) = said
+    for output in &cluster.messages {
+        let Some(name) = output
             .text
             .split_once("deployment \"")
             .and_then(|(_, rest)| rest.split_once("\" exceeded its progress deadline"))
@@ -36,17 +36,17 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             continue;
         };
         if res.iter().all(|it| it.subject.name != name) {
-            let asked = |id: &ObjectRef| said.namespace.is_none() || id.namespace.is_none() || id.namespace == said.namespace;
-            let id = cluster.others.keys().find(|id| id.kind == Kind::Deployment && id.name == name && asked(id)).cloned();
+            let is_in_namespace = |id: &ObjectRef| output.namespace.is_none() || id.namespace.is_none() || id.namespace == output.namespace;
+            let id = cluster.others.keys().find(|id| id.kind == Kind::Deployment && id.name == name && is_in_namespace(id)).cloned();
             let id = id.unwrap_or_else(|| ObjectRef {
-                namespace: said.namespace.clone().or_else(|| namespace_of(cluster, name)),
+                namespace: output.namespace.clone().or_else(|| namespace_of(cluster, name)),
                 ..ObjectRef::cluster_scoped(Kind::Deployment, name)
             });
             res.push(finding(
                 cluster,
                 &id,
                 cluster.others.get(&id),
-                Proof::new(said.span, phrase!("the output of `kubectl rollout status`", "`kubectl rollout status` 的输出")),
+                Proof::new(output.span, phrase!("the output of `kubectl rollout status`", "`kubectl rollout status` 的输出")),
             ));
         }
     }

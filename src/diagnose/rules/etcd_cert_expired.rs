@@ -25,7 +25,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-cert-expired");
     // A single rejected connection may be a client without a certificate, such as a metrics scraper. An expiry counts at once.
     let expired = facts.iter().any(|it| states("x509-expired", &it.message));
-    let Some(first) = facts.first().filter(|_| expired || log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
+    let Some(first) = facts.first().filter(|_| expired || log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let node = first.name.as_deref().and_then(|it| it.strip_prefix("etcd-")).unwrap_or("control-plane");
     let title = if expired {
@@ -79,4 +79,4 @@ const ASKS: Because = |cluster, _, effect| {
 };
 
 /// Fewer lines may be chance.
-const FEWEST: u64 = 3;
+const MIN_LINES: u64 = 3;

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "etcd-leader-changes");
     // Each election writes up to three lines, and every start has one; what is spread over days is maintenance.
-    facts.retain(|it| it.count >= FEWEST && matches!((it.first, it.last), (Some(first), Some(last)) if last.0 - first.0 < DAY_SECS));
+    facts.retain(|it| it.count >= MIN_LINES && matches!((it.first, it.last), (Some(first), Some(last)) if last.0 - first.0 < DAY_SECS));
     let Some(first) = facts.first() else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let span = first.last.zip(first.first).map_or(0, |(last, first)| last.0 - first.0) / 60;
@@ -61,5 +61,5 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 const STALL: Because = |_, _, _| Some(phrase!("leases cannot be renewed during an etcd leader election", "etcd 选主期间无法续租"));
 
 /// Lines of one log: at least three elections besides the one at the start.
-const FEWEST: u64 = 8;
+const MIN_LINES: u64 = 8;
 const DAY_SECS: i64 = 86_400;

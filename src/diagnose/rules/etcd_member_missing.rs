@@ -153,7 +153,7 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
     let siblings: Vec<_> = cluster.topology.control_plane.iter().filter_map(|it| cluster.pods.get(it.etcd.pod()?)).collect();
     let api_server = member.api_server.pod().and_then(|id| cluster.pods.get(id));
     let failing = api_server.filter(|pod| pod.is_ready() == Some(false));
-    let asked = cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some_and(|it| it.command_seen);
+    let is_listed = cluster.scope.covering(&Kind::Pod, Some("kube-system")).is_some_and(|it| it.command_seen);
     let (sibling, others) = siblings.split_first()?;
     let note = phrase!("an existing member; {node} has none", "已有的成员；{node} 上没有", node = node);
     let mut evidence = others
@@ -175,7 +175,7 @@ fn finding(cluster: &Cluster, member: &ControlPlaneNode) -> Option<Finding> {
         evidence = evidence.and(pod_line(pod), phrase!("the API server on the same node is failing", "同一节点上的 API 服务器也在失败"));
     }
     // With a healthy API server, the node may have no member on purpose.
-    let (severity, confidence) = match (failing.is_some(), asked) {
+    let (severity, confidence) = match (failing.is_some(), is_listed) {
         (true, true) => (Severity::Critical, Confidence::Likely),
         (true, false) => (Severity::Critical, Confidence::Possible),
         (false, _) => (Severity::Warning, Confidence::Possible),

@@ -16,9 +16,9 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let facts = log_findings::current_facts(cluster, "etcd-nospace-alarm");
-    let said = cluster.messages.iter().find(|it| has_signal(it, "etcd-nospace-alarm"));
-    let evidence = match (facts.first(), said) {
-        (_, Some(said)) => Proof::new(said.span, phrase!("a rejected write", "写入被拒绝")),
+    let rejection = cluster.messages.iter().find(|it| has_signal(it, "etcd-nospace-alarm"));
+    let evidence = match (facts.first(), rejection) {
+        (_, Some(rejection)) => Proof::new(rejection.span, phrase!("a rejected write", "写入被拒绝")),
         (Some(fact), None) => log_findings::log_proof(fact),
         (None, None) => return Vec::new(),
     };

@@ -19,14 +19,14 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// A few slow answers happen at any start and during every large list.
-const FEWEST: u64 = 3;
+const MIN_LINES: u64 = 3;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "etcd-slow-fsync");
     facts.extend(log_findings::current_facts(cluster, "etcd-readindex-slow"));
     let lines = log_findings::line_count(&facts);
     let lost = !log_findings::current_facts(cluster, "leader-election-lost").is_empty();
-    let Some(first) = facts.first().filter(|_| lost || lines >= FEWEST) else { return Vec::new() };
+    let Some(first) = facts.first().filter(|_| lost || lines >= MIN_LINES) else { return Vec::new() };
     let who = log_findings::log_names(&facts);
     let timed_out = !log_findings::current_facts(cluster, "apiserver-request-timeout-etcd").is_empty();
     // Source: etcd's own limits, 100 ms for an answer and 1 s for a write to disk, as its messages print them.

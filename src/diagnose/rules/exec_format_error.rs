@@ -23,7 +23,7 @@ pub(super) const RULE: Rule = Rule {
 const WORDS: &str = "exec format error";
 
 /// The line that says so: a container's state, an event, a log.
-fn said(cluster: &Cluster, pod: &Pod) -> Option<Span> {
+fn error_line(cluster: &Cluster, pod: &Pod) -> Option<Span> {
     let in_state = pod.containers.iter().filter_map(|it| it.message.as_ref()).find(|it| it.value.contains(WORDS)).map(|it| it.span);
     let in_event = || pod.events.iter().find(|it| it.message.contains(WORDS)).map(|it| it.span);
     let in_log = || {
@@ -33,7 +33,7 @@ fn said(cluster: &Cluster, pod: &Pod) -> Option<Span> {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let pods = cluster.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && said(cluster, pod).is_some()).collect();
+    let pods = cluster.noteworthy_pods().filter(|pod| pod.is_ready() != Some(true) && error_line(cluster, pod).is_some()).collect();
     groups_by(pods, any_status).iter().filter_map(|group| finding(cluster, group)).collect()
 }
 
@@ -44,7 +44,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
     let name = pod.id.name.as_str();
     let node = pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value));
     let arch = node.and_then(|it| {
-        it.labels.get("kubernetes.io/arch").cloned().or_else(|| it.fields.get("status.nodeInfo.architecture").map(|it| it.value.clone()))
+        it.labels.get("kubernetes.io/arch").cloned().or_else(|| it.fields.get("status.nodeInfo.architecture").map(|field| field.value.clone()))
     });
     let mut why = phrase!(
         "The image was built for a different architecture (for example, built on an arm64 laptop and run on amd64 nodes), or \
@@ -84,6 +84,6 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             )
             .step(phrase!("the pod's node and image", "Pod 的节点与镜像")),
         )
-        .proof(Proof::new(said(cluster, pod)?, phrase!("the error", "报错原文")).and(pod_line(pod), phrase!("the pod", "该 Pod"))),
+        .proof(Proof::new(error_line(cluster, pod)?, phrase!("the error", "报错原文")).and(pod_line(pod), phrase!("the pod", "该 Pod"))),
     )
 }

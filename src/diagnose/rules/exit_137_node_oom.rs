@@ -55,9 +55,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     nodes.iter().filter_map(|node| finding(cluster, node, out(cluster, node)?)).collect()
 }
 
-fn finding(cluster: &Cluster, node: &str, told: Span) -> Option<Finding> {
+fn finding(cluster: &Cluster, node: &str, oom_line: Span) -> Option<Finding> {
     let pods: Vec<&Pod> = cluster.pods_on(node).filter(|pod| killed(cluster, pod).is_some()).collect();
-    let mut evidence = Proof::new(told, phrase!("the node ran out of memory", "节点内存耗尽"));
+    let mut evidence = Proof::new(oom_line, phrase!("the node ran out of memory", "节点内存耗尽"));
     for pod in &pods {
         evidence = evidence.and(
             killed(cluster, pod)?.exit_code.as_ref().map_or_else(|| pod_line(pod), |it| it.span),

@@ -36,11 +36,11 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let mut evidence = group.proof(phrase!("the pod and its restart count", "该 Pod 及其重启次数"));
-    let (mut limit, mut told) = (None, None);
+    let (mut limit, mut oom_line) = (None, None);
     for container in group.pods().flat_map(|pod| &pod.containers).filter(|it| out_of_memory(it)).take(6) {
         let killed = [&container.last_reason, &container.reason].into_iter().flatten().find(|it| it.value == "OOMKilled");
         if let Some(killed) = killed {
-            told = told.or(Some(killed.span));
+            oom_line = oom_line.or(Some(killed.span));
             let note = if container.name == CONTAINER_NAME {
                 phrase!("the container was OOMKilled", "容器被 OOMKilled")
             } else {
@@ -53,8 +53,8 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
             limit = limit.or(Some((container.name.as_str(), set.value.as_str())));
         }
     }
-    if let Some(told) = told {
-        evidence = evidence.led_by(told);
+    if let Some(oom_line) = oom_line {
+        evidence = evidence.led_by(oom_line);
     }
     let broken = group.pods().any(|pod| failing(pod) && pod.is_ready() != Some(true) || pod.is_ready() == Some(false));
     // A text with only this pod asks about it.

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let resource =
-        stuck.refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource).find(|it| it.contains('/')).unwrap_or_default();
+        stuck.refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource).find(|it| it.contains('/')).unwrap_or_default();
     let plugin = |pod: &&Pod| pod.id.name.contains("device-plugin");
     let why = match cluster.pods.values().find(plugin) {
         Some(pod) => phrase!(

@@ -38,7 +38,7 @@ struct Refusal {
     fix: Phrase,
     /// The reason that controllers write into the status of the route.
     reason: &'static str,
-    asked: Span,
+    requested: Span,
     /// The field of a listener that disagrees.
     offered: &'static str,
     edit: Option<Edit>,
@@ -91,7 +91,7 @@ impl<'a> Attachment<'a> {
             .fix(refusal.fix)
             .run(describe(&self.route.id, phrase!("the Accepted condition and its reason", "Accepted 状况及其原因")))
             .proof(
-                Proof::new(refusal.asked, phrase!("what the route specifies", "路由的要求"))
+                Proof::new(refusal.requested, phrase!("what the route specifies", "路由的要求"))
                     .and(offered.span, phrase!("what the listener accepts", "监听器接受的内容"))
                     .with_edit(refusal.edit),
             )
@@ -116,8 +116,8 @@ impl<'a> Attachment<'a> {
     }
 
     fn by_name(&self, listeners: &[&Node]) -> Option<Refusal> {
-        let asked = self.parent.get("sectionName")?;
-        let (wanted, names) = (asked.text()?, values(listeners, "name"));
+        let requested = self.parent.get("sectionName")?;
+        let (wanted, names) = (requested.text()?, values(listeners, "name"));
         let meant = closest(wanted, names.iter().copied()).or(names.first().copied().filter(|_| names.len() == 1));
         (!names.contains(&wanted)).then(|| Refusal {
             title: phrase!(
@@ -133,15 +133,15 @@ impl<'a> Attachment<'a> {
                 "把 `sectionName` 改为某个监听器的名称，或删除该字段。"
             ),
             reason: "NoMatchingParent",
-            asked: asked.span,
+            requested: requested.span,
             offered: "name",
-            edit: meant.and_then(|it| Edit::set(self.route, asked, it)),
+            edit: meant.and_then(|it| Edit::set(self.route, requested, it)),
         })
     }
 
     fn by_port(&self, listeners: &[&Node]) -> Option<Refusal> {
-        let asked = self.parent.get("port")?;
-        let (wanted, ports) = (asked.text()?, values(listeners, "port"));
+        let requested = self.parent.get("port")?;
+        let (wanted, ports) = (requested.text()?, values(listeners, "port"));
         (!ports.contains(&wanted)).then(|| Refusal {
             title: phrase!(
                 "{route} references port {wanted}, but its listener on Gateway {gateway} uses {ports}",
@@ -156,9 +156,9 @@ impl<'a> Attachment<'a> {
                 "把 `parentRefs` 中的 `port` 改为监听器的端口，或删除该字段。"
             ),
             reason: "NoMatchingParent",
-            asked: asked.span,
+            requested: requested.span,
             offered: "port",
-            edit: ports.first().filter(|_| ports.len() == 1).and_then(|it| Edit::set(self.route, asked, it)),
+            edit: ports.first().filter(|_| ports.len() == 1).and_then(|it| Edit::set(self.route, requested, it)),
         })
     }
 
@@ -178,7 +178,7 @@ impl<'a> Attachment<'a> {
                 "把路由挂接到 `protocol` 和 `allowedRoutes.kinds` 与其类型相符的监听器，或添加这样的监听器。"
             ),
             reason: "NotAllowedByListeners",
-            asked: self.route.root.get("kind").map_or(self.route.span, |it| it.span),
+            requested: self.route.root.get("kind").map_or(self.route.span, |it| it.span),
             offered: "allowedRoutes.kinds",
             edit: None,
         })
@@ -204,7 +204,7 @@ impl<'a> Attachment<'a> {
                 `from: All`（这会允许所有命名空间挂接路由）。"
             ),
             reason: "NotAllowedByListeners",
-            asked: self.route.root.at("metadata.namespace").map_or(self.route.span, |it| it.span),
+            requested: self.route.root.at("metadata.namespace").map_or(self.route.span, |it| it.span),
             offered: "allowedRoutes.namespaces.from",
             edit: None,
         })
@@ -234,7 +234,7 @@ impl<'a> Attachment<'a> {
 
     fn by_host(&self, listeners: &[&Node]) -> Option<Refusal> {
         let field = self.route.root.at("spec.hostnames").filter(|it| !it.has_placeholder())?;
-        let asked = field.children().first()?;
+        let requested = field.children().first()?;
         let wanted = distinct(field.children().iter().filter_map(Node::text));
         let served = distinct(listeners.iter().map(|it| it.text_at("hostname").unwrap_or("*")));
         let is_served = wanted.iter().any(|host| served.iter().any(|it| covers(it, host) || covers(host, it)));
@@ -252,7 +252,7 @@ impl<'a> Attachment<'a> {
                 "让路由的 `hostnames` 与监听器的 `hostname` 匹配，或为该主机添加监听器。"
             ),
             reason: "NoMatchingListenerHostname",
-            asked: asked.span,
+            requested: requested.span,
             offered: "hostname",
             edit: None,
         })

@@ -66,7 +66,7 @@ fn may_fail(cluster: &Cluster, hpa: &Spec) -> bool {
 fn has_request(holder: &Node, resource: &str) -> bool {
     holder
         .get("resources")
-        .is_some_and(|it| it.has_placeholder() || it.select("requests|limits").iter().any(|it| it.get(resource).is_some()))
+        .is_some_and(|it| it.has_placeholder() || it.select("requests|limits").iter().any(|section| section.get(resource).is_some()))
 }
 
 fn may_get_default(cluster: &Cluster, workload: &Spec, resource: &str) -> bool {

@@ -15,10 +15,10 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // With a stated reason each gets a finding of its own; the others share one.
-    let (told, untold): (Vec<_>, Vec<_>) = blind(cluster).into_iter().partition(|(_, _, told)| *told);
+    let (explained, unexplained): (Vec<_>, Vec<_>) = blind(cluster).into_iter().partition(|(_, _, explained)| *explained);
     let hpas = |of: Vec<Blind>| of.into_iter().map(|(id, proof, _)| (id, proof)).collect::<Vec<_>>();
     let lost = cluster.others_of(&Kind::HorizontalPodAutoscaler).filter_map(|hpa| without_target(cluster, hpa));
-    hpas(told).chunks(1).chain([hpas(untold).as_slice()]).filter_map(finding).chain(lost).collect()
+    hpas(explained).chunks(1).chain([hpas(unexplained).as_slice()]).filter_map(finding).chain(lost).collect()
 }
 
 /// The target of an HPA and its place in the text: `Deployment/web` in a table and in a description.

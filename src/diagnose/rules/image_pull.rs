@@ -48,11 +48,11 @@ fn finding(group: &Group<'_>) -> Finding {
     let name = pod.id.name.as_str();
     let state = pod_reason(pod);
     let mut evidence = group.proof_of_status(phrase!("STATUS is {state}", "STATUS 为 {state}", state = state));
-    let told = group.pods().find_map(pull_error);
-    if let Some(told) = &told {
-        evidence = evidence.and(told.span, phrase!("the error from the registry or runtime", "镜像仓库或运行时返回的错误"));
+    let error = group.pods().find_map(pull_error);
+    if let Some(error) = &error {
+        evidence = evidence.and(error.span, phrase!("the error from the registry or runtime", "镜像仓库或运行时返回的错误"));
     }
-    for event in pod.events.iter().filter(|it| told.is_none() && it.kind == "Warning" && is_about_image(it)).take(1) {
+    for event in pod.events.iter().filter(|it| error.is_none() && it.kind == "Warning" && is_about_image(it)).take(1) {
         evidence = evidence.and(event.span, phrase!("the reason given by the kubelet", "kubelet 报告的原因"));
     }
     let (what, why, fix) = match state {

@@ -53,13 +53,13 @@ fn twin<'a>(cluster: &'a Cluster, pod: &Pod, on: &str) -> Option<&'a Pod> {
     let age = |pod: &Pod| pod.age_secs.as_ref().map(|it| it.value);
     let same = |it: &Pod| {
         let by_image =
-            wanted.as_ref().is_some_and(|wanted| it.containers.iter().any(|it| it.image.as_ref().is_some_and(|it| it.value == *wanted)));
+            wanted.as_ref().is_some_and(|wanted| it.containers.iter().any(|container| container.image.as_ref().is_some_and(|image| image.value == *wanted)));
         // The pods of a ReplicaSet have one template.
         by_image || it.id.namespace == pod.id.namespace && replica_set(it).is_some() && replica_set(it) == replica_set(pod)
     };
     let late = |it: &Pod| age(it).zip(age(pod)).is_none_or(|(its, own)| its <= own + 600);
     cluster.pods.values().find(|it| {
-        pod_status(it) == "Running" && it.is_ready() == Some(true) && node(it).is_some_and(|it| it != on) && late(it) && same(it)
+        pod_status(it) == "Running" && it.is_ready() == Some(true) && node(it).is_some_and(|name| name != on) && late(it) && same(it)
     })
 }
 
@@ -68,8 +68,8 @@ fn finding(on: &str, elsewhere: &[(&Pod, &Pod)]) -> Option<Finding> {
     let there = node(twin).unwrap_or_default();
     let mut evidence = Proof::new(pod_line(first), phrase!("waiting for its image on {on}", "在 {on} 上等待镜像", on = on))
         .and(pod_line(twin), phrase!("running the same image on {there}", "在 {there} 上运行同一镜像", there = there));
-    if let Some(said) = pull_error(first) {
-        evidence = evidence.and(said.span, phrase!("the pull error", "拉取错误"));
+    if let Some(error) = pull_error(first) {
+        evidence = evidence.and(error.span, phrase!("the pull error", "拉取错误"));
     }
     for (pod, _) in rest.iter().take(3) {
         evidence = evidence.and(pod_line(pod), phrase!("another pod on {on}", "{on} 上的另一个 Pod", on = on));

@@ -25,7 +25,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// With this many different images it is no coincidence.
-const MANY: usize = 3;
+const MIN_IMAGES: usize = 3;
 /// Pods that were created this close to each other may fail for what was rolled out with them.
 const TOGETHER_SECS: i64 = 120;
 
@@ -37,12 +37,12 @@ fn waiting(pod: &Pod) -> Option<(String, String, Option<Refusal>, Span)> {
     if !matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull") {
         return None;
     }
-    let (said, image) = (pull_error(pod), image_to_pull(pod)?);
-    let why = said.as_ref().map(|it| classify_pull_error(&it.value));
+    let (error, image) = (pull_error(pod), image_to_pull(pod)?);
+    let why = error.as_ref().map(|it| classify_pull_error(&it.value));
     if why == Some(None) {
         return None;
     }
-    Some((registry(&image).to_owned(), image, why.flatten(), said.map_or_else(|| status_line(pod), |it| it.span)))
+    Some((registry(&image).to_owned(), image, why.flatten(), error.map_or_else(|| status_line(pod), |it| it.span)))
 }
 
 /// Whether the registry has answered: then the fault is that of the pod, or of its node.
@@ -59,14 +59,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let errors: Vec<usize> = groups.keys().map(|(registry, _)| errors(registry)).collect();
     let mut found = Vec::new();
     // Those whose error is not told come first. Where the text shows one error of the registry, theirs is most likely the same.
-    let mut untold = Vec::new();
+    let mut without_error = Vec::new();
     for (((registry, why), mut pods), errors) in groups.into_iter().zip(errors) {
         match why {
             None if errors == 0 && !rolled_out(&pods) => found.extend(finding(&registry, &pods, false)),
-            None if errors == 1 => untold = pods,
+            None if errors == 1 => without_error = pods,
             None => {}
             Some(why) => {
-                pods.append(&mut untold);
+                pods.append(&mut without_error);
                 found.extend(finding(&registry, &pods, true).filter(|_| !is_own(why)));
             }
         }
@@ -82,26 +82,26 @@ fn rolled_out(pods: &[Waiting<'_>]) -> bool {
 }
 
 /// `told`: whether the text shows the error.
-fn finding(registry: &str, pods: &[Waiting<'_>], told: bool) -> Option<Finding> {
+fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Finding> {
     let images: BTreeSet<_> = pods.iter().map(|(_, image, _)| image.as_str()).collect();
     let nodes: BTreeSet<_> = pods.iter().filter_map(|(pod, _, _)| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
     let ((_, _, span), rest) = pods.split_first()?;
-    if images.len() < MANY {
+    if images.len() < MIN_IMAGES {
         return None;
     }
     let another = || {
-        if told { phrase!("another image with the same error", "另一个，报错相同") } else { phrase!("another image", "另一个") }
+        if shows_error { phrase!("another image with the same error", "另一个，报错相同") } else { phrase!("another image", "另一个") }
     };
     let evidence =
         rest.iter().fold(Proof::new(*span, phrase!("one image", "一个镜像")), |proof, (_, _, span)| proof.and(*span, another()));
-    let mut next = vec![command!("kubectl get events -A --field-selector reason=Failed").step(if told {
+    let mut next = vec![command!("kubectl get events -A --field-selector reason=Failed").step(if shows_error {
         phrase!("whether pulls from other registries also fail", "从其他镜像仓库拉取是否也失败？")
     } else {
         phrase!("the error for each pull", "每次拉取的错误")
     })];
     if let Some(node) = nodes.first() {
         next.insert(
-            usize::from(!told),
+            usize::from(!shows_error),
             registry_check(registry)
                 .step_on(node, phrase!("200 or 401 means the node can reach the registry", "该节点能否访问镜像仓库？200 或 401 表示可以")),
         );
@@ -114,9 +114,9 @@ fn finding(registry: &str, pods: &[Waiting<'_>], told: bool) -> Option<Finding> 
             n = images.len(),
             registry = registry
         ))
-        .confidence(if told { Confidence::Likely } else { Confidence::Possible })
+        .confidence(if shows_error { Confidence::Likely } else { Confidence::Possible })
         .also(pods.iter().map(|(pod, _, _)| pod.id.clone()).collect())
-        .why(if told {
+        .why(if shows_error {
             phrase!(
                 "Several workloads get the same error from one registry ({which}), so their image names are probably correct. \
                 The likely cause is the registry, its certificate or credentials, or the network path to it. Running pods are \

@@ -36,7 +36,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// kubectl before 1.22 looks up this Service for an Ingress without a default backend; its absence means nothing.
 /// Source: kubectl's describe.go, `describeIngressV1beta1`.
-const UNSAID: &str = "default-http-backend";
+const IMPLICIT_BACKEND: &str = "default-http-backend";
 
 /// The port of a backend that is no Service, but an action in the annotations. Source: aws-load-balancer-controller, `enhanced_backend_builder.go`.
 const ACTION: &str = "use-annotation";
@@ -47,7 +47,7 @@ fn missing(ingress: &Other) -> Option<(&str, Span)> {
         let quoted = ["<error: services \"", "<error: endpoints \""].iter().find_map(|begin| seen.value.split_once(begin));
         if let Some((name, rest)) = quoted.and_then(|(_, rest)| rest.split_once('"'))
             && rest.starts_with(" not found")
-            && name != UNSAID
+            && name != IMPLICIT_BACKEND
             && !seen.value.contains([name, ":", ACTION].concat().as_str())
         {
             return Some((name, seen.span));
@@ -70,7 +70,7 @@ fn of_link(cluster: &Cluster, link: &Reference) -> Option<Finding> {
     let route = cluster.graph.spec(&link.from)?;
     // Other rules report a webhook or an APIService without its Service, together with what fails because of it.
     let has_own_rule = route.id.kind.namespaced() == Some(false) && matches!(link.broken(), Some(Break::Missing(_)));
-    let it = misnamed(cluster, route, link).filter(|_| !has_own_rule && link.wanted.name != UNSAID)?;
+    let it = misnamed(cluster, route, link).filter(|_| !has_own_rule && link.wanted.name != IMPLICIT_BACKEND)?;
     let title = phrase!(
         "{route} points to {target}, {but}",
         "{route} 指向 {target}，{but}",

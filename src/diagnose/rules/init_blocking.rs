@@ -25,7 +25,7 @@ const LONG_SECS: i64 = 300;
 fn waits(pod: &&Pod) -> bool {
     init_progress(pod).is_some()
         && pod.age_secs.as_ref().is_some_and(|it| it.value >= LONG_SECS)
-        && running_init_container(pod).is_none_or(|it| it.state.as_ref().is_none_or(|it| it.value == "Running"))
+        && running_init_container(pod).is_none_or(|it| it.state.as_ref().is_none_or(|state| state.value == "Running"))
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {

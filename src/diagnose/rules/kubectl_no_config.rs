@@ -18,9 +18,9 @@ pub(super) const RULE: Rule = Rule {
 
 /// A kubeconfig that this user may not read, or that names a missing file or context.
 fn unusable(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::Kubeconfig);
-    let denied = said.iter().any(|it| states("file-not-permitted", &it.text));
-    let file = said.iter().find_map(|it| it.text.split_once("open ")?.1.split_once(": ")).map_or("~/.kube/config", |it| it.0);
+    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::Kubeconfig);
+    let denied = errors.iter().any(|it| states("file-not-permitted", &it.text));
+    let file = errors.iter().find_map(|it| it.text.split_once("open ")?.1.split_once(": ")).map_or("~/.kube/config", |it| it.0);
     // Never `~/.kube/config`, which may hold the access to other clusters.
     let copy =
         format!("~/.kube/{}.config", file.rsplit('/').next().unwrap_or_default().trim_end_matches(".yaml").trim_end_matches(".conf"));
@@ -66,19 +66,19 @@ fn unusable(cluster: &Cluster) -> Vec<Finding> {
         "kubectl exited before it contacted any server, so this says nothing about the cluster.",
         "kubectl 在连接任何服务器之前就退出了，所以这与集群状态无关。",
     );
-    kubectl_errors::finding(cluster, &said, Finding::warning(title).why(why).fix(fix).steps(next))
+    kubectl_errors::finding(cluster, &errors, Finding::warning(title).why(why).fix(fix).steps(next))
 }
 
 /// The request went to a proxy and no further.
 fn proxy(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::Proxy));
+    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::Proxy));
     let next = vec![
         command!("env | grep -i _proxy").step(phrase!("the proxy, and the hosts that bypass it", "所用的代理，以及不经过代理的主机")),
         kubectl_errors::view_kubeconfig(),
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!("A proxy prevents kubectl from reaching the API server", "代理使 kubectl 无法连接 API 服务器"))
             // Source: Go `net/http` `Transport.dialConn`: the answer to CONNECT is the error; "proxyconnect" means that the proxy was not reached.
             .likely()
@@ -97,7 +97,7 @@ fn proxy(cluster: &Cluster) -> Vec<Finding> {
 
 /// No kubeconfig at all.
 fn none(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::NoConfig);
+    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::NoConfig);
     let next = vec![
         command!("ls -l ~/.kube/config /etc/kubernetes/admin.conf; echo \"KUBECONFIG=$KUBECONFIG\"; id -un")
             .step(phrase!("the existing kubeconfigs and the current user", "现有的 kubeconfig 与当前用户")),
@@ -105,7 +105,7 @@ fn none(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!(
             "kubectl found no kubeconfig and tried localhost:8080",
             "kubectl 没有找到 kubeconfig，转而访问 localhost:8080"

@@ -26,10 +26,10 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The credential program of the kubeconfig is missing or failed, so no request was sent.
 fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::CredentialPlugin);
-    let program = said.iter().find_map(|it| slot(&["kube-exec-plugin-missing", "kube-exec-plugin-failed"], "plugin", &it.text));
+    let errors = kubectl_errors::messages_where(cluster, |it| it.class == MessageClass::CredentialPlugin);
+    let program = errors.iter().find_map(|it| slot(&["kube-exec-plugin-missing", "kube-exec-plugin-failed"], "plugin", &it.text));
     let program = program.as_deref().unwrap_or("`user.exec`");
-    let missing = said.iter().any(|it| states("kube-exec-plugin-missing", &it.text));
+    let missing = errors.iter().any(|it| states("kube-exec-plugin-missing", &it.text));
     let fix = if missing {
         phrase!(
             "Install {program} and make sure it is in the PATH of the shell that runs kubectl.",
@@ -53,7 +53,7 @@ fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!(
             "kubectl could not get credentials from {program}",
             "kubectl 没有从 {program} 得到凭据",
@@ -73,7 +73,7 @@ fn no_credentials(cluster: &Cluster) -> Vec<Finding> {
 /// A server answered 401.
 fn refused(cluster: &Cluster) -> Vec<Finding> {
     // With `( pods/log web)`, the kubelet refuses the API server.
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         it.class == MessageClass::Unauthorized && !Request::read(&it.text).is_some_and(Request::is_for_kubelet)
     });
     let oc = cluster.programs.iter().any(|it| it.value == "oc");
@@ -95,7 +95,7 @@ fn refused(cluster: &Cluster) -> Vec<Finding> {
     }
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!("The API server rejects kubectl's credentials (401)", "API 服务器拒绝 kubectl 的凭据（401）"))
             .why(phrase!(
                 "The API server is responding and its certificate is trusted, but the client certificate or token has expired or \

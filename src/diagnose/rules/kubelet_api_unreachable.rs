@@ -23,18 +23,18 @@ const SIGNS: [&str; 2] = ["kubelet-api-unreachable", NODE_MISSING];
 const NO_WAY: [Failure; 6] =
     [Failure::Refused, Failure::NoRoute, Failure::Timeout, Failure::Deadline, Failure::HandshakeTimeout, Failure::UnknownHost];
 /// Fewer lines than this belong to a normal start.
-const FEWEST: u64 = 3;
+const MIN_LINES: u64 = 3;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let own = |it: &&LogFact| {
-        let kubelet = it.namespace.is_none() && it.program.as_deref().is_some_and(|it| it.starts_with("kubelet"));
+        let kubelet = it.namespace.is_none() && it.program.as_deref().is_some_and(|program| program.starts_with("kubelet"));
         kubelet && SIGNS.contains(&it.signature.as_str()) && !log_findings::is_past(cluster, it)
     };
     let facts: Vec<&LogFact> = cluster.logs.iter().filter(own).collect();
-    let told = facts.iter().find_map(|it| Some((*it, Failure::read(&it.message).filter(|how| NO_WAY.contains(how))?.words())));
+    let connection_error = facts.iter().find_map(|it| Some((*it, Failure::read(&it.message).filter(|how| NO_WAY.contains(how))?.words())));
     // The end of a log may have nothing else.
     let alone = || facts.iter().find(|it| it.signature == NODE_MISSING && !refused(cluster, it)).map(|it| (*it, ""));
-    let Some((fact, how)) = told.or_else(alone).filter(|_| log_findings::line_count(&facts) >= FEWEST) else { return Vec::new() };
+    let Some((fact, how)) = connection_error.or_else(alone).filter(|_| log_findings::line_count(&facts) >= MIN_LINES) else { return Vec::new() };
     // A starting control-plane node logs a hundred such lines before its API server runs.
     if facts.iter().any(|it| is_up(cluster, it)) {
         return Vec::new();

@@ -20,15 +20,15 @@ const KUBELET_PORT: u16 = 10250;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // Source: kubernetes/kubernetes, `pkg/registry/core/pod/strategy.go` (`containerLogs`, `exec`), apimachinery `proxy`: "error dialing backend".
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         is_answer(&it.text) && (host_on_port(&it.text, KUBELET_PORT).is_some() || it.text.contains("error dialing backend"))
     });
-    let Some(first) = said.first() else { return Vec::new() };
+    let Some(first) = errors.first() else { return Vec::new() };
     let text = first.text.as_str();
     let host = host_on_port(text, KUBELET_PORT);
     let host = host.as_deref();
     let node =
-        cluster.nodes.values().find(|it| it.internal_ip.as_ref().map(|it| it.value.as_str()) == host || Some(it.id.name.as_str()) == host);
+        cluster.nodes.values().find(|it| it.internal_ip.as_ref().map(|ip| ip.value.as_str()) == host || Some(it.id.name.as_str()) == host);
     let title = if let Some(place) = node.map(|it| it.id.name.as_str()).or(host) {
         phrase!(
             "The API server cannot reach the kubelet on {place}: logs and exec fail",

@@ -17,9 +17,9 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Fewer restarts than this say nothing about the daily rate.
-const FEWEST: u64 = 100;
+const MIN_RESTARTS: u64 = 100;
 /// The same if the last restart was within the hour.
-const FEWEST_RECENT: u64 = 10;
+const MIN_RECENT_RESTARTS: u64 = 10;
 const HOUR_SECS: i64 = 3600;
 /// More restarts a day than this are not explained by upgrades and reboots.
 const DAILY: f64 = 1.0;
@@ -29,7 +29,7 @@ const DAY_SECS: f64 = 86_400.0;
 fn daily(pod: &Pod) -> Option<f64> {
     let count = pod.restarts.as_ref()?.value.count;
     let recent = pod.restarts.as_ref()?.value.last_ago_secs.is_some_and(|ago| ago <= HOUR_SECS);
-    let fewest = if recent { FEWEST_RECENT } else { FEWEST };
+    let fewest = if recent { MIN_RECENT_RESTARTS } else { MIN_RESTARTS };
     let age = pod.age_secs.as_ref()?.value;
     #[expect(clippy::cast_precision_loss, reason = "counts and ages are far below 2^52")]
     let rate = count as f64 / (age as f64 / DAY_SECS);
@@ -48,7 +48,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     if lost.is_empty() && pods_of(cluster, Role::KubeProxy).any(|pod| often(&pod)) {
         return Vec::new();
     }
-    let [first, .., last] = churning.as_slice() else { return heard_only(cluster, &lost) };
+    let [first, .., last] = churning.as_slice() else { return from_logs_only(cluster, &lost) };
     let calmer: Vec<&Pod> = elected().filter(|pod| !churning.iter().any(|it| it.id == pod.id) && pod.restarts.is_some()).collect();
     let operators: Vec<&Pod> = pods_of(cluster, Role::CniController).filter(often).collect();
     let mut evidence = Proof::new(pod_line(first), phrase!("the highest restart count", "重启次数最多"));
@@ -85,7 +85,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         })
         .confidence(if lost.is_empty() { Confidence::Possible } else { Confidence::Certain })
         .also(churning.iter().chain(&operators).map(|pod| pod.id.clone()).collect())
-        .why(if lost.is_empty() { why(cluster, &churning, &calmer) } else { why_heard() })
+        .why(if lost.is_empty() { why(cluster, &churning, &calmer) } else { why_lease_lost() })
         .fix(phrase!(
             "Measure etcd disk latency and API server response times on the etcd nodes. etcd needs a dedicated disk with \
             fast fsync.",
@@ -105,9 +105,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 
 /// The pod's log says that it lost the lease; or it has no log here, but uses the same API server.
 fn lost_it(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    let said = log_findings::is_about(cause, &effect.subject);
+    let has_logged = log_findings::is_about(cause, &effect.subject);
     let silent = !lost(cluster).is_empty() && log_findings::worst_line(cluster, &effect.subject).is_none();
-    match (said, silent) {
+    match (has_logged, silent) {
         (true, _) => Some(phrase!("its log shows this as the reason it exited", "它的日志说明正是因此退出")),
         (false, true) => Some(phrase!("it renews its lease through the same API server", "它通过同一个 API 服务器续租")),
         _ => None,
@@ -122,7 +122,7 @@ fn lost(cluster: &Cluster) -> Vec<&LogFact> {
 }
 
 /// The finding if only logs show it.
-fn heard_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Finding> {
+fn from_logs_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Finding> {
     log_findings::finding(
         cluster,
         lost,
@@ -131,7 +131,7 @@ fn heard_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Finding> {
             "领导者租约丢失：{who} 未能续租而退出",
             who = log_findings::log_names(lost)
         ))
-        .why(why_heard())
+        .why(why_lease_lost())
         .fix(phrase!(
             "Check etcd and API server latency at that time. An isolated exit during an upgrade or reboot needs no action.",
             "查看当时 etcd 与 API 服务器的延迟。升级或重启期间偶发的一次退出无须处理。",
@@ -144,7 +144,7 @@ fn heard_only(cluster: &Cluster, lost: &[&LogFact]) -> Vec<Finding> {
 }
 
 /// Source: kube-controller-manager and kube-scheduler, `--leader-elect-renew-deadline` 10 s.
-fn why_heard() -> Phrase {
+fn why_lease_lost() -> Phrase {
     phrase!(
         "A leader that cannot renew its lease in time (10 seconds by default) exits to avoid having two leaders. \
         Renewals go through the API server to etcd, so one of those was slow or unreachable.",

@@ -30,7 +30,7 @@ pub(super) const RULE: Rule = Rule {
 /// Failures of a probe until the kubelet kills the container. Source: the API's default of `failureThreshold`.
 const THRESHOLD: u64 = 3;
 /// So many failed checks are reported even without a kill.
-const MANY_CHECKS: u64 = 10;
+const MIN_FAILED_CHECKS: u64 = 10;
 
 /// The event of the kill, or of many failed checks, and the failure before it.
 fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
@@ -43,7 +43,7 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     let is_back_off = |it: &&Event| it.reason == "BackOff" && setback(&it.message) == Some(Setback::RestartBackOff);
     let back_off = || newest_event(pod.events.iter().filter(is_back_off)).filter(|_| often);
     let is_liveness = Probe::that_failed(&failure.message) == Some(Probe::Liveness);
-    let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|it| it >= MANY_CHECKS));
+    let many = || Some(failure).filter(|it| is_liveness && it.count.is_some_and(|count| count >= MIN_FAILED_CHECKS));
     let kill = newest_event(pod.events.iter().filter(is_kill)).or_else(back_off).or_else(many)?;
     let old = kill.age_secs.is_some_and(|age| age > RECENT_SECS) || pod.containers.iter().any(out_of_memory);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
@@ -51,17 +51,17 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
 }
 
 /// So many restarts, and more than one per hour of its life, are a lasting fault.
-const MANY: u64 = 5;
+const MIN_RESTARTS: u64 = 5;
 
 /// Without events: a container with a liveness probe that signals keep stopping, not for its memory.
 fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
     let hours = pod.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / RECENT_SECS).unwrap_or_default());
-    let often = |it: &Container| it.restarts.as_ref().is_some_and(|it| it.value >= MANY && it.value > hours);
+    let often = |it: &Container| it.restarts.as_ref().is_some_and(|restarts| restarts.value >= MIN_RESTARTS && restarts.value > hours);
     let signal = |it: &Container| it.exit_code.as_ref().is_some_and(|code| matches!(code.value, 137 | 143)) && !out_of_memory(it);
     let old = ended_ago(cluster, pod).is_some_and(|ago| ago > RECENT_SECS);
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let told = old || own || !pod.events.is_empty() || pod_status(pod) != "Running";
-    pod.containers.iter().find(|it| often(it) && signal(it) && it.probes.contains_key("Liveness")).filter(|_| !told)
+    let is_excluded = old || own || !pod.events.is_empty() || pod_status(pod) != "Running";
+    pod.containers.iter().find(|it| often(it) && signal(it) && it.probes.contains_key("Liveness")).filter(|_| !is_excluded)
 }
 
 fn without_events(group: &Group<'_>, it: &Container) -> Option<Finding> {
@@ -128,8 +128,8 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let of = namespace_flag(&pod.id);
     let startup = probe(pod) == "Startup";
     let budget = budget(pod, probe(pod));
-    let said = explain_probe_answer(&failure.message);
-    let remedy = probe_fix(&failure.message);
+    let explanation = explain_probe_answer(&failure.message);
+    let specific_fix = probe_fix(&failure.message);
     let time = match budget {
         Some(budget) => phrase!(
             "After each start, the container has about {budget} s to pass the probe (delay + period × failures).",
@@ -162,9 +162,9 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
         .confidence(if kill.reason == "Killing" { Confidence::Certain } else { Confidence::Likely })
         .about(&pod.id)
         .also(group.also())
-        .why(if remedy.is_some() { said } else { join_sentences(&said, &time) })
-        .fix(if let Some(remedy) = remedy {
-            remedy
+        .why(if specific_fix.is_some() { explanation } else { join_sentences(&explanation, &time) })
+        .fix(if let Some(specific_fix) = specific_fix {
+            specific_fix
         } else if startup {
             phrase!(
                 "Raise the startup probe's `failureThreshold` if the application needs longer to start. If it never responds, \

@@ -16,13 +16,13 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let Some(said) = cluster.messages.iter().find(|it| it.class == MessageClass::NoMetrics) else { return Vec::new() };
+    let Some(error) = cluster.messages.iter().find(|it| it.class == MessageClass::NoMetrics) else { return Vec::new() };
     let server = pods_of(cluster, Role::Metrics).next();
     let scaled: Vec<_> = cluster.others.values().filter(|it| it.id.kind == Kind::HorizontalPodAutoscaler).map(|it| it.id.clone()).collect();
     // Without metrics-server and HPAs this is only a note, unless the error was pasted alone.
     let alone = cluster.pods.is_empty() && cluster.nodes.is_empty() && cluster.others.is_empty();
     let needed = server.is_some() || !scaled.is_empty() || alone;
-    let mut evidence = Proof::new(said.span, phrase!("kubectl's error", "kubectl 的报错"));
+    let mut evidence = Proof::new(error.span, phrase!("kubectl's error", "kubectl 的报错"));
     let why = match server {
         Some(pod) => {
             evidence = evidence.and(pod_line(pod), phrase!("metrics-server is installed", "已安装 metrics-server"));

@@ -18,29 +18,29 @@ const GRACE_SECS: i64 = 300;
 
 fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     let state = it.field(&["STATUS", "Status", "status.phase"]).filter(|it| it.value == "Terminating")?;
-    let asked = it.fields.get("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
-    if asked.and_then(|asked| cluster.since(it, asked)).is_some_and(|secs| secs < GRACE_SECS) {
+    let deleted_at = it.fields.get("metadata.deletionTimestamp").and_then(|it| Stamp::parse(&it.value));
+    if deleted_at.and_then(|deleted_at| cluster.since(it, deleted_at)).is_some_and(|secs| secs < GRACE_SECS) {
         return None;
     }
     let name = it.id.name.as_str();
     let stated = |kind: &str| it.condition(kind).filter(|it| it.status == "True");
     let mut evidence = Proof::new(state.span, phrase!("being deleted", "它正在被删除"));
     let discovery = stated("NamespaceDeletionDiscoveryFailure");
-    let told = discovery.as_ref().is_some();
+    let has_discovery_failure = discovery.as_ref().is_some();
     let last = discovery
         .or_else(|| stated("NamespaceFinalizersRemaining"))
         .or_else(|| stated("NamespaceDeletionContentFailure"))
         .or_else(|| stated("NamespaceContentRemaining"));
-    let mut said = last.as_ref().map_or_else(String::new, |it| shorten_message(it.message));
+    let mut details = last.as_ref().map_or_else(String::new, |it| shorten_message(it.message));
     if let Some(it) = &last {
         evidence = evidence.and(it.span, phrase!("what blocks the deletion", "为何没有删除完成"));
     }
     // Another condition names the objects.
-    if let Some(it) = stated("NamespaceContentRemaining").filter(|it| !told && !said.starts_with(it.message)) {
+    if let Some(it) = stated("NamespaceContentRemaining").filter(|it| !has_discovery_failure && !details.starts_with(it.message)) {
         evidence = evidence.and(it.span, phrase!("the remaining resources", "残留的对象"));
-        said = [said.as_str(), "; ", &shorten_message(it.message)].concat();
+        details = [details.as_str(), "; ", &shorten_message(it.message)].concat();
     }
-    let (why, fix) = if told {
+    let (why, fix) = if has_discovery_failure {
         (
             phrase!(
                 "A namespace is only removed once all its objects are gone. An APIService is unavailable, so the namespace \
@@ -72,12 +72,12 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
     Some(
         // A table does not show since when; a description is made after waiting.
         Finding::with_severity(
-            if last.is_some() || asked.is_some() || it.fields.contains_key("Status") { Severity::Warning } else { Severity::Info },
+            if last.is_some() || deleted_at.is_some() || it.fields.contains_key("Status") { Severity::Warning } else { Severity::Info },
             phrase!("Namespace {name} is stuck in Terminating", "命名空间 {name} 一直处于 Terminating", name = name),
         )
         .confidence(if last.is_some() { Confidence::Certain } else { Confidence::Possible })
         .about(&it.id)
-        .why(if said.is_empty() { why } else { join_sentences(&why, &Phrase::untranslated(said)) })
+        .why(if details.is_empty() { why } else { join_sentences(&why, &Phrase::untranslated(details)) })
         .fix(fix)
         .run(
             command!("kubectl describe namespace {name}", name)

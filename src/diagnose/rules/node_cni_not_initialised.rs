@@ -65,12 +65,12 @@ fn no_place(cluster: &Cluster, _: &Finding, effect: &Finding) -> Option<Phrase> 
     (nowhere && pending).then(|| phrase!("no node is Ready to run it", "没有 Ready 的节点可以运行它"))
 }
 
-fn finding(cluster: &Cluster, node: &Node, span: Span, told: bool) -> Finding {
+fn finding(cluster: &Cluster, node: &Node, span: Span, is_reported: bool) -> Finding {
     let name = node.id.name.as_str();
     let agent = failing_agent(cluster, node);
     let mut evidence = Proof::new(
         span,
-        if told {
+        if is_reported {
             phrase!("the kubelet reports that the network is not ready", "kubelet 报告网络未就绪")
         } else {
             phrase!("the node's network agent", "该节点的网络代理")
@@ -114,7 +114,7 @@ fn finding(cluster: &Cluster, node: &Node, span: Span, told: bool) -> Finding {
         ),
         None => phrase!("Node {name} has no pod network", "节点 {name} 没有 Pod 网络", name = name),
     })
-    .confidence(if told { Confidence::Certain } else { Confidence::Likely })
+    .confidence(if is_reported { Confidence::Certain } else { Confidence::Likely })
     .about(&node.id)
     .also(
         agent

@@ -28,8 +28,8 @@ pub(super) const RULE: Rule = Rule {
 const JOINING_SECS: i64 = 120;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let untold = |node: &&Node| node_trouble(cluster, node).is_some_and(|(it, _)| it == Trouble::Untold);
-    cluster.nodes.values().filter(untold).filter_map(|node| finding(cluster, node)).collect()
+    let is_unexplained = |node: &&Node| node_trouble(cluster, node).is_some_and(|(it, _)| it == Trouble::Unknown);
+    cluster.nodes.values().filter(is_unexplained).filter_map(|node| finding(cluster, node)).collect()
 }
 
 fn finding(cluster: &Cluster, node: &Node) -> Option<Finding> {

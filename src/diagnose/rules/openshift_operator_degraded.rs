@@ -33,11 +33,11 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 const ROUTE: Because = |cluster, cause, effect| {
     let (router, it) = (cluster.others.get(&cause.subject)?, cluster.others.get(&effect.subject)?);
     let ingress = |it: &Other| it.id.name == "ingress";
-    let told = message(it).is_some_and(|it| it.to_ascii_lowercase().contains("route"));
+    let mentions_route = message(it).is_some_and(|it| it.to_ascii_lowercase().contains("route"));
     // Both are checked through their public route only.
     let public =
         matches!(it.id.name.as_str(), "authentication" | "console") && state(router, "Available").is_some_and(|it| it.0 == "False");
-    let routes = ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (told || public);
+    let routes = ingress(router) && !ingress(it) && !crate::model::query::pods::is_machine_config_pool(&it.id) && (mentions_route || public);
     if crate::model::query::pods::is_machine_config_pool(&router.id) && it.id.name == "machine-config" {
         return Some(phrase!("the operator is waiting for this pool", "operator 在等待这个配置池"));
     }
@@ -56,8 +56,8 @@ fn state<'a>(it: &'a Other, kind: &str) -> Option<(&'a str, Span)> {
 fn message(it: &Other) -> Option<&str> {
     let wrong = |kind, bad| it.condition(kind).filter(|it| it.status == bad).map(|it| it.message);
     let column = it.fields.get("MESSAGE").map(|field| field.value.as_str());
-    let told = column.or_else(|| wrong("Degraded", "True")).or_else(|| wrong("Available", "False"));
-    told.filter(|it| !it.is_empty())
+    let text = column.or_else(|| wrong("Degraded", "True")).or_else(|| wrong("Available", "False"));
+    text.filter(|it| !it.is_empty())
 }
 
 /// A pool with a node that cannot apply its configuration.
@@ -69,10 +69,10 @@ fn pool(it: &Other) -> Option<Finding> {
         Finding::warning(phrase!("Machine config pool {name} is degraded", "机器配置池 {name} 已降级", name = name))
             .about(&it.id)
             .why(match node.map(shorten_message) {
-                Some(said) => phrase!(
+                Some(reason) => phrase!(
                     "The pool reports: {said}. Its remaining nodes are not being updated.",
                     "它报告：{said}。池中其余节点不会更新。",
-                    said = said.trim_end_matches('.')
+                    said = reason.trim_end_matches('.')
                 ),
                 None => phrase!(
                     "A node in the pool could not apply the configuration, so the remaining nodes are not being updated. The pool's \

@@ -33,8 +33,8 @@ fn finding(cluster: &Cluster, pdb: &Other) -> Option<Finding> {
     let drain = cluster.messages.iter().filter(here).max_by_key(|it| Said::BudgetForbidsEviction.is_in(&it.text));
     let cordoned = cluster.nodes.values().find(|node| node.is_cordoned());
     let mut evidence = Proof::new(allowed.span, phrase!("no disruption is allowed", "不允许任何干扰"));
-    if let Some(said) = drain {
-        evidence = evidence.and(said.span, phrase!("the drain fails", "排空节点失败"));
+    if let Some(error) = drain {
+        evidence = evidence.and(error.span, phrase!("the drain fails", "排空节点失败"));
     }
     if let Some(status) = cordoned.and_then(|node| node.status.as_ref()) {
         evidence =

@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Why the kubelet evicted it: the newest event, else the message of the pod.
-fn said(pod: &Pod) -> Option<Seen<String>> {
+fn eviction_message(pod: &Pod) -> Option<Seen<String>> {
     let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).map(|it| Seen::new(it.message.clone(), it.span));
     event.or_else(|| pod.fields.get("message").filter(|_| pod_reason(pod) == "Evicted").cloned())
 }
@@ -40,8 +40,8 @@ fn recent(cluster: &Cluster, pod: &Pod) -> bool {
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let told = evicted_workloads(cluster);
-    let pods = cluster.noteworthy_pods().filter(|pod| evicted(pod) && !told.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
+    let in_waves = evicted_workloads(cluster);
+    let pods = cluster.noteworthy_pods().filter(|pod| evicted(pod) && !in_waves.contains(&(pod.id.namespace.as_deref(), workload_of(pod))));
     let (new, old): (Vec<_>, Vec<_>) = pods.partition(|pod| recent(cluster, pod) && !cluster.is_replaced(pod));
     let groups = [(new, true), (old, false)].map(|(pods, recent)| (groups_by(pods, any_status), recent));
     groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(group, *recent))).collect()
@@ -65,11 +65,11 @@ fn finding(group: &Group<'_>, recent: bool) -> Finding {
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);
     let mut evidence = group.proof_of_status(phrase!("the pod's STATUS", "它的 STATUS"));
-    let told = group.pods().find_map(said);
-    if let Some(told) = &told {
-        evidence = evidence.and(told.span, phrase!("the kubelet's message", "kubelet 报告的原因"));
+    let eviction = group.pods().find_map(eviction_message);
+    if let Some(eviction) = &eviction {
+        evidence = evidence.and(eviction.span, phrase!("the kubelet's message", "kubelet 报告的原因"));
     }
-    let message = told.map(|it| it.value).unwrap_or_default();
+    let message = eviction.map(|it| it.value).unwrap_or_default();
     let (why, fix) = if states("ephemeral-limit-exceeded", &message) || states("emptydir-limit-exceeded", &message) {
         (
             phrase!(

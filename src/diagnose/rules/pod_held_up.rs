@@ -20,7 +20,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// States that are healthy, or that another rule covers.
-const TOLD: &str = " Running Completed Succeeded Pending CrashLoopBackOff Error OOMKilled RunContainerError \
+const COVERED_STATES: &str = " Running Completed Succeeded Pending CrashLoopBackOff Error OOMKilled RunContainerError \
     StartError ContainerCannotRun ImagePullBackOff ErrImagePull InvalidImageName ErrImageNeverPull \
     ImageInspectError RegistryUnavailable SignatureValidationFailed CreateContainerConfigError \
     CreateContainerError Evicted ";
@@ -189,7 +189,7 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     let state = pod_status(pod);
     // `Init:0/1` is waiting; anything else after the colon is the state of a container.
     let bare = state.strip_prefix("Init:").unwrap_or(state);
-    let told = TOLD.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
+    let is_covered = COVERED_STATES.split(' ').any(|it| it == bare) || bare.starts_with(|c: char| c.is_ascii_digit()) || bare.starts_with("Terminating");
     let last = meaning(pod).is_some_and(|it| it.last);
     let old = is_row_without_age(pod) || pod.age_secs.as_ref().is_some_and(|it| it.value >= STARTING_SECS);
     // Other rules cover the control plane and DNS, if their containers were created at all.
@@ -197,7 +197,7 @@ fn held_up(cluster: &Cluster, pod: &Pod) -> bool {
     // Other rules cover what its events say; a pod that was replaced is only a record.
     let warned = pod.events.iter().any(|it| it.kind == "Warning");
     let replaced = || cluster.is_replaced(pod) || youngest_sibling(cluster, pod).is_some();
-    !told && (!core || last) && !warned && (last || old) && !on_lost_node(cluster, pod) && !replaced()
+    !is_covered && (!core || last) && !warned && (last || old) && !on_lost_node(cluster, pod) && !replaced()
 }
 
 fn advice(state: &str) -> Phrase {
@@ -240,22 +240,22 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let mut evidence = group.proof_of_status(phrase!("the pod's STATUS", "它的 STATUS"));
     if let Some(message) = pod.fields.get("message") {
         evidence = evidence.and(message.span, phrase!("the kubelet's message", "kubelet 报告的原因"));
-        let said = phrase!(
+        let sentence = phrase!(
             "The kubelet reports: `{message}`.",
             "kubelet 报告：`{message}`。",
             message = shorten_message(message.value.trim_end_matches('.'))
         );
-        why = join_sentences(&said, &why);
+        why = join_sentences(&sentence, &why);
     } else if let Some(disruption) = pod.conditions.get("DisruptionTarget")
         && let Some(message) = &disruption.value.message
     {
         evidence = evidence.and(disruption.span, phrase!("why it was stopped", "它被停止的原因"));
-        let said = phrase!(
+        let sentence = phrase!(
             "The pod was stopped with the message `{message}`.",
             "它被停止时的消息：`{message}`。",
             message = shorten_message(message.trim_end_matches('.'))
         );
-        why = join_sentences(&said, &why);
+        why = join_sentences(&sentence, &why);
     }
     Some(
         Finding::with_severity(

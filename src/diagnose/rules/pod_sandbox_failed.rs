@@ -26,9 +26,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         if let Some(event) = pod.events.iter().filter(failed).min_by_key(|it| it.age_secs) {
             // A cause that the catalogue knows lies in the node: one fault for all its pods.
             let cause = cause(event);
-            let untold = cause.is_empty();
-            let of = pod.node.as_ref().filter(|_| !untold).map_or_else(|| workload_of(pod), |it| it.value.clone());
-            by_place.entry((cause, pod.id.namespace.as_deref().filter(|_| untold), of)).or_default().push((pod, event));
+            let is_unexplained = cause.is_empty();
+            let of = pod.node.as_ref().filter(|_| !is_unexplained).map_or_else(|| workload_of(pod), |it| it.value.clone());
+            by_place.entry((cause, pod.id.namespace.as_deref().filter(|_| is_unexplained), of)).or_default().push((pod, event));
         }
     }
     by_place.iter().filter_map(|((cause, _, _), pods)| finding(!cause.is_empty(), pods)).collect()
@@ -81,7 +81,7 @@ fn cause(event: &Event) -> &'static str {
     meaning.filter(|it| !it.entry.general).map_or("", |it| it.entry.id)
 }
 
-fn finding(told: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
+fn finding(is_explained: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
     let ((first, event), rest) = pods.split_first()?;
     let mut evidence = Proof::new(event.span, phrase!("the kubelet's message", "kubelet 报告的原因"))
         .and(pod_line(first), phrase!("the pod still has not started", "此后一直没有启动"));
@@ -139,7 +139,7 @@ fn finding(told: bool, pods: &[(&Pod, &Event)]) -> Option<Finding> {
                 more = rest.len()
             )
         })
-        .confidence(if !told || first.status.is_none() { Confidence::Likely } else { Confidence::Certain })
+        .confidence(if !is_explained || first.status.is_none() { Confidence::Likely } else { Confidence::Certain })
         .about(&first.id)
         .also(rest.iter().map(|(pod, _)| pod.id.clone()).collect())
         .why(why)

@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         .collect()
 }
 
-fn finding(group: &Group<'_>, (secs, told): (i64, Span)) -> Finding {
+fn finding(group: &Group<'_>, (secs, line): (i64, Span)) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);
@@ -73,7 +73,7 @@ fn finding(group: &Group<'_>, (secs, told): (i64, Span)) -> Finding {
     ))
     .steps(next)
     .proof(group.proof(phrase!("being deleted", "正在删除")).and(
-        told,
+        line,
         phrase!(
             "{minutes} minutes ago, the pod was replaced or due for deletion, or all other pods here restarted",
             "{minutes} 分钟前它被替换、删除本应完成，或这里的其他 Pod 都已重启",

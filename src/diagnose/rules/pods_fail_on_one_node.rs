@@ -36,7 +36,7 @@ const THERE: Because = |_, cause, effect| {
 };
 
 /// Pods of this many workloads do not fail beside each other by chance.
-const WORKLOADS: usize = 3;
+const MIN_WORKLOADS: usize = 3;
 /// Pods that were created or became unready this close to each other did so together.
 const TOGETHER_SECS: i64 = 120;
 
@@ -48,11 +48,11 @@ fn is_unknown(pod: &Pod) -> bool {
 /// Whether it fails, and the text does not say why.
 fn fails(cluster: &Cluster, pod: &Pod) -> bool {
     let not_ready = matches!(pod_reason(pod), "Running" | "CrashLoopBackOff" | "Error") && pod.is_ready() == Some(false);
-    let told = pod.events.iter().any(|it| it.kind == "Warning" && it.reason != "BackOff")
+    let is_explained = pod.events.iter().any(|it| it.kind == "Warning" && it.reason != "BackOff")
         || pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some())
         || worst_line(cluster, &pod.id).is_some();
     let core = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    (is_unknown(pod) || not_ready) && !told && !core && !on_lost_node(cluster, pod)
+    (is_unknown(pod) || not_ready) && !is_explained && !core && !on_lost_node(cluster, pod)
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
@@ -74,7 +74,7 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
     let (first, rest) = here.split_first()?;
     let workloads = here.iter().map(|pod| (pod.id.namespace.as_deref(), workload_name(pod))).collect::<BTreeSet<_>>().len();
     let elsewhere = failing.len() - here.len();
-    if workloads < WORKLOADS || elsewhere * 3 > here.len() {
+    if workloads < MIN_WORKLOADS || elsewhere * 3 > here.len() {
         return None;
     }
     let lost = here.iter().any(|pod| is_unknown(pod));

@@ -16,12 +16,12 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // An eviction that a PodDisruptionBudget refuses has the same code, which is normal in a drain.
-    let said = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !Said::BudgetForbidsEviction.is_in(&it.text));
+    let error = cluster.messages.iter().find(|it| it.class == MessageClass::Throttled && !Said::BudgetForbidsEviction.is_in(&it.text));
     let facts = log_findings::current_facts(cluster, "priority-and-fairness-reject");
     let lines = log_findings::line_count(&facts);
-    let evidence = match (said, facts.first()) {
-        (Some(said), _) => Proof::new(said.span, phrase!("kubectl's error", "kubectl 的报错")),
-        (None, Some(fact)) if lines >= FEWEST => log_findings::log_proof(fact),
+    let evidence = match (error, facts.first()) {
+        (Some(error), _) => Proof::new(error.span, phrase!("kubectl's error", "kubectl 的报错")),
+        (None, Some(fact)) if lines >= MIN_REJECTIONS => log_findings::log_proof(fact),
         _ => return Vec::new(),
     };
     vec![
@@ -48,4 +48,4 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// After fewer rejections, clients simply retry.
-const FEWEST: u64 = 5;
+const MIN_REJECTIONS: u64 = 5;

@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let class = storage_class(claim)?;
     let name = claim.id.name.as_str();
-    let said = pending_event(cluster, claim).filter(|it| Said::ClassMissing.is_in(&it.message));
-    let proof = match said {
+    let last_event = pending_event(cluster, claim).filter(|it| Said::ClassMissing.is_in(&it.message));
+    let proof = match last_event {
         Some(event) => Proof::new(event.span, phrase!("the class was not found", "找不到该存储类"))
             .and(state_line(claim), phrase!("the claim is Pending", "PVC 处于等待状态")),
         None => {
@@ -53,7 +53,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             name = name,
             class = class
         ))
-        .confidence(if said.is_some() { Confidence::Certain } else { Confidence::Likely })
+        .confidence(if last_event.is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&claim.id)
         .why(why)
         // Source: kubernetes/kubernetes pkg/apis/core/validation: the spec of a claim is immutable.

@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
 
 fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
     let name = claim.id.name.as_str();
-    let said = pending_event(cluster, claim);
-    let proof = match said {
+    let last_event = pending_event(cluster, claim);
+    let proof = match last_event {
         Some(event) if Said::NoClass.is_in(&event.message) => {
             Proof::new(event.span, phrase!("no matching volume, and no class to provision one", "没有可用的卷，也没有能创建卷的存储类"))
                 .and(state_line(claim), phrase!("the claim is Pending", "PVC 处于等待状态"))
@@ -65,7 +65,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
             "PVC {name} 没有 StorageClass，也没有可用的卷",
             name = name
         ))
-        .confidence(if said.is_some() { Confidence::Certain } else { Confidence::Likely })
+        .confidence(if last_event.is_some() { Confidence::Certain } else { Confidence::Likely })
         .about(&claim.id)
         .why(why)
         .fix(phrase!(

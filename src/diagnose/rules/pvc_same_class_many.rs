@@ -41,7 +41,7 @@ pub(super) const RULE: Rule = Rule {
 /// Provisioning takes a while.
 const GRACE_SECS: i64 = 300;
 /// So many are no coincidence.
-const MANY: usize = 3;
+const MIN_CLAIMS: usize = 3;
 
 /// The class of a claim that should have its volume by now, and of which the text does not say what it waits for; empty if it has none.
 fn class_that_is_late<'a>(cluster: &Cluster, claim: &'a Other) -> Option<&'a str> {
@@ -51,8 +51,8 @@ fn class_that_is_late<'a>(cluster: &Cluster, claim: &'a Other) -> Option<&'a str
     let missing = !class.is_empty() && shown.is_none() && cluster.scope.covering(&Kind::StorageClass, None).is_some();
     let by_name = storage_field(claim, ["VOLUME", "Volume", "spec.volumeName"]).is_some();
     let late = cluster.age_of(claim).is_some_and(|it| it >= GRACE_SECS);
-    let told = pending_event(cluster, claim).is_some() || missing || by_name || waits.is_some_and(|it| it.value != "Immediate");
-    (late && !told).then_some(class)
+    let is_explained = pending_event(cluster, claim).is_some() || missing || by_name || waits.is_some_and(|it| it.value != "Immediate");
+    (late && !is_explained).then_some(class)
 }
 
 fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> {
@@ -69,7 +69,7 @@ fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> 
     // Without a class, every claim waits for the same: a default one.
     let listed = |kind: &Kind| cluster.scope.covering(kind, None).is_some();
     let alike = class.is_empty() && claims.len() > 1 && !listed(&Kind::StorageClass) && !listed(&Kind::PersistentVolume);
-    let many = !class.is_empty() && claims.len() >= MANY && claims.iter().map(set).collect::<BTreeSet<_>>().len() > 1;
+    let many = !class.is_empty() && claims.len() >= MIN_CLAIMS && claims.iter().map(set).collect::<BTreeSet<_>>().len() > 1;
     if !(alike || many) || cluster.others_of(&Kind::PersistentVolumeClaim).any(works) {
         return None;
     }

@@ -20,13 +20,13 @@ fn finding(refused: &Refused<'_>) -> Option<Finding> {
     let name = refused.workload.name.as_str();
     let scope = namespace_flag(&refused.workload);
     let list = |from: &str, to: &str| between(message, from, to).unwrap_or_default();
-    let (asked, used, hard) = (list("requested: ", ", used"), list("used: ", ", limited"), list("limited: ", "\n"));
+    let (requested, used, hard) = (list("requested: ", ", used"), list("used: ", ", limited"), list("limited: ", "\n"));
     let of = |list: &str, key: &str| {
         list.split(',').find_map(|it| it.split_once('=').filter(|(have, _)| have.trim() == key).map(|(_, value)| value.trim().to_owned()))
     };
-    let over = |key: &str| Some(milli(&of(used, key)?)?.saturating_add(milli(&of(asked, key)?)?) > milli(&of(hard, key)?)?);
-    let sum = |key: &str| Some(format!("{key}: {} + {} > {}", of(used, key)?, of(asked, key)?, of(hard, key)?));
-    let sums: Vec<String> = asked
+    let over = |key: &str| Some(milli(&of(used, key)?)?.saturating_add(milli(&of(requested, key)?)?) > milli(&of(hard, key)?)?);
+    let sum = |key: &str| Some(format!("{key}: {} + {} > {}", of(used, key)?, of(requested, key)?, of(hard, key)?));
+    let sums: Vec<String> = requested
         .split(',')
         .filter_map(|it| it.split_once('='))
         .map(|(key, _)| key.trim())

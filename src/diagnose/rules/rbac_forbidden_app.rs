@@ -22,9 +22,9 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said: Vec<(String, &LogFact)> =
+    let refusals: Vec<(String, &LogFact)> =
         current_facts(cluster, "rbac-forbidden-app").into_iter().map(|fact| (fact.message.replace('\\', ""), fact)).collect();
-    let rights = by_right(said.iter().filter_map(|(message, fact)| Some((Right::refused(message)?, *fact))));
+    let rights = by_right(refusals.iter().filter_map(|(message, fact)| Some((Right::refused(message)?, *fact))));
     rights.iter().filter_map(|(right, facts)| finding(cluster, right, facts)).collect()
 }
 

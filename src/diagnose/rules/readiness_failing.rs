@@ -13,7 +13,7 @@ pub(super) const DEPTH: Depth = Depth::Failure;
 pub(super) const RULE: Rule = Rule {
     summary: text!("A readiness probe failed.", "就绪探针失败。"),
     needs: "kubectl describe pod …",
-    check: |cluster| groups_by(cluster.noteworthy_pods().filter(telling).collect(), alike).iter().filter_map(finding).collect(),
+    check: |cluster| groups_by(cluster.noteworthy_pods().filter(is_reportable).collect(), alike).iter().filter_map(finding).collect(),
     ..Rule::DEFAULT
 };
 
@@ -22,10 +22,10 @@ const STARTING_SECS: i64 = 120;
 /// The kubelet repeats the event of a lasting failure at least this often: client-go lets one through every five minutes.
 const STILL_SECS: i64 = 300;
 /// Fewer failures may be a coincidence.
-const TIMES: u64 = 5;
+const MIN_FAILURES: u64 = 5;
 
 /// Whether the failure is news: not for a pod that is starting or terminating, or whose container does not run.
-fn telling(pod: &&Pod) -> bool {
+fn is_reportable(pod: &&Pod) -> bool {
     let starting = pod.is_ready() == Some(false) && pod.age_secs.as_ref().is_some_and(|it| it.value < STARTING_SECS);
     // Known by its events alone, a pod has no STATUS.
     let runs = matches!(pod_status(pod), "Running" | "NotReady" | "");
@@ -42,7 +42,7 @@ fn fails(pod: &Pod) -> Option<bool> {
     let again = || {
         let event = failed_probe(pod, "Readiness")?;
         let since = event.first_age_secs.unwrap_or_default() - event.age_secs.unwrap_or_default();
-        (event.age_secs? <= STILL_SECS && since >= STARTING_SECS && event.count? >= TIMES).then_some(true)
+        (event.age_secs? <= STILL_SECS && since >= STARTING_SECS && event.count? >= MIN_FAILURES).then_some(true)
     };
     pod.is_ready().map(|it| !it).or_else(again)
 }
@@ -53,7 +53,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
     let name = pod.id.name.as_str();
     let api_server = pod.flag("etcd-servers").is_some();
     let (severity, title, why) = if fails(pod) == Some(true) {
-        let said = explain_probe_answer(&event.message);
+        let explanation = explain_probe_answer(&event.message);
         let rest = phrase!("The pod receives no Service traffic until the probe passes.", "探针成功之前，该 Pod 不会从 Service 收到流量。");
         (
             Severity::Warning,
@@ -65,7 +65,7 @@ fn finding(group: &Group<'_>) -> Option<Finding> {
                     workload = workload
                 )
             }),
-            join_sentences(&said, &rest),
+            join_sentences(&explanation, &rest),
         )
     } else {
         let title = group.title(

@@ -19,14 +19,14 @@ pub(super) const RULE: Rule = Rule {
 };
 
 /// Fewer restarts may have had one passing cause.
-const MANY: u64 = 5;
+const MIN_RESTARTS: u64 = 5;
 const DAY_SECS: i64 = 86_400;
 /// Restarts this close to each other count as simultaneous.
 const MOMENT_SECS: i64 = 90;
 /// After a reboot some come up later than others.
 const AFTER_SECS: i64 = 600;
 /// When this many workloads restart together, the cause is outside them.
-const TOGETHER: usize = 3;
+const MIN_WORKLOADS: usize = 3;
 
 fn node_of(pod: &Pod) -> Option<&str> {
     pod.node.as_ref().map(|it| it.value.as_str())
@@ -63,9 +63,9 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let alone = |ago: i64, node: Option<&str>| {
         let near = |at: i64| (-MOMENT_SECS..=AFTER_SECS).contains(&(at - ago));
         let there = |pod: &Pod| node_of(pod).zip(node).is_none_or(|(a, b)| a == b);
-        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len() < TOGETHER
+        restarted.iter().filter(|(at, pod)| near(*at) && there(pod)).map(|(_, pod)| workload_of(pod)).collect::<BTreeSet<_>>().len() < MIN_WORKLOADS
     };
-    let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MANY && alone(ago, node_of(pod)));
+    let often = |pod: &&Pod| recent(pod).is_some_and(|(count, ago)| count >= MIN_RESTARTS && alone(ago, node_of(pod)));
     let by_rate = groups_by(cluster.noteworthy_pods().filter(|pod| always(pod).is_some()).collect(), any_status);
     let mut found: Vec<Finding> = groups_by(cluster.noteworthy_pods().filter(often).collect(), any_status)
         .iter()
@@ -94,7 +94,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
                 )
             },
         );
-        Some(told(group, title))
+        Some(restart_finding(group, title))
     }));
     if found.is_empty() {
         found.extend(asked_about(cluster));
@@ -106,7 +106,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 fn asked_about(cluster: &Cluster) -> Option<Finding> {
     let pod = cluster.pods.values().next().filter(|it| cluster.pods.len() == 1 && ended_ago(cluster, it).is_none())?;
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());
-    let runs = |it: &&Container| it.state.as_ref().is_some_and(|it| it.value == "Running") && it.ready.as_ref().is_none_or(|it| it.value);
+    let runs = |it: &&Container| it.state.as_ref().is_some_and(|state| state.value == "Running") && it.ready.as_ref().is_none_or(|ready| ready.value);
     let container = pod.containers.iter().filter(runs).find(|it| !it.init && !own && !out_of_memory(it) && it.last_reason.is_some())?;
     let code = container.exit_code.as_ref().filter(|it| it.value != 0)?;
     let (meaning, name) = (exit_code_meaning(code.value), pod.id.name.as_str());
@@ -151,7 +151,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             count = count,
             minutes = minutes
         );
-        return Some(Finding { severity: Severity::Info, ..told(group, title) });
+        return Some(Finding { severity: Severity::Info, ..restart_finding(group, title) });
     }
     let title = group.title(
         phrase!(
@@ -173,10 +173,10 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Option<Finding> {
             )
         },
     );
-    Some(told(group, title))
+    Some(restart_finding(group, title))
 }
 
-fn told(group: &Group<'_>, title: Phrase) -> Finding {
+fn restart_finding(group: &Group<'_>, title: Phrase) -> Finding {
     let pod = group.first;
     let name = pod.id.name.as_str();
     let of = namespace_flag(&pod.id);

@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 /// After a reboot the containers come up within some minutes; ages are rounded to minutes.
 const WINDOW_SECS: i64 = 180;
 /// This many workloads do not restart together by chance.
-const WORKLOADS: usize = 4;
+const MIN_WORKLOADS: usize = 4;
 
 /// The kubelet starts, and reports the reboot, some time before or after its pods.
 const REBOOT_SECS: i64 = 600;
@@ -39,7 +39,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
         .filter(|pod| pod.age_secs.as_ref().is_some_and(|it| it.value > latest + WINDOW_SECS) && pod_status(pod) == "Running")
         .count();
     let workloads: BTreeSet<_> = together.iter().map(|pod| workload_of(pod)).collect();
-    if workloads.len() < WORKLOADS || together.len() * 4 < older * 3 {
+    if workloads.len() < MIN_WORKLOADS || together.len() * 4 < older * 3 {
         return None;
     }
     let (first, rest) = together.split_first()?;
@@ -53,7 +53,7 @@ fn finding(cluster: &Cluster, node: &str) -> Option<Finding> {
     let rebooted = cluster
         .events
         .iter()
-        .find(|it| it.reason == "Rebooted" && it.object.as_ref().is_some_and(|it| it.kind == Kind::Node && it.name == node));
+        .find(|it| it.reason == "Rebooted" && it.object.as_ref().is_some_and(|object| object.kind == Kind::Node && object.name == node));
     let near = rebooted.filter(|it| it.age_secs.is_none_or(|age| (age - latest).abs() <= REBOOT_SECS));
     let first_line = Proof::new(pod_line(first), phrase!("restarted at that time", "当时重启"));
     let mut evidence = rest.iter().fold(first_line, |proof, pod| proof.and(pod_line(pod), phrase!("the same", "同上")));

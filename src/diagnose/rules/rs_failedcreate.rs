@@ -22,8 +22,8 @@ const WORDS: [&str; 5] =
     ["violates PodSecurity", "serviceaccount \"", "denied the request", "security context constraint", "no PriorityClass with name"];
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let told = refused(cluster, &WORDS);
-    let mut found: Vec<Finding> = told.iter().filter(|it| it.workload.kind != Kind::CronJob).map(finding).collect();
+    let refusals = refused(cluster, &WORDS);
+    let mut found: Vec<Finding> = refusals.iter().filter(|it| it.workload.kind != Kind::CronJob).map(finding).collect();
     // One finding for a Deployment and its ReplicaSet; an event says more than their conditions.
     let mut named: Vec<ObjectRef> = refused(cluster, &[""]).into_iter().map(|it| it.workload).collect();
     for it in cluster.others.values() {

@@ -48,9 +48,9 @@ fn affected(pod: &Pod) -> bool {
     let since = |secs: i64| secs >= STARTING_SECS;
     let old = pod.age_secs.as_ref().is_some_and(|it| since(it.value));
     let settled = old && pod.restarts.as_ref().is_some_and(|it| it.value.count == 0 || it.value.last_ago_secs.is_some_and(since));
-    let told = failed_probe(pod, "Readiness").is_some() || pod.events.iter().any(|it| it.kind == "Warning");
+    let is_explained = failed_probe(pod, "Readiness").is_some() || pod.events.iter().any(|it| it.kind == "Warning");
     let lasts = settled || is_row_without_age(pod) || restarts_again(pod).is_some();
-    !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !told
+    !known && pod_status(pod) == "Running" && pod.is_ready() == Some(false) && lasts && !is_explained
 }
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
@@ -59,8 +59,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         |pod: &Pod| pod.node.as_ref().and_then(|it| cluster.nodes.get(&it.value)).is_some_and(|node| node.is_ready() == Some(false));
     // Another rule covers DNS that is down as a whole.
     let dns = all_down(cluster);
-    let told = |pod: &Pod| silent(pod) || dns.iter().any(|it| it.id == pod.id);
-    groups(cluster, affected).iter().filter(|group| !group.pods().all(told)).map(finding).collect()
+    let is_explained = |pod: &Pod| silent(pod) || dns.iter().any(|it| it.id == pod.id);
+    groups(cluster, affected).iter().filter(|group| !group.pods().all(is_explained)).map(finding).collect()
 }
 
 fn finding(group: &Group<'_>) -> Finding {

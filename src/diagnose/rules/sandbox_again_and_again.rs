@@ -35,14 +35,14 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut by_node: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
-    for pod in cluster.noteworthy_pods().filter(|pod| remade(pod).is_some() || too_often(cluster, pod)) {
+    for pod in cluster.noteworthy_pods().filter(|pod| recreation_event(pod).is_some() || too_often(cluster, pod)) {
         by_node.entry(pod.node.as_ref().map_or("", |it| it.value.as_str())).or_default().push(pod);
     }
     by_node.iter().filter_map(|(node, pods)| finding(node, pods)).collect()
 }
 
 const ENDS: Because = |cluster, cause, effect| {
-    let node = |it: &Finding| cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|it| it.value.clone());
+    let node = |it: &Finding| cluster.pods.get(&it.subject).and_then(|pod| pod.node.as_ref()).map(|node| node.value.clone());
     let there = node(cause).zip(node(effect)).is_none_or(|(one, other)| one == other);
     let restarted = cluster.pods.get(&effect.subject).and_then(|pod| pod.restarts.as_ref()).is_some_and(|it| it.value.count > 0);
     (there && restarted)
@@ -50,17 +50,17 @@ const ENDS: Because = |cluster, cause, effect| {
 };
 
 /// A reboot or a restart of the runtime causes one or two such events, which are kept for an hour.
-const TIMES: u64 = 5;
+const MIN_EVENTS: u64 = 5;
 /// After this many restarts the back-off of the kubelet has reached its maximum.
 const QUICK: i64 = 6;
 /// This many workloads do not fail together by chance.
-const WORKLOADS: usize = 3;
+const MIN_WORKLOADS: usize = 3;
 
 /// The event of a sandbox that the kubelet recreates again and again.
-fn remade(pod: &Pod) -> Option<&Event> {
+fn recreation_event(pod: &Pod) -> Option<&Event> {
     let failed = pod.events.iter().any(|it| it.reason == "FailedCreatePodSandBox");
     let often = |it: &&Event| {
-        it.reason == "SandboxChanged" && it.count.is_some_and(|it| it >= TIMES) && it.age_secs.is_none_or(|it| it < RECENT_SECS)
+        it.reason == "SandboxChanged" && it.count.is_some_and(|count| count >= MIN_EVENTS) && it.age_secs.is_none_or(|age| age < RECENT_SECS)
     };
     pod.events.iter().find(often).filter(|_| !failed)
 }
@@ -75,8 +75,8 @@ fn too_often(cluster: &Cluster, pod: &Pod) -> bool {
 }
 
 fn finding(node: &str, pods: &[&Pod]) -> Option<Finding> {
-    let event = pods.iter().find_map(|pod| Some((*pod, remade(pod)?)));
-    if event.is_none() && pods.iter().map(|pod| workload_of(pod)).collect::<BTreeSet<_>>().len() < WORKLOADS {
+    let event = pods.iter().find_map(|pod| Some((*pod, recreation_event(pod)?)));
+    if event.is_none() && pods.iter().map(|pod| workload_of(pod)).collect::<BTreeSet<_>>().len() < MIN_WORKLOADS {
         return None;
     }
     let first = event.map_or_else(|| pods.first().copied(), |(pod, _)| Some(pod))?;

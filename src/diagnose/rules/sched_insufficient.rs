@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
-    let resources: Vec<&str> = stuck.refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource).collect();
+    let resources: Vec<&str> = stuck.refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource).collect();
     let resource = resources.first().copied().unwrap_or_default();
     let sum = counts(&stuck.refusal);
     let tail = if resource == "pods" {
@@ -85,7 +85,7 @@ fn full(tail: Phrase, stuck: &Stuck<'_>) -> Words {
     let ports = phrase!("On other nodes, the pod's host port is already in use.", "在其他节点上，它需要的主机端口已被占用。");
     Words {
         tail,
-        why: if stuck.refusal.of_sort(RefusalReason::Ports).next().is_some() { join_sentences(&why, &ports) } else { why },
+        why: if stuck.refusal.of_kind(RefusalReason::Ports).next().is_some() { join_sentences(&why, &ports) } else { why },
         fix: phrase!("Delete unneeded pods, add a node, or raise `maxPods`.", "删除不需要的 Pod，增加节点，或调高 `maxPods`。"),
         next: vec![
             command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,PODS:.status.allocatable.pods")

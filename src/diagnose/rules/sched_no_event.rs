@@ -22,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut by_namespace: BTreeMap<Option<&str>, Vec<&Pod>> = BTreeMap::new();
-    for (group, _) in pending_groups(cluster).into_iter().filter(|(_, told)| told.is_none()) {
+    for (group, _) in pending_groups(cluster).into_iter().filter(|(_, refusal)| refusal.is_none()) {
         for pod in std::iter::once(group.first).chain(group.rest).filter(|pod| old(cluster, pod)) {
             by_namespace.entry(pod.id.namespace.as_deref()).or_default().push(pod);
         }
@@ -49,7 +49,7 @@ fn no_node_at_all(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Optio
 }
 
 /// If this many workloads have waiting pods, the finding is about the cluster.
-const MANY: usize = 10;
+const MANY_WORKLOADS: usize = 10;
 
 fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
     let (first, rest) = pods.split_first()?;
@@ -61,7 +61,7 @@ fn finding(cluster: &Cluster, pods: &[&Pod]) -> Option<Finding> {
     }
     let claims: Vec<_> = storage::pending_claims(cluster).into_iter().filter(|it| it.id.namespace.as_deref() == namespace).collect();
     let workloads: BTreeSet<String> = pods.iter().map(|pod| workload_of(pod)).collect();
-    let of_cluster = workloads.len() >= MANY || no_nodes(cluster).is_some();
+    let of_cluster = workloads.len() >= MANY_WORKLOADS || no_nodes(cluster).is_some();
     let why = if let Some(list) = no_nodes(cluster) {
         evidence = evidence.and(list.span, phrase!("the node list is empty", "节点列表为空")).led_by(list.span);
         phrase!("The cluster has no node to run pods on.", "集群里没有任何可以运行 Pod 的节点。")

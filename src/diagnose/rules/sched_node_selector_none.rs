@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Reasons that are not about the labels that the pod requires. Source: kube-scheduler, the `NodeAffinity` plugin.
 fn not_its_labels(stuck: &Stuck<'_>) -> Option<Words> {
-    let all = |detail: Detail| stuck.refusal.of_sort(RefusalReason::Selector).all(|it| it.detail == Some(detail));
+    let all = |detail: Detail| stuck.refusal.of_kind(RefusalReason::Selector).all(|it| it.detail == Some(detail));
     let (tail, why, fix) = if all(Detail::ProfileAffinity) {
         (
             phrase!("no node matches the node affinity of its scheduler profile", "没有节点符合其调度器配置（profile）的节点亲和性"),
@@ -53,8 +53,8 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let pod = stuck.pod;
     let sum = counts(&stuck.refusal);
     let plain = selector(pod);
-    let mut asked: Vec<String> = plain.iter().map(|(key, value)| format!("{key}={value}")).collect();
-    asked.extend(affinity(pod));
+    let mut required: Vec<String> = plain.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    required.extend(affinity(pod));
     let all = stuck.refusal.of.is_some_and(|of| cluster.nodes.len() >= of as usize);
     let none = all && cluster.nodes.values().all(|node| selected(pod, node) == Some(false));
     // A node has the label with another value: often a typo.
@@ -62,7 +62,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         let node = cluster.nodes.values().find(|node| node.labels.contains_key(*key))?;
         Some((node.id.name.as_str(), *key, node.labels.get(*key)?.as_str()))
     });
-    let asks = asked.join(", ");
+    let asks = required.join(", ");
     let tail = match (asks.is_empty(), none) {
         (false, true) => phrase!("no node has the label {asks}", "没有节点带有标签 {asks}", asks = asks),
         (false, false) => {

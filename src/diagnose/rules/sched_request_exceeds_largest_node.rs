@@ -22,7 +22,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         let largest = cluster.nodes.values().filter_map(|node| allocatable(node, resource)).max();
         request(pod, resource).zip(largest).is_some_and(|(want, have)| want > have)
     };
-    let resource = stuck.refusal.of_sort(RefusalReason::Insufficient).filter_map(Reason::resource).find(over).unwrap_or_default();
+    let resource = stuck.refusal.of_kind(RefusalReason::Insufficient).filter_map(Reason::resource).find(over).unwrap_or_default();
     let node = cluster.nodes.values().max_by_key(|node| allocatable(node, resource));
     let have = node.and_then(|node| allocatable(node, resource)).unwrap_or(0);
     let name = node.map_or("", |node| node.id.name.as_str());

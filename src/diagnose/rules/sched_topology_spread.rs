@@ -33,7 +33,7 @@ fn words(_: &Cluster, stuck: &Stuck<'_>) -> Words {
             next,
         };
     }
-    if stuck.refusal.of_sort(RefusalReason::Spread).all(|it| it.detail == Some(Detail::TopologyLabelMissing)) {
+    if stuck.refusal.of_kind(RefusalReason::Spread).all(|it| it.detail == Some(Detail::TopologyLabelMissing)) {
         return Words {
             tail: phrase!("the nodes lack the label that its topology spread constraint requires", "节点缺少其拓扑分布约束所需的标签"),
             why: phrase!(

@@ -110,8 +110,8 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     let sum = counts(&stuck.refusal);
     // A node that matches the selector of the pod and is excluded by its taint alone.
     let wanted = |node: &&Node| !selector(pod).is_empty() && selected(pod, node) == Some(true) && !untolerated(pod, node).is_empty();
-    let told =
-        || stuck.refusal.of_sort(RefusalReason::Taint).filter_map(Reason::taint).find(|it| !it.starts_with("node-role.kubernetes.io/"));
+    let reported_taint =
+        || stuck.refusal.of_kind(RefusalReason::Taint).filter_map(Reason::taint).find(|it| !it.starts_with("node-role.kubernetes.io/"));
     let next = vec![
         command!("kubectl get nodes -o custom-columns=NAME:.metadata.name,TAINTS:.spec.taints")
             .step(phrase!("the taints of each node", "每个节点的污点")),
@@ -119,7 +119,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
     if let Some(node) = cluster.nodes.values().find(wanted) {
         let taint = untolerated(pod, node).into_iter().next().unwrap_or_default();
         let name = node.id.name.as_str();
-        let asked = name_list(selector(pod).iter().map(|(key, _)| *key));
+        let selector_keys = name_list(selector(pod).iter().map(|(key, _)| *key));
         return Words {
             tail: phrase!(
                 "{name} has the right label but is tainted with {taint}",
@@ -131,7 +131,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
                 "The pod's node selector ({asked}) matches {name}, but the pod does not tolerate that node's taint {taint}. A \
                 selector does not override a taint; the pod also needs a toleration.",
                 "它的节点选择算符（{asked}）指向 {name}，但它不容忍该节点的污点 {taint}。选择算符不能绕过污点，Pod 还需要对应的容忍度。",
-                asked = asked,
+                asked = selector_keys,
                 name = name,
                 taint = taint
             ),
@@ -149,7 +149,7 @@ fn words(cluster: &Cluster, stuck: &Stuck<'_>) -> Words {
         "给工作负载加上容忍度；如果污点是误加的，则去掉污点。Kubernetes 自己加的污点（`node.kubernetes.io/…`）会\
         在节点恢复后消失。"
     );
-    if let Some(taint) = told() {
+    if let Some(taint) = reported_taint() {
         if let Some((_, why, fix)) = OWN.iter().find(|(own, _, _)| *own == taint) {
             return Words {
                 tail: phrase!("untolerated taint {taint} ({sum})", "污点 {taint}（{sum}）", taint = taint, sum = sum),

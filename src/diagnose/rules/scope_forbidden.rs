@@ -16,8 +16,8 @@ pub(super) const RULE: Rule = Rule {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let refused = cluster.messages.iter().filter(|it| it.class == MessageClass::Forbidden);
     let rights = by_right(refused.filter_map(|it| Some((Right::refused(&it.text)?, it))));
-    let proof = |said: &KubectlMessage| Proof::new(said.span, phrase!("the API server's response", "API 服务器的应答"));
-    rights.iter().filter_map(|(right, said)| Some(finding(right, proof(said.first()?)))).collect()
+    let proof = |error: &KubectlMessage| Proof::new(error.span, phrase!("the API server's response", "API 服务器的应答"));
+    rights.iter().filter_map(|(right, error)| Some(finding(right, proof(error.first()?)))).collect()
 }
 
 fn finding(right: &Right<'_>, evidence: Proof) -> Finding {

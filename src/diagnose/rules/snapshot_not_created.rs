@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             let (namespace, bare) = name.split_once('/')?;
             let id = ObjectRef::namespaced(Kind::Other("VolumeSnapshot".into()), namespace, bare);
             let waited = event.first_age_secs.or(event.age_secs).is_some_and(|it| it >= GRACE_SECS);
-            let told = |it: &&Event| {
+            let is_explanation = |it: &&Event| {
                 matches!(
                     it.reason.as_str(),
                     "SnapshotCreated" | "SnapshotReady" | "SnapshotCreationFailed" | "SnapshotContentCreationFailed"
@@ -34,7 +34,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             };
             let shown = cluster.others.get(&id);
             let ready = shown.is_some_and(|it| it.field_text(&["READYTOUSE", "Status.Ready To Use", "status.readyToUse"]) == "true");
-            if !waited || ready || cluster.events.iter().any(|it| told(&it)) {
+            if !waited || ready || cluster.events.iter().any(|it| is_explanation(&it)) {
                 return None;
             }
             Some(finding(&id, event.span))

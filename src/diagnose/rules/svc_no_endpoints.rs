@@ -28,7 +28,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
         let Some(span) = cluster.no_endpoints(service) else { return of_port(service) };
         finding(cluster, service, span, namespaces.entry(service.id.namespace.as_deref()).or_insert_with(|| Neighbours::new(cluster, service)))
     });
-    shown.chain(heard(cluster)).chain(asked(cluster)).collect()
+    shown.chain(from_ingress_logs(cluster)).chain(without_service(cluster)).collect()
 }
 
 /// What is the same for all Services of a namespace.
@@ -50,7 +50,7 @@ impl<'a> Neighbours<'a> {
 }
 
 /// Services that the text does not show, from the log of an ingress controller.
-fn heard(cluster: &Cluster) -> Vec<Finding> {
+fn from_ingress_logs(cluster: &Cluster) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for fact in current_facts(cluster, "svc-no-endpoints") {
         // `Service "shop/web" does not have any active Endpoint.`
@@ -58,14 +58,14 @@ fn heard(cluster: &Cluster) -> Vec<Finding> {
         let id = ObjectRef::namespaced(Kind::Service, namespace, name);
         let shown = [Kind::Service, Kind::Endpoints].into_iter().any(|kind| cluster.others.contains_key(&ObjectRef { kind, ..id.clone() }));
         if !shown && !found.iter().any(|it| it.subject == id) {
-            found.push(told(id, Confidence::Likely, nothing_behind(), log_proof(fact)));
+            found.push(no_endpoints_finding(id, Confidence::Likely, nothing_behind(), log_proof(fact)));
         }
     }
     found
 }
 
 /// Empty endpoints whose Service the text does not show. If no such Service exists, they are a leftover or an old lock.
-fn asked(cluster: &Cluster) -> Vec<Finding> {
+fn without_service(cluster: &Cluster) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for it in cluster.others_of(&Kind::Endpoints).chain(cluster.others_of(&Kind::EndpointSlice)) {
         let id = it.service_behind();
@@ -76,7 +76,7 @@ fn asked(cluster: &Cluster) -> Vec<Finding> {
         let service = Other { id, fields: Map::default(), sightings: Vec::new() };
         if let Some(span) = cluster.no_endpoints(&service) {
             let proof = Proof::new(span, phrase!("no endpoints", "没有端点"));
-            found.push(told(service.id, Confidence::Likely, nothing_behind(), proof));
+            found.push(no_endpoints_finding(service.id, Confidence::Likely, nothing_behind(), proof));
         }
     }
     found
@@ -106,7 +106,7 @@ fn of_port(service: &Other) -> Option<Finding> {
             name = name,
             port = port
         ),
-        ..told(service.id.clone(), Confidence::Likely, why, proof)
+        ..no_endpoints_finding(service.id.clone(), Confidence::Likely, why, proof)
     })
 }
 
@@ -155,10 +155,10 @@ fn finding(cluster: &Cluster, service: &Other, span: Span, neighbours: &Neighbou
     } else {
         (Confidence::Likely, nothing_behind())
     };
-    Some(Finding { also: named.iter().map(|pod| pod.id.clone()).collect(), ..told(service.id.clone(), confidence, why, evidence) })
+    Some(Finding { also: named.iter().map(|pod| pod.id.clone()).collect(), ..no_endpoints_finding(service.id.clone(), confidence, why, evidence) })
 }
 
-fn told(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> Finding {
+fn no_endpoints_finding(id: ObjectRef, confidence: Confidence, why: Phrase, evidence: Proof) -> Finding {
     let (name, of) = (id.name.as_str(), namespace_flag(&id));
     Finding::warning(phrase!("Service {name} has no endpoints", "Service {name} 没有端点", name = name))
         .confidence(confidence)

@@ -28,12 +28,12 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
     let name = service.id.name.as_str();
     // Where the labels of a workload are not shown, a selector value that equals its name counts.
     let named = |it: &Other| pairs.iter().any(|(_, value)| *value == it.id.name);
-    let told = |it: &Other| selects_workload(&pairs, it);
-    let zero = stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && told(it).unwrap_or_else(|| named(it)))?;
+    let is_selected = |it: &Other| selects_workload(&pairs, it);
+    let zero = stopped.iter().copied().find(|it| it.id.namespace == service.id.namespace && is_selected(it).unwrap_or_else(|| named(it)))?;
     let workload = zero.id.name.as_str();
     // Other pods may serve it: the other half of a blue-green pair, a canary, a pod created by hand.
     let alike = |other: &str| other.starts_with(name) || other.starts_with(workload);
-    let other = workloads_beside(cluster, service).any(|it| !is_zero(it) && told(it).unwrap_or_else(|| alike(&it.id.name)));
+    let other = workloads_beside(cluster, service).any(|it| !is_zero(it) && is_selected(it).unwrap_or_else(|| alike(&it.id.name)));
     let pod = pods_beside(cluster, service).any(|pod| if pod.labels.is_empty() { alike(&workload_of(pod)) } else { matches(pod, &pairs) });
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() });
     let shown = endpoints.and_then(|it| it.fields.get("ENDPOINTS")).or_else(|| service.fields.get("Endpoints"));
@@ -53,7 +53,7 @@ fn finding(cluster: &Cluster, service: &Other, stopped: &[&Other]) -> Option<Fin
             name = name,
             workload = workload
         ))
-        .confidence(if told(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
+        .confidence(if is_selected(zero) == Some(true) { Confidence::Likely } else { Confidence::Possible })
         .about(&service.id)
         .also(vec![zero.id.clone()])
         .why(phrase!(

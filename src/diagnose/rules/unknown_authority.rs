@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    let said = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateUnknown));
-    let address = kubectl_errors::server_address(cluster, &said);
+    let errors = kubectl_errors::messages_where(cluster, |it| kubectl_errors::is_connection_error_of(it, MessageClass::CertificateUnknown));
+    let address = kubectl_errors::server_address(cluster, &errors);
     let at = kubectl_errors::server_name(address.as_deref());
     let target = kubectl_errors::server_argument(address.as_deref());
     // All CAs of kubeadm are called `kubernetes`: only the key identifiers tell them apart.
@@ -38,7 +38,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     ];
     kubectl_errors::finding(
         cluster,
-        &said,
+        &errors,
         Finding::warning(phrase!(
             "kubectl does not trust the certificate at {at}: signed by an unknown authority",
             "kubectl 不信任 {at} 的证书：由未知机构签发",

@@ -23,11 +23,11 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     let disk = volume(event);
     let workload = trouble.pod.map_or_else(|| workload_of(&Pod::new(trouble.id.clone())), workload_of);
     // `Volume is already used by pod(s) web-1`; else the sibling that is on its way out.
-    let told = event.message.split_once("used by pod(s) ").and_then(|(_, rest)| rest.split([',', ' ']).next());
+    let named_holder = event.message.split_once("used by pod(s) ").and_then(|(_, rest)| rest.split([',', ' ']).next());
     let leaving = |pod: &&Pod| {
         pod.id.namespace == trouble.id.namespace
             && pod.id != trouble.id
-            && (Some(pod.id.name.as_str()) == told || pod_status(pod) == "Terminating" && workload_of(pod) == workload)
+            && (Some(pod.id.name.as_str()) == named_holder || pod_status(pod) == "Terminating" && workload_of(pod) == workload)
     };
     let holder = cluster.pods.values().find(leaving);
     let node = holder.and_then(|pod| pod.node.as_ref()).map(|it| it.value.as_str());
@@ -36,7 +36,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     if let Some(pod) = holder {
         evidence = evidence.and(pod_line(pod), phrase!("the pod that uses it", "占用该卷的 Pod"));
     }
-    let who = holder.map(|pod| pod.id.name.as_str()).or(told).unwrap_or_default();
+    let who = holder.map(|pod| pod.id.name.as_str()).or(named_holder).unwrap_or_default();
     // Source: kubernetes/kubernetes, pkg/controller/volume/attachdetach/attach_detach_controller.go: MaxWaitForUnmountDuration is six minutes,
     // and applies only to nodes that are not healthy.
     let why = match (who.is_empty(), lost) {

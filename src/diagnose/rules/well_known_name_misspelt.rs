@@ -24,7 +24,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// What a name is for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Sort {
+enum Usage {
     IngressClass,
     Driver,
     Annotation,
@@ -32,7 +32,7 @@ enum Sort {
     NodeLabel,
 }
 
-impl Sort {
+impl Usage {
     fn known(self) -> &'static [&'static str] {
         match self {
             Self::IngressClass => INGRESS_CLASSES,
@@ -96,7 +96,7 @@ impl Sort {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     // Most names repeat in many objects.
-    let mut verdicts: BTreeMap<(Sort, &str), Option<&'static str>> = BTreeMap::new();
+    let mut verdicts: BTreeMap<(Usage, &str), Option<&'static str>> = BTreeMap::new();
     let mut found = Vec::new();
     for spec in cluster.graph.specs().iter().filter(|it| it.form > Form::Row && !is_unchosen(cluster, it)) {
         // A pod or ReplicaSet repeats the typo of its controller.
@@ -104,12 +104,12 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             continue;
         }
         let fields = fields(spec);
-        for &(sort, field, name) in &fields {
-            let verdict = verdicts.entry((sort, name)).or_insert_with(|| meant(sort, name).filter(|_| !sort.is_defined(cluster, name)));
+        for &(usage, field, name) in &fields {
+            let verdict = verdicts.entry((usage, name)).or_insert_with(|| meant(usage, name).filter(|_| !usage.is_defined(cluster, name)));
             let Some(right) = *verdict else { continue };
-            let has_both = sort.is_key() && fields.iter().any(|it| it.2 == right);
+            let has_both = usage.is_key() && fields.iter().any(|it| it.2 == right);
             if !has_both && !is_working(cluster, spec) {
-                found.push(finding(spec, sort, field, name, right));
+                found.push(finding(spec, usage, field, name, right));
             }
         }
     }
@@ -117,36 +117,36 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 /// The fields of an object that may have a well-known name, each with its name.
-fn fields(spec: &Spec) -> Vec<(Sort, &Node, &str)> {
+fn fields(spec: &Spec) -> Vec<(Usage, &Node, &str)> {
     let mut places =
-        vec![(Sort::Annotation, spec.root.select("metadata.annotations.*")), (Sort::Label, spec.root.select("metadata.labels.*"))];
+        vec![(Usage::Annotation, spec.root.select("metadata.annotations.*")), (Usage::Label, spec.root.select("metadata.labels.*"))];
     match spec.id.kind {
         Kind::Ingress => {
             let class = spec.root.at("spec.ingressClassName").or(spec.annotation("kubernetes.io/ingress.class"));
-            places.push((Sort::IngressClass, class.into_iter().collect()));
+            places.push((Usage::IngressClass, class.into_iter().collect()));
         }
-        Kind::StorageClass => places.push((Sort::Driver, spec.root.select("provisioner"))),
-        Kind::PersistentVolume => places.push((Sort::Driver, spec.root.select("spec.csi.driver"))),
+        Kind::StorageClass => places.push((Usage::Driver, spec.root.select("provisioner"))),
+        Kind::PersistentVolume => places.push((Usage::Driver, spec.root.select("spec.csi.driver"))),
         _ => {}
     }
     if let Some(template) = spec.pod_template() {
-        places.push((Sort::NodeLabel, template.select("spec.nodeSelector.*")));
-        places.push((Sort::Driver, template.select("spec.volumes.*.csi.driver")));
+        places.push((Usage::NodeLabel, template.select("spec.nodeSelector.*")));
+        places.push((Usage::Driver, template.select("spec.volumes.*.csi.driver")));
         if spec.id.kind != Kind::Pod {
-            places.push((Sort::Annotation, template.select("metadata.annotations.*")));
-            places.push((Sort::Label, template.select("metadata.labels.*")));
+            places.push((Usage::Annotation, template.select("metadata.annotations.*")));
+            places.push((Usage::Label, template.select("metadata.labels.*")));
         }
     }
-    let all = places.into_iter().flat_map(|(sort, nodes)| nodes.into_iter().map(move |field| (sort, field)));
-    all.filter_map(|(sort, field)| Some((sort, field, if sort.is_key() { field.key.as_str() } else { field.text()? }))).collect()
+    let all = places.into_iter().flat_map(|(usage, nodes)| nodes.into_iter().map(move |field| (usage, field)));
+    all.filter_map(|(usage, field)| Some((usage, field, if usage.is_key() { field.key.as_str() } else { field.text()? }))).collect()
 }
 
 /// The well-known name that this one is a typo of.
-fn meant(sort: Sort, name: &str) -> Option<&'static str> {
-    if sort.known().contains(&name) || is_placeholder(name) {
+fn meant(usage: Usage, name: &str) -> Option<&'static str> {
+    if usage.known().contains(&name) || is_placeholder(name) {
         return None;
     }
-    sort.known().iter().copied().filter(|known| is_typo(name, known)).min_by_key(|known| edit_distance(name, known))
+    usage.known().iter().copied().filter(|known| is_typo(name, known)).min_by_key(|known| edit_distance(name, known))
 }
 
 /// Compares word by word, because real names often differ in a short word or a number: `ebs` and `efs`, `nginx` and `nginx2`.
@@ -172,14 +172,14 @@ fn is_same_word(written: &str, right: &str) -> bool {
     }
 }
 
-fn finding(spec: &Spec, sort: Sort, field: &Node, name: &str, right: &str) -> Finding {
-    let (what, why) = sort.wording();
-    let edit = if sort.is_key() { Edit::rename(spec, field, right) } else { Edit::set(spec, field, right) };
-    let step = match sort {
-        Sort::IngressClass => command!("kubectl get ingressclasses").step(phrase!("which classes exist", "存在哪些类")),
-        Sort::Driver => command!("kubectl get csidrivers").step(phrase!("which drivers are installed", "安装了哪些驱动")),
-        Sort::NodeLabel => command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签")),
-        Sort::Annotation | Sort::Label => describe(&spec.id, phrase!("its labels and annotations", "它的标签和注解")),
+fn finding(spec: &Spec, usage: Usage, field: &Node, name: &str, right: &str) -> Finding {
+    let (what, why) = usage.wording();
+    let edit = if usage.is_key() { Edit::rename(spec, field, right) } else { Edit::set(spec, field, right) };
+    let step = match usage {
+        Usage::IngressClass => command!("kubectl get ingressclasses").step(phrase!("which classes exist", "存在哪些类")),
+        Usage::Driver => command!("kubectl get csidrivers").step(phrase!("which drivers are installed", "安装了哪些驱动")),
+        Usage::NodeLabel => command!("kubectl get nodes --show-labels").step(phrase!("which labels the nodes have", "节点有哪些标签")),
+        Usage::Annotation | Usage::Label => describe(&spec.id, phrase!("its labels and annotations", "它的标签和注解")),
     };
     Finding::warning(phrase!(
         "The {what} {name} of {object} is probably a typo for {right}",

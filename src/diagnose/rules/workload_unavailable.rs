@@ -90,7 +90,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     let down = cluster.nodes.values().filter(|node| node.is_ready() == Some(false)).count() as u64;
     let of_node = if it.id.kind == Kind::DaemonSet { wanted - ready <= down } else { down > 0 };
     let stuck = it.condition("Progressing").is_some_and(|it| it.reason == "ProgressDeadlineExceeded")
-        || cluster.messages.iter().any(|said| said.text.contains(&format!("deployment \"{}\"", it.id.name)));
+        || cluster.messages.iter().any(|message| message.text.contains(&format!("deployment \"{}\"", it.id.name)));
     if !old || rolling || of_node || stuck {
         return None;
     }
@@ -108,7 +108,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     let listed = pods.first().copied().filter(|_| enough);
     let refused =
         refused(cluster, &[""]).iter().any(|refused| refused.workload.name == it.id.name && refused.workload.namespace == it.id.namespace);
-    let told = cluster.events.iter().any(|event| {
+    let has_event = cluster.events.iter().any(|event| {
         event.kind == "Warning"
             && event.object.as_ref().is_some_and(|id| {
                 id.kind == Kind::Pod
@@ -117,7 +117,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
                     && owns(it, &Pod::new(id.clone()))
             })
     });
-    if refused || told {
+    if refused || has_event {
         return None;
     }
     // The names of its pods cut off a long name, so they cannot be assigned.

@@ -111,7 +111,7 @@ fn kubelet(report: &Report, node: &str, of_node: Health) -> Card {
         Some(Trouble::Silent) => (Health::Broken, Some(text!("stopped reporting", "已停止上报"))),
         Some(Trouble::Network | Trouble::NetworkAgent) => (Health::Look, Some(text!("no pod network", "没有 Pod 网络"))),
         Some(Trouble::Runtime) => (Health::Look, Some(text!("runtime not responding", "容器运行时无响应"))),
-        Some(Trouble::Untold) => (Health::Look, Some(text!("no healthy status", "未上报健康状态"))),
+        Some(Trouble::Unknown) => (Health::Look, Some(text!("no healthy status", "未上报健康状态"))),
         None if of_node == Health::Broken => (Health::Look, None),
         None => (Health::Ok, None),
     };

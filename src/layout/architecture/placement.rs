@@ -36,8 +36,8 @@ pub struct Placed {
 
 /// The node of a pod: from its row, else, for a static pod, from the end of its name.
 pub fn node_of(pod: &Pod, names: &Set<String>) -> Option<String> {
-    let told = pod.node.as_ref().map(|it| it.value.as_str()).filter(|it| !it.is_empty() && *it != "<none>");
-    if let Some(node) = told {
+    let listed_node = pod.node.as_ref().map(|it| it.value.as_str()).filter(|it| !it.is_empty() && *it != "<none>");
+    if let Some(node) = listed_node {
         return Some(node.to_owned());
     }
     let is_static = pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);

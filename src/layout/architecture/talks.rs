@@ -23,8 +23,8 @@ pub fn set_edge_purposes(cluster: &Cluster, scene: &mut Scene) {
                 (EdgePurpose::Agree, port(cluster, objects(from), &["listen-peer-urls", "initial-advertise-peer-urls"]), "2380")
             }
             (from, to) => {
-                let asked = port(cluster, objects(from), &["etcd-servers"]);
-                (EdgePurpose::Store, asked.or_else(|| port(cluster, objects(to), &["listen-client-urls", "advertise-client-urls"])), "2379")
+                let configured = port(cluster, objects(from), &["etcd-servers"]);
+                (EdgePurpose::Store, configured.or_else(|| port(cluster, objects(to), &["listen-client-urls", "advertise-client-urls"])), "2379")
             }
         };
         edge.purpose = Some(Caption::Talks { what, told: told.is_some(), port: told.unwrap_or_else(|| default.to_owned()) });

@@ -30,7 +30,7 @@ pub(super) fn is_infrastructure(pod: &Pod) -> bool {
 }
 
 fn is_in_control_plane(cluster: &Cluster, pod: &Pod, role: Role) -> bool {
-    role.is_core() && cluster.topology.control_plane.iter().any(|it| it.presence(role).and_then(|it| it.pod()) == Some(&pod.id))
+    role.is_core() && cluster.topology.control_plane.iter().any(|it| it.presence(role).and_then(|presence| presence.pod()) == Some(&pod.id))
 }
 
 /// The band.
@@ -68,13 +68,13 @@ impl AddOns {
         };
         let mut cards: Vec<(Option<usize>, Card)> = products.into_iter().filter_map(card).collect();
         cards.sort_by_key(|(rank, card)| (rank.unwrap_or(usize::MAX), Reverse(card.health.max(Health::Unknown))));
-        let most = cards.len().div_ceil(4).min(MAX_ROWS);
+        let max_level = cards.len().div_ceil(4).min(MAX_ROWS);
         let touched = cards.iter().filter(|(rank, _)| rank.is_some()).count();
         let wants = Wants {
             forced: if focus.is_opened(&group("services", "+")) { cards.len() } else { 0 },
             needed: cards.first().and_then(|(rank, _)| *rank).map(|rank| (usize::from(rank == 0 || touched > 3), rank)),
             useful: usize::from(touched > 0),
-            most,
+            max_level,
         };
         Self { cards: cards.into_iter().map(|(_, card)| card).collect(), wants }
     }

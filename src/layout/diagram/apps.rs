@@ -109,7 +109,7 @@ impl Apps {
 
         let lines = plan.lines;
         let behind = all.iter_mut().take(MAX_OPEN).flat_map(|it| std::mem::take(&mut it.behind)).collect();
-        Self { wants: Wants { forced, needed, useful, most: lines.len() }, namespaces: all, lines, behind }
+        Self { wants: Wants { forced, needed, useful, max_level: lines.len() }, namespaces: all, lines, behind }
     }
 
     /// The references between the objects that were drawn.

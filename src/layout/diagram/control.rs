@@ -85,12 +85,12 @@ impl ControlPlane {
             (None, 0) => None,
             (None, _) => Some((1, 0)),
         };
-        let most = if members.is_empty() { usize::from(entry.is_some()) } else { 3 };
+        let max_level = if members.is_empty() { usize::from(entry.is_some()) } else { 3 };
         let wants = Wants {
-            forced: if focus.is_opened(&group("control-plane", "+")) { most } else { 0 },
-            needed: needed.or(focus.is_empty().then_some((1, usize::MAX))).map(|(level, rank)| (level.min(most), rank)),
-            useful: if needed.is_some() { most.min(2) } else { 0 },
-            most,
+            forced: if focus.is_opened(&group("control-plane", "+")) { max_level } else { 0 },
+            needed: needed.or(focus.is_empty().then_some((1, usize::MAX))).map(|(level, rank)| (level.min(max_level), rank)),
+            useful: if needed.is_some() { max_level.min(2) } else { 0 },
+            max_level,
         };
         let (is_stacked, agents_first) = (topology.etcd == EtcdLayout::Stacked, (core.is_none() || is_overview) && agents > 0);
         Self { entry, members, quorum, strip, is_stacked, etcd_address: etcd_address(report), agents_first, wants }

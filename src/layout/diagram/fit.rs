@@ -26,7 +26,7 @@ pub(super) trait Band {
         Wants::default()
     }
 
-    /// The number of levels above [`Wants::most`]. They only use room that is left over when every band is complete.
+    /// The number of levels above [`Wants::max_level`]. They only use room that is left over when every band is complete.
     fn spare_levels(&self) -> usize {
         0
     }
@@ -42,7 +42,7 @@ pub(super) struct Wants {
     /// What makes the band informative.
     pub useful: usize,
     /// The highest level.
-    pub most: usize,
+    pub max_level: usize,
 }
 
 /// The bands from top to bottom, with their levels.
@@ -95,19 +95,19 @@ impl<'a> Stack<'a> {
             stack.raise(at, level);
         }
         stack.raise_in_turn(&wants.iter().map(|it| it.useful).collect::<Vec<_>>());
-        stack.raise_in_turn(&wants.iter().map(|it| it.most).collect::<Vec<_>>());
+        stack.raise_in_turn(&wants.iter().map(|it| it.max_level).collect::<Vec<_>>());
         if room.h.is_finite() && stack.is_complete() {
-            stack.raise_in_turn(&bands.iter().map(|it| it.wants().most + it.spare_levels()).collect::<Vec<_>>());
+            stack.raise_in_turn(&bands.iter().map(|it| it.wants().max_level + it.spare_levels()).collect::<Vec<_>>());
         }
         stack
     }
 
     fn unused_levels(&self) -> usize {
-        self.bands.iter().zip(&self.levels).map(|(band, level)| (band.wants().most + band.spare_levels()).saturating_sub(*level)).sum()
+        self.bands.iter().zip(&self.levels).map(|(band, level)| (band.wants().max_level + band.spare_levels()).saturating_sub(*level)).sum()
     }
 
     fn is_complete(&self) -> bool {
-        self.left_out.is_empty() && self.bands.iter().zip(&self.levels).all(|(band, level)| *level >= band.wants().most)
+        self.left_out.is_empty() && self.bands.iter().zip(&self.levels).all(|(band, level)| *level >= band.wants().max_level)
     }
 
     fn raise(&mut self, band: usize, limit: usize) {

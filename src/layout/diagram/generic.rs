@@ -229,7 +229,7 @@ fn health_at(finding: &Finding, place: Whereabouts) -> Health {
 
 impl Band for Area<'_> {
     fn wants(&self) -> Wants {
-        Wants { most: 1, ..Wants::default() }
+        Wants { max_level: 1, ..Wants::default() }
     }
 
     fn draw(&self, level: usize, width: f32) -> Canvas {

@@ -185,7 +185,7 @@ impl Machines {
         });
         let panels: Vec<Machine> = cards.iter().take(MAX_PANELS).map(|(name, _)| on_nodes.machine(report, focus, name)).collect();
         let name = if members.is_empty() { phrase!("Nodes", "节点") } else { phrase!("Worker nodes", "工作节点") };
-        let most = match panels.len() {
+        let max_level = match panels.len() {
             0 => 0,
             n @ ..=MAX_DETAILED => n.div_ceil(4) + 1,
             n => n.div_ceil(4).min(4),
@@ -202,7 +202,7 @@ impl Machines {
             panels,
             cards,
             title: Card::new(group("nodes", ""), vec![words(name)]),
-            wants: Wants { forced, needed, useful: most.min(1), most },
+            wants: Wants { forced, needed, useful: max_level.min(1), max_level },
         }
     }
 
@@ -252,7 +252,7 @@ impl Band for Machines {
         let band = canvas.add(None, area, Shape::Band, &self.title);
         let inner = width - 2.0 * PAD;
         let columns = per_row(inner, MIN_PANEL).min(self.panels.len());
-        let all_agents = self.cards.len() <= MAX_DETAILED && level >= self.wants.most;
+        let all_agents = self.cards.len() <= MAX_DETAILED && level >= self.wants.max_level;
         let rows = if all_agents { usize::MAX } else { level };
         let (mut y, mut shown) = (HEADING, 0);
         for row in self.panels.chunks(columns).take(rows) {

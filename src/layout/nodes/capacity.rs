@@ -35,17 +35,17 @@ pub fn meters(report: &Ranked<'_>, node: &Node) -> Vec<Meter> {
 }
 
 fn meter(report: &Ranked<'_>, node: &Node, resource: &'static str) -> Option<Meter> {
-    let most = allocatable(node, resource).filter(|it| *it > 0)?;
-    let have = if resource == "pods" { running(report, node) } else { requested_on_node(&report.cluster, &node.id.name, resource) };
+    let capacity = allocatable(node, resource).filter(|it| *it > 0)?;
+    let requested = if resource == "pods" { running(report, node) } else { requested_on_node(&report.cluster, &node.id.name, resource) };
     // `describe` has already added up the requests.
-    let told = || node.fields.get(format!("status.allocated.{resource}").as_str()).and_then(|it| milli(&it.value));
-    let have = have.or_else(told)?;
-    let permille = u32::try_from(i128::from(have) * 1000 / i128::from(most)).unwrap_or(u32::MAX);
+    let allocated = || node.fields.get(format!("status.allocated.{resource}").as_str()).and_then(|it| milli(&it.value));
+    let requested = requested.or_else(allocated)?;
+    let permille = u32::try_from(i128::from(requested) * 1000 / i128::from(capacity)).unwrap_or(u32::MAX);
     let whole = |it: i64| u32::try_from(it / 1000).unwrap_or(u32::MAX);
     let caption = match resource {
         "cpu" => Caption::CpuRequests(permille / 10),
         "memory" => Caption::MemoryRequests(permille / 10),
-        _ => Caption::PodsOf(whole(have), whole(most)),
+        _ => Caption::PodsOf(whole(requested), whole(capacity)),
     };
     Some(Meter { resource, permille, caption })
 }

@@ -54,10 +54,10 @@ pub fn node_tile(report: &Ranked<'_>, name: &str, pods: &[&Pod], rich: bool) -> 
             }
         }
     }
-    let told = lines.len();
+    let line_count = lines.len();
     card.captions.extend(lines);
     card.captions.extend(meters.iter().map(|it| it.caption.clone()));
-    Tile { card, lines: told, meters, cells }
+    Tile { card, lines: line_count, meters, cells }
 }
 
 /// A square for each pod, and how many are ready.

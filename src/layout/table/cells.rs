@@ -16,14 +16,14 @@ use crate::model::pod::Pod;
 use crate::model::quantity::format_quantity;
 use crate::model::query::node_fit::{allocatable, requested_on_node};
 
-const OF_PODS: [&str; 7] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "NODE"];
-const OF_NODES: [&str; 9] = ["NAME", "STATUS", "ROLES", "VERSION", "INTERNAL-IP", "PODS", "CPU REQUESTS", "MEMORY REQUESTS", "AGE"];
+const POD_COLUMNS: [&str; 7] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "NODE"];
+const NODE_COLUMNS: [&str; 9] = ["NAME", "STATUS", "ROLES", "VERSION", "INTERNAL-IP", "PODS", "CPU REQUESTS", "MEMORY REQUESTS", "AGE"];
 /// Objects whose fields and cells tell which columns there are, and how wide.
-const SAMPLE: usize = 1_000;
+const SAMPLE_SIZE: usize = 1_000;
 /// More columns than this are for `describe`.
-const MOST: usize = 8;
+const MAX_COLUMNS: usize = 8;
 /// The widest column, in letters.
-const WIDEST: usize = 44;
+const MAX_COLUMN_CHARS: usize = 44;
 
 /// One object.
 pub enum Item<'a> {
@@ -70,40 +70,40 @@ pub fn item<'a>(cluster: &'a Cluster, kind: &Kind, at: usize) -> Option<Item<'a>
 /// The columns of a kind, as wide as their cells.
 pub fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column> {
     let titles: Vec<String> = match kind {
-        Kind::Pod => OF_PODS.map(str::to_owned).to_vec(),
-        Kind::Node => OF_NODES.map(str::to_owned).to_vec(),
-        _ => of_others(items),
+        Kind::Pod => POD_COLUMNS.map(str::to_owned).to_vec(),
+        Kind::Node => NODE_COLUMNS.map(str::to_owned).to_vec(),
+        _ => generic_columns(items),
     };
     let column = |title: String| {
-        let letters = items.iter().take(SAMPLE).map(|it| it.cell(cluster, &title).chars().count()).max().unwrap_or(0);
-        let width = letters.max(title.chars().count() + 3).min(WIDEST);
+        let letters = items.iter().take(SAMPLE_SIZE).map(|it| it.cell(cluster, &title).chars().count()).max().unwrap_or(0);
+        let width = letters.max(title.chars().count() + 3).min(MAX_COLUMN_CHARS);
         Column { title, width: u32::try_from(width).unwrap_or(0) }
     };
     // A column that is empty throughout says nothing.
-    let said = |it: &Column| it.title == "NAME" || items.iter().take(SAMPLE).any(|item| !item.cell(cluster, &it.title).is_empty());
-    titles.into_iter().map(column).filter(said).collect()
+    let has_values = |it: &Column| it.title == "NAME" || items.iter().take(SAMPLE_SIZE).any(|item| !item.cell(cluster, &it.title).is_empty());
+    titles.into_iter().map(column).filter(has_values).collect()
 }
 
 /// What was printed of them: headings of tables, else keys of descriptions, else paths of objects; what most of them have.
-fn of_others(items: &[Item<'_>]) -> Vec<String> {
+fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for item in items.iter().take(SAMPLE) {
+    for item in items.iter().take(SAMPLE_SIZE) {
         let Item::Other(it) = item else { continue };
         for name in it.fields.keys() {
             *counts.entry(name.as_str()).or_default() += 1;
         }
     }
-    let sort = |name: &str| match name.contains('.') {
+    let priority = |name: &str| match name.contains('.') {
         _ if !name.contains(|c: char| c.is_lowercase() || c == '.') => 0,
         false => 1,
         true => 2 + usize::from(name.starts_with("metadata.")),
     };
-    let best = counts.keys().map(|name| sort(name)).min().unwrap_or(0);
+    let best = counts.keys().map(|name| priority(name)).min().unwrap_or(0);
     let own = |name: &str| !matches!(name, "NAME" | "NAMESPACE" | "Name" | "Namespace" | "metadata.name" | "metadata.namespace");
     let mut names: Vec<(usize, &str)> =
-        counts.iter().filter(|(name, _)| sort(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
+        counts.iter().filter(|(name, _)| priority(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
     names.sort();
-    names.truncate(MOST);
+    names.truncate(MAX_COLUMNS);
     // AGE ends a row, as kubectl has it.
     names.sort_by_key(|(_, name)| *name == "AGE");
     ["NAMESPACE", "NAME"].into_iter().chain(names.into_iter().map(|(_, name)| name)).map(str::to_owned).collect()
@@ -150,37 +150,37 @@ impl Item<'_> {
         match (title, self) {
             ("NAME", _) => self.id().name.clone(),
             ("NAMESPACE", _) => self.id().namespace.clone().unwrap_or_default(),
-            (_, Self::Pod(it)) => of_a_pod(it, title),
-            (_, Self::Node(it)) => of_a_node(cluster, it, title),
+            (_, Self::Pod(it)) => pod_cell(it, title),
+            (_, Self::Node(it)) => node_cell(cluster, it, title),
             (_, Self::Other(it)) => it.fields.get(title).map(|it| it.value.clone()).unwrap_or_default(),
         }
     }
 
     /// Whether any of its texts is what is looked for.
-    pub fn matches(&self, mut looks: impl FnMut(&str) -> bool) -> bool {
+    pub fn matches(&self, mut is_match: impl FnMut(&str) -> bool) -> bool {
         let id = self.id();
-        if looks(&id.name) || id.namespace.as_deref().is_some_and(&mut looks) {
+        if is_match(&id.name) || id.namespace.as_deref().is_some_and(&mut is_match) {
             return true;
         }
-        let labelled = |labels: &Map<String, String>, looks: &mut dyn FnMut(&str) -> bool| {
-            labels.iter().any(|(key, value)| looks(key) || looks(value) || looks(&format!("{key}={value}")))
+        let labelled = |labels: &Map<String, String>, is_match: &mut dyn FnMut(&str) -> bool| {
+            labels.iter().any(|(key, value)| is_match(key) || is_match(value) || is_match(&format!("{key}={value}")))
         };
         match self {
             Self::Pod(it) => {
                 let texts = [&it.status, &it.node, &it.ip].into_iter().flatten();
                 let images = it.containers.iter().filter_map(|it| it.image.as_ref());
-                texts.chain(images).any(|it| looks(&it.value)) || labelled(&it.labels, &mut looks)
+                texts.chain(images).any(|it| is_match(&it.value)) || labelled(&it.labels, &mut is_match)
             }
             Self::Node(it) => {
                 let texts = [&it.status, &it.version, &it.internal_ip, &it.os_image, &it.runtime].into_iter().flatten();
-                texts.into_iter().any(|it| looks(&it.value)) || it.roles.iter().any(|it| looks(it)) || labelled(&it.labels, &mut looks)
+                texts.into_iter().any(|it| is_match(&it.value)) || it.roles.iter().any(|it| is_match(it)) || labelled(&it.labels, &mut is_match)
             }
-            Self::Other(it) => it.fields.values().any(|it| looks(&it.value)),
+            Self::Other(it) => it.fields.values().any(|it| is_match(&it.value)),
         }
     }
 }
 
-fn of_a_pod(pod: &Pod, title: &str) -> String {
+fn pod_cell(pod: &Pod, title: &str) -> String {
     let cell = match title {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
         "STATUS" => pod.status.as_ref().map(|it| it.value.clone()),
@@ -194,7 +194,7 @@ fn of_a_pod(pod: &Pod, title: &str) -> String {
     cell.unwrap_or_default()
 }
 
-fn of_a_node(cluster: &Cluster, node: &Node, title: &str) -> String {
+fn node_cell(cluster: &Cluster, node: &Node, title: &str) -> String {
     let name = node.id.name.as_str();
     let requests = |resource: &str| {
         let used = format_quantity(resource, requested_on_node(cluster, name, resource)?);

@@ -11,11 +11,11 @@ const STEPS: [i64; 22] =
 /// Boundaries between sections.
 const BREAKS: [i64; 12] = [0, 60, 300, 900, 3_600, 4 * 3_600, 12 * 3_600, 2 * DAY, 10 * DAY, 60 * DAY, 365 * DAY, 1_825 * DAY];
 /// Minimum width of a section, so that a tick's label fits.
-const NARROWEST: f32 = 72.0;
+const MIN_SECTION_WIDTH: f32 = 72.0;
 /// Minimum number of ticks.
-const FEWEST: usize = 6;
+const MIN_TICKS: usize = 6;
 /// Maximum number of ticks on a single scale.
-const TICKS: i64 = 9;
+const MAX_TICKS: i64 = 9;
 
 /// The axis of one picture.
 pub struct Axis {
@@ -37,11 +37,11 @@ impl Axis {
         let longest = agos.last().copied().unwrap_or(0).max(5);
         let newer = agos.get(agos.len() / 4).copied().unwrap_or(0);
         // If the newest quarter were within one tick of the end, it would be too dense.
-        if longest > 600 && newer * TICKS < longest { Self::uneven(&agos, longest) } else { Self::even(longest) }
+        if longest > 600 && newer * MAX_TICKS < longest { Self::uneven(&agos, longest) } else { Self::even(longest) }
     }
 
     fn even(longest: i64) -> Self {
-        let step = STEPS.into_iter().find(|it| longest <= it * TICKS).unwrap_or_else(|| (longest / TICKS / (30 * DAY) + 1) * 30 * DAY);
+        let step = STEPS.into_iter().find(|it| longest <= it * MAX_TICKS).unwrap_or_else(|| (longest / MAX_TICKS / (30 * DAY) + 1) * 30 * DAY);
         let count = longest.div_euclid(step) + 1;
         let ticks: Vec<i64> = (0..=count).map(|it| it * step).collect();
         Self { knots: vec![(0, WIDTH), (count * step, 0.0)], ticks, uneven: false, fine: step < 60 }
@@ -55,7 +55,7 @@ impl Axis {
         let mut at = 1;
         while at + 1 < breaks.len() {
             let empty = |from: usize, to: usize| matches!((breaks.get(from), breaks.get(to)), (Some(a), Some(b)) if count(*a, *b) == 0);
-            if breaks.len() > FEWEST && empty(at - 1, at) && empty(at, at + 1) {
+            if breaks.len() > MIN_TICKS && empty(at - 1, at) && empty(at, at + 1) {
                 breaks.remove(at);
             } else {
                 at += 1;
@@ -64,8 +64,8 @@ impl Axis {
         let weight = |(from, to): (i64, i64)| (count(from, to).min(30) as f32).sqrt();
         let sections: Vec<(i64, i64)> = breaks.iter().copied().zip(breaks.iter().copied().skip(1)).collect();
         let all: f32 = sections.iter().map(|it| weight(*it)).sum::<f32>().max(1.0);
-        let spare = (WIDTH - NARROWEST * sections.len() as f32).max(0.0);
-        let least = NARROWEST.min(WIDTH / sections.len().max(1) as f32);
+        let spare = (WIDTH - MIN_SECTION_WIDTH * sections.len() as f32).max(0.0);
+        let least = MIN_SECTION_WIDTH.min(WIDTH / sections.len().max(1) as f32);
         let mut x = WIDTH;
         let mut knots = vec![(0, WIDTH)];
         for section in sections {

@@ -18,7 +18,7 @@ use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of lanes.
-const CAP: usize = 60;
+const MAX_LANES: usize = 60;
 
 /// One object and what happened to it.
 pub struct Lane {
@@ -40,18 +40,18 @@ impl Lane {
         let detail = id.namespace.as_ref().map_or_else(|| kind.to_owned(), |namespace| format!("{kind} · {namespace}"));
         let part = if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
         let health = self.moments.iter().map(|it| marks::health(it.grade)).max().unwrap_or_default();
-        Card { health, objects: vec![id.clone()], ..Card::new(part, vec![Caption::Name(fitting(&id.name)), Caption::Verbatim(detail)]) }
+        Card { health, objects: vec![id.clone()], ..Card::new(part, vec![Caption::Name(shorten_name(&id.name)), Caption::Verbatim(detail)]) }
     }
 }
 
 /// A long name keeps its end, which distinguishes it from other pods.
-fn fitting(name: &str) -> String {
-    const MOST: usize = 31;
+fn shorten_name(name: &str) -> String {
+    const MAX_CHARS: usize = 31;
     let letters: Vec<char> = name.chars().collect();
-    if letters.len() <= MOST || mono_ems(name) <= 19.0 {
+    if letters.len() <= MAX_CHARS || mono_ems(name) <= 19.0 {
         return name.to_owned();
     }
-    let head: String = letters.iter().take(MOST - 12).collect();
+    let head: String = letters.iter().take(MAX_CHARS - 12).collect();
     let tail: String = letters.iter().skip(letters.len() - 11).collect();
     format!("{head}…{tail}")
 }
@@ -70,17 +70,17 @@ pub fn lanes(report: &Report, request: &LayoutRequest) -> (Vec<Lane>, u32) {
         })
         .collect();
     ranked.sort_by(|a, b| a.0.cmp(&b.0));
-    let more = ranked.len().saturating_sub(CAP);
-    ranked.truncate(CAP);
+    let more = ranked.len().saturating_sub(MAX_LANES);
+    ranked.truncate(MAX_LANES);
     (ranked.into_iter().map(|(_, lane)| lane).collect(), u32::try_from(more).unwrap_or(u32::MAX))
 }
 
 /// The objects of incidents, in the order of cause and effect. If a finding is about hundreds of objects, only a few are used.
 fn places(report: &Report) -> BTreeMap<ObjectRef, usize> {
-    const ALSO: usize = 6;
+    const MAX_OTHER_OBJECTS: usize = 6;
     let mut places = BTreeMap::new();
     for finding in (0..report.diagnosis.incidents.len()).flat_map(|incident| findings(report, incident)) {
-        for object in std::iter::once(&finding.subject).chain(finding.also.iter().take(ALSO)) {
+        for object in std::iter::once(&finding.subject).chain(finding.also.iter().take(MAX_OTHER_OBJECTS)) {
             let next = places.len();
             places.entry(object.clone()).or_insert(next);
         }

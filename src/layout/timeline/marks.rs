@@ -13,9 +13,9 @@ pub const SIZE: f32 = 16.0;
 /// Distance between rows of marks in a lane.
 pub const TRACK: f32 = 20.0;
 /// Maximum rows of time spans in a lane; further ones are merged into the last.
-const SPANS: usize = 3;
+const MAX_SPAN_ROWS: usize = 3;
 /// Shorter spans are drawn as points.
-const SHORTEST: f32 = 20.0;
+const MIN_SPAN_WIDTH: f32 = 20.0;
 
 /// A mark in its lane.
 pub struct Mark {
@@ -46,7 +46,7 @@ struct Group<'a> {
 /// The marks in an object's lane, sorted by time.
 pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) -> Vec<Mark> {
     let place = |at: Stamp| axis.x(end.0 - at.0);
-    let long = |it: &&Moment| place(it.to) - place(it.from) >= SHORTEST;
+    let long = |it: &&Moment| place(it.to) - place(it.from) >= MIN_SPAN_WIDTH;
     let (spans, mut points): (Vec<&Moment>, Vec<&Moment>) = moments.iter().partition(long);
     points.sort_by(|a, b| a.to.cmp(&b.to));
     let mut heaps: Vec<Group<'_>> = Vec::new();
@@ -70,7 +70,7 @@ pub fn marks(object: &ObjectRef, moments: &[Moment], axis: &Axis, end: Stamp) ->
         let free = |row: &&mut Vec<Group<'_>>| row.last().is_none_or(|last| last.right + SIZE <= x);
         if let Some(row) = rows.iter_mut().find(free) {
             row.push(Group { x, right, of: vec![moment] });
-        } else if rows.len() < SPANS {
+        } else if rows.len() < MAX_SPAN_ROWS {
             rows.push(vec![Group { x, right, of: vec![moment] }]);
         } else if let Some(last) = rows.last_mut().and_then(|row| row.last_mut()) {
             last.right = last.right.max(right);

@@ -16,7 +16,7 @@ use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of lines. More would hide the marks.
-const CAP: usize = 4;
+const MAX_SIGNS: usize = 4;
 
 /// The first sign of an incident.
 pub struct Sign {
@@ -29,15 +29,15 @@ pub struct Sign {
 /// The first signs of the worst incidents, sorted by time.
 pub fn signs(report: &Report, lanes: &[Lane]) -> Vec<Sign> {
     let mut signs: Vec<Sign> = Vec::new();
-    for (incident, told) in report.diagnosis.incidents.iter().enumerate() {
+    for (incident, details) in report.diagnosis.incidents.iter().enumerate() {
         let findings = findings(report, incident);
         let of = |lane: &&Lane| findings.iter().any(|it| it.subject == lane.id || it.also.contains(&lane.id));
         let moments = lanes.iter().filter(of).flat_map(|lane| &lane.moments).filter(|it| it.grade > Grade::Normal);
         let Some(at) = moments.map(|it| it.from).min() else { continue };
-        let health = if told.severity == Severity::Critical { Health::Broken } else { Health::Look };
-        signs.push(Sign { incident, at, headline: told.headline.clone(), health });
+        let health = if details.severity == Severity::Critical { Health::Broken } else { Health::Look };
+        signs.push(Sign { incident, at, headline: details.headline.clone(), health });
     }
-    signs.truncate(CAP);
+    signs.truncate(MAX_SIGNS);
     signs.sort_by(|a, b| a.at.cmp(&b.at));
     signs
 }

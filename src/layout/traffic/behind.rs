@@ -98,24 +98,24 @@ impl<'a> Index<'a> {
         let slices = self.slices.get(&(namespace.unwrap_or_default(), service.id.name.as_str()));
         let endpoints = find_object(self.report, Kind::Endpoints, namespace, &service.id.name);
         let mut all: Vec<&str> = Vec::new();
-        let mut told = false;
+        let mut is_known = false;
         for it in slices.into_iter().flatten().copied().chain(endpoints).chain(std::iter::once(service)) {
             let is_service = it.id.kind == Kind::Service;
             if let Some(cell) = it.field(if is_service { &["Endpoints"] } else { &["ENDPOINTS"] }) {
-                told = true;
+                is_known = true;
                 all.extend(cell.value.split([',', '\n']).filter_map(host));
             } else if !is_service {
                 let at = |path: &str| {
                     path.starts_with("subsets.") && path.contains(".addresses.") && path.rsplit('.').next() == Some("ip")
                         || path.starts_with("endpoints.") && path.contains(".addresses.")
                 };
-                told |= it.fields.contains_key("metadata.uid") || it.fields.keys().any(|path| at(path));
+                is_known |= it.fields.contains_key("metadata.uid") || it.fields.keys().any(|path| at(path));
                 all.extend(it.fields.iter().filter(|(path, _)| at(path)).map(|(_, seen)| seen.value.as_str()));
             }
         }
         all.sort();
         all.dedup();
-        told.then_some(all)
+        is_known.then_some(all)
     }
 }
 

@@ -225,8 +225,8 @@ fn link(report: &Ranked<'_>, way: &Other, backend: &Backend, paths: &mut Paths<'
         (false, false) => (Drawn::NotShown, Health::Unknown),
     };
     if !there && paths.rows.iter().all(|it| it.service.id != part) {
-        let said = (presence == Drawn::Absent).then_some(Caption::ExpectedAbsent);
-        let captions = std::iter::once(Caption::Name(backend.service.clone())).chain(said).collect();
+        let absence = (presence == Drawn::Absent).then_some(Caption::ExpectedAbsent);
+        let captions = std::iter::once(Caption::Name(backend.service.clone())).chain(absence).collect();
         let service = Card { presence, health, objects: vec![id], ..Card::new(part.clone(), captions) };
         paths.rows.push(Row { service, behind: None, pods: Vec::new() });
     }

@@ -23,7 +23,7 @@ pub fn ports(it: &Other) -> Option<String> {
 pub fn node_ports(it: &Other) -> String {
     let of_cell = it.field(&["PORT(S)"]).map(|cell| cell.value.split(',').filter_map(|it| own(it).1).collect::<Vec<_>>());
     let of_line =
-        || it.field(&["NodePort"]).map(|it| it.value.lines().filter_map(|it| it.split_whitespace().last()).map(|it| own(it).0).collect());
+        || it.field(&["NodePort"]).map(|it| it.value.lines().filter_map(|line| line.split_whitespace().last()).map(|port| own(port).0).collect());
     of_cell.or_else(of_line).unwrap_or_else(|| numbered(it, "nodePort")).join(", ")
 }
 
@@ -39,7 +39,7 @@ pub fn target(report: &Report, it: &Other) -> Option<String> {
     }
     let endpoints = find_object(report, Kind::Endpoints, it.id.namespace.as_deref(), &it.id.name)?;
     let mut all: Vec<&str> =
-        endpoints.field(&["ENDPOINTS"])?.value.split(',').filter_map(|it| it.rsplit_once(':').map(|it| it.1)).collect();
+        endpoints.field(&["ENDPOINTS"])?.value.split(',').filter_map(|it| it.rsplit_once(':').map(|parts| parts.1)).collect();
     all.dedup();
     match all.as_slice() {
         [only] if only.bytes().all(|it| it.is_ascii_digit()) => Some((*only).to_owned()),

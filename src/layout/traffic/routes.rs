@@ -70,7 +70,7 @@ pub fn backends(it: &Other) -> Option<Vec<Backend>> {
             of_api(it, "", &seen.value, &format!("{base}.port"))
         } else if path == "spec.to.name" || path == "SERVICES" {
             Backend { service: seen.value.clone(), port: String::new(), path: String::new(), missing: false }
-        } else if path == "Default backend" || path.strip_prefix("Rules.").is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit())) {
+        } else if path == "Default backend" || path.strip_prefix("Rules.").is_some_and(|it| it.bytes().all(|byte| byte.is_ascii_digit())) {
             let Some(found) = described(&seen.value) else { continue };
             found
         } else {

@@ -14,7 +14,7 @@ const LANE: f32 = 36.0;
 /// Room to the left of an owner, for the lines from autoscalers and budgets.
 const GUTTER: f32 = 16.0;
 /// Maximum ratio of an area's height to its width.
-const SLENDER: f32 = 0.9;
+const MAX_ASPECT: f32 = 0.9;
 
 /// Widths of the columns, the same in all namespaces, so that cards are aligned.
 #[derive(Clone, Copy, Debug)]
@@ -31,7 +31,7 @@ impl Widths {
         let (mut owner, mut set) = (200.0_f32, 220.0_f32);
         for tree in trees {
             let card = &tree.owner.card;
-            owner = owner.max(two_line_width(&Card { captions: said(card), ..card.clone() }));
+            owner = owner.max(two_line_width(&Card { captions: essential_captions(card), ..card.clone() }));
             for it in &tree.guards {
                 owner = owner.max(title_width(it));
             }
@@ -75,7 +75,7 @@ impl Widths {
 }
 
 /// Captions that must not be cut: the name, the kind, how many are ready, whether a rollout is in progress.
-fn said(card: &Card) -> Vec<Caption> {
+fn essential_captions(card: &Card) -> Vec<Caption> {
     let keeps = |(i, it): &(usize, &Caption)| *i < 3 || **it == Caption::Rollout;
     card.captions.iter().enumerate().filter(keeps).map(|(_, it)| it.clone()).collect()
 }
@@ -91,7 +91,7 @@ pub fn area(space: &Space, trees: Vec<Tree<'_>>, widths: Widths) -> Area {
     let widths = Widths { gutter, ..widths };
     let total: f32 = trees.iter().map(|it| (widths.height(it) + GAP) * if Widths::is_wide(it) { 2.0 } else { 1.0 }).sum();
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a small whole number from 1 on")]
-    let wanted = (total / (widths.half() * SLENDER)).sqrt().ceil().max(1.0) as usize;
+    let wanted = (total / (widths.half() * MAX_ASPECT)).sqrt().ceil().max(1.0) as usize;
     let halves = trees.iter().map(|it| 1 + usize::from(Widths::is_wide(it))).sum::<usize>();
     let columns = wanted.min(halves).min(8).max(1 + usize::from(wide));
     let columns = if wide { columns.div_ceil(2) * 2 } else { columns };

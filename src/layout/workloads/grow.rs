@@ -158,8 +158,8 @@ fn branch<'a>(
     let worst = cells.iter().map(|it| it.1).max().unwrap_or_default();
     let mut objects = vec![id.clone()];
     objects.extend(Filled::ill(&cells));
-    let told = it.listed.is_some() || it.pods.iter().any(|it| it.owner.is_some());
-    let presence = if told { Drawn::Seen } else { top.max(Drawn::Inferred) };
+    let is_seen = it.listed.is_some() || it.pods.iter().any(|it| it.owner.is_some());
+    let presence = if is_seen { Drawn::Seen } else { top.max(Drawn::Inferred) };
     let card = Card { health: object_health(report, &id, own).max(worst), presence, objects, ..Card::new(PartId::Pod(id), captions) };
     Filled { card, cells }
 }

@@ -21,8 +21,8 @@ pub fn scaler(report: &Ranked<'_>, it: &Other) -> (Card, Option<ObjectRef>) {
         most: word(&["MAXPODS", "Max replicas", "spec.maxReplicas"]),
         now: word(&["REPLICAS", "status.currentReplicas"]),
     };
-    let told = word(&["REFERENCE", "Reference"]);
-    let (kind, name) = match told.split_once('/') {
+    let reference = word(&["REFERENCE", "Reference"]);
+    let (kind, name) = match reference.split_once('/') {
         Some((kind, name)) => (kind.to_owned(), name.to_owned()),
         None => (word(&["spec.scaleTargetRef.kind"]), word(&["spec.scaleTargetRef.name"])),
     };

@@ -118,20 +118,20 @@ pub fn of_object(report: &Report, namespace: Option<&str>, kind: &Kind, name: &s
         Kind::Job => Kind::CronJob,
         _ => return Place::top(Some(kind.clone()), name, own),
     };
-    let told = listed.and_then(controller_of);
+    let controller = listed.and_then(controller_of);
     let stem = match kind {
         Kind::ReplicaSet => name.rsplit_once('-').filter(|(_, hash)| (6..=10).contains(&hash.len())),
         _ => name.rsplit_once('-').filter(|(_, run)| is_run(run)),
     };
     // An API object without an owner reference certainly has no owner.
-    let alone = told.is_none() && listed.is_some_and(|it| it.fields.contains_key("metadata.uid"));
-    let is_told = told.is_some();
-    let (kind_of_top, upper) = match (told, stem) {
+    let alone = controller.is_none() && listed.is_some_and(|it| it.fields.contains_key("metadata.uid"));
+    let has_controller = controller.is_some();
+    let (kind_of_top, upper) = match (controller, stem) {
         (Some((kind, upper)), _) => (kind, upper),
         (None, Some((stem, _))) if !alone => (top, stem),
         _ => return Place::top(Some(kind.clone()), name, own),
     };
-    let seen = is_told || find_object(report, kind_of_top.clone(), namespace, upper).is_some();
+    let seen = has_controller || find_object(report, kind_of_top.clone(), namespace, upper).is_some();
     Place::over(kind_of_top, upper, if seen { Drawn::Seen } else { Drawn::Inferred }, (kind.clone(), name))
 }
 

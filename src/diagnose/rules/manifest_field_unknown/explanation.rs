@@ -122,7 +122,7 @@ impl Search<'_> {
             }
         }
         for (name, inner) in of.fields() {
-            let child = node.and_then(|it| it.children().iter().find(|it| it.key == *name));
+            let child = node.and_then(|it| it.children().iter().find(|child| child.key == *name));
             let distance = distance + if child.is_some() { 1 } else { 2 };
             let (child, inner) = match inner.shape() {
                 Shape::List(item) => (child.and_then(|it| it.children().last()), item),

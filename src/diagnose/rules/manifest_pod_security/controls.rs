@@ -82,7 +82,7 @@ pub(super) fn restricted(workload: &Spec, minor: u32) -> Vec<Violation> {
         require("allowPrivilegeEscalation", "false", escalation, !is_linux || is_flag(escalation, "false no off"));
         require("runAsNonRoot", "true", non_root, has_user_namespace(pod) || is_flag(non_root, "true yes on"));
         let dropped = own("capabilities.drop");
-        let drops_all = dropped.is_some_and(|it| it.children().iter().any(|it| it.text() == Some("ALL")));
+        let drops_all = dropped.is_some_and(|it| it.children().iter().any(|item| item.text() == Some("ALL")));
         require("capabilities.drop", "[ALL]", dropped, !is_linux || minor < 22 || drops_all);
         require("seccompProfile.type", "RuntimeDefault", None, !is_linux || minor < 19 || inherited("seccompProfile.type").is_some());
         if is_linux && minor >= 22 {

@@ -19,7 +19,7 @@ pub(super) fn kubectl_commands(container: &Node) -> Vec<Command> {
     let items = container.select("command|args.*");
     let Some(first) = items.first() else { return Vec::new() };
     // With a kubeconfig, kubectl does not use the service account.
-    let mentions_config = |it: &Node| it.text().is_some_and(|it| it.contains("KUBECONFIG") || it.contains("kubectl config"));
+    let mentions_config = |it: &Node| it.text().is_some_and(|text| text.contains("KUBECONFIG") || text.contains("kubectl config"));
     if items.iter().copied().chain(container.select("env.*.name")).any(mentions_config) {
         return Vec::new();
     }

@@ -121,8 +121,8 @@ pub(super) fn callout(report: &Report, focus: &Focus<'_>, row: &Row) -> Option<C
     let mut cards: Vec<&Card> = row.cards().collect();
     cards.sort_by_key(|it| focus.rank(it).unwrap_or(usize::MAX));
     cards.into_iter().filter(|it| focus.rank(it).is_some()).find_map(|card| {
-        let [(asks, asked), (has, found)] = links_of(cluster, &card.objects).iter().find_map(|link| both_ends(cluster, focus, link))?;
-        let captions = vec![words(asks.phrase()), Caption::Verbatim(asked), words(has.phrase()), Caption::Verbatim(found)];
+        let [(wanted_label, wanted), (found_label, found)] = links_of(cluster, &card.objects).iter().find_map(|link| both_ends(cluster, focus, link))?;
+        let captions = vec![words(wanted_label.phrase()), Caption::Verbatim(wanted), words(found_label.phrase()), Caption::Verbatim(found)];
         let objects = card.objects.iter().take(1).cloned().collect();
         Some(Card { health: Health::Broken, objects, ..Card::new(group("callout", ""), captions) })
     })
@@ -137,15 +137,15 @@ fn both_ends(cluster: &Cluster, focus: &Focus<'_>, link: &Link) -> Option<[(Text
             let spec = graph.spec(near).or_else(|| graph.workload_of(cluster, near))?;
             let labels = spec.pod_labels().or_else(|| spec.labels())?;
             let selector = link.field.get("matchLabels").unwrap_or(&link.field);
-            let (mut asked, mut found) = (split(selector), split(labels));
+            let (mut wanted, mut found) = (split(selector), split(labels));
             // Labels on which both agree do not explain anything.
-            let same: Vec<String> = asked.iter().filter(|it| found.contains(it)).cloned().collect();
-            asked.retain(|it| !same.contains(it));
-            let has_key = |it: &String| asked.iter().any(|own| own.split('=').next() == it.split('=').next());
+            let same: Vec<String> = wanted.iter().filter(|it| found.contains(it)).cloned().collect();
+            wanted.retain(|it| !same.contains(it));
+            let has_key = |it: &String| wanted.iter().any(|own| own.split('=').next() == it.split('=').next());
             if found.iter().any(has_key) {
                 found.retain(has_key);
             }
-            [(text!("Selector", "选择器"), asked.join(", ")), (text!("Labels", "标签"), found.join(", "))]
+            [(text!("Selector", "选择器"), wanted.join(", ")), (text!("Labels", "标签"), found.join(", "))]
         }
         State::Broken(Break::NearMiss(near)) => {
             [(text!("Refers to", "引用的是"), link.wanted.name.clone()), (text!("Exists", "实际存在"), near.name.clone())]
