@@ -1,6 +1,7 @@
 //! Whether two texts are from one cluster, and which of their clusters to compare.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::compare::comparison::SameCluster;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::model::cluster::Cluster;
@@ -33,7 +34,7 @@ fn kin(one: &Cluster, other: &Cluster) -> SameCluster {
 }
 
 /// Every node that the text names, also in pods and names of static pods.
-fn nodes(cluster: &Cluster) -> Set<&str> {
+fn nodes(cluster: &Cluster) -> BTreeSet<&str> {
     let of_members = cluster.topology.control_plane.iter().map(|it| it.node.as_str());
     cluster.nodes.keys().chain(cluster.on_node.keys()).map(String::as_str).chain(of_members).collect()
 }

@@ -1,7 +1,8 @@
 //! Pairs the objects of two texts and finds the changes. Pods have new names after a rollout, so they are paired by workload.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::compare::changed::{changed, field, images, lines};
 use crate::compare::comparison::{Difference, ObjectChange, OnlyInOne, Trend};
@@ -24,13 +25,13 @@ struct Rest<'a> {
 /// The changed objects, the worse first, and those that only one text could show.
 pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference>, Vec<OnlyInOne>) {
     let mut found = Vec::new();
-    let mut unseen: Map<(bool, &Kind), (usize, Option<&str>)> = Map::new();
+    let mut unseen: BTreeMap<(bool, &Kind), (usize, Option<&str>)> = BTreeMap::new();
     for (key, mut rest) in rests(older, newer, &mut found) {
         let (kind, space, _) = key;
         // An object may exist on the other side unless a complete list omits it.
         for (in_newer, other, things) in [(true, older, &mut rest.new), (false, newer, &mut rest.old)] {
             if !things.is_empty() && other.list_of(kind, space).is_none() {
-                let slot = unseen.slot((in_newer, kind), || (0, space));
+                let slot = unseen.entry((in_newer, kind)).or_insert((0, space));
                 *slot = (slot.0 + things.len(), slot.1.filter(|it| Some(*it) == space));
                 things.clear();
             }
@@ -57,8 +58,8 @@ fn weight(it: &Difference) -> u8 {
 }
 
 /// Compares objects with the same name, and groups the others by family.
-fn rests<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> Map<Key<'a>, Rest<'a>> {
-    let mut rests: Map<Key<'a>, Rest<'a>> = Map::new();
+fn rests<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> BTreeMap<Key<'a>, Rest<'a>> {
+    let mut rests: BTreeMap<Key<'a>, Rest<'a>> = BTreeMap::new();
     for (family, old) in &older.by_family {
         let mut rest = Rest::default();
         for thing in old {
@@ -72,18 +73,12 @@ fn rests<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) ->
         }
         rests.insert(family.clone(), rest);
     }
-    let mut only_new: Vec<(Key<'a>, Vec<AnyObject<'a>>)> = Vec::new();
     for (family, new) in &newer.by_family {
         let missing = new.iter().copied().filter(|it| !older.by_name.contains_key(&newer.key(it.id()))).collect();
-        match rests.get_mut(family) {
-            Some(rest) => rest.new = missing,
-            None => only_new.push((family.clone(), missing)),
-        }
+        rests.entry(family.clone()).or_default().new = missing;
     }
-    let known = rests.into_iter().chain(only_new.into_iter().map(|(key, new)| (key, Rest { new, ..Rest::default() })));
-    let mut all: Vec<_> = known.filter(|(_, rest)| !rest.old.is_empty() || !rest.new.is_empty()).collect();
-    all.sort_by(|a, b| a.0.cmp(&b.0));
-    all.into_iter().collect()
+    rests.retain(|_, rest| !rest.old.is_empty() || !rest.new.is_empty());
+    rests
 }
 
 /// Objects of a family that appeared, vanished or were replaced.

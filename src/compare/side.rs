@@ -1,8 +1,9 @@
 //! One of two texts: its objects by name, and what it could have shown.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::span::{SourceId, Span};
 use crate::compare::kin::Judged;
 use crate::diagnose::diagnosis::Diagnosis;
@@ -71,15 +72,15 @@ pub(super) struct Side<'a> {
     /// The number of its first source.
     first: u32,
     /// The namespace of objects whose text does not name it, taken from the other text.
-    homes: Map<&'a Kind, Option<&'a str>>,
+    homes: BTreeMap<&'a Kind, Option<&'a str>>,
     /// Objects by name and by family.
-    pub by_name: Map<Key<'a>, AnyObject<'a>>,
-    pub by_family: Map<Key<'a>, Vec<AnyObject<'a>>>,
+    pub by_name: BTreeMap<Key<'a>, AnyObject<'a>>,
+    pub by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>>,
 }
 
 impl<'a> Side<'a> {
     pub fn new((cluster, diagnosis): Judged<'a>, sources: &'a [SourceReport], first: u32) -> Self {
-        let mut side = Self { cluster, diagnosis, sources, first, homes: Map::new(), by_name: Map::new(), by_family: Map::new() };
+        let mut side = Self { cluster, diagnosis, sources, first, homes: BTreeMap::new(), by_name: BTreeMap::new(), by_family: BTreeMap::new() };
         side.index();
         side
     }
@@ -91,11 +92,9 @@ impl<'a> Side<'a> {
         };
         let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = things().map(|it| (self.key(it.id()), it)).collect();
         by_name.sort_by(|a, b| a.0.cmp(&b.0));
-        let mut families: Vec<(Key<'a>, AnyObject<'a>)> = by_name.iter().map(|(_, it)| (self.family_key(it.id()), *it)).collect();
-        families.sort_by(|a, b| a.0.cmp(&b.0));
-        let mut by_family: Map<Key<'a>, Vec<AnyObject<'a>>> = Map::new();
-        for (key, thing) in families {
-            by_family.slot(key, Vec::new).push(thing);
+        let mut by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>> = BTreeMap::new();
+        for (_, thing) in &by_name {
+            by_family.entry(self.family_key(thing.id())).or_default().push(*thing);
         }
         self.by_name = by_name.into_iter().collect();
         self.by_family = by_family;
@@ -103,8 +102,8 @@ impl<'a> Side<'a> {
 
     /// Finds missing namespaces: the one in which the other text has most of these objects, if it has at least half.
     pub fn fill_namespaces(&mut self, other: &Self) {
-        let mut homes: Map<&'a Kind, Map<Option<&'a str>, usize>> = Map::new();
-        let mut homeless: Map<&'a Kind, usize> = Map::new();
+        let mut homes: BTreeMap<&'a Kind, BTreeMap<Option<&'a str>, usize>> = BTreeMap::new();
+        let mut homeless: BTreeMap<&'a Kind, usize> = BTreeMap::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
             other.by_family.keys().map(|(kind, space, name)| (*kind, name.as_str(), *space)).collect();
         places.sort();
@@ -112,11 +111,11 @@ impl<'a> Side<'a> {
             if space.is_some() || kind.namespaced() == Some(false) {
                 continue;
             }
-            *homeless.slot(kind, || 0) += 1;
+            *homeless.entry(kind).or_default() += 1;
             let from = places.partition_point(|(of, it, _)| (*of, *it) < (*kind, name.as_str()));
             let same = places.get(from..).unwrap_or_default().iter().take_while(|(of, it, _)| of == kind && it == name);
             for (_, _, home) in same {
-                *homes.slot(kind, Map::new).slot(*home, || 0) += 1;
+                *homes.entry(kind).or_default().entry(*home).or_default() += 1;
             }
         }
         for (kind, found) in &homes {

@@ -1,9 +1,9 @@
 //! How the incidents changed, causes first.
 
 use std::cmp::{Ordering, Reverse};
+use std::collections::BTreeSet;
 
 use crate::base::i18n::Phrase;
-use crate::base::order::Set;
 use crate::compare::comparison::{Chapter, Point, Trend, Turn};
 use crate::compare::side::Side;
 use crate::compare::troubles::Troubles;
@@ -26,7 +26,7 @@ struct Both<'a> {
 pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     let both = Both { older, newer, was: Troubles::new(older), is: Troubles::new(newer) };
     let mut chapters = Vec::new();
-    let mut told: Set<usize> = Set::default();
+    let mut told: BTreeSet<usize> = BTreeSet::new();
     for incident in &older.diagnosis.incidents {
         chapters.extend(both.went_on(incident, &mut told));
     }
@@ -39,7 +39,7 @@ pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
 
 impl<'a> Both<'a> {
     /// How an incident of the older text changed. Adds the findings of the newer text that it covers to `told`.
-    fn went_on(&self, incident: &'a Incident, told: &mut Set<usize>) -> Option<Chapter> {
+    fn went_on(&self, incident: &'a Incident, told: &mut BTreeSet<usize>) -> Option<Chapter> {
         let findings = |at: usize| self.older.diagnosis.findings.get(at);
         let mut points: Vec<Point> = Vec::new();
         // Objects that came back or recovered are clearer than findings that are gone.
@@ -85,7 +85,7 @@ impl<'a> Both<'a> {
     }
 
     /// An incident that the older text does not have.
-    fn began(&self, incident: &'a Incident, told: &Set<usize>) -> Option<Chapter> {
+    fn began(&self, incident: &'a Incident, told: &BTreeSet<usize>) -> Option<Chapter> {
         if incident.findings().any(|at| told.contains(&at)) {
             return None;
         }
@@ -96,7 +96,7 @@ impl<'a> Both<'a> {
     }
 
     /// How a finding of the older text changed, and whether the text names what happened to its subject.
-    fn old_point(&self, finding: &'a Finding, told: &mut Set<usize>) -> Option<(Point, bool)> {
+    fn old_point(&self, finding: &'a Finding, told: &mut BTreeSet<usize>) -> Option<(Point, bool)> {
         let before = finding.evidence.iter().next().cloned();
         let objects = finding.objects().cloned().collect();
         if let Some(at) = self.is.counterpart(finding, self.older).or_else(|| self.is.closer(finding, self.older, &self.was)) {

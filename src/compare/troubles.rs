@@ -1,8 +1,9 @@
 //! Matches the findings of two texts, and checks whether a text could have shown a finding that it lacks.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::compare::side::{AnyObject, Key, Side};
 use crate::compare::words;
 use crate::diagnose::finding::{Evidence, Finding, Severity};
@@ -12,20 +13,20 @@ use crate::report::BlockReport;
 /// The findings of a text, by rule and object.
 pub(super) struct Troubles<'a> {
     side: &'a Side<'a>,
-    by_rule: Map<(&'a str, Key<'a>), Vec<usize>>,
+    by_rule: BTreeMap<(&'a str, Key<'a>), Vec<usize>>,
     /// Warnings and critical findings by subject.
-    by_object: Map<Key<'a>, usize>,
+    by_object: BTreeMap<Key<'a>, usize>,
 }
 
 impl<'a> Troubles<'a> {
     pub fn new(side: &'a Side<'a>) -> Self {
-        let mut res = Self { side, by_rule: Map::new(), by_object: Map::new() };
+        let mut res = Self { side, by_rule: BTreeMap::new(), by_object: BTreeMap::new() };
         for (at, finding) in side.diagnosis.findings.iter().enumerate() {
             for object in finding.objects() {
-                res.by_rule.slot((&finding.rule, side.family_key(object)), Vec::new).push(at);
+                res.by_rule.entry((&finding.rule, side.family_key(object))).or_default().push(at);
             }
             if finding.severity >= Severity::Warning {
-                res.by_object.slot(side.family_key(&finding.subject), || at);
+                res.by_object.entry(side.family_key(&finding.subject)).or_insert(at);
             }
         }
         res

@@ -1,6 +1,7 @@
 //! Searches the objects of a report.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::base::strings::contains_word;
 use crate::model::cluster::{Cluster, Other};
 use crate::model::node::Node;
@@ -21,7 +22,7 @@ pub fn find(report: &Report, query: &str) -> Vec<ObjectRef> {
     }
     let Report { cluster, diagnosis, .. } = report;
     // For each word, the objects with findings of a rule that it matches.
-    let by_rule: Vec<Set<&ObjectRef>> = words
+    let by_rule: Vec<BTreeSet<&ObjectRef>> = words
         .iter()
         .map(|word| {
             let findings = diagnosis.findings.iter().filter(|it| word.asks("rule", &it.rule));

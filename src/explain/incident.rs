@@ -8,11 +8,12 @@ pub mod selection;
 mod start;
 mod way;
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::base::span::Span;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Finding, Severity, Step};
@@ -146,7 +147,7 @@ fn groups_of(cluster: &Cluster, findings: &[&Finding]) -> Vec<Group> {
     };
     if let Some(node) = node {
         let about = findings.iter().find(|it| it.subject.kind == Kind::Node);
-        let named = order::set(findings.iter().flat_map(|it| it.objects()));
+        let named: BTreeSet<_> = findings.iter().flat_map(|it| it.objects()).collect();
         let pods = named.iter().filter_map(|id| cluster.pods.get(*id)).collect();
         return nodes.into_iter().chain([node::group(cluster, node, about, pods)]).collect();
     }

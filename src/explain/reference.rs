@@ -3,11 +3,11 @@
 pub mod entry;
 pub mod terms;
 
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
-use crate::base::order::{Set, sort_by_key};
 use crate::base::strings::contains_word;
 use crate::catalogue::{Circumstances, find};
 use crate::diagnose::render::entry::texts;
@@ -142,7 +142,7 @@ pub fn topics() -> &'static [Topic] {
 
 fn gather() -> Vec<Topic> {
     let mut all = Vec::new();
-    let mut seen = Set::default();
+    let mut seen = BTreeSet::new();
     let mut add = |group: Group, id: &str, name: Phrase, names: &[&str], text: Phrase| {
         let word = slug(id);
         if seen.insert(word.clone()) {
@@ -285,7 +285,7 @@ pub fn near(query: &str) -> Vec<&'static Topic> {
         named.filter_map(|it| Some((it.keys.iter().map(distance).min()?, it))).filter(|((typos, _), _)| *typos <= allowed).collect();
     close.sort_by_key(|(distance, _)| *distance);
     let of_words = query.split_whitespace().filter(|word| word.len() > 2).take(MAX_QUERY_WORDS).filter_map(topic);
-    let mut seen = Set::default();
+    let mut seen = BTreeSet::new();
     close.into_iter().map(|(_, it)| it).chain(of_words).filter(|it| seen.insert(it.id.clone())).collect()
 }
 

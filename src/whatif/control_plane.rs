@@ -1,6 +1,7 @@
 //! The state of the control plane after a failure: etcd quorum, the API servers and their endpoint.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::node::Node;
@@ -27,7 +28,7 @@ pub struct ControlPlane<'a> {
     /// Whether kubectl's endpoint is down although API servers are still running.
     pub no_address: bool,
     /// Nodes that keep running but cannot report, because their kubelets use that endpoint.
-    pub deaf: Set<&'a str>,
+    pub deaf: BTreeSet<&'a str>,
     /// Whether the active controller manager was lost, which resets its node timers; `None` if unknown.
     pub leader_lost: Option<bool>,
 }
@@ -56,7 +57,7 @@ impl<'a> ControlPlane<'a> {
         let mut control = Self {
             quorum,
             no_address: false,
-            deaf: Set::default(),
+            deaf: BTreeSet::new(),
             leader_lost: leader::lost(cluster, "kube-controller-manager", &leads, before.iter().any(|it| leads(it))),
             servers: (before, after),
         };

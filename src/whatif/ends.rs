@@ -1,7 +1,8 @@
 //! Describes each possible outcome for the pods of a lost node.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
 use crate::model::query::pods::list_names;
@@ -31,12 +32,12 @@ pub struct Told {
 pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Told {
     let all = names(pods.iter().map(|it| it.pod));
     let holders: Vec<&str> =
-        order::set(pods.iter().filter_map(|it| it.pod.node.as_ref()).map(|it| it.value.as_str())).into_iter().collect();
+        pods.iter().filter_map(|it| it.pod.node.as_ref()).map(|it| it.value.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
     let on = list_names(holders.iter().copied());
     let plain = |what, fate| Told { what, rule: Phrase::default(), source: sources::TAINTS, act: Phrase::default(), run: Vec::new(), fate };
     match end {
         End::Moves(_) => {
-            let to = order::set(pods.iter().filter_map(|it| if let End::Moves(node) = it.end { Some(node) } else { None }));
+            let to: BTreeSet<_> = pods.iter().filter_map(|it| if let End::Moves(node) = it.end { Some(node) } else { None }).collect();
             let to = list_names(to.iter().copied());
             plain(
                 if unsure {

@@ -1,8 +1,9 @@
 //! The node controller's eviction limits. When many nodes fail at once, a network fault is more likely, so evictions slow down or stop.
 //! Source: `ComputeZoneState` and `handleDisruption` of the node lifecycle controller.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::kind::Kind;
-use crate::base::order::{Map, Set};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::node_group;
@@ -33,7 +34,7 @@ pub enum Brake {
 /// For each zone, the number of nodes and how many of them are already not ready.
 #[derive(Debug)]
 pub struct Zones {
-    zones: Map<String, (usize, usize)>,
+    zones: BTreeMap<String, (usize, usize)>,
     /// Whether all nodes are in the text.
     pub complete: bool,
 }
@@ -52,9 +53,9 @@ fn counts(node: &Node) -> bool {
 impl Zones {
     /// Counts the nodes of a cluster.
     pub fn new(cluster: &Cluster) -> Self {
-        let mut zones: Map<String, (usize, usize)> = Map::new();
+        let mut zones: BTreeMap<String, (usize, usize)> = BTreeMap::new();
         for node in cluster.nodes.values().filter(|node| counts(node)) {
-            let zone = zones.slot(zone(node), || (0, 0));
+            let zone = zones.entry(zone(node)).or_default();
             zone.0 += 1;
             zone.1 += usize::from(node.is_ready() == Some(false));
         }
@@ -62,11 +63,11 @@ impl Zones {
     }
 
     /// The limit for the zone of the first `silent` node, once all of those nodes stop reporting.
-    pub fn brake(&self, cluster: &Cluster, silent: &Set<&str>) -> Brake {
+    pub fn brake(&self, cluster: &Cluster, silent: &BTreeSet<&str>) -> Brake {
         let mut after = self.zones.clone();
         let lost: Vec<&Node> = silent.iter().filter_map(|name| cluster.nodes.get(*name)).filter(|node| counts(node)).collect();
         for node in lost.iter().filter(|node| node.is_ready() != Some(false)) {
-            after.slot(zone(node), || (1, 0)).1 += 1;
+            after.entry(zone(node)).or_insert((1, 0)).1 += 1;
         }
         if !self.complete {
             return Brake::None;

@@ -1,7 +1,8 @@
 //! The pods on lost nodes, and the outcome for each.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
@@ -94,8 +95,8 @@ pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) ->
 
 /// The workloads of some pods, each once: `shop/cart, shop/web`.
 pub fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> Phrase {
-    let all: Vec<String> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
-    some(&order::set(all.iter().map(String::as_str)).iter().copied().collect::<Vec<_>>())
+    let all: BTreeSet<String> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
+    some(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// The first names of a list, and how many more there are.

@@ -1,6 +1,6 @@
 //! Determines which workloads lose their last pod, and whether they recover on their own.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -44,7 +44,7 @@ pub struct Lost<'a> {
 /// Determines what is lost with the failed nodes.
 pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let lost = s.lost();
-    let silent: Set<&str> = lost.iter().chain(&s.control.deaf).copied().collect();
+    let silent: BTreeSet<&str> = lost.iter().chain(&s.control.deaf).copied().collect();
     let brake = if lost.is_empty() { Brake::None } else { s.known.zones.brake(s.known.cluster, &silent) };
     let mut room = Room::new(s.known, &|node| silent.contains(node) || s.drained.contains(node));
     let nodes: Vec<&str> = lost.iter().copied().collect();

@@ -1,7 +1,8 @@
 //! Scheduling rules that depend on other pods: pod affinity, anti-affinity, topology spread and host ports.
 //! Source: the scheduler's plugins `interpodaffinity`, `podtopologyspread` and `nodeports`.
 
-use crate::base::order::Map;
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -14,13 +15,13 @@ const AFFINITY: &str = "affinity.podAffinity.requiredDuringSchedulingIgnoredDuri
 const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The pods that have left their node, each with the node of its replacement, if it has one.
-pub type Moved<'a> = Map<&'a ObjectRef, Option<&'a str>>;
+pub type Moved<'a> = BTreeMap<&'a ObjectRef, Option<&'a str>>;
 
 /// The rules of all pods that were pasted as YAML or JSON.
 pub struct Neighbours<'a> {
     cluster: &'a Cluster,
     /// One pod spec for each controller or bare pod.
-    specs: Map<&'a ObjectRef, &'a Field>,
+    specs: BTreeMap<&'a ObjectRef, &'a Field>,
     /// Every required anti-affinity term, with its pod.
     repelling: Vec<(&'a Pod, &'a Field)>,
 }
@@ -50,7 +51,7 @@ impl<'a> Neighbours<'a> {
     /// Reads the rules once.
     pub fn new(cluster: &'a Cluster) -> Self {
         let objects = cluster.graph.of_kind("Pod").iter().filter(|it| it.is_editable());
-        let specs: Map<&'a ObjectRef, &'a Field> =
+        let specs: BTreeMap<&'a ObjectRef, &'a Field> =
             objects.filter_map(|it| Some((owner(cluster.pods.get(&it.id)?), it.root.get("spec")?))).collect();
         let mut repelling = Vec::new();
         for pod in cluster.pods.values() {
@@ -124,7 +125,7 @@ fn within_skew<'a>(cluster: &'a Cluster, pod: &Pod, term: &Field, taken: &[&str]
             && (term.text_at("nodeTaintsPolicy") != Some("Honor") || is_open(&node.id.name) && untolerated(pod, node).is_empty())
     };
     let nodes = cluster.nodes.values().filter(|it| counts(it));
-    let all = crate::base::order::set(nodes.filter_map(|it| domain(cluster, &it.id.name, topology_key(term))));
+    let all: BTreeSet<_> = nodes.filter_map(|it| domain(cluster, &it.id.name, topology_key(term))).collect();
     let number = |key: &str| term.text_at(key).and_then(|it| it.parse::<usize>().ok()).unwrap_or(1);
     let pods_in = |value: &str| taken.iter().filter(|it| **it == value).count();
     let fewest = if all.len() < number("minDomains") { 0 } else { all.iter().copied().map(pods_in).min().unwrap_or(0) };

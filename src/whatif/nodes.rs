@@ -1,6 +1,7 @@
 //! Describes what happens to unreachable nodes and their pods.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::diagnose::command::command;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -178,14 +179,14 @@ fn spared(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) 
 
 /// Adds one moment for each group of pods with the same toleration and outcome.
 fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Course) {
-    let mut groups: Map<(u32, u32), Vec<&Left<'_>>> = Map::new();
+    let mut groups: BTreeMap<(u32, u32), Vec<&Left<'_>>> = BTreeMap::new();
     for it in &lost.left {
-        groups.slot((it.stays, class(it.end)), Vec::new).push(it);
+        groups.entry((it.stays, class(it.end))).or_default().push(it);
     }
     // The controller evicts one node at a time.
     let pace = if lost.brake == Brake::Slow { SLOW_PACE } else { PACE };
     let later = u32::try_from(nodes.len().saturating_sub(1)).unwrap_or_default().saturating_mul(pace);
-    for ((stays, _), pods) in groups.iter() {
+    for ((stays, _), pods) in &groups {
         let (from, to) = s.known.times.deleted(*stays, s.control.leader_lost == Some(true));
         let Some(first) = pods.first() else { continue };
         let told = told(s, first.end, pods, lost.gaps.any());

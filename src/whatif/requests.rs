@@ -1,6 +1,7 @@
 //! The resources that a pod requests and that a node has free, in thousandths.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -22,7 +23,7 @@ pub fn requested(cluster: &Cluster, pod: &Pod, resource: &str) -> Option<i64> {
 }
 
 /// The other resources that a pod requests, such as GPUs.
-pub fn extended(pod: &Pod) -> Set<&str> {
+pub fn extended(pod: &Pod) -> BTreeSet<&str> {
     let paths = pod.containers.iter().flat_map(|it| it.fields.keys());
     let names = paths.filter_map(|it| it.strip_prefix("resources.requests.").or_else(|| it.strip_prefix("resources.limits.")));
     names.filter(|it| !RESOURCES.contains(it)).collect()

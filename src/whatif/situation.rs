@@ -1,5 +1,7 @@
 //! The state of the cluster before and after the failures.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::model::cluster::Cluster;
@@ -23,7 +25,7 @@ pub struct Known<'a> {
     /// The names of its nodes.
     pub nodes: Set<&'a str>,
     /// The nodes that are reserved for the control plane.
-    pub closed: Set<&'a str>,
+    pub closed: BTreeSet<&'a str>,
     /// The schedulable nodes.
     pub spots: Vec<Spot<'a>>,
     /// The scheduling rules between its pods.
@@ -64,11 +66,11 @@ pub struct Situation<'a> {
     /// What fails.
     pub failures: &'a [Failure],
     /// Nodes without power.
-    pub off: Set<&'a str>,
+    pub off: BTreeSet<&'a str>,
     /// Nodes that keep running without a network.
-    pub cut: Set<&'a str>,
+    pub cut: BTreeSet<&'a str>,
     /// Nodes that are drained.
-    pub drained: Set<&'a str>,
+    pub drained: BTreeSet<&'a str>,
     /// What is left of the control plane.
     pub control: ControlPlane<'a>,
 }
@@ -77,19 +79,19 @@ impl<'a> Situation<'a> {
     /// The cluster after these failures.
     pub fn new(known: &'a Known<'a>, failures: &'a [Failure]) -> Self {
         let named = |what| failures.iter().filter(move |it| it.what == what).map(|it| it.of.as_str());
-        let zones: Set<&str> = named(What::Zone).collect();
+        let zones: BTreeSet<&str> = named(What::Zone).collect();
         let in_zone = known.cluster.nodes.values().filter(|node| {
             let zone = if zones.is_empty() { None } else { node_group::value(node, "zone") };
             zone.is_some_and(|it| zones.contains(it.as_str()))
         });
-        let off: Set<&str> = named(What::Power).chain(in_zone.map(|node| node.id.name.as_str())).collect();
-        let cut: Set<&str> = named(What::CutOff).filter(|it| !off.contains(it)).collect();
+        let off: BTreeSet<&str> = named(What::Power).chain(in_zone.map(|node| node.id.name.as_str())).collect();
+        let cut: BTreeSet<&str> = named(What::CutOff).filter(|it| !off.contains(it)).collect();
         let control = ControlPlane::new(known, failures, &|node| off.contains(node) || cut.contains(node));
         Self { known, failures, drained: named(What::Drain).filter(|it| !off.contains(it)).collect(), off, cut, control }
     }
 
     /// The nodes that are powered off or cut off.
-    pub fn lost(&self) -> Set<&'a str> {
+    pub fn lost(&self) -> BTreeSet<&'a str> {
         self.off.iter().chain(&self.cut).copied().collect()
     }
 }

@@ -1,8 +1,10 @@
 //! What users lose when workloads go down: the sites, name resolution, and the applications that call those workloads.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
+use crate::base::order::Set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::graph::{Link, Relation};
@@ -76,7 +78,7 @@ pub struct Impact {
     /// Whether an entry point or the DNS is down, which can affect any application.
     pub is_wide: bool,
     /// The workloads that keep pods but call one that is down.
-    pub callers: Set<String>,
+    pub callers: BTreeSet<String>,
     /// A pod of each workload that users need, and the Services and routes that lead to it.
     pub objects: Vec<ObjectRef>,
 }
@@ -108,14 +110,14 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     if has_no_dns {
         sentences.push(phrase!("Applications cannot resolve names: cluster DNS is down.", "应用无法解析名称：集群 DNS 不可用。"));
     }
-    let hosts: Vec<&str> = order::set(links.iter().flat_map(|it| graph.hosts(it))).into_iter().collect();
+    let hosts: Vec<&str> = links.iter().flat_map(|it| graph.hosts(it)).collect::<BTreeSet<_>>().into_iter().collect();
     if !hosts.is_empty() {
         sentences.push(phrase!("Users get errors from {hosts}.", "用户访问 {hosts} 时会出错。", hosts = some(&hosts)));
     }
 
     let calling = links.iter().filter(|it| it.relation == Relation::Calls).filter_map(|it| graph.spec(&it.from));
     let pods = calling.filter_map(|spec| graph.pods_of(cluster, spec).next());
-    let callers = order::set(pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))));
+    let callers: BTreeSet<_> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
     let objects =
         needed.iter().map(|pod| &pod.id).chain(links.iter().map(|it| &it.from)).chain(services.iter().copied()).cloned().collect();
     Impact { sentences, is_wide: has_no_dns || !entries.is_empty(), callers, objects }

@@ -1,8 +1,9 @@
 //! The row of nodes, and a failed node with its pods: which are stuck, which were replaced and where, and which will not be.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Finding;
 use crate::diagnose::hanging::of_stateful_set;
@@ -23,7 +24,7 @@ const MOST: usize = 12;
 /// The node of a stuck pod, if several workloads are stuck on it and it is not known to be ready. Such a node is probably lost.
 pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
     let node = cluster.pods.get(id).filter(|pod| hangs(pod))?.node.as_ref()?;
-    let together = order::set(cluster.pods_on(&node.value).filter(|pod| hangs(pod)).map(workload_name));
+    let together: BTreeSet<_> = cluster.pods_on(&node.value).filter(|pod| hangs(pod)).map(workload_name).collect();
     let answers = cluster.nodes.get(&node.value).is_some_and(|it| it.is_ready() == Some(true));
     (together.len() > 1 && !answers).then_some(node.value.as_str())
 }
@@ -54,7 +55,7 @@ pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectR
         Kind::Node => Some(id.name.as_str()),
         _ => cluster.pods.get(id)?.node.as_ref().map(|it| it.value.as_str()),
     };
-    let hit = order::set(objects.filter_map(at));
+    let hit: BTreeSet<_> = objects.filter_map(at).collect();
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
     let folds = nodes.len() > MOST;
     if folds {

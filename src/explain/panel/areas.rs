@@ -1,8 +1,9 @@
 //! Explains the folded areas of the diagram by listing what is in them.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::diagnose::command::command;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
@@ -64,12 +65,12 @@ pub fn nodes(draft: &mut Draft<'_>) {
 /// All namespaces, and the objects that name none.
 pub fn namespaces(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
-    let mut all: Map<&str, Vec<&Pod>> = Map::new();
+    let mut all: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.pods.values() {
-        all.slot(pod.id.namespace.as_deref().unwrap_or_default(), Vec::new).push(pod);
+        all.entry(pod.id.namespace.as_deref().unwrap_or_default()).or_default().push(pod);
     }
     for name in cluster.others.keys().filter_map(|it| it.namespace.as_deref()) {
-        all.slot(name, Vec::new);
+        all.entry(name).or_default();
     }
     let pods: Vec<&Pod> = cluster.pods.values().collect();
     draft.title(text!("Applications", "应用"), count(cluster, &pods));
@@ -83,10 +84,10 @@ pub fn namespaces(draft: &mut Draft<'_>) {
 /// Lists the workloads, Services and other objects of a namespace.
 pub fn add_contents(draft: &mut Draft<'_>, namespace: Option<&str>) {
     let cluster = draft.cluster();
-    let mut by_workload: Map<&str, Vec<&Pod>> = Map::new();
+    let mut by_workload: BTreeMap<&str, Vec<&Pod>> = BTreeMap::new();
     for pod in cluster.pods_in(namespace) {
         let name = cluster.graph.workload_of(cluster, &pod.id).filter(|it| it.id.kind != Kind::Pod).map(|it| it.name());
-        by_workload.slot(name.unwrap_or_else(|| workload_name(pod)), Vec::new).push(pod);
+        by_workload.entry(name.unwrap_or_else(|| workload_name(pod))).or_default().push(pod);
     }
     let is_here = |kind: &Kind| kind.namespaced() != Some(false) && !matches!(kind, Kind::Cluster | Kind::Event | Kind::ReplicaSet);
     let (mut workloads, mut services, mut others) = (Vec::new(), Vec::new(), Vec::new());

@@ -1,8 +1,9 @@
 //! Builds an explanation: collects findings, evidence and steps without duplicates.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 use crate::base::span::Span;
 use crate::diagnose::command::fit;
 use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
@@ -152,7 +153,7 @@ impl<'a> Draft<'a> {
         !self.indices().is_empty()
     }
 
-    fn indices(&self) -> Set<usize> {
+    fn indices(&self) -> BTreeSet<usize> {
         let diagnosis = &self.report.diagnosis;
         let of = |(object, which): &(ObjectRef, Which)| -> Vec<usize> {
             diagnosis.findings_about(object).filter(|(_, finding)| which.takes(finding)).map(|(index, _)| index).collect()
@@ -182,7 +183,7 @@ impl<'a> Draft<'a> {
         self.explanation.evidence.extend(proof);
         self.explanation.evidence = self.one_a_line();
         let steps = own.iter().flat_map(|it| &it.next).chain(&self.steps).chain(shared.iter().flat_map(|it| &it.next));
-        let mut commands = Set::default();
+        let mut commands = BTreeSet::new();
         self.explanation.next = steps.filter(|step| commands.insert((&step.command, &step.place))).take(STEPS).cloned().collect();
         self.explanation.findings = indices.into_iter().collect();
         self.finish_inspection();
@@ -195,7 +196,7 @@ impl<'a> Draft<'a> {
         let cluster = &report.cluster;
         let Explanation { part, findings, inspection, .. } = &mut self.explanation;
         let all = findings.iter().filter_map(|at| report.diagnosis.findings.get(*at));
-        let subjects: Set<&ObjectRef> = all.filter(|it| it.severity > Severity::Info).map(|it| &it.subject).collect();
+        let subjects: BTreeSet<&ObjectRef> = all.filter(|it| it.severity > Severity::Info).map(|it| &it.subject).collect();
         if inspection.objects.is_empty() {
             inspection.objects = self.about.iter().map(|(id, _)| id.clone()).collect();
         }
@@ -229,7 +230,7 @@ impl<'a> Draft<'a> {
 
     /// The evidence without repeated lines.
     fn one_a_line(&self) -> Vec<Evidence> {
-        let mut lines = Set::default();
+        let mut lines = BTreeSet::new();
         let line = |span: Span| (span.source, span.line);
         self.explanation.evidence.iter().filter(|it| lines.insert(line(it.span))).take(LINES).cloned().collect()
     }

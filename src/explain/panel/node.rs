@@ -1,7 +1,8 @@
 //! Explains a node.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
-use crate::base::order::Map;
 use crate::diagnose::command::command;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
@@ -185,9 +186,9 @@ fn pods(draft: &mut Draft<'_>, node: &str) {
     if here.is_empty() || draft.cluster().pods.values().any(|it| it.node.is_none()) {
         return;
     }
-    let mut by_status: Map<&str, usize> = Map::new();
+    let mut by_status: BTreeMap<&str, usize> = BTreeMap::new();
     for pod in &here {
-        *by_status.slot(pod_status(pod), Default::default) += 1;
+        *by_status.entry(pod_status(pod)).or_default() += 1;
         if pod.is_ready() == Some(false) {
             draft.add_serious_findings(&pod.id);
         }

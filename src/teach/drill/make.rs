@@ -1,7 +1,8 @@
 //! Turns a pasted cluster into a drill: keeps commands and their outputs, drops the surrounding prose, and optionally replaces names.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 use crate::ingest::link_format::named::Named;
 use crate::ingest::prompt::prompted;
 use crate::link::aliases;
@@ -47,7 +48,7 @@ fn own_workloads(report: &Report) -> Vec<String> {
     const KINDS: [Kind; 5] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::CronJob, Kind::Job];
     let own = |id: &ObjectRef| id.namespace.as_deref().is_none_or(|it| !it.starts_with("kube-"));
     let mut names: Vec<String> = Vec::new();
-    let mut known: Set<&str> = Set::default();
+    let mut known: BTreeSet<&str> = BTreeSet::new();
     for (cluster, _) in report.clusters() {
         for pod in cluster.pods.values().filter(|pod| own(&pod.id)) {
             let name = set_of(workload_name(pod));

@@ -7,9 +7,10 @@ mod reading;
 mod rows;
 mod service;
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 use crate::diagnose::finding;
 use crate::explain::article::Article;
 use crate::explain::articles::article_for;
@@ -51,7 +52,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
         last.notes.minutes = (CLASS + last.notes.minutes).saturating_sub(before).clamp(last.notes.minutes, 3 * last.notes.minutes);
     }
     // A part appears with the first step that is about it. Nodes and their sections are there from the start.
-    let mut drawn: Set<PartId> = Set::default();
+    let mut drawn: BTreeSet<PartId> = BTreeSet::new();
     for step in &mut steps {
         for part in step.lit.iter().filter(|it| !matches!(it, PartId::Node(_) | PartId::Section { .. })) {
             if drawn.insert(part.clone()) {

@@ -1,7 +1,8 @@
 //! The endpoint through which kubectl and the kubelets reach the API servers: a node's own address, or a load balancer.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::{Phrase, thousands};
-use crate::base::order::Set;
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
 use crate::model::cluster::Cluster;
@@ -22,9 +23,9 @@ pub fn node(cluster: &Cluster) -> Option<&str> {
 
 /// The surviving nodes whose kubelets use the same endpoint as kubectl. k3s and RKE2 run a load balancer on every node. Since 1.33, kubeadm
 /// points control-plane kubelets at their local API server. Source: docs.k3s.io/architecture, kubernetes/enhancements#4471.
-pub fn deaf<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Set<&'a str> {
+pub fn deaf<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> BTreeSet<&'a str> {
     if known.cluster.distribution.as_ref().is_some_and(|it| matches!(it.value.as_str(), "k3s" | "rke2")) {
-        return Set::default();
+        return BTreeSet::new();
     }
     let beside =
         |name: &str| known.times.minor.is_some_and(|it| it >= 33) && known.cluster.topology.control_plane.iter().any(|it| it.node == name);
@@ -33,7 +34,7 @@ pub fn deaf<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Set<&'a st
 
 /// Whether the node controller evicts the pods of the nodes that can no longer report.
 fn evicts(s: &Situation<'_>) -> bool {
-    let silent: Set<&str> = s.control.deaf.iter().chain(&s.off).chain(&s.cut).copied().collect();
+    let silent: BTreeSet<&str> = s.control.deaf.iter().chain(&s.off).chain(&s.cut).copied().collect();
     !s.control.deaf.is_empty() && !matches!(s.known.zones.brake(s.known.cluster, &silent), Brake::All | Brake::Zone { .. })
 }
 

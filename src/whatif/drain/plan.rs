@@ -1,8 +1,9 @@
 //! The verdict on a drain. It hangs if it does so in the best case, and completes only if it does so in the worst.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Set;
 use crate::diagnose::command::command;
 use crate::diagnose::finding::Step;
 use crate::model::cluster::Cluster;
@@ -150,7 +151,7 @@ impl<'a> Plan<'a> {
     }
 
     fn list_doubt(&self, cluster: &Cluster) -> Option<Doubt> {
-        let namespaces: Set<Option<&str>> =
+        let namespaces: BTreeSet<Option<&str>> =
             self.pods.iter().filter(|it| !ignores_budgets(it.pod)).map(|it| it.pod.id.namespace.as_deref()).collect();
         namespaces.iter().any(|it| !is_listed(cluster, &Kind::PodDisruptionBudget, *it)).then(|| Doubt {
             reason: phrase!("the paste has no complete list of PodDisruptionBudgets", "文本中没有完整的 PodDisruptionBudget 列表"),

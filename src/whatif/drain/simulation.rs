@@ -1,7 +1,8 @@
 //! Simulates evictions against the budgets. A budget regains an eviction only when a replacement is scheduled and becomes ready.
 //! Source: pkg/registry/core/pod/storage/eviction.go, pkg/controller/disruption.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -52,7 +53,7 @@ pub fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'
     let mut allowed: Vec<usize> = budgets.iter().map(|it| it.allowed.unwrap_or(usize::from(is_best))).collect();
     let mut waiting: Vec<&Evictee<'a>> = pods.iter().filter(|it| it.budgets.len() < 2 && !it.pod.is_over()).collect();
     // In the best case, pods under a budget get the free capacity first, and those that fit are evicted first.
-    let hopeless = order::set(waiting.iter().filter(|it| it.likely.is_some() && room.find(it.pod).node.is_err()).map(|it| &it.pod.id));
+    let hopeless: BTreeSet<_> = waiting.iter().filter(|it| it.likely.is_some() && room.find(it.pod).node.is_err()).map(|it| &it.pod.id).collect();
     waiting.sort_by_key(|it| (it.likely.is_some() != is_best, hopeless.contains(&&it.pod.id) == is_best));
     let mut evicted: Vec<Eviction<'a>> = Vec::new();
     let mut failing: Vec<(&'a Pod, usize)> = Vec::new();

@@ -1,7 +1,8 @@
 //! The moments and assumptions of a drain.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::i18n::Phrase;
-use crate::base::order::{self, Map};
 use crate::diagnose::command::command;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
@@ -72,7 +73,7 @@ fn refusals(plan: &Plan<'_>, course: &mut Course) {
     let shared: Vec<&Pod> = plan.pods.iter().filter(|it| it.budgets.len() > 1).map(|it| it.pod).collect();
     if !shared.is_empty() {
         let budgets =
-            order::set(plan.pods.iter().filter(|it| it.budgets.len() > 1).flat_map(|it| &it.budgets).map(|at| plan.budget_name(*at)));
+            plan.pods.iter().filter(|it| it.budgets.len() > 1).flat_map(|it| &it.budgets).map(|at| plan.budget_name(*at)).collect::<BTreeSet<_>>();
         let what = phrase!(
             "{all}: eviction fails because the budgets {budgets} overlap.",
             "{all}：驱逐失败，因为预算 {budgets} 互相重叠。",
@@ -144,11 +145,11 @@ fn budgets(plan: &Plan<'_>, course: &mut Course) {
 /// The replacements that start, and those that stay Pending.
 fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let mut placed: Vec<(&Pod, &str)> = Vec::new();
-    let mut pending: Map<Why, Vec<&Pod>> = Map::new();
+    let mut pending: BTreeMap<Why, Vec<&Pod>> = BTreeMap::new();
     for it in &plan.run.evicted {
         match it.to {
             Some(Ok(node)) => placed.push((it.pod, node)),
-            Some(Err(why)) => pending.slot(why, Vec::new).push(it.pod),
+            Some(Err(why)) => pending.entry(why).or_default().push(it.pod),
             None => {}
         }
     }
@@ -159,7 +160,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     );
     let pods = || placed.iter().map(|(pod, _)| *pod);
     if !placed.is_empty() {
-        let to = list_names(order::set(placed.iter().map(|(_, node)| *node)).into_iter());
+        let to = list_names(placed.iter().map(|(_, node)| *node).collect::<BTreeSet<_>>().into_iter());
         let what = phrase!(
             "{all}: evicted. New pods start, for example on {to}.",
             "{all}：被驱逐。新的 Pod 启动，例如在 {to}。",

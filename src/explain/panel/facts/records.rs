@@ -1,8 +1,9 @@
 //! The events, logs and source lines of an object.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
 use crate::base::span::Span;
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
@@ -35,7 +36,7 @@ pub fn add(draft: &mut Draft<'_>, id: &ObjectRef, sightings: &[Span], pods: &[&P
 
 fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
     let own = cluster.events.iter().filter(|it| it.object.as_ref() == Some(id));
-    let mut seen = Set::default();
+    let mut seen = BTreeSet::new();
     let mut all: Vec<&Event> = own.chain(pods.iter().flat_map(|it| &it.events)).filter(|it| seen.insert(it.span)).collect();
     all.sort_by_key(|it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
     let row = |it: &Event| {
@@ -54,7 +55,7 @@ fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
 }
 
 fn logs(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<Excerpt> {
-    let names = order::set(pods.iter().map(|it| it.id.name.as_str()));
+    let names: BTreeSet<_> = pods.iter().map(|it| it.id.name.as_str()).collect();
     let is_own = |log: &LogText| {
         let mut facts = cluster.logs.iter().filter(|it| log.contains_line(it.span));
         let name = log.name.as_deref().unwrap_or_default();

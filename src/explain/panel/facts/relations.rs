@@ -1,8 +1,9 @@
 //! What an object refers to and what refers to it, from the dependency graph.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
@@ -28,7 +29,7 @@ pub fn add(draft: &mut Draft<'_>, id: &ObjectRef) {
     let selects = |it: &Link| it.targets.iter().any(|pod| cluster.graph.workload_of(cluster, pod).is_some_and(|spec| spec.id == *id));
     let is_beside = |it: &Link| it.relation == Relation::Selects && it.from.namespace == id.namespace;
     let links = cluster.graph.links().iter().filter(|it| it.wanted == *id || it.targets.contains(id) || is_beside(it) && selects(it));
-    let users: Set<&ObjectRef> = order::set(links.map(|it| &it.from).filter(|it| *it != id));
+    let users: BTreeSet<&ObjectRef> = links.map(|it| &it.from).filter(|it| *it != id).collect();
     draft.add_section(list(text!("Used by", "被谁使用"), users.iter().copied().map(link_with_kind)));
 }
 
@@ -69,7 +70,7 @@ pub fn offer_reach(draft: &mut Draft<'_>, id: &ObjectRef) {
     for service in near.into_iter().chain(far).take(MAX_TARGETS) {
         let name = ObjectRef::path(service.namespace().filter(|_| service.id.namespace != id.namespace), service.name());
         let ports = service.service_ports();
-        let numbers = order::set(ports.iter().filter_map(|it| it.number.text()));
+        let numbers: BTreeSet<_> = ports.iter().filter_map(|it| it.number.text()).collect();
         if numbers.is_empty() {
             targets.push(name);
         } else {

@@ -1,5 +1,7 @@
 //! `kubectl get`: tables, names, and objects as they were pasted or rebuilt from their descriptions.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::model::object_ref::ObjectRef;
@@ -192,20 +194,20 @@ impl Kubectl {
             let named = first.into_iter().chain(columns.iter().map(String::as_str)).map(str::to_owned);
             rows.push(Row { cells: named.chain(own).chain(show.then(|| "LABELS".to_owned())).collect(), at: None });
         }
-        let mut unknown: Map<&str, ()> = Map::new();
+        let mut unknown: BTreeSet<&str> = BTreeSet::new();
         for it in all {
             let mut cells: Vec<String> = everywhere.then(|| self.id(it).namespace.unwrap_or_default()).into_iter().collect();
             for column in &columns {
                 let cell = self.cell(it, column);
                 if cell.is_none() {
-                    unknown.insert(column, ());
+                    unknown.insert(column);
                 }
                 let cell = cell.unwrap_or_else(|| "?".to_owned());
                 cells.push(if column == "NAME" && with_kind { prefixed(kind, &cell) } else { cell });
             }
             let own = if labels.is_empty() && !show { None } else { self.labels(it) };
             if own.is_none() && (show || !labels.is_empty()) {
-                unknown.insert("LABELS", ());
+                unknown.insert("LABELS");
             }
             let value = |label: &&str| own.as_ref().and_then(|own| own.get(*label)).cloned().unwrap_or_default();
             cells.extend(labels.iter().map(value));
@@ -221,7 +223,7 @@ impl Kubectl {
             }
             rows.push(Row { cells, at: Some(it.at) });
         }
-        missing.extend(unknown.keys().map(|column| Missing::Column((*column).to_owned())));
+        missing.extend(unknown.iter().map(|column| Missing::Column((*column).to_owned())));
         aligned(&rows)
     }
 

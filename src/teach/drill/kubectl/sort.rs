@@ -1,6 +1,7 @@
 //! `--sort-by` for commonly used fields, based on the table cells that show them.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::time::parse_age;
 use crate::teach::drill::pasted::Sighting;
 
@@ -44,10 +45,10 @@ pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &st
 /// Orders the events of a pod's start that have the same age, since a list does not show their exact times.
 /// `events` has the age, object and reason of each item. Where a reason repeats, several containers started, and the order is kept.
 pub(super) fn in_start_order<T: Clone>(items: &mut [T], events: &[[String; 3]]) {
-    let mut starts: Map<(&str, &str), Vec<(usize, usize)>> = Map::new();
+    let mut starts: BTreeMap<(&str, &str), Vec<(usize, usize)>> = BTreeMap::new();
     for (at, [age, object, reason]) in events.iter().enumerate() {
         if let Some(step) = START.iter().position(|it| *it == reason.as_str()) {
-            starts.slot((age.as_str(), object.as_str()), Vec::new).push((step, at));
+            starts.entry((age.as_str(), object.as_str())).or_default().push((step, at));
         }
     }
     let before = items.to_vec();

@@ -1,8 +1,9 @@
 //! Questions about a list of pods and what it does not say.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::{Phrase, thousands};
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::diagnose::command::namespace_flag;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::span_of;
@@ -88,7 +89,8 @@ const ALIKE: [&[&str]; 2] = [
 /// What does a STATUS value mean?
 pub fn status_meaning(look: &Look<'_>) -> Option<Case> {
     let pods = || look.cluster.pods.values().filter(|it| !it.id.is_stand_in());
-    let mut seen = order::set(pods().map(pod_status)).iter().copied().collect::<Vec<_>>();
+    let statuses: BTreeSet<&str> = pods().map(pod_status).collect();
+    let mut seen: Vec<&str> = statuses.into_iter().collect();
     let family = |word: &str| ALIKE.iter().position(|it| it.contains(&word));
     seen.retain(|it| family(it).is_some());
     let word = look.pick(seen)?;

@@ -1,8 +1,9 @@
 //! Questions about Services and addresses.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order;
 use crate::model::cluster::Other;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -37,7 +38,7 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
     if let Some(cell) = endpoints(look, service).and_then(|it| it.fields.get("ENDPOINTS")) {
         // A truncated cell such as `10.244.1.6:8080,10.244.3.6:8080 + 3 more...` does not identify all pods.
         let whole = Some(&cell.value).filter(|it| !it.contains('+')).map_or("", String::as_str);
-        let addresses = order::set(whole.split(',').filter_map(|it| it.rsplit_once(':')).map(|(address, _)| address));
+        let addresses: BTreeSet<_> = whole.split(',').filter_map(|it| it.rsplit_once(':')).map(|(address, _)| address).collect();
         // Host-network pods share the node's address, so it does not identify them.
         let own = |pod: &&Pod| pod.id.namespace == service.id.namespace && !pod.has_finished() && !of_node(look, pod);
         let mut pods: Vec<&Pod> = addresses.into_iter().flat_map(|ip| look.cluster.pods_with_ip(ip)).filter(own).collect();
@@ -50,7 +51,7 @@ pub fn behind<'a>(look: &Look<'a>, service: &'a Other) -> Vec<&'a Pod> {
 /// Which pod backs a Service?
 pub fn leads_to(look: &Look<'_>) -> Option<Case> {
     let known: Vec<_> = services(look).into_iter().map(|it| (it, behind(look, it))).collect();
-    let all = |pods: &[&Pod]| order::set(pods.iter().map(|it| workload_name(it).to_owned()));
+    let all = |pods: &[&Pod]| pods.iter().map(|it| workload_name(it).to_owned()).collect::<BTreeSet<_>>();
     let sure = |(it, pods): &(&Other, Vec<&Pod>)| {
         all(pods).len() == 1
             && pods.iter().all(|it| it.is_ready() == Some(true) && !on_lost_node(look.cluster, it))
@@ -117,7 +118,7 @@ pub fn stable(look: &Look<'_>) -> Option<Case> {
     let digits = |it: &&Other| it.field_text(ADDRESS).contains('.') && it.id.name != "kubernetes";
     let service = look.pick(services(look).into_iter().filter(digits).collect())?;
     let cell = service.field(ADDRESS)?;
-    let hosts = order::set(look.cluster.nodes.values().filter_map(|it| Some(it.internal_ip.as_ref()?.value.as_str())));
+    let hosts: BTreeSet<_> = look.cluster.nodes.values().filter_map(|it| Some(it.internal_ip.as_ref()?.value.as_str())).collect();
     let pods = look.cluster.pods.values().filter(|it| it.ip.as_ref().is_some_and(|ip| !hosts.contains(&ip.value.as_str())));
     let case = about(service).with("address", &cell.value).cell("CLUSTER-IP", cell);
     let own = |case: Case, pod: &Pod| match &pod.ip {

@@ -1,8 +1,9 @@
 //! Steps on control-plane and worker nodes, and on the columns of the node and pod lists.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::{Phrase, Text};
 use crate::base::kind::Kind;
-use crate::base::order::{self, Set};
 use crate::diagnose::command::command;
 use crate::diagnose::finding;
 use crate::model::cluster::Cluster;
@@ -47,7 +48,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     if let Some(it) = step("pod-list", pods(cluster), Vec::new()) {
         let mut it = if cluster.pods.is_empty() { needs(it, list_of_pods()) } else { it };
         let listed = by_need(cluster).into_iter().chain(cluster.pods.values());
-        let mut seen = Set::default();
+        let mut seen = BTreeSet::new();
         it.rows = rows(cluster, &Kind::Pod, listed.filter(|pod| seen.insert(&pod.id)).map(|pod| &pod.sightings));
         steps.push(it);
     }
@@ -166,7 +167,7 @@ fn status(cluster: &Cluster) -> Case {
 }
 
 fn version(cluster: &Cluster) -> Case {
-    let versions = order::set(cluster.nodes.values().filter_map(|it| Some(it.version.as_ref()?.value.as_str())));
+    let versions: BTreeSet<_> = cluster.nodes.values().filter_map(|it| Some(it.version.as_ref()?.value.as_str())).collect();
     let case = Case::new().with("versions", list_names(versions.iter().copied()));
     cells(case, "VERSION", cluster.nodes.values(), |it| it.version.as_ref())
 }
