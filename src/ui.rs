@@ -1,13 +1,38 @@
-//! The page: Yew components over one state. The only place that may import `yew`, `web_sys` or `wasm_bindgen`.
+//! The web page: Yew views over a single state. This is the only module that may import `yew`, `web_sys` or `wasm_bindgen`.
 //!
-//! [`state`] holds what is shown and changes it in one pure function; `effects` carry it out into the browser (worker,
-//! address bar, clipboard, keys); everything else only draws. Analysis and layout run in [`worker`], off the main thread.
-//! What needs no browser is compiled without feature `web` too, so that it is tested with the core.
+//! # Layout
 //!
-//! The page is one file and a classic script, because browsers refuse modules, `fetch` and module workers on `file://`. The worker runs the same
-//! WebAssembly; the report with its cluster stays there, and the page gets a summary and a scene at once, explanations and lines when they are to
-//! be shown. Cancelling ends the worker. The painters' own elements are also what is written into an SVG file.
-//! Parts without state of their own are plain functions, not Yew components.
+//! Each feature has a folder with its views, its user-facing text (`strings`) and, where needed, its own `state` and `effects`:
+//!
+//! - [`shell`]: the frame that puts the other features on the page, with the top bar, notices and keyboard shortcuts.
+//! - [`start`]: the start screen, and paste, drop and the gallery as sources of input.
+//! - [`incidents`]: the verdict, the incidents and their evidence.
+//! - [`diagram`] and [`table`]: the views of the cluster.
+//! - [`inspector`]: the details of the selected part.
+//! - [`sources`]: the input text, and corrections to how it was parsed.
+//! - [`mod@reference`]: the reference and the search.
+//! - [`compare`], [`whatif`], [`lesson`] and [`drill`]: the modes that build on a diagnosis.
+//! - [`share`] and [`saved`]: links, exports and stored sessions.
+//!
+//! All features may use these modules:
+//!
+//! - [`state`]: `AppState`, which holds each feature's state, and the pure `update` function that applies a message to it.
+//! - `context`: `App`, which gives a view the state, the dispatcher and the services.
+//! - [`route`]: the URL fragment.
+//! - [`widgets`]: small shared views and DOM helpers. `ids` has the element ids that effects need.
+//! - [`worker`]: analysis and layout, off the main thread.
+//!
+//! `app` is the root component, which installs every feature's effects.
+//!
+//! # Conventions
+//!
+//! Views only read the state and send messages. Effects are hooks that observe the state and act on the browser. A view without
+//! state of its own is a plain function, not a Yew component. Modules that need no browser are also compiled without the `web`
+//! feature, so that the native tests cover them.
+//!
+//! The page is one file with a classic script, because browsers block modules, `fetch` and module workers on `file://`. The worker
+//! runs the same WebAssembly and keeps the report. The page receives a summary and a scene at once, and fetches details and lines
+//! on demand. Cancelling an analysis terminates the worker.
 
 pub mod compare;
 pub mod diagram;

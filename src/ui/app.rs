@@ -1,4 +1,4 @@
-//! The root: state, services and effects around the page.
+//! The root component, which creates the state and the services and installs every effect.
 
 use std::rc::Rc;
 
@@ -24,7 +24,6 @@ use crate::ui::widgets::scroll::use_incident_in_view;
 use crate::ui::worker::analyse::use_analysis;
 use crate::ui::worker::fetch_details::{use_answers, use_prepared_views, use_secrets};
 
-/// The whole page.
 #[component]
 pub fn Root() -> Html {
     let services = use_memo((), |()| Services::default());
@@ -55,8 +54,7 @@ pub fn Root() -> Html {
     page(&app)
 }
 
-/// What the page starts with, decided here alone: the session that this tab had before it was loaded anew, else an empty page.
-/// What the address says of the view counts before what was noted.
+/// The initial state: the session that this tab had before a reload, or an empty one. The URL overrides the stored view.
 fn first_state(services: &Services) -> AppState {
     let route = fragment::current();
     let state = restored_session(&services.vault);

@@ -1,5 +1,6 @@
-//! The diagram: a [`Scene`](crate::layout::scene::Scene) painted as SVG, with a camera, a keyboard and words.
-//! Knows shapes and captions; knows no Kubernetes. What needs no browser is compiled and tested without feature `web`.
+//! The diagram: paints a [`Scene`](crate::layout::scene::Scene) as SVG or on a canvas, with pan, zoom and keyboard navigation.
+//!
+//! The modules that need no browser are also compiled and tested without the `web` feature.
 
 pub mod beyond;
 pub mod camera;
@@ -64,35 +65,32 @@ use {
     yew::prelude::*,
 };
 
-/// What the picture shows and whom it tells.
+/// Properties of [`diagram`].
 #[cfg(feature = "web")]
 #[derive(Properties, PartialEq)]
 pub struct ViewProps {
-    /// The picture.
     pub scene: Sheet,
-    /// The reader's language.
     pub lang: Lang,
-    /// The part whose details are shown.
+    /// The part that the inspector shows.
     pub selected: Option<PartId>,
-    /// The objects of the selected part where it was selected: another picture shows those.
+    /// The objects of the selected part, used to locate it in a scene that has no part with the same id.
     pub objects: Vec<ObjectRef>,
-    /// Where the reader has moved the camera, as the address tells it.
+    /// The camera position from the URL, if the user has panned or zoomed.
     pub look: Option<Look>,
-    /// Called once the camera has come to rest.
+    /// Called when the camera has stopped moving.
     pub on_look: Callback<Option<Look>>,
-    /// What is lifted out.
     pub emphasis: Emphasis,
-    /// The theme: pixels take their colours from it.
+    /// A change of theme must repaint the canvas.
     pub theme: Theme,
-    /// Called with a part that is picked, and with nothing when the ground or Escape is.
+    /// Called with the chosen part, or with `None` after Escape or a click on the background.
     pub on_select: Callback<Option<PartId>>,
 }
 
-/// The picture of the cluster. Starts anew with another picture.
+/// Renders the diagram. A scene of a different size or number of parts resets the component.
 #[cfg(feature = "web")]
 pub fn diagram(props: ViewProps) -> Html {
     let Size { w, h } = props.scene.size;
-    // The architecture is drawn again for each room and incident, and keeps the keyboard's focus.
+    // The architecture is laid out again for each size and incident. A constant key preserves the keyboard focus.
     let key =
         if props.scene.is_fitted() { "fitted".to_owned() } else { format!("{}x{}-{}", tenths(w), tenths(h), props.scene.parts.len()) };
     html! { <View {key} ..props /> }

@@ -1,25 +1,22 @@
-//! The page's icons, drawn inline: no file is fetched. All but the logo are decoration beside a word.
+//! Inline SVG icons. They are decorative and hidden from screen readers.
 
 use yew::prelude::*;
 
 use crate::diagnose::finding::Severity;
 
-/// Which icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {
     /// An octagon with a cross: broken.
     Broken,
-    /// A triangle with a mark: look at it.
+    /// A triangle with an exclamation mark: warning.
     Look,
-    /// A disc with a tick: fine.
+    /// A disc with a tick: healthy.
     Ok,
-    /// A square with an i: worth knowing.
+    /// A square with an i: information.
     Info,
-    /// A dashed disc with a question mark: not known.
+    /// A dashed circle with a question mark: unknown.
     Unknown,
-    /// A cross.
     Close,
-    /// A plus.
     Add,
     /// Two sheets.
     Copy,
@@ -29,23 +26,16 @@ pub enum Glyph {
     Drop,
     /// An arrow out of a tray.
     Save,
-    /// Two ways out of one place.
+    /// Three connected dots.
     Share,
-    /// A closed lock.
     Lock,
-    /// A sun.
     Sun,
-    /// A moon.
     Moon,
     /// A half-filled disc.
     Half,
-    /// A keyboard.
     Keys,
-    /// A bin.
     Bin,
-    /// A target.
     Target,
-    /// A bookmark.
     Bookmark,
     /// An open book.
     Book,
@@ -86,7 +76,7 @@ impl Glyph {
     }
 }
 
-/// An icon of 16 units, in the colour of its meaning or of the text around it.
+/// A 16-pixel icon. Status icons have their own colour, and the others use the text colour.
 pub fn icon(glyph: Glyph) -> Html {
     let drawing = match glyph {
         Glyph::Broken => solid("M5 1h6l4 4v6l-4 4H5l-4-4V5z", "M5.6 5.6l4.8 4.8M10.4 5.6l-4.8 4.8"),
@@ -151,7 +141,7 @@ fn line(path: &'static str) -> Html {
     html! { <path class="icon-line" d={path} /> }
 }
 
-/// The porthole: a round window over the water line.
+/// The logo: a porthole with a water line.
 pub fn logo() -> Html {
     html! {
         <svg class="logo" viewBox="0 0 32 32" width="32" height="32" aria-hidden="true" focusable="false">

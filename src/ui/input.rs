@@ -1,41 +1,38 @@
-//! What the user gave: name and size. The bytes stay with the browser until the worker asks for them.
+//! The name and size of each input. The contents stay in the browser until the worker needs them.
 
-/// From this size on the page warns that reading takes a while.
+/// From this size on, the page warns that reading takes a while.
 pub const LARGE: u64 = 200 << 20;
-/// From this size on the page refuses: places in a text have 32 bits.
+/// From this size on, an input is rejected, because offsets are 32 bits wide.
 pub const TOO_LARGE: u64 = 1 << 32;
 
 /// One input of the session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Input {
-    /// Its number in this session; also the key of its bytes.
+    /// Unique in this session, and the key of the input's contents.
     pub id: u32,
     /// File name, or the name of the paste.
     pub name: String,
     /// Size in bytes.
     pub bytes: u64,
-    /// Where it came from.
     pub origin: Origin,
 }
 
 impl Input {
-    /// The folder that it came in with others.
+    /// The top-level folder, if the input was dropped as part of one.
     pub fn folder(&self) -> Option<&str> {
         self.name.split_once('/').map(|(folder, _)| folder)
     }
 
-    /// Whether a source is this input, or lies in it as in an archive.
+    /// Whether a source is this input or a file inside it, as in an archive.
     pub fn contains_source(&self, source: &str) -> bool {
         source.strip_prefix(&self.name).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     }
 }
 
-/// Where an input came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
     /// Pasted or typed.
     Paste,
-    /// A file.
     File,
     /// One of the page's examples.
     Example,
@@ -43,7 +40,6 @@ pub enum Origin {
     Shared,
 }
 
-/// The numbers of inputs.
 pub fn ids(inputs: &[Input]) -> Vec<u32> {
     inputs.iter().map(|it| it.id).collect()
 }
@@ -60,7 +56,7 @@ pub fn human_size(bytes: u64) -> String {
     format!("{bytes} B")
 }
 
-/// A part and its whole in the same unit, which only follows the whole: `12` and `147 MB`.
+/// Formats progress in one unit, which only the total shows: `12` and `147 MB`.
 #[cfg(feature = "web")]
 pub(crate) fn size_range(part: u64, whole: u64) -> (String, String) {
     let (unit, name) = if whole >= 2_000_000 { (1_000_000, "MB") } else { (1_000, "KB") };

@@ -1,4 +1,4 @@
-//! Lines of the user's text that the worker has sent so far.
+//! A cache of the input lines that the worker has sent.
 
 use std::rc::Rc;
 
@@ -10,16 +10,15 @@ pub struct Lines {
     by_place: Map<(u32, u32), Rc<str>>,
 }
 
-/// How many lines are kept; enough for every screen of a long scroll, and small beside the text itself.
+/// The cache is cleared beyond this size, which is enough for a long scroll.
 const KEPT: usize = 20_000;
 
 impl Lines {
-    /// The line, if it has come.
     pub fn get(&self, source: u32, line: u32) -> Option<&Rc<str>> {
         self.by_place.get(&(source, line))
     }
 
-    /// Adds lines that follow each other, the first being number `from`.
+    /// Adds consecutive lines, starting at line number `from`.
     pub fn add(&mut self, source: u32, from: u32, lines: Vec<String>) {
         if self.by_place.len() + lines.len() > KEPT {
             self.by_place.clear();
@@ -30,7 +29,7 @@ impl Lines {
     }
 }
 
-/// Joins wanted lines into half-open ranges, so that neighbours are fetched by one call.
+/// Merges `(source, line)` pairs into half-open `(source, from, to)` ranges, so that adjacent lines are fetched in one call.
 pub fn ranges(mut wanted: Vec<(u32, u32)>) -> Vec<(u32, u32, u32)> {
     let mut ranges: Vec<(u32, u32, u32)> = Vec::new();
     wanted.sort();

@@ -1,5 +1,6 @@
-//! The fragment of the address: `#d=<payload>&v=<view>&s=<selection>&ref=<entry>&l=<lang>`, every part optional; a view is its word and how it is looked at, such as
-//! `nodes;by=zone;fold=group/zone/a;find=etcd;at=120,80,1500`. Knows no browser: text in, text out.
+//! Parses and formats the URL fragment: `#d=<payload>&v=<view>&s=<selection>&ref=<entry>&l=<lang>`, with every part optional.
+//!
+//! A view is a name followed by options, such as `nodes;by=zone;fold=group/zone/a;find=etcd;at=120,80,1500`.
 
 use std::fmt::Write as _;
 use std::rc::Rc;
@@ -14,32 +15,29 @@ use crate::ui::state::view::View;
 use crate::ui::table::state::TableState;
 use crate::whatif::failure::Failure;
 
-/// What an address says. `None` where it says nothing or nothing that is understood.
+/// The contents of a URL fragment. A field is `None` or empty if its part is missing or invalid.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Route {
-    /// What was shared: `d=`.
+    /// A shared diagnosis or drill: `d=`.
     pub payload: Option<Rc<str>>,
-    /// Which view.
     pub view: Option<View>,
-    /// By what nodes are grouped, where that is not as it begins.
+    /// The grouping of nodes, unless it is the default: `by=`.
     pub grouping: Option<Grouping>,
-    /// The groups that are not folded as they begin.
+    /// The groups that the user has folded or unfolded: `fold=`.
     pub toggled: Vec<PartId>,
-    /// What is looked for.
+    /// The search query: `find=`.
     pub find: Option<String>,
-    /// Which rows of the table, where they are not as they begin.
+    /// The table's kind, order and filter, unless they are the defaults: `rows=`.
     pub table: Option<TableState>,
-    /// Where the camera stands, once the reader has moved it.
+    /// The camera position, if the user has moved it: `at=`.
     pub look: Option<Look>,
-    /// Which set of questions, where the lesson is open: `set=`.
+    /// The question set, in the lesson view: `set=`.
     pub set: Option<u32>,
-    /// What fails, where a failure is played through; nothing while the reader chooses: `if=`.
+    /// The failures of a what-if; empty while the user is still choosing: `if=`.
     pub failures: Option<Vec<Failure>>,
-    /// What is selected.
     pub selection: Option<PartId>,
-    /// The entry of the reference that is looked at, by name; empty for its list: `ref=`.
+    /// The name of the open reference entry; empty for the list: `ref=`.
     pub reference: Option<String>,
-    /// In which language.
     pub lang: Option<Lang>,
 }
 
@@ -60,7 +58,7 @@ impl Route {
         route
     }
 
-    /// Whether it is the address of an entry, as one writes it by hand: whatever else is shown stays.
+    /// Whether the fragment names only a reference entry. Following such a link leaves the rest of the page unchanged.
     pub fn only_refers(&self) -> bool {
         self.reference.is_some() && self.payload.is_none() && self.view.is_none() && self.selection.is_none()
     }
@@ -140,14 +138,14 @@ fn parse_rows(word: &str) -> Option<TableState> {
     })
 }
 
-/// Where a camera stands: the point of the scene in the middle of the window, and how large a unit is drawn.
+/// A camera position: the scene point at the centre of the viewport, and the zoom.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
-    /// To the right, in units of the scene.
+    /// In scene units.
     pub x: i32,
-    /// Down.
+    /// In scene units, downwards.
     pub y: i32,
-    /// Thousandths of a pixel a unit.
+    /// The scale, in thousandths of a pixel per unit.
     pub permille: u32,
 }
 
@@ -159,7 +157,7 @@ impl Look {
     }
 }
 
-/// The word that stands for a part in an address; slashes part its pieces, everything else is percent-encoded.
+/// Encodes a part id for a URL, as percent-encoded segments separated by slashes.
 pub fn part_word(part: &PartId) -> String {
     if let PartId::Moment { of, from, to, lasting } = part {
         let (from, to) = (from.0.to_string(), to.0.to_string());
@@ -195,7 +193,7 @@ fn joined(pieces: Vec<&str>) -> String {
     pieces.into_iter().map(encode).collect::<Vec<_>>().join("/")
 }
 
-/// The part behind a word; `None` if there is none.
+/// The inverse of [`part_word`].
 pub fn parse_part(word: &str) -> Option<PartId> {
     let pieces = word.split('/').map(decode).collect::<Option<Vec<_>>>()?;
     let pieces: Vec<&str> = pieces.iter().map(String::as_str).collect();
@@ -247,7 +245,7 @@ fn parse_section(word: &str) -> Option<Section> {
     SECTIONS.iter().find(|(_, it)| *it == word).map(|(section, _)| *section)
 }
 
-/// A text as one word of an address.
+/// Percent-encodes a text.
 pub fn encode(piece: &str) -> String {
     let mut out = String::with_capacity(piece.len());
     for byte in piece.bytes() {
@@ -261,7 +259,7 @@ pub fn encode(piece: &str) -> String {
     out
 }
 
-/// The text behind such a word; `None` if it is none.
+/// The inverse of [`encode`]; `None` for an invalid escape or invalid UTF-8.
 pub fn decode(piece: &str) -> Option<String> {
     let mut bytes = piece.bytes();
     let mut out = Vec::with_capacity(piece.len());

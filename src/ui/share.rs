@@ -1,4 +1,4 @@
-//! Sharing and exporting: links, files and pictures.
+//! Sharing and exporting: links, files and images.
 
 #[cfg(feature = "web")]
 pub mod export;

@@ -1,4 +1,4 @@
-//! What the page shows, and the one pure function that changes it. Touches no browser: effects read this and act.
+//! The state of the page, and [`update`], the pure function that changes it. Effects observe the state and act on the browser.
 
 mod address;
 pub mod analysis;
@@ -41,157 +41,147 @@ use crate::ui::whatif::state::WhatIf;
 use crate::ui::worker::fault::Fault;
 use crate::ui::worker::state::AnalysisOptions;
 
-/// All that the page shows.
+/// The whole state of the page.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct AppState {
-    /// The reader's language.
     pub lang: Lang,
-    /// Light or dark.
     pub theme: Theme,
-    /// What the user gave, in order.
+    /// The user's inputs, in order.
     pub inputs: Vec<Input>,
-    /// What they are compared with.
+    /// The second set of inputs in a comparison.
     pub beside: Vec<Input>,
-    /// The inputs with which a later round of the conversation began, by number.
+    /// The id of the first input of each follow-up round.
     pub rounds: Vec<u32>,
-    /// The session before the last removal, to be brought back by undo.
+    /// The session before the last removal, which undo restores.
     pub before: Option<Rc<Self>>,
-    /// What the browser stores for the page.
+    /// Saved sessions and storage warnings.
     pub keeping: Keeping,
-    /// Inputs that were too large to take.
+    /// Inputs that were rejected as too large.
     pub refused: Vec<Input>,
-    /// The payload of the link that was opened, as long as nothing was added or taken away since.
+    /// The payload of the opened link, until the next analysis starts.
     pub payload: Option<Rc<str>>,
-    /// Which version shared one of the inputs, and the payload of the link that it came in.
+    /// The version of Porthole that shared an input, and the payload if it came in a link.
     pub shared_by: Option<(String, Option<Rc<str>>)>,
-    /// What is hidden in all that leaves the page, beside secrets.
+    /// What to mask in links, files and exports, besides secrets.
     pub hide: HideOptions,
-    /// The secrets that each text holds, once they were looked for.
+    /// The secrets found in each source.
     pub secrets: Rc<[Vec<Tally>]>,
-    /// So many secrets in the text the reader knows of.
+    /// Number of secrets that the user has acknowledged.
     pub secrets_known: u32,
-    /// How the inputs are to be looked at.
+    /// The options for the analysis.
     pub wish: AnalysisOptions,
-    /// Whether an analysis runs.
     pub run: Run,
-    /// Number of the newest analysis asked for; results of older ones are dropped.
+    /// Number of the latest requested analysis. Results of earlier ones are dropped.
     pub run_no: u32,
-    /// The newest result.
+    /// The latest result.
     pub analysis: Option<Rc<Analysis>>,
-    /// What else the worker has told of it.
+    /// Details of the result, fetched from the worker on demand.
     pub told: Answers,
-    /// What fills the page.
     pub view: View,
-    /// By what nodes are grouped.
+    /// How the nodes view is grouped.
     pub grouping: Grouping,
-    /// What is looked for.
+    /// The search query.
     pub find: String,
-    /// Where the camera stands, once the reader has moved it.
+    /// The camera position, if the user has moved it.
     pub look: Option<Look>,
-    /// The width and height of the room for the architecture, in CSS pixels, once it was measured.
+    /// The width and height available to the architecture, in CSS pixels, once measured.
     pub room: Option<(u32, u32)>,
-    /// Groups that are not folded as they begin.
+    /// The groups that the user has folded or unfolded.
     pub toggled: Vec<PartId>,
-    /// Which rows of the table are looked at.
     pub table: TableState,
-    /// The selected part.
     pub selected: Option<PartId>,
-    /// The entry of the reference that is looked at, by name; empty for its list.
+    /// The name of the open reference entry; empty for the list.
     pub reference: Option<String>,
-    /// The incident whose card is open.
+    /// Index of the open incident.
     pub incident: Option<usize>,
-    /// Whether the reader chose that incident, so that the picture points it out.
+    /// Whether the user chose that incident, so that the diagram highlights it.
     pub tracing: bool,
-    /// The drawer with the user's own text, when open.
+    /// The position in the input drawer, if it is open.
     pub drawer: Option<Place>,
-    /// Lines of the user's text that have come.
+    /// The input lines fetched so far.
     pub lines: Lines,
-    /// The questions of the lesson, and what was answered.
     pub homework: Homework,
-    /// The class that is being given.
+    /// The class in progress.
     pub class: Option<Class>,
-    /// The failure that is played through.
+    /// The what-if in progress.
     pub whatif: Option<WhatIf>,
-    /// The drill that is played, in the place of everything else.
+    /// The drill in progress, which replaces the rest of the page.
     pub drill: Option<Drilling>,
-    /// What the reader asks in a drill about this cluster.
+    /// The question for a drill that is being created from this cluster.
     pub drill_question: Question,
-    /// The finding that is about to be set aside, by its place in the report, and what was typed so far of the reason.
+    /// The index of the finding that is being dismissed, and the reason typed so far.
     pub dismissing: Option<(usize, String)>,
-    /// The findings that are unfolded, by column and place in the report.
+    /// The findings whose fold was toggled, by column and index.
     pub unfolded: Vec<(Column, usize)>,
-    /// The command that was copied a moment ago.
+    /// The text whose button currently shows "Copied".
     pub copied: Option<Rc<str>>,
-    /// What was copied last: the next paste most likely is what it prints.
+    /// The text that was copied last. If it is a command, the next paste is probably its output.
     pub asked: Option<Rc<str>>,
-    /// Pastes that came after a command was copied, by number, with that command.
+    /// The id of each paste that followed a copied command, with that command.
     pub ran: Vec<(u32, Rc<str>)>,
-    /// What became of the last file that was asked for.
+    /// The outcome of the last export.
     pub exported: Option<Phrase>,
-    /// The layer on top of the page.
+    /// The open dialog.
     pub overlay: Option<Overlay>,
-    /// Whether files hang over the page.
+    /// Whether files are being dragged over the page.
     pub dropping: bool,
-    /// Whether the browser prints.
+    /// Whether the browser is printing.
     pub printing: bool,
 }
 
-/// Whether an analysis runs.
+/// The status of the analysis.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Run {
     /// Nothing to do, or done.
     #[default]
     Idle,
-    /// In the worker.
+    /// Running in the worker.
     Busy,
-    /// Ended by the user.
     Cancelled,
-    /// Ended by a fault.
     Failed(Fault),
 }
 
-/// A layer on top of the page.
+/// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Overlay {
-    /// The keys of the keyboard.
+    /// Keyboard shortcuts.
     Keys,
-    /// Adding more output.
+    /// Adds more output.
     Add,
-    /// Handing on what is shown.
     Share,
-    /// What the browser stores.
+    /// Saved sessions.
     Saved,
-    /// Giving the output to compare with.
+    /// Takes the second output of a comparison.
     Compare,
-    /// What Porthole is, and the licences.
+    /// Version and licences.
     About,
-    /// Clusters to practise on.
+    /// Practice clusters.
     Gallery,
-    /// Making a drill of this cluster.
+    /// Creates a drill from this cluster.
     Drill,
 }
 
-/// A column that lists findings; one of them can stand in both.
+/// A column that lists findings. A finding can appear in both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Column {
-    /// On the left: all that belong to no incident.
+    /// The findings outside any incident.
     Findings,
-    /// On the right: those about the selected part.
+    /// The inspector's findings about the selected part.
     Details,
 }
 
-/// What the drawer points at.
+/// A position in the input drawer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// Which source.
+    /// Index of the source.
     pub source: u32,
     /// First and last line to mark, 1-based; `None` for the top.
     pub lines: Option<(u32, u32)>,
-    /// Counts up with each request, so that asking for the same line scrolls there again.
+    /// Incremented on each request, so that requesting the same line scrolls to it again.
     pub asked: u32,
 }
 
-/// The state after a message.
+/// Returns the state after a message.
 pub fn update(state: &AppState, msg: Msg) -> AppState {
     let mut next = state.clone();
     match msg {
@@ -284,13 +274,13 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Escape => next.escape(),
         Msg::Routed(route) => next.follow(route),
     }
-    // Whoever gives more output wants to see what it says.
+    // Close the reference, so that the result of the new input is visible.
     if next.inputs != state.inputs {
         next.reference = None;
     }
     next.settle_view();
     next.draw_course();
-    // A column that shows something else begins folded.
+    // Reset the folds of a column whose content has changed.
     if next.view != state.view {
         next.unfolded.retain(|(column, _)| *column != Column::Findings);
     }
@@ -335,12 +325,12 @@ impl AppState {
         self.incident = self.same_incident(&analysis);
         let run = analysis.run;
         self.analysis = Some(analysis);
-        // What was told of the result before points into that one.
+        // The fetched details refer to the previous result.
         self.told = Answers::default();
         self.receive_answer(run, told);
     }
 
-    /// A part outside of the traced incident ends the tracing: the reader has turned to something else.
+    /// Selects a part. Selecting one outside the highlighted incident ends the highlighting.
     pub(crate) fn select(&mut self, part: Option<PartId>) {
         if part.as_ref().is_none_or(|part| !self.highlighted().contains(part)) {
             self.tracing = false;
@@ -351,7 +341,7 @@ impl AppState {
         self.selected = part;
     }
 
-    /// Closes the topmost thing.
+    /// Closes the topmost dialog, panel or mode.
     fn escape(&mut self) {
         if self.overlay.take().is_some() || self.drawer.take().is_some() || self.reference.take().is_some() {
             return;

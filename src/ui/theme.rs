@@ -1,22 +1,19 @@
-//! Light, dark, or what the system says. Knows no colours: those are in `styles/tokens.css`.
+//! The choice of theme. The colours are in `styles/tokens.css`.
 
-/// What the reader chose.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system says.
+    /// Follows the system's preference.
     #[default]
     System,
-    /// Always light.
     Light,
-    /// Always dark.
     Dark,
 }
 
 impl Theme {
-    /// All, in the order of the switch.
+    /// All themes, in the order in which the button cycles through them.
     pub const ALL: [Self; 3] = [Self::System, Self::Light, Self::Dark];
 
-    /// The next in the order of the switch.
+    /// The theme after one click on the button.
     pub const fn next(self) -> Self {
         match self {
             Self::System => Self::Light,

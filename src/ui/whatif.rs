@@ -1,4 +1,4 @@
-//! What-if: a failure played through on the diagram.
+//! What-if: simulates a failure on the diagram.
 
 #[cfg(feature = "web")]
 pub mod effects;

@@ -1,37 +1,26 @@
-//! Words for two outputs side by side.
+//! User-facing text of the comparison.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::compare::comparison::{Chapter, KnownBy, Turn};
 use crate::{phrase, text};
 
-/// Opens the layer that takes the other output; also its title.
 pub const COMPARE: Text = text!("Compare with earlier or later output…", "与更早或更晚的输出比较…");
-/// What to give.
 pub const HOW: Text = text!(
     "Paste, drop or choose output of the same commands from a different time. Porthole detects which is older.",
     "粘贴、拖入或选择相同命令在另一时刻的输出。Porthole 会判断哪一份更旧。"
 );
-/// Among the ways to add output.
+/// Shown in the dialog that adds output.
 pub const INSTEAD: Text = text!("From another time? Compare it instead", "是另一时刻的输出？改为比较");
-/// Heading of the card.
 pub const HEADING: Text = text!("Before and after", "前后对比");
-/// Shows the older text.
 pub const BEFORE: Text = text!("Before", "之前");
-/// Shows the newer text.
 pub const AFTER: Text = text!("After", "之后");
-/// Label of the two buttons.
 pub const SHOWN: Text = text!("Diagram shows", "图中显示");
-/// Unfolds the evidence for the headline.
 pub const PROOF: Text = text!("Evidence from both outputs", "两份文本中的依据");
-/// The same, if the list of changes is cut short.
+/// Replaces [`PROOF`] when the list of changes is truncated.
 pub const ALL_CHANGES: Text = text!("All changes, with evidence", "全部变化及依据");
-/// Swaps older and newer.
 pub const TURN: Text = text!("Swap", "交换");
-/// Ends the comparison.
 pub const END: Text = text!("End comparison", "结束比较");
-/// Adds to the other text.
 pub const MORE: Text = text!("Add more", "补充输出");
-/// Where the other text holds no output of kubectl.
 pub const UNKNOWN: Text = text!("No kubectl output found in the other text.", "另一份文本中没有找到 kubectl 的输出。");
 
 /// `2 fixed, 0 new, 1 unchanged`, counted in incidents. The rarer outcomes appear only if they occur.
@@ -63,7 +52,7 @@ pub fn files(first: &str, more: usize) -> Phrase {
     phrase!("{first} and {more} more", "{first} 及另外 {more} 份", first = first, more = more)
 }
 
-/// How Porthole knows which side is older.
+/// Explains how the older side was determined.
 pub const fn order(known_by: KnownBy) -> Text {
     match known_by {
         KnownBy::Ages => text!("The AGE columns show which is older.", "先后顺序依据 AGE 列判断。"),

@@ -1,4 +1,4 @@
-//! What became of the cluster between two outputs: in a line, by incident, by object; and the way to give the other output.
+//! The comparison card (headline, incidents and changed objects), and the dialog that takes the second output.
 
 use yew::prelude::*;
 
@@ -18,12 +18,12 @@ use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::modal::modal;
 use crate::ui::widgets::prose::prose;
 
-/// So many objects are listed.
+/// Maximum number of changed objects in the full list.
 const LISTED: usize = 60;
 /// How many incidents, and how many objects, are listed outside the fold.
 const UNFOLDED: usize = 5;
 
-/// The card; without another output the way to it.
+/// The comparison card, or the button that starts a comparison.
 pub fn compared(app: &App) -> Html {
     let open = |text| html! { <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Compare)))}>{ icon(Glyph::Half) }{ app.t(text) }</button> };
     if app.state.beside.is_empty() {
@@ -38,7 +38,7 @@ pub fn compared(app: &App) -> Html {
             <div class="verdict-title"><h3>{ app.p(&tally) }</h3></div>
             { match comparison {
                 Some(it) => told(app, it),
-                // What is shown until the worker has read the other text is the result before.
+                // While the worker reads the second output, the state still holds the previous result.
                 None if app.state.run == Run::Idle => html! { <p>{ app.t(strings::UNKNOWN) }</p> },
                 None => Html::default(),
             } }
@@ -116,7 +116,7 @@ fn trend_word(app: &App, trend: Trend) -> Html {
     html! { <><span class={classes!("answer-word", trend_class(trend))}>{ app.t(trend.label()) }</span>{ " " }</> }
 }
 
-/// What the inputs of a side are called together.
+/// The name of one side, made from its inputs.
 fn name(inputs: &[Input]) -> Phrase {
     strings::files(inputs.first().map_or("", |it| it.name.as_str()), inputs.len().saturating_sub(1))
 }
@@ -130,7 +130,7 @@ fn point(app: &App, it: &Point) -> Html {
     }
 }
 
-/// One object with the lines of both texts; a click on its name selects it.
+/// A changed object with its lines from both outputs. Clicking its name selects it.
 pub fn difference(app: &App, it: &Difference) -> Html {
     html! {
         <div class="compared-change">
@@ -143,7 +143,7 @@ pub fn difference(app: &App, it: &Difference) -> Html {
     }
 }
 
-/// Words that select the part which stands for the objects, where the picture has one.
+/// A button that selects the part for `objects`, or plain text if the diagram has no such part.
 fn select(app: &App, objects: &[ObjectRef], words: &str) -> Html {
     match objects.iter().find_map(|it| app.state.part_of(it)) {
         Some(part) => html! { <button type="button" class="link-button" onclick={app.on(Msg::Select(Some(part)))}>{ words }</button> },
@@ -158,7 +158,7 @@ fn sides(app: &App, before: &[Evidence], after: &[Evidence]) -> Html {
     html! { <>{ side(strings::BEFORE, before) }{ side(strings::AFTER, after) }</> }
 }
 
-/// The class that colours a trend.
+/// The CSS class for a trend.
 pub fn trend_class(trend: Trend) -> &'static str {
     match trend {
         Trend::Worse => "is-broken",
@@ -167,7 +167,7 @@ pub fn trend_class(trend: Trend) -> &'static str {
     }
 }
 
-/// What the comparison tells of the selected part.
+/// The differences that concern the selected part.
 pub fn of_selected(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let objects = app.state.objects_of_selected();
@@ -181,7 +181,7 @@ pub fn of_selected(app: &App) -> Html {
     }
 }
 
-/// The layer that takes the other output.
+/// The dialog that takes the second output.
 pub fn compare_overlay(app: &App) -> Html {
     let content = html! {
         <>

@@ -1,21 +1,20 @@
-//! Faults that lie outside the window: how many on each side, and the nearest. Pure; knows no DOM.
+//! Finds the faults outside the viewport: their number on each side, and the nearest one.
 
 use crate::layout::scene::{Health, Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::steer::Direction;
 
-/// What lies beyond one edge of the window.
+/// The faults beyond one edge of the viewport.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Beyond {
-    /// On which side.
     pub side: Direction,
-    /// How many broken parts.
+    /// Number of broken parts.
     pub count: usize,
-    /// The place of the nearest of them.
+    /// Index of the nearest one in the scene.
     pub nearest: usize,
 }
 
-/// The sides behind which something is broken.
+/// One entry for each side that has off-screen faults.
 pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
     let mut sides: Vec<(Beyond, f32)> = Vec::new();
     for (at, part) in scene.parts.iter().enumerate().filter(|(_, part)| is_fault(part) && !camera.sees(part.rect)) {
@@ -33,12 +32,12 @@ pub fn beyond(scene: &Scene, camera: Camera) -> Vec<Beyond> {
     sides.into_iter().map(|(it, _)| it).collect()
 }
 
-/// An area is as ill as what is in it: that is counted by itself.
+/// Whether a part counts as a fault. Areas do not, because their health only reflects the parts inside them.
 pub fn is_fault(part: &Part) -> bool {
     part.health == Health::Broken && part.focusable && !matches!(part.shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane)
 }
 
-/// The side on which it lies furthest, and how far.
+/// The side on which the part is furthest outside the viewport, and the distance.
 fn outside(part: &Part, camera: Camera) -> (Direction, f32) {
     let (left, top) = (camera.corner.x, camera.corner.y);
     let (right, bottom) = (left + camera.window.w / camera.scale, top + camera.window.h / camera.scale);

@@ -1,40 +1,39 @@
-//! Which part of the plane is seen: pure arithmetic between the scene's units and pixels. Knows no DOM.
+//! The camera: converts between scene units and pixels, and implements pan and zoom.
 
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::ui::diagram::decimal::hundredths;
 use crate::ui::route::Look;
 
-/// The nearest one can come.
 const NEAREST: f32 = 3.0;
-/// The largest scale at which a picture starts: a small cluster need not fill a wall.
+/// The largest initial scale, so that a small cluster is not blown up to fill the screen.
 const START_MAX: f32 = 1.3;
-/// The smallest scale at which a picture starts: its smallest letters, of 10.5 units, are 12 pixels high.
+/// The smallest initial scale: the smallest text, 10.5 units, is then 12 pixels high.
 const START_MIN: f32 = 12.0 / 10.5;
-/// Space left of a part with whose left end a picture begins.
+/// Margin before an anchor that is larger than the viewport.
 const AROUND: f32 = 10.0;
 
-/// A view of the scene. `corner` is the scene's point in the upper left, `scale` pixels a unit.
+/// The visible region of a scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
-    /// The scene's point in the upper left corner.
+    /// The scene point at the top left of the viewport.
     pub corner: Point,
-    /// Pixels a unit.
+    /// Pixels per scene unit.
     pub scale: f32,
-    /// Size of the window, in pixels.
+    /// Size of the viewport, in pixels.
     pub window: Size,
 }
 
 impl Camera {
-    /// Everything at once, in the middle.
+    /// Fits the whole scene into the viewport, centred horizontally.
     pub fn fit(scene: Size, window: Size) -> Self {
         let scale = scale_of(window.w, scene.w).min(scale_of(window.h, scene.h)).min(START_MAX);
         Self::centered(scene, window, scale)
     }
 
-    /// How a picture is first seen: all of it where that is readable, else its width, else readable with `anchor` in the window: in the
-    /// middle, or from its left end where it is wider.
+    /// The initial camera. It shows the whole scene if the text is then readable, otherwise the whole width, otherwise the area
+    /// around `anchor` at a readable scale.
     ///
-    /// `anchor` is `None` for a picture that is read as a whole, and names only what has room for a name.
+    /// Without an `anchor`, it always shows the whole scene.
     pub fn start(scene: Size, window: Size, anchor: Option<Rect>) -> Self {
         let Some(anchor) = anchor else { return Self::fit(scene, window) };
         let width = scale_of(window.w, scene.w);
@@ -42,7 +41,7 @@ impl Camera {
         let scale = clamp(if all >= START_MIN { all } else { width }, START_MIN, START_MAX);
         let mut camera = Self::centered(scene, window, scale);
         let seen = window.h / scale;
-        // What is higher than the window begins with its name.
+        // An anchor taller than the viewport is shown from its top, where its name is.
         let top = if anchor.h > seen { anchor.y - AROUND } else { anchor.center().y - seen / 2.0 };
         camera.corner.y = clamp(top, 0.0, (scene.h - seen).max(0.0));
         if scene.w * scale > window.w {
@@ -58,7 +57,7 @@ impl Camera {
         Self { corner: Point { x, y: 0.0 }, scale, window }
     }
 
-    /// Nearer or further by `factor`, with what is under `at` (in pixels) kept there.
+    /// Zooms by `factor` around the pixel `at`.
     #[must_use]
     pub fn zoomed(self, scene: Size, at: Point, factor: f32) -> Self {
         let farthest = Self::fit(scene, self.window).scale.min(1.0) * 0.5;
@@ -67,13 +66,13 @@ impl Camera {
         Self { corner: Point { x: under.x - at.x / scale, y: under.y - at.y / scale }, scale, ..self }.kept(scene)
     }
 
-    /// As an address tells it.
+    /// Restores a camera from its position in the URL.
     pub fn of_look(scene: Size, window: Size, look: Look) -> Self {
         let camera = Self { corner: Point::default(), scale: clamp(look.permille as f32 / 1000.0, 0.01, NEAREST), window };
         camera.around(scene, Point { x: look.x as f32, y: look.y as f32 })
     }
 
-    /// As an address tells it.
+    /// The position to store in the URL.
     pub fn look(self) -> Look {
         #[expect(clippy::cast_possible_truncation, reason = "units of the scene, far below the largest")]
         let whole = |value: f32| (value + 0.5).floor() as i32;
@@ -81,14 +80,14 @@ impl Camera {
         Look { x: whole(middle.x), y: whole(middle.y), permille: u32::try_from(whole(self.scale * 1000.0)).unwrap_or(1) }
     }
 
-    /// Moved by so many pixels of the pointer.
+    /// Pans by a pointer movement, in pixels.
     #[must_use]
     pub fn panned(self, scene: Size, dx: f32, dy: f32) -> Self {
         let corner = Point { x: self.corner.x - dx / self.scale, y: self.corner.y - dy / self.scale };
         Self { corner, ..self }.kept(scene)
     }
 
-    /// The same picture in a window of another size: one that nobody has moved is shown anew as at first.
+    /// Adapts to a new viewport size. A camera that the user has not moved is reset to the initial one for that size.
     #[must_use]
     pub fn resized(self, scene: Size, window: Size, anchor: Option<Rect>) -> Self {
         if self == Self::start(scene, self.window, anchor) {
@@ -97,7 +96,7 @@ impl Camera {
         Self { window, ..self }.kept(scene)
     }
 
-    /// Moved as little as needed to see `rect` with some room around it.
+    /// Pans as little as needed to show `rect` with a margin.
     #[must_use]
     pub fn showing(self, scene: Size, rect: Rect) -> Self {
         let room = 16.0;
@@ -108,27 +107,27 @@ impl Camera {
         Self { corner, ..self }.kept(scene)
     }
 
-    /// Unmoved if all of `rect` is seen, else moved to show it.
+    /// Like [`Self::showing`], but does not move if `rect` is already fully visible.
     #[must_use]
     pub fn showing_if_cut(self, scene: Size, rect: Rect) -> Self {
         let window = Rect { x: self.corner.x, y: self.corner.y, w: self.window.w / self.scale, h: self.window.h / self.scale };
         if window.contains(rect) { self } else { self.showing(scene, rect) }
     }
 
-    /// With a point of the scene in the middle.
+    /// Centres on a scene point.
     #[must_use]
     pub fn around(self, scene: Size, middle: Point) -> Self {
         let corner = Point { x: middle.x - self.window.w / self.scale / 2.0, y: middle.y - self.window.h / self.scale / 2.0 };
         Self { corner, ..self }.kept(scene)
     }
 
-    /// Whether any of `rect` is in the window.
+    /// Whether any part of `rect` is visible.
     pub fn sees(self, rect: Rect) -> bool {
         let window = Rect { x: self.corner.x, y: self.corner.y, w: self.window.w / self.scale, h: self.window.h / self.scale };
         window.overlaps(rect)
     }
 
-    /// The scene's point under a pixel.
+    /// Converts a pixel position to a scene point.
     pub fn to_scene(self, at: Point) -> Point {
         Point { x: self.corner.x + at.x / self.scale, y: self.corner.y + at.y / self.scale }
     }
@@ -139,7 +138,7 @@ impl Camera {
         format!("{} {} {} {}", hundredths(self.corner.x), hundredths(self.corner.y), hundredths(w), hundredths(h))
     }
 
-    /// With the middle of the window kept over the scene, so that it cannot be lost.
+    /// Keeps the centre of the viewport over the scene, so that the user cannot pan the scene out of sight.
     fn kept(self, scene: Size) -> Self {
         let half = (self.window.w / self.scale / 2.0, self.window.h / self.scale / 2.0);
         let corner = Point {
@@ -159,7 +158,7 @@ fn scale_of(window: f32, scene: f32) -> f32 {
     if scene > 0.0 && window > 0.0 { window / scene } else { 1.0 }
 }
 
-/// A corner moved so that `from..to` is seen; its start where it does not fit.
+/// Shifts `corner` along one axis until `from..to` is visible, or its start if it does not fit.
 fn shifted(corner: f32, length: f32, from: f32, to: f32) -> f32 {
     if from < corner || to - from > length {
         from

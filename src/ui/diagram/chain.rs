@@ -1,4 +1,4 @@
-//! The causal chain of an incident on a picture: where each of its steps stands, in order, cause first. Pure; knows no DOM.
+//! Places the numbered steps of an incident's causal chain on a scene.
 
 use crate::base::order::Map;
 use crate::layout::diagram::chips::heading_rect;
@@ -9,23 +9,23 @@ use crate::model::part::PartId;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::locate::Located;
 
-/// So many places of one step are marked: a hundred alike pods need one number, not a hundred.
+/// Maximum number of markers for one step, which may cover hundreds of similar pods.
 const MOST: usize = 6;
-/// Half the size of a number's ground, in pixels.
+/// Radius of a number's circle, in pixels.
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
 const BELOW_HEADING: f32 = 6.0;
 
-/// One step: findings of one kind that follow from the same cause.
+/// Findings of one rule that share a cause.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Step {
-    /// The place of the step that it follows from; none for the root.
+    /// Index of the step that causes this one; `None` for the root.
     pub after: Option<usize>,
-    /// By finding, the objects that it is about: the first that is drawn stands for it.
+    /// For each finding, its objects. The marker goes on the first one that is drawn.
     pub about: Vec<Vec<ObjectRef>>,
 }
 
-/// Where steps stand in a scene: the place of the step, and that of the part. None where the picture does not show a step.
+/// The markers, as pairs of step index and location. A step that the scene does not show has none.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
     let wanted = steps.iter().flat_map(|it| it.about.iter().take(MOST * 4)).flatten();
     let mut found: Map<&ObjectRef, Option<(usize, Located)>> = Map::new();
@@ -44,7 +44,7 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
             }
         };
         for object in &it.objects {
-            // A part of its own, then the chip of its workload, then its square, then whatever lists it.
+            // Prefer the object's own part, then the chip of its workload, then its square, then any part that lists it.
             let is_chip = it.shape == Shape::Chip && matches!(it.id, PartId::Pod(_) | PartId::Product(_));
             offer(
                 object,
@@ -66,7 +66,7 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
     let place_of = |about: &Vec<ObjectRef>| {
         let drawn = |it: &ObjectRef| found.get(it).copied().flatten().map(|(_, located)| located);
         let (subject, also) = about.split_first()?;
-        // What is said of several, as of the members of etcd, stands at what stands for all of them.
+        // A finding about several objects, such as etcd members, is marked on a part that contains all of them.
         drawn(subject).or_else(|| all_of(scene, also)).or_else(|| also.iter().find_map(drawn))
     };
     for (at, step) in steps.iter().enumerate() {
@@ -94,14 +94,14 @@ fn covers_heading(scene: &Scene, x: f32, y: f32) -> bool {
     scene.parts.iter().any(|it| it.shape == Shape::Band && heading_rect(it).overlaps(number))
 }
 
-/// The smallest part that stands for all of several objects.
+/// The part with the fewest objects that contains all of `objects`, if there are several.
 fn all_of(scene: &Scene, objects: &[ObjectRef]) -> Option<Located> {
     let holds = |it: &Part| it.focusable && objects.len() > 1 && objects.iter().all(|object| it.objects.contains(object));
     let parts = scene.parts.iter().enumerate().filter(|(_, it)| holds(it));
     parts.min_by_key(|(_, it)| it.objects.len()).map(|(part, _)| Located { part, cell: None })
 }
 
-/// The middles of the numbers, in pixels: at the corner of their parts, and beside each other where they would meet.
+/// The centres of the numbers, in pixels. Each is at a corner of its part, shifted sideways to avoid overlaps.
 pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Vec<Point> {
     let mut taken: Vec<Point> = Vec::new();
     let mut order: Vec<&(usize, Located)> = places.iter().collect();
@@ -126,10 +126,10 @@ pub fn numbers(scene: &Scene, places: &[(usize, Located)], camera: Camera) -> Ve
     taken
 }
 
-/// From which number to which an arrow leads, by their places in `places`.
+/// The arrows from causes to effects, as pairs of indices into `places`.
 pub fn arrows(steps: &[Step], places: &[(usize, Located)]) -> Vec<(usize, usize)> {
     let first = |step: usize| places.iter().position(|(it, _)| *it == step);
-    // A step that the picture does not show is passed over: its effects follow from what it follows from.
+    // Skip steps that are not drawn: their effects attach to the nearest ancestor that is.
     let shown_before = |mut step: usize| loop {
         step = steps.get(step)?.after?;
         if let Some(at) = first(step) {

@@ -1,4 +1,4 @@
-//! What a comparison marks in a picture: on each part, what became of its objects. Pure; knows no DOM.
+//! The marks that a comparison or a what-if puts on the parts of a scene.
 
 use crate::base::i18n::{Lang, Phrase};
 use crate::base::order;
@@ -9,31 +9,30 @@ use crate::phrase;
 use crate::text;
 use crate::ui::diagram::fates::Fates;
 
-/// What became of the objects that are not as they were.
+/// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     of: Vec<(ObjectRef, Trend, ObjectChange)>,
-    /// Whether the older text is drawn: then they tell what was to come.
+    /// Whether the older output is drawn, so that the marks describe later changes.
     ahead: bool,
-    /// What a failure does to objects, where one is played through.
+    /// The effects of a simulated failure, in what-if mode.
     fates: Fates,
 }
 
-/// The mark of a part: its sign, and that in words.
+/// A badge on a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Which way it went.
     pub trend: Trend,
-    /// `▲`.
+    /// For example `▲`.
     pub sign: &'static str,
-    /// `better`, `2 worse`.
+    /// For example `better` or `2 worse`.
     pub words: Phrase,
-    /// Whether it stands on the lower edge, away from the heading above.
+    /// Whether to draw it on the lower edge, clear of the heading above.
     pub low: bool,
 }
 
 impl Marks {
-    /// The marks of a comparison; `ahead` of it, where the older text is drawn.
+    /// The marks of a comparison. `ahead` means that the older output is drawn.
     pub fn new(differences: &[Difference], ahead: bool) -> Self {
         let objects = |it: &Difference| it.objects.iter().map(|id| (id.clone(), it.trend, it.fate)).collect::<Vec<_>>();
         let mut all: Vec<_> = differences.iter().flat_map(objects).collect();
@@ -42,17 +41,17 @@ impl Marks {
         Self { of: all, ahead, fates: Fates::default() }
     }
 
-    /// The marks of a failure.
+    /// The marks of a simulated failure.
     pub fn of_fates(fates: Fates) -> Self {
         Self { fates, ..Self::default() }
     }
 
-    /// Whether a part no longer does anything for the cluster.
+    /// Whether a simulated failure has taken the part out of service.
     pub fn is_off(&self, part: &Part) -> bool {
         self.fates.is_off(part)
     }
 
-    /// Whether a part shows what a failure has not yet led to. It is not painted.
+    /// Whether the part only appears later in a simulated failure. Such a part is not painted.
     #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
     pub(crate) fn is_ahead(&self, part: &Part) -> bool {
         self.fates.is_ahead(part)
@@ -63,7 +62,7 @@ impl Marks {
         self.of.get(at).map(|(_, trend, fate)| (*trend, *fate))
     }
 
-    /// The mark of a part, or of the squares in it: the worst that became of any, and of how many.
+    /// The mark of a part: the worst change among its objects and squares, with a count.
     pub fn mark_of(&self, part: &Part) -> Option<Mark> {
         if !self.fates.is_empty() && part.focusable {
             return self.fates.mark_of(part);
@@ -110,7 +109,7 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 }
 
 impl Mark {
-    /// Sign and words, as they are drawn.
+    /// The text of the badge.
     pub fn label(&self, lang: Lang) -> String {
         format!("{} {}", self.sign, self.words.get(lang))
     }

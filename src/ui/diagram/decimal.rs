@@ -1,6 +1,6 @@
 //! Formats coordinates as short decimal numbers.
 
-/// Rounded to tenths, without a zero at the end.
+/// Rounds to one decimal place, and omits a trailing `.0`.
 pub fn tenths(value: f32) -> String {
     #[expect(clippy::cast_possible_truncation, reason = "a coordinate is far below 2^27; one that were not would end there")]
     let tenths = (value * 10.0).round() as i32;
@@ -9,7 +9,7 @@ pub fn tenths(value: f32) -> String {
     if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
 }
 
-/// Rounded to hundredths, always with two digits after the point.
+/// Rounds to exactly two decimal places.
 pub fn hundredths(value: f32) -> String {
     #[expect(clippy::cast_possible_truncation, reason = "a coordinate is far below 2^24; one that were not would end there")]
     let hundredths = (value * 100.0).round() as i32;

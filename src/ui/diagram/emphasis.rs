@@ -1,4 +1,4 @@
-//! What a picture lifts out: the parts of the incident that is read, or what a search has found. Pure; knows no DOM.
+//! What the diagram highlights: the parts of the open incident, or the results of a search.
 
 use std::rc::Rc;
 
@@ -9,25 +9,25 @@ use crate::model::part::PartId;
 use crate::ui::diagram::chain::Step;
 use crate::ui::diagram::changes::Marks;
 
-/// What is lifted out; the rest is dimmed. Nothing is dimmed where it is empty.
+/// What to highlight. Everything else is dimmed, unless there is nothing to highlight.
 #[derive(Clone, Debug, Default)]
 pub struct Emphasis {
-    /// The parts of the incident that is read.
+    /// The parts of the open incident.
     pub highlighted: Vec<PartId>,
-    /// The objects that a search has found.
+    /// The objects to highlight, usually search results.
     pub found: Option<Rc<Set<ObjectRef>>>,
-    /// Whether the reader looks for something: then nothing found dims all.
+    /// Whether a search is active. A search without results dims everything.
     pub searched: bool,
-    /// The steps of that incident, cause first.
+    /// The steps of the open incident, cause first.
     pub steps: Vec<Step>,
-    /// What a comparison marks.
+    /// The marks of a comparison or a what-if.
     pub marks: Rc<Marks>,
-    /// What has failed, where a failure is played through: it comes into view.
+    /// The object that fails in a what-if. The camera moves to it.
     pub failed: Option<ObjectRef>,
 }
 
 impl PartialEq for Emphasis {
-    /// What is the same set need not be compared.
+    /// Compares pointers first, because the sets can be large.
     fn eq(&self, other: &Self) -> bool {
         let same = match (&self.found, &other.found) {
             (Some(a), Some(b)) => Rc::ptr_eq(a, b) || a == b,
@@ -43,12 +43,12 @@ impl PartialEq for Emphasis {
 }
 
 impl Emphasis {
-    /// Whether an object is lifted out by itself.
+    /// Whether an object is dimmed because it is not among the results.
     pub fn dims(&self, object: &ObjectRef) -> bool {
         self.found.as_ref().is_some_and(|found| !found.contains(object))
     }
 
-    /// By part: whether it is lifted out, or lies around such a part; empty where nothing is lifted, or nothing of it is drawn.
+    /// For each part, whether it or one of its descendants is highlighted. Empty if nothing should be dimmed.
     pub fn lifted(&self, scene: &Scene) -> Vec<bool> {
         let mut lifted = vec![false; scene.parts.len()];
         let mut any = false;
@@ -70,16 +70,16 @@ impl Emphasis {
                 up = scene.parts.get(index).and_then(|it| it.parent);
             }
         }
-        // A search that finds nothing dims all; an incident that is not drawn dims nothing.
+        // A search without results dims everything, while an incident that is not drawn dims nothing.
         if any || self.searched { lifted } else { Vec::new() }
     }
 
-    /// Whether a part is lifted out for its own sake.
+    /// Whether the part itself is highlighted.
     pub fn lifts(&self, id: &PartId) -> bool {
         self.highlighted.contains(id)
     }
 
-    /// Whether a line is part of what is highlighted: between two such parts, into their ring, or broken at one of them.
+    /// Whether an edge is highlighted: it joins two highlighted parts, leads from one to the etcd ring, or is broken at one.
     pub fn highlights_edge(&self, edge: &Edge) -> bool {
         let (from, to) = (self.lifts(&edge.from), self.lifts(&edge.to));
         from && (to || edge.to == PartId::Quorum) || (from || to) && edge.health == Health::Broken

@@ -1,4 +1,4 @@
-//! Where a picture is entered: what is first in sight, and which part has the keyboard. Pure; knows no DOM.
+//! The initial camera and keyboard position for a scene.
 
 use crate::layout::geometry::{Point, Rect, Size};
 use crate::layout::scene::{Drawn, Health, Scene};
@@ -6,14 +6,14 @@ use crate::model::part::PartId;
 use crate::ui::diagram::beyond::is_fault;
 use crate::ui::diagram::camera::Camera;
 
-/// Where the keyboard enters: the worst part, else the first.
+/// The part that gets the keyboard focus first: the first missing part, or else the first focusable one.
 pub fn first_part(scene: &Scene) -> usize {
     let focusable = scene.parts.iter().enumerate().filter(|(_, it)| it.focusable);
     focusable.clone().find(|(_, it)| it.presence == Drawn::Absent).or_else(|| focusable.clone().next()).map_or(0, |(i, _)| i)
 }
 
-/// What a picture starts with that does not fit: a lost node, which tells why its pods fail, else its first fault, else what needs a look, else
-/// the endpoint of the architecture, else its upper left.
+/// The area to show first if the scene does not fit. In order of preference: a broken node (which explains its failing pods), a
+/// fault, a pod with a warning, the API endpoint, the top of the scene.
 pub fn first_sight(scene: &Scene) -> Rect {
     let lost = scene.parts.iter().find(|it| it.health == Health::Broken && matches!(it.id, PartId::Node(_)));
     let broken = || scene.parts.iter().find(|it| is_fault(it));
@@ -23,15 +23,15 @@ pub fn first_sight(scene: &Scene) -> Rect {
     first.map_or(Rect { w: scene.size.w, ..Rect::default() }, |it| it.rect)
 }
 
-/// More shapes than these are painted as pixels (front-end measurements: SVG is fluid up to about 500).
+/// A scene with more shapes is painted on a canvas. SVG stays smooth up to about this number.
 pub const LIVE_SHAPES: usize = 500;
 
-/// Whether a picture is painted as pixels.
+/// Whether a scene is painted on a canvas instead of as SVG.
 pub fn is_large(scene: &Scene) -> bool {
     scene.shapes() > LIVE_SHAPES && !scene.is_fitted()
 }
 
-/// How a picture is first seen. A fitted diagram has the width of its window, and one of many parts is shown whole.
+/// The initial camera. A fitted scene takes the width of the viewport, and a large one is shown whole.
 pub fn first_camera(scene: &Scene, window: Size) -> Camera {
     if scene.is_fitted() {
         return Camera { corner: Point::default(), scale: window.w / scene.size.w, window };

@@ -1,4 +1,4 @@
-//! What a failure that is played through marks in a picture: on each part, what becomes of its objects. Pure; knows no DOM.
+//! The effects of a simulated failure on the parts of a scene.
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
@@ -13,7 +13,7 @@ use crate::text;
 use crate::ui::diagram::changes::Mark;
 use crate::whatif::Fate;
 
-/// What becomes of objects.
+/// The fate of each affected object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fates {
     of: Map<ObjectRef, Fate>,
@@ -21,12 +21,12 @@ pub struct Fates {
     arrivals: Map<ObjectRef, usize>,
     /// Whether a whole node is lost.
     of_nodes: bool,
-    /// Whether nothing can be written any more.
+    /// Whether the cluster no longer accepts writes.
     halted: bool,
 }
 
 impl Fates {
-    /// Those of the course so far.
+    /// `of` holds the fates up to the current moment.
     pub fn new(of: Map<ObjectRef, Fate>, halted: bool) -> Self {
         let of_nodes = of.iter().any(|(id, fate)| id.kind == Kind::Node && is_lost(*fate));
         Self { of, arrivals: Map::new(), of_nodes, halted }
@@ -43,14 +43,14 @@ impl Fates {
         self.of.is_empty()
     }
 
-    /// What becomes of the quorum, if etcd is affected.
+    /// The fate of the quorum, if etcd is affected.
     fn of_quorum(&self) -> Option<Fate> {
         let hit = |fate: Fate| self.of.iter().any(|(id, it)| *it == fate && id.name.starts_with("etcd-"));
         let lost = self.halted && (hit(Fate::Stopped) || hit(Fate::Stuck));
         if lost { Some(Fate::Stuck) } else { hit(Fate::Weaker).then_some(Fate::Weaker) }
     }
 
-    /// Whether a part no longer does anything for the cluster.
+    /// Whether the failure has taken the part out of service.
     pub fn is_off(&self, part: &Part) -> bool {
         if self.is_empty() {
             return false;
@@ -73,7 +73,7 @@ impl Fates {
         is_arrival(part) && part.objects.iter().all(|id| self.of.get(id) != Some(&Fate::Replaced))
     }
 
-    /// The worst that becomes of any object, and of how many.
+    /// The mark of a part: the worst fate among its objects, with a count.
     pub fn mark_of(&self, part: &Part) -> Option<Mark> {
         if part.id == PartId::Quorum {
             let (trend, sign, words) = match self.of_quorum()? {
@@ -85,7 +85,7 @@ impl Fates {
         let members = members(part);
         let found: Vec<Fate> = members.iter().filter_map(|id| self.of.get(id)).copied().collect();
         let fate = *found.iter().min()?;
-        // These are drawn inside their node, whose own mark says the same.
+        // These are drawn inside their node, whose own mark covers them.
         let is_in_node = match &part.id {
             PartId::Component { node, .. } => !node.is_empty(),
             PartId::Section { of, .. } => !of.is_empty() && self.of_nodes && is_lost(fate),
@@ -125,7 +125,7 @@ fn members(part: &Part) -> Vec<ObjectRef> {
     members
 }
 
-/// Whether a part stands for one pod, not for its workload.
+/// Whether a part is a single pod, as opposed to a workload.
 fn is_one_pod(part: &Part) -> bool {
     matches!(&part.id, PartId::Pod(id) if id.kind == Kind::Pod) && part.objects.len() <= 1
 }
@@ -157,7 +157,7 @@ mod tests {
     use crate::layout::geometry::Rect;
     use crate::layout::scene::Shape;
 
-    /// Whether the part is off, and the words of its mark.
+    /// Whether the part is off, and the text of its mark.
     fn shown(fates: &Fates, id: PartId, objects: Vec<ObjectRef>) -> (bool, String) {
         let mut canvas = Canvas::default();
         canvas.add(None, Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 }, Shape::Card, &Card { objects, ..Card::new(id, Vec::new()) });

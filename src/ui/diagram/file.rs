@@ -1,5 +1,4 @@
-//! A scene → an SVG document that stands alone: the painters' own elements written out, whatever the page itself draws on.
-//! Knows no camera and no DOM; style and view come from whoever has them.
+//! Serialises a scene as a standalone SVG document, using the same painters as the page.
 
 use yew::virtual_dom::VNode;
 use yew::{Html, classes, html};
@@ -13,15 +12,14 @@ use crate::ui::diagram::paint;
 use crate::ui::diagram::paint::svg::hatch;
 use crate::ui::diagram::picture::{is_ground, shape_class};
 
-/// The document. `view` is what it shows (x, y, width and height, parted by spaces; empty: everything), `style` the rules
-/// for the classes of the painters.
+/// The SVG document. `view` is its `viewBox` (empty for the whole scene), and `style` is the CSS to embed.
 pub fn svg(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
     let whole = format!("0 0 {} {}", tenths(scene.size.w), tenths(scene.size.h));
     let view = if view.is_empty() { &whole } else { view };
     let mut sides = view.split(' ').skip(2);
     let size = format!("width=\"{}\" height=\"{}\"", xml(sides.next().unwrap_or("1")), xml(sides.next().unwrap_or("1")));
     let mut out = format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"{}\" {size} lang=\"{}\">", xml(view), lang.tag());
-    // Within the page its own rules hold.
+    // SVG that is shown inside the page uses the page's style sheet.
     if !style.is_empty() {
         out += &format!("<style>{}</style>", xml(style));
     }
@@ -29,7 +27,7 @@ pub fn svg(scene: &Scene, view: &str, style: &str, lang: Lang) -> String {
     out + "</svg>\n"
 }
 
-/// All of a scene as elements that nobody can pick; `view` is how much of the ground they lie on.
+/// The scene as non-interactive elements, on a background that covers the `viewBox` given in `view`.
 pub fn scene_elements(scene: &Scene, view: &str, lang: Lang) -> Html {
     let parts = |ground: bool| {
         let these = scene.parts.iter().filter(move |it| is_ground(it.shape) == ground);
@@ -60,7 +58,7 @@ fn ground(view: &str) -> Html {
     html! { <rect class="dg-sheet" {x} {y} {width} {height} /> }
 }
 
-/// Elements, attributes and text; the painters use nothing else.
+/// Serialises elements, attributes and text, which is all that the painters produce.
 fn write(out: &mut String, node: &VNode) {
     match node {
         VNode::VTag(tag) => {

@@ -1,4 +1,4 @@
-//! Moves the keyboard's focus to a part of the picture.
+//! Moves the keyboard focus to a part of the diagram.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions};
@@ -7,7 +7,7 @@ use crate::layout::scene::Scene;
 use crate::model::part::PartId;
 use crate::ui::diagram::picture::element_id;
 
-/// The index of the selected part, if it is a group that a second pick folds or unfolds.
+/// The index of the selected part, if it is a group that a second click folds or unfolds.
 pub(super) fn selected_group(scene: &Scene, selected: Option<&PartId>) -> Option<usize> {
     let group = selected.filter(|it| matches!(it, PartId::Group { .. }) && !scene.is_fitted())?;
     scene.parts.iter().position(|it| it.id == *group)
@@ -19,7 +19,7 @@ pub(super) fn focus(index: usize) {
 
 pub(super) fn focus_element(element: Option<Element>) {
     if let Some(element) = element {
-        // The camera brings it into view; the browser would scroll the page instead.
+        // The camera brings the part into view, so the browser must not scroll the page.
         let options = FocusOptions::new();
         options.set_prevent_scroll(true);
         // An SVG element has the same `focus` as an HTML element.

@@ -1,4 +1,4 @@
-//! Brings into view what was chosen, and what has failed.
+//! Hooks that move the camera to the selected part or to a simulated failure.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::locate::{Located, locate};
 use crate::ui::diagram::sheet::Sheet;
 
-/// Moves as little as needed to see what was chosen.
+/// Pans to the selected part if it is off screen.
 #[hook]
 pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
     let (scene, latest, set) = (scene.clone(), latest.clone(), set.clone());
@@ -27,7 +27,7 @@ pub fn use_located_in_view(scene: &Sheet, located: Option<Located>, latest: &Rc<
     });
 }
 
-/// Shows the picture as if it began with that object, once it fails.
+/// Moves the camera to the object that fails in a what-if.
 #[hook]
 pub fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc<RefCell<Option<Camera>>>, set: &Callback<Camera>) {
     let (scene, latest, set) = (scene.clone(), latest.clone(), set.clone());
@@ -36,7 +36,7 @@ pub fn use_failed_in_view(scene: &Sheet, failed: Option<&ObjectRef>, latest: &Rc
         let rect = failed.as_ref().and_then(|id| locate(&scene, &part(id), &[])?.rect(&scene));
         let before = *latest.borrow();
         if let (Some(rect), Some(before), false) = (rect, before, scene.is_fitted()) {
-            // From its upper edge, where it does not fit.
+            // A part that does not fit is shown from its top edge.
             set.emit(Camera::start(scene.size, before.window, Some(rect)).showing(scene.size, rect));
         }
     });

@@ -1,5 +1,7 @@
-//! Keeps frames cheap while the pointer or the wheel moves an SVG picture. A new `viewBox` lays out and rasterises every text again, so
-//! during a gesture the browser only transforms the pixels that it has, and the `viewBox` follows when the gesture pauses.
+//! Keeps frames cheap while the user pans or zooms an SVG diagram.
+//!
+//! A new `viewBox` lays out and rasterises all text again. So during a gesture only a CSS transform changes, and the `viewBox`
+//! follows when the gesture pauses.
 
 use gloo_timers::callback::Timeout;
 use web_sys::{DomRect, Element};
@@ -8,10 +10,10 @@ use yew::prelude::*;
 use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::decimal::tenths;
 
-/// A gesture has paused after this many milliseconds without a move.
+/// A gesture counts as paused after this long without movement.
 const PAUSE: u32 = 150;
 
-/// The class of a picture that is transformed.
+/// The CSS class of a diagram during a gesture.
 pub(super) const GLIDING: &str = "is-gliding";
 
 /// The camera at which the current gesture began, if there is one, and a callback to call with the camera before each of its moves.
@@ -32,7 +34,7 @@ pub(super) fn use_glide() -> (Option<Camera>, Callback<Camera>) {
     (current, on_move)
 }
 
-/// The style that makes a picture drawn for one camera look as it does for another. Whole pixels keep a panned picture sharp.
+/// The CSS transform that makes a diagram rendered for `drawn` look like `wanted`. Whole pixels keep it sharp while panning.
 pub(super) fn transform(drawn: Camera, wanted: Camera) -> String {
     let shift = |from: f32, to: f32| ((from - to) * wanted.scale).round();
     let (x, y) = (shift(drawn.corner.x, wanted.corner.x), shift(drawn.corner.y, wanted.corner.y));
@@ -40,7 +42,7 @@ pub(super) fn transform(drawn: Camera, wanted: Camera) -> String {
     format!("transform:translate({}px,{}px) scale(calc({}/1000))", tenths(x), tenths(y), tenths(permille))
 }
 
-/// Where a picture is on the page, without its transform.
+/// The diagram's bounding rectangle, ignoring its transform.
 pub(super) fn bounds(canvas: &Element) -> DomRect {
     canvas.parent_element().filter(|_| canvas.has_attribute("style")).as_ref().unwrap_or(canvas).get_bounding_client_rect()
 }

@@ -1,4 +1,4 @@
-//! What a screen reader says of a part, and the words of its state. Pure; knows no DOM.
+//! Accessible names of parts, and the text for their health and presence.
 
 use crate::base::i18n::{Lang, Text};
 use crate::base::strings::truncate;
@@ -10,19 +10,20 @@ use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::PartId;
 use crate::text;
 
-/// What is written on it, in that order, then its node and its state. One who speaks to the page says what is seen, which the
-/// window's edge may cut: what stands at the right end comes after the lines on the left.
+/// The accessible name of a part: its visible text, then its node and its state.
+///
+/// Voice control users say what they see, and the viewport may cut off the right side, so right-aligned text comes last.
 pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     let tile = part.shape == Shape::Tile;
     let (mut said, mut unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
-    // A tile shows how many pods are ready as two numbers: what is written comes first, its words follow.
+    // A tile shows its ready pods as `3/4`. The visible form comes first, and the spelled-out form follows.
     unseen.extend(part.captions.iter().filter(|it| tile && matches!(it, Caption::PodsReady(..))));
     let title = (!said.is_empty()).then(|| said.remove(0)).map(|it| match &part.id {
-        // A tile may show the end of a long name only.
+        // A tile may show only the end of a long name.
         PartId::Node(name) if part.shape == Shape::Tile => reveal_for_page(name),
         _ => title(it, lang),
     });
-    // Of a long name the beginning is seen, and said first; the whole follows.
+    // A long name is drawn truncated. The visible form comes first, and the full name follows.
     let whole = title.clone().filter(|it| it.chars().count() > SHOWN_CHARS && matches!(part.shape, Shape::Card | Shape::Group));
     let title = title.map(|it| if whole.is_some() { truncate(&it, SHOWN_CHARS) } else { it });
     let at_the_end = |it: &&Caption| match part.shape {
@@ -67,7 +68,7 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     said.join(", ")
 }
 
-/// The first line; the ring's in its two parts, with what the mark on its bar stands for.
+/// The first caption as text. For the etcd ring, this includes both of its lines and whether the quorum holds.
 fn title(caption: &Caption, lang: Lang) -> String {
     let Caption::Quorum { alive, needed, .. } = caption else { return caption_text(caption, lang) };
     let (lives, allows) = quorum(caption);
@@ -75,7 +76,6 @@ fn title(caption: &Caption, lang: Lang) -> String {
     format!("{} {} {}", lives.get(lang), allows.get(lang), majority.get(lang))
 }
 
-/// The state in words.
 pub fn health(health: Health) -> Text {
     match health {
         Health::Ok => text!("healthy", "正常"),
@@ -85,7 +85,7 @@ pub fn health(health: Health) -> Text {
     }
 }
 
-/// How bad something was that happened.
+/// The severity of a timeline event.
 pub fn grade(health: Health) -> Text {
     match health {
         Health::Ok | Health::Unknown => text!("normal", "正常过程"),
@@ -94,7 +94,7 @@ pub fn grade(health: Health) -> Text {
     }
 }
 
-/// How surely it is there, in words; nothing where a line shows it.
+/// The text for a part's presence; `None` if the input shows the part.
 pub fn presence(drawn: Drawn) -> Option<Text> {
     match drawn {
         Drawn::Seen => None,
@@ -104,7 +104,7 @@ pub fn presence(drawn: Drawn) -> Option<Text> {
     }
 }
 
-/// The node in whose area it stands.
+/// The name of the node that encloses a part.
 pub fn node_of<'a>(scene: &'a Scene, part: &Part) -> Option<&'a str> {
     let mut at = part.parent;
     while let Some(parent) = at.and_then(|i| scene.parts.get(i)) {

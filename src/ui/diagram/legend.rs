@@ -1,4 +1,4 @@
-//! What the signs mean.
+//! The legend of the diagram.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::ui::diagram::labels::{health, presence};
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::path;
 
-/// The signs that this picture uses, in one row below it.
+/// The symbols that this scene uses, in one row.
 pub fn legend(scene: &Scene, lang: Lang) -> Html {
     let squares =
         |it: Health| scene.parts.iter().filter_map(|part| part.cells.as_ref()).any(|cells| cells.of.iter().any(|(_, of)| *of == it));

@@ -1,4 +1,4 @@
-//! Where a picture shows a part, which may have been selected in another picture. Pure; knows no DOM.
+//! Finds a part in a scene, even if it was selected in a different scene.
 
 use crate::base::kind::Kind;
 use crate::layout::geometry::Rect;
@@ -9,14 +9,13 @@ use crate::model::part::PartId;
 /// A part, or a square in it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Located {
-    /// The part's place in the scene.
+    /// Index of the part in the scene.
     pub part: usize,
-    /// The square's place in the part.
+    /// Index of the square in the part.
     pub cell: Option<usize>,
 }
 
 impl Located {
-    /// Where it is.
     pub fn rect(self, scene: &Scene) -> Option<Rect> {
         let part = scene.parts.get(self.part)?;
         Some(match (self.cell, &part.cells) {
@@ -25,7 +24,7 @@ impl Located {
         })
     }
 
-    /// What a click on it selects.
+    /// The id that a click on it selects.
     pub fn id(self, scene: &Scene) -> Option<PartId> {
         let part = scene.parts.get(self.part)?;
         let of = self.cell.and_then(|cell| part.cells.as_ref()?.of.get(cell));
@@ -37,8 +36,8 @@ impl Located {
     }
 }
 
-/// The part of that identity, else the square of one of its objects, else the smallest part that stands for one of them.
-/// `objects` are those of the part in the picture where it was selected.
+/// Finds the part with this id, or else the square of one of its objects, or else the smallest part that contains one. `objects`
+/// are those of the part in the scene where it was selected.
 pub fn locate(scene: &Scene, id: &PartId, objects: &[ObjectRef]) -> Option<Located> {
     if let Some(part) = scene.parts.iter().position(|it| it.id == *id) {
         return Some(Located { part, cell: None });

@@ -1,4 +1,4 @@
-//! The whole picture in small, with the window in it: shown when the window does not hold all.
+//! The minimap: an overview of the scene with the viewport outlined.
 
 use yew::prelude::*;
 
@@ -14,10 +14,9 @@ use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::paint::health_class;
 use crate::ui::diagram::paint::svg::n;
 
-/// Faults that are marked.
 const MOST: usize = 150;
 
-/// The map; nothing where the window holds everything. Calls with the point of the scene that is wanted in the middle.
+/// The minimap, or nothing if the whole scene is visible. `on_go` receives the scene point to centre on.
 pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point>) -> Html {
     let seen = Rect { x: camera.corner.x, y: camera.corner.y, w: camera.window.w / camera.scale, h: camera.window.h / camera.scale };
     if seen.w >= scene.size.w * 0.98 && seen.h >= scene.size.h * 0.98 {
@@ -43,7 +42,7 @@ pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point
             y: share(event.client_y(), at.y(), at.height()) * size.h,
         });
     });
-    // A mark is visible however large the picture is.
+    // A minimum size keeps faults visible in a large scene.
     let least = w.max(h) / 60.0;
     let window = Rect {
         x: clamp(seen.x, 0.0, w),

@@ -1,4 +1,6 @@
-//! A large picture as a tree for those who do not see pixels: its areas, and in them what is not well. It shows itself while it has the focus.
+//! An accessible tree for a scene that is painted on a canvas: its areas and their unhealthy parts.
+//!
+//! The tree is visible only while it has the focus.
 
 use yew::prelude::*;
 
@@ -10,10 +12,10 @@ use crate::layout::scene::{Health, Scene, Shape};
 use crate::text;
 use crate::ui::diagram::labels::label;
 
-/// So many rows; the table has the rest.
+/// The table view lists the rest.
 const MOST: usize = 200;
 
-/// The tree. Enter and a click pick.
+/// The tree. Enter, Space or a click on a row calls `on_pick`.
 pub fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callback<usize>) -> Html {
     let rows: Vec<(usize, u8)> = rows(scene);
     let entry = rows.iter().map(|(at, _)| *at).find(|at| *at == active).or(rows.first().map(|(at, _)| *at));
@@ -61,7 +63,7 @@ fn keys(event: &KeyboardEvent, on_pick: &Callback<usize>, at: usize) {
     event.prevent_default();
     event.stop_propagation();
     if let Some(to) = to.and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        // A row that is gone takes no focus.
+        // This fails only if the row has been removed.
         let _ = to.focus();
     }
 }

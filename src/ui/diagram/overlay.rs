@@ -1,4 +1,4 @@
-//! What lies over the picture: the name under the pointer, and signs towards faults outside the window.
+//! Overlays on the diagram: the tooltip, step numbers, pinned names, and pointers to off-screen faults.
 
 use yew::prelude::*;
 
@@ -20,14 +20,14 @@ use crate::ui::diagram::locate::Located;
 use crate::ui::diagram::paint::svg::{circle, n, path, text_at};
 use crate::ui::diagram::steer::Direction;
 
-/// Where most of a lane's name has ended.
+/// The offset at which most of a lane's name has scrolled out of view.
 const NAME_END: f32 = 110.0;
 
-/// So many broken nodes are named over a picture that is too small for their names.
+/// Maximum number of broken nodes that get a label when the scene is zoomed out.
 const NAMED: usize = 6;
-/// Below this scale the name in a tile is no word any more.
+/// Below this scale, the name in a tile is unreadable.
 const READABLE: f32 = 0.8;
-/// Room for a name at the right edge of the window, in pixels.
+/// Space reserved for a label at the right edge of the viewport, in pixels.
 const NAME_WIDTH: f32 = 130.0;
 
 /// What is under the pointer.
@@ -35,11 +35,11 @@ const NAME_WIDTH: f32 = 130.0;
 pub enum PointerTarget {
     /// A part, or a square in it.
     Part(Located),
-    /// A line, by its place.
+    /// An edge, by index.
     Line(usize),
 }
 
-/// What is under the pointer, by name; of a line, who talks to whom.
+/// The tooltip: the name of a part, or the purpose of an edge.
 pub fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) -> Html {
     let words = match under {
         PointerTarget::Line(at) => scene.edges.get(at).and_then(|it| line(scene, it, lang)),
@@ -57,7 +57,7 @@ pub fn tooltip(scene: &Scene, under: PointerTarget, place: Point, lang: Lang) ->
     html! { <div class="dg-tip" aria-hidden="true" style={format!("left:{}px;top:{}px", tenths(place.x + 14.0), tenths(place.y + 14.0))}>{ words }</div> }
 }
 
-/// The names of lanes whose beginning lies left of the window: an axis of time is moved far, and its marks are nothing without them.
+/// Pins the names of timeline lanes to the left edge once they have scrolled out of view.
 pub fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
     let hidden = |it: &&Part| it.shape == Shape::Lane && it.rect.x + NAME_END < camera.corner.x && camera.sees(it.rect);
     let name = |it: &Part| {
@@ -67,14 +67,13 @@ pub fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
     html! { <div aria-hidden="true">{ for scene.parts.iter().filter(hidden).map(name) }</div> }
 }
 
-/// The steps of an incident over the picture: numbers where they stand, and arrows from what causes to what follows. The column of
-/// incidents tells the same in words.
+/// The numbered steps of an incident, with arrows from causes to effects. Screen readers get the same from the incident column.
 pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera: Camera) -> Html {
     if places.is_empty() {
         return Html::default();
     }
     let at = numbers(scene, places, camera);
-    // The architecture has lines of its own.
+    // The architecture already has edges.
     let arrows = if scene.is_fitted() { Vec::new() } else { arrows(steps, places) };
     let arrow = |(from, to): (usize, usize)| Some(path("dg-chain-line", curve(*at.get(from)?, *at.get(to)?)?));
     let number = |((step, _), at): (&(usize, Located), &Point)| {
@@ -88,7 +87,7 @@ pub fn chain(scene: &Scene, steps: &[Step], places: &[(usize, Located)], camera:
     html! { <svg class="dg-chain" aria-hidden="true">{ for arrows.into_iter().filter_map(arrow) }{ for places.iter().zip(&at).map(number) }</svg> }
 }
 
-/// A bent line between two numbers with its head at the second; nothing between two that touch.
+/// The path of a curved arrow between two numbers; `None` if they are too close.
 fn curve(from: Point, to: Point) -> Option<String> {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let length = (dx * dx + dy * dy).sqrt();
@@ -121,7 +120,7 @@ fn curve(from: Point, to: Point) -> Option<String> {
     ))
 }
 
-/// The names of broken nodes among hundreds, whose tiles are too small to hold them; a click goes there.
+/// Labels for broken nodes whose tiles are too small to show a name. Clicking one selects the node.
 pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
     if camera.scale >= READABLE || scene.is_fitted() {
         return Html::default();
@@ -139,7 +138,7 @@ pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback
     html! { { for scene.parts.iter().enumerate().filter(broken).take(NAMED).map(name) } }
 }
 
-/// At each edge of the window how many faults lie behind it; a click goes to the nearest.
+/// A button on each side that has off-screen faults, with their count. Clicking it selects the nearest.
 pub fn beyond_marks(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
     let mark = |it: Beyond| {
         let (class, sign) = match it.side {

@@ -1,4 +1,4 @@
-//! Parts and edges of a scene → SVG. Colours come from the style sheet alone, by class.
+//! Paints the parts and edges of a scene as SVG. All colours come from the style sheet, by class.
 
 mod band;
 pub mod card;
@@ -19,7 +19,7 @@ use yew::Html;
 use crate::base::i18n::Lang;
 use crate::layout::scene::{Drawn, Health, Part, Scene, Shape};
 
-/// What is inside a part's element.
+/// The children of a part's element.
 pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Html {
     match part.shape {
         Shape::Group => group::group(part, lang),
@@ -41,7 +41,6 @@ pub fn content(scene: &Scene, part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// The class that colours a rank.
 pub fn health_class(health: Health) -> &'static str {
     match health {
         Health::Ok => "is-ok",
@@ -51,7 +50,6 @@ pub fn health_class(health: Health) -> &'static str {
     }
 }
 
-/// The class that outlines what was not simply seen.
 pub fn presence_class(presence: Drawn) -> &'static str {
     match presence {
         Drawn::Seen => "",

@@ -1,9 +1,9 @@
-//! The path of a part: what it needs and who needs it, along the lines of the picture. Pure; knows no DOM.
+//! Finds the edges upstream and downstream of a part.
 
 use crate::layout::scene::Scene;
 use crate::model::part::PartId;
 
-/// The lines on the way from and to a part, by their places; an area stands for all inside it.
+/// The indices of all edges on paths from and to a part. An area includes the parts inside it.
 pub fn lines(scene: &Scene, part: usize) -> Vec<usize> {
     let Some(start) = scene.parts.get(part) else { return Vec::new() };
     let mut inside: Vec<&PartId> = vec![&start.id];
@@ -52,7 +52,7 @@ mod tests {
     use crate::layout::geometry::Rect;
     use crate::layout::scene::{Edge, Health, Shape};
 
-    /// a → b → c, d → b, e apart; b stands in an area.
+    /// The edges are a → b → c, d → b and d → e. Part b is inside an area.
     fn scene() -> Scene {
         let id = |name: &str| PartId::Product(name.to_owned());
         let mut canvas = Canvas::default();

@@ -1,4 +1,4 @@
-//! The drawn scene. Knows nothing of the camera, so that moving it draws nothing anew.
+//! The SVG content of a scene. It does not depend on the camera, so panning and zooming do not render it again.
 
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
@@ -16,24 +16,20 @@ use crate::ui::diagram::path::lines;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::route::part_word;
 
-/// What to draw and what to lift out.
 #[derive(Properties, PartialEq)]
 pub struct PictureProps {
-    /// The picture.
     pub scene: Sheet,
-    /// The reader's language.
     pub lang: Lang,
-    /// The part, or the square in it, whose details are shown.
+    /// The selected part or square.
     pub selected: Option<Located>,
-    /// What is lifted out.
     pub emphasis: Emphasis,
-    /// The line under the pointer.
+    /// Index of the edge under the pointer.
     pub line: Option<usize>,
-    /// The part at which the keyboard stands.
+    /// Index of the part that is in the tab order.
     pub active: usize,
-    /// Called with a part that is clicked, and the click.
+    /// Called with the index of a clicked part.
     pub on_pick: Callback<(usize, MouseEvent)>,
-    /// Called with a part that takes the focus.
+    /// Called with the index of a part that receives the focus.
     pub on_focus: Callback<usize>,
 }
 
@@ -48,7 +44,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     let hovered = use_state(|| None::<usize>);
     let scene = &props.scene;
     let lifted = props.emphasis.lifted(scene);
-    // What is pointed at shows its path; a click pins it.
+    // Highlight the path of the hovered part, or else of the selected one.
     let path = hovered.or(props.selected.map(|it| it.part)).map_or_else(Vec::new, |part| lines(scene, part));
     let edge_class = |at: usize, edge: &Edge| {
         if path.contains(&at) || props.line == Some(at) {
@@ -83,7 +79,7 @@ pub fn Picture(props: &PictureProps) -> Html {
         if let Some(mark) = props.emphasis.marks.mark_of(part) {
             words = format!("{words}, {}", mark.words.get(props.lang));
         }
-        // Who controls the page by voice says what is written, so a name begins with that even if it was cut.
+        // Voice control users say the visible text, so the accessible name starts with it even if it is truncated.
         let written = written(&inner);
         let name = if scene.is_fitted() && written.contains('…') { format!("{}, {words}", written.trim()) } else { words.clone() };
         let (on_pick, on_focus) = (props.on_pick.clone(), props.on_focus.clone());
@@ -109,7 +105,7 @@ pub fn Picture(props: &PictureProps) -> Html {
             { for groups.map(|(i, part)| draw(i, part)) }
             <g key="edges" aria-hidden="true">{ for scene.edges.iter().enumerate().map(|(i, it)| paint::edge::edge(scene, it, edge_class(i, it), props.lang)) }</g>
             { for cards.map(|(i, part)| draw(i, part)) }
-            // On top of everything; those who hear the page have them in the names of the parts.
+            // Marks are drawn last. Screen readers get them from the names of the parts.
             <g key="marks" class="dg-changes" aria-hidden="true">
                 { for scene.parts.iter().filter_map(|part| Some(paint::change::mark(part, &props.emphasis.marks.mark_of(part)?, props.lang))) }
             </g>
@@ -127,9 +123,9 @@ fn written(node: &VNode) -> String {
     }
 }
 
-/// Selected: a ring that stays; focus: one that the style sheet shows.
+/// The selection ring, and a focus ring that the style sheet shows when needed.
 fn ring(part: &Part, selected: Option<Located>) -> Html {
-    // Small tiles stand close to each other.
+    // Small tiles are close together, so their rings are tighter.
     let (radius, by) = match part.shape {
         Shape::Gauge { .. } => (part.rect.h / 2.0 + 4.0, 4.0),
         Shape::Tile if part.rect.w < 115.0 => (3.0, 1.5),
@@ -148,12 +144,11 @@ fn ring(part: &Part, selected: Option<Located>) -> Html {
     }
 }
 
-/// Areas lie below the edges, everything else above.
+/// Whether a shape is painted below the edges.
 pub fn is_ground(shape: Shape) -> bool {
     matches!(shape, Shape::Group | Shape::Band | Shape::Section | Shape::Lane | Shape::Tick)
 }
 
-/// The class of a form.
 pub fn shape_class(shape: Shape) -> &'static str {
     match shape {
         Shape::Group => "dg-group",

@@ -1,4 +1,4 @@
-//! The painter of large scenes: pixels from [`raster`](crate::ui::diagram::raster), names and rings by the browser on top.
+//! Paints large scenes on a canvas: a bitmap from [`raster`](crate::ui::diagram::raster), with names and rings drawn on top.
 
 use std::cell::RefCell;
 
@@ -17,33 +17,29 @@ use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};
 
-/// Below this a name is not written, in pixels of the page.
+/// Names smaller than this are not drawn, in CSS pixels.
 const SMALLEST_PRINT: f32 = 12.0;
-/// Size of a heading, however far away it is.
+/// Font size of a heading, at any zoom.
 const HEADING: f32 = 12.5;
 
 thread_local! {
     static BITMAP: RefCell<Bitmap> = RefCell::default();
 }
 
-/// What is painted.
+/// One frame to paint.
 pub struct Pixels<'a> {
-    /// The picture.
     pub scene: &'a Scene,
-    /// What of it is seen.
     pub camera: Camera,
-    /// What is lifted out.
     pub emphasis: &'a Emphasis,
-    /// By part whether it is lifted, as the emphasis has it.
+    /// The result of [`Emphasis::lifted`].
     pub lifted: &'a [bool],
-    /// Marked as selected, as reached by the keyboard, as under the pointer.
+    /// The rectangles of the selected, focused and hovered parts, in that order.
     pub rings: [Option<Rect>; 3],
-    /// The reader's language.
     pub lang: Lang,
 }
 
 impl Pixels<'_> {
-    /// Paints into a canvas element; a refusal of the browser leaves the picture as it was.
+    /// Paints the frame. Fails if the browser provides no 2D context or rejects a call.
     pub fn paint(&self, canvas: &HtmlCanvasElement) -> Result<(), JsValue> {
         let window = web_sys::window().ok_or(JsValue::NULL)?;
         #[expect(clippy::cast_possible_truncation, reason = "a ratio of pixels, about 1")]
@@ -112,11 +108,11 @@ impl Pixels<'_> {
                 Shape::Group | Shape::Section if r.w > 60.0 => {
                     context.set_fill_style_str(soft);
                     context.set_font("700 12.5px system-ui, sans-serif");
-                    // What scrolls out at the left keeps its heading. From afar, the letters fill the whole strip above what is inside.
+                    // The heading stays visible when its area scrolls out to the left.
                     let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING + 2.0));
                     let said = self.said(part);
                     if self.free(part) > r.right() && x + ems(&said) * HEADING > r.right() {
-                        // The border of the area does not run through it.
+                        // Erase the area's border where the heading crosses it.
                         context.clear_rect(f64::from(r.right() - 3.0), f64::from(y - HEADING), 6.0, f64::from(HEADING + 4.0));
                     }
                     write(context, &said, x, y, self.free(part) - x - 8.0, HEADING * 0.6)?;
@@ -143,7 +139,7 @@ impl Pixels<'_> {
         Ok(())
     }
 
-    /// How far a heading may go: up to what is beside its area, since a small one has a long name, too.
+    /// The x coordinate up to which a heading may extend. That of a top-level area may overflow up to the next area.
     fn free(&self, of: &Part) -> f32 {
         if of.parent.is_some() {
             return self.on_page(of.rect).right();
@@ -158,7 +154,7 @@ impl Pixels<'_> {
     }
 }
 
-/// Writes what fits.
+/// Draws the text, truncated to `room`.
 fn write(context: &CanvasRenderingContext2d, words: &str, x: f32, y: f32, room: f32, letter: f32) -> Result<(), JsValue> {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "letters that fit on a screen")]
     let letters = (room / letter).max(0.0) as usize;
@@ -168,7 +164,7 @@ fn write(context: &CanvasRenderingContext2d, words: &str, x: f32, y: f32, room: 
     context.fill_text(&truncate(words, letters), f64::from(x), f64::from(y))
 }
 
-/// `#rgb`, `#rrggbb`; grey for anything else.
+/// Parses `#rgb` or `#rrggbb`, and falls back to grey.
 fn parse(color: &str) -> Color {
     let hex = color.trim().trim_start_matches('#');
     let wide: String = if hex.len() == 3 { hex.chars().flat_map(|it| [it, it]).collect() } else { hex.to_owned() };

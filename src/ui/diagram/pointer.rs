@@ -1,9 +1,9 @@
-//! Fingers and mice on the picture: a drag pans, two fingers zoom, a press that does not move picks. Pure; knows no DOM.
+//! Pointer gestures: a drag pans, two fingers zoom, and a press without movement is a click.
 
 use crate::layout::geometry::{Point, Size};
 use crate::ui::diagram::camera::Camera;
 
-/// Pixels that a press may wander and still be a click.
+/// Distance in pixels that a press may move and still count as a click.
 const SLACK: f32 = 5.0;
 
 /// The pointers that are down.
@@ -15,7 +15,6 @@ pub struct Pointers {
 }
 
 impl Pointers {
-    /// A pointer goes down.
     pub fn press(&mut self, id: i32, at: Point) {
         if self.down.is_empty() {
             self.start = at;
@@ -26,22 +25,21 @@ impl Pointers {
         self.dragged |= self.down.len() > 1;
     }
 
-    /// A pointer goes up or away.
     pub fn release(&mut self, id: i32) {
         self.down.retain(|(it, _)| *it != id);
     }
 
-    /// Whether the last press became a drag: its click picks nothing.
+    /// Whether the last press became a drag, in which case its click is ignored.
     pub fn dragged(&self) -> bool {
         self.dragged
     }
 
-    /// Whether more than one is down.
+    /// Whether more than one pointer is down.
     pub fn several(&self) -> bool {
         self.down.len() > 1
     }
 
-    /// A pointer moves; the camera after it, if it moves the picture.
+    /// Handles a pointer move. Returns the new camera if the move pans or zooms.
     pub fn moved(&mut self, id: i32, to: Point, camera: Camera, scene: Size) -> Option<Camera> {
         let other = self.down.iter().find(|(other, _)| *other != id).map(|(_, at)| *at);
         let at = &mut self.down.iter_mut().find(|(it, _)| *it == id)?.1;

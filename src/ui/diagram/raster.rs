@@ -1,34 +1,31 @@
-//! A large scene as pixels: boxes and squares, drawn in WebAssembly and handed to the browser as one image. Pure; knows no DOM.
-//! 150,000 squares are 313 ms as calls to a canvas and a tenth of that as pixels (front-end measurements).
+//! Rasterises a large scene into a bitmap.
+//!
+//! For 150,000 squares, this is about ten times as fast as one canvas call per square.
 
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Cells, Drawn, Health, Part, Scene, Shape};
 use crate::ui::diagram::camera::Camera;
 
-/// Red, green, blue, opaque.
+/// RGBA.
 pub type Color = [u8; 4];
 
 /// The colours of the theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Palette {
-    /// Behind everything.
+    /// The background.
     pub ground: Color,
-    /// Of an area, and its border.
+    /// Fill and border of an area.
     pub area: (Color, Color),
-    /// Of a box, and its border.
+    /// Fill and border of a card.
     pub card: (Color, Color),
-    /// Of what is well.
     pub ok: Color,
-    /// Of what is not known.
     pub unknown: Color,
-    /// Of what needs a look.
+    /// The colour of warnings.
     pub look: Color,
-    /// Of what is broken.
     pub broken: Color,
 }
 
 impl Palette {
-    /// The colour of a rank.
     pub fn color_of(&self, health: Health) -> Color {
         match health {
             Health::Ok => self.ok,
@@ -39,26 +36,23 @@ impl Palette {
     }
 }
 
-/// Pixels in rows.
 #[derive(Clone, Debug, Default)]
 pub struct Bitmap {
-    /// Width in pixels.
     pub w: usize,
-    /// Height in pixels.
     pub h: usize,
     /// Row by row, from the top.
     pub pixels: Vec<Color>,
 }
 
 impl Bitmap {
-    /// Gives it a size and one colour; keeps its memory.
+    /// Resizes the bitmap and fills it with one colour, reusing the allocation.
     pub fn reset(&mut self, w: usize, h: usize, color: Color) {
         (self.w, self.h) = (w, h);
         self.pixels.resize(w * h, color);
         self.fill(Px { x0: 0, y0: 0, x1: i32::MAX, y1: i32::MAX }, color);
     }
 
-    /// Fills pixels `x0..x1` of a row, as far as they exist.
+    /// Fills pixels `x0..x1` of a row, clipped to the bitmap.
     fn run(&mut self, y: i32, x0: i32, x1: i32, color: Color) {
         let (Ok(y), Ok(x1)) = (usize::try_from(y), usize::try_from(x1)) else { return };
         let x0 = usize::try_from(x0).unwrap_or(0);
@@ -93,7 +87,7 @@ const MIN_COPIED: usize = 24;
 /// How much of the card's colour a dimmed square gets.
 const DIMMED_SQUARE: f32 = 0.75;
 
-/// Whole pixels.
+/// A rectangle in device pixels.
 #[derive(Clone, Copy)]
 struct Px {
     x0: i32,
@@ -108,15 +102,15 @@ impl Px {
     }
 }
 
-/// What is dimmed: by part, and by square; nothing where `None`.
+/// Predicates for what is dimmed.
 pub struct Dimmed<'a> {
-    /// Whether the part of that place is.
+    /// Takes the index of a part.
     pub part: &'a dyn Fn(usize) -> bool,
-    /// Whether that square of the part is.
+    /// Takes the index of a part and that of a square in it.
     pub cell: &'a dyn Fn(usize, usize) -> bool,
 }
 
-/// Paints what the camera sees. `ratio` is device pixels a pixel of the page.
+/// Paints the visible region into `out`. `ratio` is the device pixel ratio.
 pub fn paint(scene: &Scene, camera: Camera, ratio: f32, palette: &Palette, dimmed: &Dimmed<'_>, out: &mut Bitmap) {
     let device = |length: f32| whole(length * ratio);
     out.reset(usize::try_from(device(camera.window.w)).unwrap_or(0), usize::try_from(device(camera.window.h)).unwrap_or(0), palette.ground);
@@ -239,7 +233,7 @@ impl Brush<'_> {
         }
     }
 
-    /// Form as well as colour: what needs a look is a triangle.
+    /// The shape of a warning.
     fn triangle(&mut self, at: Px, color: Color) {
         let (side, middle) = (at.x1 - at.x0, i32::midpoint(at.x0, at.x1));
         for row in 0..side {
@@ -248,7 +242,7 @@ impl Brush<'_> {
         }
     }
 
-    /// What is broken is a diamond, a little larger than its square.
+    /// The shape of a fault, slightly larger than its square.
     fn diamond(&mut self, at: Px, color: Color) {
         let (radius, middle) = ((at.x1 - at.x0) * 5 / 8, i32::midpoint(at.x0, at.x1));
         let center = i32::midpoint(at.y0, at.y1);
@@ -259,7 +253,7 @@ impl Brush<'_> {
     }
 }
 
-/// `color` with that share of `with`.
+/// Blends `share` of `with` into `color`.
 fn mixed(color: Color, with: Color, share: f32) -> Color {
     let mut out = color;
     for (channel, other) in out.iter_mut().zip(with) {
@@ -274,7 +268,7 @@ fn whole(value: f32) -> i32 {
     (value + 0.5).floor() as i32
 }
 
-/// The part at a point, the innermost that the pointer can pick, and the square of it.
+/// The indices of the innermost focusable part at a point, and of the square there, if any.
 pub fn part_at(scene: &Scene, point: Point) -> Option<(usize, Option<usize>)> {
     let holds = |part: &Part| {
         let r = part.rect;
@@ -301,7 +295,7 @@ mod tests {
         broken: [4; 4],
     };
 
-    /// A tile of ten squares abreast, the fourth of them broken.
+    /// A tile with ten squares per row. The fourth square is broken.
     fn scene(count: usize, pitch: f32) -> Scene {
         let of = (0..count).map(|i| (ObjectRef::pod(None, format!("p{i}")), if i == 3 { Health::Broken } else { Health::Ok })).collect();
         let cells = Cells { at: Point { x: 10.0, y: 10.0 }, columns: 10, pitch, of };

@@ -1,11 +1,11 @@
-//! A picture as a property: each result has one of its own, so that a pointer tells as much as comparing thousands of parts.
+//! A shared scene that is cheap to compare as a Yew property.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::layout::scene::Scene;
 
-/// A shared picture, equal to itself alone.
+/// A scene that is compared by pointer.
 #[derive(Clone, Debug)]
 pub struct Sheet(pub Rc<Scene>);
 

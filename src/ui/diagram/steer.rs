@@ -1,18 +1,13 @@
-//! Arrow keys over a picture: the nearest part in a direction. Knows rectangles only.
+//! Arrow-key navigation: finds the nearest part in a direction.
 
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Part, Scene, Shape};
 
-/// Where an arrow key leads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
-    /// ←
     Left,
-    /// →
     Right,
-    /// ↑
     Up,
-    /// ↓
     Down,
 }
 
@@ -47,7 +42,7 @@ pub fn next_in_direction(scene: &Scene, from: usize, direction: Direction) -> Op
     reachable.filter_map(|(i, part)| Some((i, distance(part)?))).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(i, _)| i)
 }
 
-/// The point that stands for a part: an area is met at its heading.
+/// The point from which distances are measured: the heading of an area, or the centre of any other part.
 fn anchor(part: &Part) -> Point {
     let center = part.rect.center();
     match part.shape {

@@ -15,7 +15,7 @@ use crate::ui::diagram::picture::{is_ground, shape_class};
 
 const HIDDEN: &str = "is-hidden";
 
-/// Paints a scene. `class_of` gives a part one more class; a part that is `is-hidden` is left out with its lines.
+/// Paints a scene. `class_of` adds a CSS class to each part, and parts that are `is-hidden` are omitted with their edges.
 pub fn still(scene: &Scene, lang: Lang, marks: &Marks, class_of: &dyn Fn(&Part) -> &'static str) -> Html {
     still_with(scene, lang, marks, class_of, paint::content)
 }

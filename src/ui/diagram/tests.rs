@@ -1,4 +1,4 @@
-//! Words against the room that the layout reserves, and the reach of the arrow keys.
+//! Tests that captions fit the space that the layout reserves, and that the arrow keys reach every part.
 
 use std::collections::BTreeSet;
 
@@ -199,7 +199,7 @@ fn both_languages_break_into_lines() {
     }
 }
 
-/// A node of three columns of cards of different heights, with a gauge across.
+/// Three nodes side by side with three cards each, and a gauge across them.
 fn scene() -> Scene {
     let part = |id: &str, parent: Option<usize>, rect: (f32, f32, f32, f32), shape: Shape| Part {
         id: PartId::Product(id.to_owned()),

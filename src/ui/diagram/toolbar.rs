@@ -1,18 +1,15 @@
-//! Buttons for the camera.
+//! The zoom buttons.
 
 use yew::prelude::*;
 
 use crate::base::i18n::{Lang, Text};
 use crate::text;
 
-/// What a button or key asks of the camera.
+/// A zoom command from a button or a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// Nearer.
     In,
-    /// Further.
     Out,
-    /// Everything.
     Fit,
 }
 
@@ -28,7 +25,6 @@ impl Move {
     }
 }
 
-/// Zoom and fit.
 pub fn toolbar(lang: Lang, on_move: &Callback<Move>) -> Html {
     html! {
         <div class="dg-tools" role="group" aria-label={text!("Zoom", "缩放").get(lang)}>

@@ -1,4 +1,4 @@
-//! One picture under one camera: pointers, wheel, keys and focus.
+//! The interactive diagram: handles pointers, the wheel, keys and focus.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -37,16 +37,15 @@ use crate::ui::widgets::focus::is_focus_lost;
 use crate::ui::widgets::scroll::page_scrolls;
 
 const STEP: f32 = 1.25;
-/// A camera that has not moved for so many milliseconds is at rest.
+/// The camera position is reported after it has been still for this long.
 const RESTS: u32 = 300;
 
-/// A picture that can be moved and walked through.
 #[component]
 pub fn View(props: &ViewProps) -> Html {
     let ViewProps { scene, lang, selected, objects, look, on_look, emphasis, theme: _, on_select } = props;
     let size = scene.size;
     let large = is_large(scene);
-    // What does not change while the camera moves is made once: a large scene has hundreds of thousands of squares.
+    // Memoise what does not depend on the camera: a large scene has hundreds of thousands of squares.
     let located = *use_memo((scene.clone(), selected.clone(), objects.clone()), |(scene, selected, objects)| {
         selected.as_ref().and_then(|id| locate(scene, id, objects))
     });
@@ -60,7 +59,7 @@ pub fn View(props: &ViewProps) -> Html {
     // The part on which Enter was pressed last. If that opens a chip, the focus follows it into the next scene.
     let entered = use_mut_ref(|| None::<PartId>);
     let pointers = use_mut_ref(Pointers::default);
-    // The camera as the latest event left it: several may come before the next drawing.
+    // The camera after the latest event. Several events can arrive between two renders.
     let latest = use_mut_ref(|| None::<Camera>);
 
     let (glide_start, glide) = use_glide();
@@ -73,7 +72,7 @@ pub fn View(props: &ViewProps) -> Html {
             camera.set(Some(next));
             let look = Some(next.look()).filter(|_| next != first_camera(&scene, next.window));
             let (on_look, told) = (on_look.clone(), told.clone());
-            // An address that changes with every pixel would be refused by the browser; and what has not moved is no news.
+            // Debounced, because browsers rate-limit changes to the URL.
             *resting.borrow_mut() = Some(Timeout::new(RESTS, move || {
                 if told.replace(look) != look {
                     on_look.emit(look);
@@ -97,12 +96,12 @@ pub fn View(props: &ViewProps) -> Html {
         let (entered, selected) = (entered.clone(), selected.clone());
         use_effect_with(scene.clone(), move |scene| {
             let scene = scene.clone();
-            // Another scene begins at its own start.
+            // A new scene starts with its own initial camera.
             latest.take();
             if let Some(id @ PartId::Group { .. }) = entered.take() {
                 focus(scene.parts.iter().position(|it| it.id == id).unwrap_or_else(|| first_part(&scene)));
             } else if let Some(group) = selected_group(&scene, selected.as_ref()).filter(|_| is_focus_lost()) {
-                // Folding or unfolding the selected group replaces the picture, and with it the focused element.
+                // Folding or unfolding the selected group replaces the scene, and with it the focused element.
                 active.set(group);
                 focus_element(if large { canvas.cast::<Element>() } else { element(group) });
             } else if scene.parts.get(*active).is_none_or(|it| !it.focusable) {
@@ -118,7 +117,7 @@ pub fn View(props: &ViewProps) -> Html {
                     _ => first_camera(&scene, window),
                 });
             };
-            // Tells at once, and whenever the window or a panel beside the picture changes.
+            // The observer fires once at the start, and then whenever the window or a panel changes the size.
             let changed = Closure::<dyn Fn()>::new(measure);
             let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
             if let (Some(observer), Some(element)) = (&observer, element) {
@@ -152,19 +151,19 @@ pub fn View(props: &ViewProps) -> Html {
         let (canvas, latest, set, glide) = (canvas.clone(), latest.clone(), set.clone(), glide.clone());
         Callback::from(move |event: WheelEvent| {
             let (Some(now), Some(canvas)) = (*latest.borrow(), canvas.cast::<Element>()) else { return };
-            // A page that scrolls keeps its wheel; with Ctrl, as browsers tell a pinch, it is the picture's.
+            // If the page scrolls, the wheel zooms only with Ctrl, which is also how browsers report a pinch.
             if !event.ctrl_key() && page_scrolls() {
                 return;
             }
             event.prevent_default();
-            // Lines and pages of a wheel, in pixels.
+            // Pixels per unit for each `deltaMode`: pixel, line and page.
             let unit = [1.0, 16.0, 400.0].get(event.delta_mode() as usize).copied().unwrap_or(1.0);
             let factor = clamp(-px(event.delta_y()) * unit * 0.0016, -0.5, 0.5).exp();
             glide.emit(now);
             set.emit(now.zoomed(size, pixel(&canvas, &event), factor));
         })
     };
-    // Elements tell the pointer by themselves; squares, pixels and lines are looked up.
+    // SVG parts have their own hover events. Squares, edges and parts on a canvas need a hit test.
     let look_up = {
         let (latest, scene, hovered) = (latest.clone(), scene.clone(), hovered.clone());
         move |at: Point| {
@@ -185,7 +184,7 @@ pub fn View(props: &ViewProps) -> Html {
         Callback::from(move |event: PointerEvent| {
             if let Some(canvas) = canvas.cast::<Element>().filter(|_| event.button() == 0) {
                 let at = pixel(&canvas, &event);
-                // A finger points by pressing.
+                // Touch has no hover, so a press shows the tooltip.
                 look_up(at);
                 pointers.borrow_mut().press(event.pointer_id(), at);
             }
@@ -195,7 +194,7 @@ pub fn View(props: &ViewProps) -> Html {
         let (canvas, pointers, latest, set) = (canvas.clone(), pointers.clone(), latest.clone(), set.clone());
         Callback::from(move |event: PointerEvent| {
             let (Some(now), Some(canvas)) = (*latest.borrow(), canvas.cast::<Element>()) else { return };
-            // One finger scrolls a page that can, two move the picture.
+            // If the page scrolls, one finger scrolls it and two fingers move the diagram.
             if event.pointer_type() == "touch" && !pointers.borrow().several() && page_scrolls() {
                 return;
             }
@@ -203,7 +202,7 @@ pub fn View(props: &ViewProps) -> Html {
             look_up(at);
             let moved = pointers.borrow_mut().moved(event.pointer_id(), at, now, size);
             if let Some(next) = moved {
-                // A drag goes on outside the picture; a refusal (the pointer is gone) changes nothing.
+                // Capture lets the drag continue outside the diagram. It fails only if the pointer is gone.
                 let _ = canvas.set_pointer_capture(event.pointer_id());
                 glide.emit(now);
                 set.emit(next);
@@ -227,7 +226,7 @@ pub fn View(props: &ViewProps) -> Html {
             on_select.emit(part.and_then(|part| Located { part, cell }.id(&scene)));
         })
     };
-    // To a part: into view, and where it is an element with the focus on it.
+    // Moves the keyboard position to a part and brings the part into view.
     let go = {
         let (active, latest, set, scene) = (active.clone(), latest.clone(), set.clone(), scene.clone());
         Callback::from(move |next: usize| {
@@ -272,7 +271,7 @@ pub fn View(props: &ViewProps) -> Html {
         Callback::from(move |index: usize| {
             active.set(index);
             let before = *latest.borrow();
-            // A part that is clicked stays where it is; one that the keyboard reaches comes into view.
+            // Pan for keyboard focus only, so that a clicked part does not move under the pointer.
             let by_key = element(index).is_some_and(|it| it.matches(":focus-visible").unwrap_or(false));
             if let (Some(part), Some(before), true) = (scene.parts.get(index), before, by_key) {
                 set.emit(before.showing_if_cut(size, part.rect));
@@ -284,12 +283,12 @@ pub fn View(props: &ViewProps) -> Html {
         let pointed = hovered.and_then(|(it, _)| if let PointerTarget::Part(it) = it { Some(it) } else { None });
         let rings = [located, Some(Located { part: *active, cell: None }), pointed];
         let camera = *camera;
-        // After every drawing: what the browser keeps of a canvas is but its pixels.
+        // Repaint the canvas after every render.
         use_effect(move || {
             if let (true, Some(camera), Some(element)) = (large, camera, canvas.cast::<HtmlCanvasElement>()) {
                 let rings = rings.map(|it| it.and_then(|it| it.rect(&scene)));
                 let pixels = Pixels { scene: &scene, camera, emphasis: &emphasis, lifted: &lifted, rings, lang };
-                // A browser that gives no canvas leaves the tree below, and the table.
+                // Without a canvas, the accessible tree and the table still work.
                 let _ = pixels.paint(&element);
             }
         });
@@ -297,7 +296,7 @@ pub fn View(props: &ViewProps) -> Html {
     let name = text!("Cluster diagram. Use the arrow keys to move and Enter for details.", "集群图。方向键移动，回车键查看说明。");
     let onpointerleave = {
         let hovered = hovered.clone();
-        // A finger that is lifted leaves too, and wants to read.
+        // Lifting a finger also fires `pointerleave`, but the tooltip must stay.
         Callback::from(move |event: PointerEvent| {
             if event.pointer_type() != "touch" {
                 hovered.set(None);
@@ -329,7 +328,7 @@ pub fn View(props: &ViewProps) -> Html {
     } else {
         let gliding = glide_start.zip(*camera).filter(|(drawn, wanted)| drawn.window == wanted.window);
         let (camera, style) = (gliding.map(|it| it.0).or(*camera), gliding.map(|(drawn, wanted)| transform(drawn, wanted)));
-        // Names that would be print too small to read appear when one comes nearer; the pointer and a screen reader have them at once.
+        // Names that are too small to read are hidden until the user zooms in. The tooltip and screen readers still have them.
         let far = |letter: f32| camera.is_none_or(|it| it.scale * letter < 12.0);
         let class =
             classes!("dg-canvas", "dg-words", gliding.map(|_| GLIDING), far(7.0).then_some("is-far"), far(4.0).then_some("is-farther"));
@@ -354,7 +353,8 @@ pub fn View(props: &ViewProps) -> Html {
     html! {
         <div class={classes!("diagram", scene.is_fitted().then_some("is-fitted"))}>
             <div class="dg-window">
-                // Each has its place, shown or not: Yew counts children from the last, and would make the picture anew under the pointer.
+                // Keep a slot for each overlay. Yew matches children from the end, and would otherwise recreate the diagram
+                // under the pointer.
                 { surface }
                 { shown(*camera, |camera| lane_names(scene, camera, *lang)) }
                 { shown(*camera, |camera| chain(scene, &emphasis.steps, &chained, camera)) }
@@ -365,7 +365,7 @@ pub fn View(props: &ViewProps) -> Html {
             </div>
             <div class="dg-bar">
                 { (*legend).clone() }
-                // A fitted diagram is whole at first, so its buttons appear once it has been moved.
+                // A fitted diagram starts fully visible, so its buttons appear only after it has been moved.
                 { shown((!scene.is_fitted() || look.is_some()).then_some(()), |()| toolbar(*lang, &on_move)) }
             </div>
         </div>

@@ -1,4 +1,4 @@
-//! Beside the terminal of a drill: hints, the answer, and at its end the solution with the way that led there.
+//! The panel beside a drill's terminal: hints, answer choices and the solution.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -19,12 +19,12 @@ use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 
-/// The headings that take the focus when they appear.
+/// The id of the heading of the choices.
 pub const CHOICES: &str = "drill-choices";
-/// That of the solution.
+/// The id of the heading of the solution.
 pub const SOLUTION: &str = "drill-solution";
 
-/// What is shown below the question.
+/// The panel.
 pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     let send = |msg: DrillMsg| app.on::<MouseEvent>(of(msg));
     let hints = sheet.hints.len();
@@ -55,7 +55,7 @@ pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     }
 }
 
-/// Where to go after the solution.
+/// The buttons below the solution.
 fn onwards(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     let see = {
         let (app, payload) = (app.clone(), it.payload.clone());
@@ -78,7 +78,7 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
         let judgement = sheet.judgements.get(at).copied();
         let right = judgement == Some(Judgement::Right);
         let judged = judgement.filter(|_| it.tries.contains(&at) || right && it.is_over());
-        // At the end, what was never chosen is in the way.
+        // Once the drill is over, hide the wrong choices that were never tried.
         if judged.is_none() && it.is_over() {
             return Html::default();
         }
@@ -115,7 +115,7 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     }
 }
 
-/// The solution; for a trainee also with the commands that were typed.
+/// The solution. With `played`, it also shows which of the trainee's commands found the evidence.
 pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
     let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
     html! {
@@ -138,7 +138,7 @@ pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
     }
 }
 
-/// A command; where a drill is played, a click runs it.
+/// A command of the shortest path. If `runs` is set, clicking it runs it.
 fn step(app: &App, command: &str, runs: bool) -> Html {
     if !runs {
         return html! { <li><code>{ command }</code></li> };
@@ -157,7 +157,7 @@ fn found(it: &Drilling) -> Phrase {
     it.found_by().and_then(command).unwrap_or_else(|| words::NOT_FOUND.phrase())
 }
 
-/// What a trainee sends to the trainer.
+/// The result that a trainee copies for the trainer.
 fn result(app: &App, it: &Drilling, sheet: &Sheet) -> String {
     let said = it.judgement().map_or_else(String::new, |it| app.t(it.text()).to_owned());
     let said = if it.given_up { app.t(words::GIVE_UP).to_owned() } else { said };

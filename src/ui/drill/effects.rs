@@ -1,4 +1,4 @@
-//! Opens drills, has their commands answered, and keeps the prompt in sight.
+//! Effects of a drill: loads it, sends its commands to the worker, and manages scrolling and focus.
 
 use std::rc::Rc;
 
@@ -27,22 +27,22 @@ extern "C" {
     fn selection() -> Option<Object>;
 }
 
-/// Whether the reader has marked text, most likely to copy it.
+/// Whether the user has selected any text.
 pub fn is_text_marked() -> bool {
     selection().is_some_and(|it| it.to_string().length() > 0)
 }
 
-/// A message about a drill.
+/// Wraps a drill message in a [`Msg`].
 pub fn of(msg: DrillMsg) -> Msg {
     Msg::Drill(Box::new(msg))
 }
 
-/// Opens a drill with these texts, title and question; the rest is worked out from the texts. Layers over the page close.
+/// Opens a drill and closes any dialog.
 pub fn play(app: &App, drill: &Drill) {
     play_payload(app, &drill.link());
 }
 
-/// Opens the drill of a link.
+/// Opens a drill from the payload of its link.
 pub fn play_payload(app: &App, payload: &str) {
     app.send(of(DrillMsg::Play(payload.into())));
 }
@@ -58,7 +58,7 @@ pub fn diagnose(app: &App, payload: &str) {
     }
 }
 
-/// Reads a drill that opens, and has its commands answered one after the other.
+/// Loads a newly opened drill, and sends its commands to the worker one at a time.
 #[hook]
 pub fn use_drill(app: &App) {
     let drill = app.state.drill.as_ref();
@@ -84,7 +84,7 @@ pub fn use_drill(app: &App) {
         }
     });
     use_effect_with(answered, |_| to_the_end());
-    // What was clicked is gone: who uses the keyboard goes on where the answer is.
+    // The clicked button disappears, so move the focus to what replaces it.
     use_effect_with(drill.map(|it| (it.answering, it.is_over())), |now| match now {
         Some((_, true)) => focus(SOLUTION),
         Some((true, false)) => focus(CHOICES),
@@ -104,10 +104,10 @@ fn to_the_end() {
     }
 }
 
-/// Where a drill is played, what is pasted beside its prompt is meant for it; whether it was taken.
+/// Redirects a paste outside the prompt into the prompt. Returns whether it did.
 pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
     let text = event.clipboard_data().and_then(|it| it.get_data("text/plain").ok()).unwrap_or_default();
-    // Who pastes the output of another cluster wants to see that.
+    // A long paste is probably kubectl output that the user wants diagnosed.
     let takes = element(PROMPT).is_some() && !text.is_empty() && text.lines().count() <= PASTED;
     if takes {
         event.prevent_default();
@@ -117,7 +117,7 @@ pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
     takes
 }
 
-/// Completes the last word behind the prompt.
+/// Asks the worker to complete the last word of `line`.
 pub fn complete(app: &App, drill: &Drilling, line: String) {
     let (app, payload): (App, Rc<str>) = (app.clone(), drill.payload.clone());
     spawn_local(async move {

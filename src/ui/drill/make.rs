@@ -1,4 +1,4 @@
-//! Making a drill of the cluster in sight: the question, the link, the files, and for its maker the solution.
+//! The dialog that creates a drill from the current cluster: question, link, files and the solution for the trainer.
 
 use std::rc::Rc;
 
@@ -22,13 +22,12 @@ use crate::ui::widgets::link_field::{link_field, whole};
 use crate::ui::widgets::modal::modal;
 use crate::ui::widgets::prose::prose;
 
-/// A pause in typing: the drill is packed anew.
+/// The drill is packed again after this pause in typing.
 const PAUSE_MS: u32 = 400;
 
-/// The layer.
 pub fn drill_overlay(app: &App) -> Html {
     let made = app.state.told.drill.as_ref();
-    // What is sent has the question that stands in the field.
+    // Offer the link and the files only once they contain the current question.
     let typed = app.state.drill_question.typed.as_deref().unwrap_or_default();
     let content = html! {
         <>
@@ -71,7 +70,7 @@ fn question(app: &App, made: &Made) -> Html {
 }
 
 fn link(app: &App, made: &Made) -> Html {
-    // The language is the reader's own.
+    // No language in the link: recipients get their own.
     let address = whole(&Route { payload: Some(made.payload.as_str().into()), ..Route::default() });
     link_field(app, &address, words::LINK, words::FROM_FILE, Html::default())
 }

@@ -1,4 +1,4 @@
-//! A drill that is played: what was typed, what was answered, and how far the trainee is. Pure.
+//! The state of a drill: commands, replies, hints and answers.
 
 use std::rc::Rc;
 
@@ -7,111 +7,109 @@ use crate::teach::drill::exercise::{Judgement, Reply};
 use crate::teach::drill::sheet::{Opened, Sheet};
 use crate::ui::state::AppState;
 
-/// So many pasted lines are taken for commands: a longer text is none.
+/// Maximum number of pasted lines that are treated as commands.
 pub const PASTED: usize = 10;
 
-/// A typed command and, once it has come, its answer.
+/// A command in the terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// As typed.
     pub command: Rc<str>,
-    /// What was printed.
+    /// `None` until the worker has replied.
     pub reply: Option<Rc<Reply>>,
 }
 
-/// What the maker of a drill asks.
+/// The question of a drill that is being created.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// As it stands in the field; `None` if nobody has changed it.
+    /// The text in the field; `None` until it is edited.
     pub typed: Option<String>,
-    /// As it was when the maker last paused. The drill is packed with that.
+    /// The text at the last pause in typing. The drill is packed with this.
     pub settled: String,
 }
 
-/// See the module.
+/// A drill in progress.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drilling {
-    /// The drill, as in a link.
+    /// The drill, encoded as in a link.
     pub payload: Rc<str>,
-    /// What there is to say about it, once it was read.
+    /// The briefing, hints and solution; `None` while loading.
     pub sheet: Option<Rc<Sheet>>,
-    /// Why it cannot be played.
+    /// Why the drill cannot be opened.
     pub flaw: Option<Phrase>,
-    /// What was typed, the oldest first.
+    /// The commands, oldest first.
     pub entries: Vec<Entry>,
-    /// So many of them are cleared from the screen.
+    /// Number of entries hidden by `clear`.
     pub cleared: usize,
-    /// What stands behind the prompt.
+    /// The text at the prompt.
     pub line: String,
-    /// The entry that the arrow keys have brought back.
+    /// Index of the entry recalled with the arrow keys.
     recalled: Option<usize>,
-    /// The words that may follow, when there are several.
+    /// The completions, if there is more than one.
     pub offers: Vec<String>,
-    /// So many hints were asked for.
+    /// Number of hints shown.
     pub hints: usize,
-    /// Whether the trainee chooses an answer.
+    /// Whether the answer choices are shown.
     pub answering: bool,
-    /// The choices so far.
+    /// Indices of the answers chosen so far.
     pub tries: Vec<usize>,
-    /// What stands in the field for the object at fault.
+    /// The text in the field for the object at fault.
     pub place: String,
-    /// Whether the solution was asked for.
+    /// Whether the trainee asked for the solution.
     pub given_up: bool,
 }
 
-/// What happens in a drill.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DrillMsg {
-    /// The maker changes the question.
+    /// The author edited the question.
     Question(String),
-    /// The maker has paused after that question.
+    /// The author paused after typing this question.
     Settled(String),
-    /// A drill is to be played.
+    /// Opens the drill with this payload.
     Play(Rc<str>),
-    /// An input of that number turned out to be a drill.
+    /// The input with this id turned out to be a drill.
     Taken(u32, Rc<str>),
-    /// The drill of that payload was read.
+    /// The worker has loaded the drill with this payload.
     Read(Rc<str>, Box<Opened>),
-    /// Something stands behind the prompt.
+    /// The text at the prompt changed.
     Type(String),
-    /// Text is pasted behind what stands there; each end of a line in it runs a command, as in a terminal.
+    /// Appends pasted text to the prompt. Each line break runs a command, as in a terminal.
     Paste(String),
-    /// The command before the one in sight, or the one after it.
+    /// Recalls the previous (`true`) or next command.
     Recall(bool),
-    /// These words may end a line.
+    /// The completions for a line have arrived.
     Completed(String, Vec<String>),
-    /// A command is to be answered.
+    /// Runs a command.
     Run(String),
-    /// The oldest command without an answer has one.
+    /// The reply to the oldest pending command has arrived.
     Answered(Rc<str>, Reply),
-    /// The next hint.
+    /// Shows the next hint.
     Hint,
-    /// The choices come.
+    /// Shows the answer choices.
     Answering,
-    /// The object at fault is named.
+    /// The name of the object at fault was edited.
     Place(String),
     /// An answer was chosen.
     Choose(usize),
-    /// The trainee wants to see the solution.
+    /// Shows the solution.
     GiveUp,
-    /// From the beginning.
+    /// Restarts the drill.
     Again,
-    /// Back to the reader's own cluster.
+    /// Returns to the user's own cluster.
     End,
 }
 
 impl Drilling {
-    /// The first command without an answer.
+    /// The oldest command without a reply.
     pub fn waiting(&self) -> Option<Rc<str>> {
         self.entries.iter().find(|it| it.reply.is_none()).map(|it| it.command.clone())
     }
 
-    /// What is said to the last choice.
+    /// The judgement of the last choice.
     pub fn judgement(&self) -> Option<Judgement> {
         self.sheet.as_ref()?.judgements.get(*self.tries.last()?).copied()
     }
 
-    /// Whether the object at fault was named; also if it is no object's.
+    /// Whether the object at fault has been named, or the drill has none.
     pub fn is_placed(&self) -> bool {
         self.sheet.as_ref().is_some_and(|it| it.places.is_empty() || it.is_place(&self.place))
     }
@@ -121,12 +119,12 @@ impl Drilling {
         self.judgement() == Some(Judgement::Right)
     }
 
-    /// Whether the solution is in sight.
+    /// Whether the solution is shown.
     pub fn is_over(&self) -> bool {
         self.given_up || self.is_explained() && self.is_placed()
     }
 
-    /// The number of the first command that showed the line which proves the cause, from 1.
+    /// The 1-based number of the first command whose output showed the key evidence.
     pub fn found_by(&self) -> Option<usize> {
         self.entries.iter().position(|it| it.reply.as_ref().is_some_and(|it| it.found)).map(|it| it + 1)
     }
@@ -149,7 +147,7 @@ impl Drilling {
         self.offers.clear();
     }
 
-    /// Goes on as far as all words agree; where they do not, they are shown.
+    /// Completes the common prefix of `words`, and lists them if there are several.
     fn complete(&mut self, words: Vec<String>) {
         let from = self.line.rfind(' ').map_or(0, |it| it + 1);
         let Some(first) = words.first() else { return self.offers.clear() };
@@ -168,7 +166,7 @@ impl Drilling {
     }
 
     fn run(&mut self, line: &str) {
-        // Copied with the prompt before it.
+        // The command may have been copied with its prompt.
         let command = line.trim().trim_start_matches("$ ").trim();
         match command {
             "" => {}
@@ -218,7 +216,7 @@ impl Drilling {
 }
 
 impl AppState {
-    /// What happens in a drill, or to one that is being made.
+    /// Applies a drill message.
     pub(crate) fn investigate(&mut self, msg: DrillMsg) {
         match msg {
             DrillMsg::Question(typed) => self.drill_question.typed = Some(typed),
@@ -228,7 +226,7 @@ impl AppState {
                 self.start();
                 self.investigate(DrillMsg::Play(payload));
             }
-            // Back and Forward lead past the same address again.
+            // Back and Forward can revisit the URL of the current drill.
             DrillMsg::Play(payload) if self.drill.as_ref().is_some_and(|it| it.payload == payload) => {}
             DrillMsg::Play(payload) => {
                 self.drill = Some(Drilling { payload, ..Drilling::default() });

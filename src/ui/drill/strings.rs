@@ -1,109 +1,69 @@
-//! Words of a drill: where it is made, and where it is played.
+//! User-facing text of drills.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Opens the layer where one is made, and its heading.
 pub const MAKE: Text = text!("Create a drill", "制作演练");
-/// The same, from the layer that shares the diagnosis.
+/// Shown in the share dialog.
 pub const INSTEAD: Text = text!("Create a drill instead: let others find the cause", "改为制作演练：让其他人自己查找原因");
-/// What that is.
 pub const MAKE_WHY: Text = text!(
     "Trainees troubleshoot this cluster by typing kubectl commands. Names are masked and the diagnosis is hidden.",
     "让其他人输入 kubectl 命令，在这个集群中查找故障原因。名称已替换，诊断不会显示。"
 );
-/// The field with the question.
 pub const QUESTION: Text = text!("Scenario shown to the trainee", "学员首先看到的题目");
-/// Where nothing is broken.
 pub const SOUND: Text = text!(
     "Porthole found no fault in this cluster, so the correct answer is that nothing is broken.",
     "Porthole 没有在这个集群中发现故障：正确答案将是“没有故障”。"
 );
-/// Above the link.
 pub const LINK: Text = text!("Link to the drill", "演练链接");
-/// On a page that has no address.
+/// Shown if the page was opened from a file.
 pub const FROM_FILE: Text = text!(
     "This page was opened from a file, so there is no URL to share. Send this text instead. Pasting it into any Porthole page \
     opens the drill.",
     "本页面是从文件打开的，没有可供发送的网址。请发送这段文本：把它粘贴到任意 Porthole 页面，就能打开演练。"
 );
-/// A page with the drill in it.
 pub const PAGE: Text = text!("Page with this drill", "包含本演练的网页");
-/// The file of Porthole's own.
 pub const FILE: Text = text!("Porthole file", "Porthole 文件");
-/// Plays it at once.
 pub const TRY: Text = text!("Try it yourself", "自己试一试");
-/// What only the maker sees.
 pub const FOR_TRAINER: Text = text!("Trainer only: solution, shortest path, hints", "仅供你查看：答案、最短排查路径、提示");
 
-/// Above the title.
 pub const DRILL: Text = text!("Drill", "演练");
-/// While it is read.
 pub const READING: Text = text!("Loading the drill…", "正在读取演练……");
-/// Instead of a drill that cannot be played.
 pub const BROKEN: Text = text!("This drill cannot be opened", "无法打开这个演练");
-/// The worker did not read it.
 pub const UNREAD: Text = text!("The drill failed to load. Reload the page.", "读取演练失败，请重新加载页面。");
-/// The worker did not answer.
 pub const UNANSWERED: Text = text!("No response. Enter the command again.", "没有得到回应，请重新输入命令。");
-/// Ends it.
 pub const END: Text = text!("Exit drill", "退出演练");
-/// The part with the prompt.
 pub const TERMINAL: Text = text!("Terminal", "终端");
-/// What was printed.
 pub const PRINTED: Text = text!("Commands and their output", "命令及其输出");
-/// The prompt.
 pub const PROMPT: Text = text!("kubectl command", "kubectl 命令");
-/// Before anything was typed.
 pub const HOW: Text = text!(
     "Type kubectl commands: `get`, `describe`, `logs`, `events`, `top`. The output comes from a snapshot, so you cannot break \
     anything.",
     "输入 kubectl 命令：`get`、`describe`、`logs`、`events`、`top`。输出来自快照，不会弄坏任何东西。"
 );
-/// The keys.
 pub const KEYS: Text =
     text!("Tab completes, ↑ recalls commands, Shift+Tab leaves the terminal.", "Tab 补全，↑ 调出之前的命令，Shift+Tab 离开终端。");
-/// Completes the word, for those without such a key.
+/// A button for devices without a Tab key.
 pub const COMPLETE: Text = text!("Complete", "补全");
-/// Runs the command.
 pub const RUN: Text = text!("Run", "运行");
-/// The words that may follow.
 pub const OFFERS: Text = text!("Suggestions", "可选内容");
-/// Opens the choices.
 pub const ANSWER: Text = text!("I know the cause", "我知道原因了");
-/// The field for the object at fault.
 pub const WHERE: Text = text!("Which object is at fault?", "是哪个对象出了问题？");
-/// It is named.
 pub const THERE: Text = text!("That's the one.", "就是它。");
-/// Something else is named.
 pub const ELSEWHERE: Text = text!("Not that one.", "不是它。");
-/// To the right cause, while the object is not named.
 pub const RIGHT_BUT_WHERE: Text = text!("Correct. Which object is at fault?", "正确。是哪个对象出了问题？");
-/// Above the choices.
 pub const CHOOSE: Text = text!("What is the cause?", "故障原因是什么？");
-/// Shows the solution.
 pub const GIVE_UP: Text = text!("Show the solution", "显示答案");
-/// Above the hints.
 pub const HINTS: Text = text!("Hints", "提示");
-/// Heading of the solution.
 pub const SOLUTION: Text = text!("Solution", "答案");
-/// Above the lines that prove it.
 pub const PROOF: Text = text!("Evidence", "证据");
-/// What to do about it.
 pub const FIX: Text = text!("What to do", "处理方法");
-/// The fewest commands.
 pub const WAY: Text = text!("Shortest path", "最短的排查路径");
-/// What the trainee did.
 pub const YOURS: Text = text!("Your path", "你的排查过程");
-/// None of the commands showed it.
 pub const NOT_FOUND: Text = text!("None of your commands showed the key evidence.", "你输入的命令都没有显示关键的那一行。");
-/// Opens the drill's cluster with its diagnosis.
 pub const SEE_PICTURE: Text = text!("Show in diagram", "在图中查看");
-/// Opens the next drill of the gallery.
 pub const NEXT: Text = text!("Next drill", "下一个演练");
-/// Above the ending of a story.
 pub const ENDING: Text = text!("What happened", "事情的经过");
-/// From the beginning.
 pub const AGAIN: Text = text!("Start over", "重新开始");
 
 /// Asks for the next hint.

@@ -1,4 +1,4 @@
-//! A drill that is played: the question beside a terminal that answers kubectl commands.
+//! The drill screen: the question, and a terminal that answers kubectl commands.
 
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
@@ -14,14 +14,13 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 
-/// The id of the prompt, by which it takes the focus.
+/// The id of the prompt's input element.
 pub const PROMPT: &str = "prompt";
-/// What the first command could be.
+/// The placeholder of the prompt before the first command.
 const FIRST: &str = "kubectl get pods -A";
-/// The id of what scrolls.
+/// The id of the scrolling output.
 pub const LOG: &str = "printed";
 
-/// The screen.
 pub fn drill_screen(app: &App, it: &Drilling) -> Html {
     if let Some(why) = &it.flaw {
         return html! {
@@ -52,7 +51,7 @@ pub fn drill_screen(app: &App, it: &Drilling) -> Html {
 }
 
 fn terminal(app: &App, it: &Drilling) -> Html {
-    // A click beside the text leads to the prompt; who has marked some text wants to copy it.
+    // A click focuses the prompt, unless it selected text to copy.
     let to_prompt = Callback::from(|_: MouseEvent| {
         if !is_text_marked() {
             focus(PROMPT);
@@ -76,7 +75,7 @@ fn terminal(app: &App, it: &Drilling) -> Html {
 fn printed(app: &App, it: &Drilling, at: usize, entry: &Entry) -> Html {
     let reply = entry.reply.as_ref();
     let failed = reply.is_some_and(|it| it.failed);
-    // Once the solution is known, so is what proves it.
+    // Once the solution is shown, highlight the evidence in the output.
     let proof: Vec<String> = match &it.sheet {
         Some(sheet) if it.is_over() => sheet.solution.proof.iter().map(|(line, _)| plain(line)).collect(),
         _ => Vec::new(),
@@ -100,7 +99,7 @@ fn printed(app: &App, it: &Drilling, at: usize, entry: &Entry) -> Html {
     }
 }
 
-/// A line without the spaces that align it.
+/// Collapses the whitespace that aligns columns.
 fn plain(line: &str) -> String {
     line.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -133,7 +132,7 @@ fn prompt(app: &App, it: &Drilling) -> Html {
             match event.key().as_str() {
                 "Enter" => app.send(of(DrillMsg::Run(line))),
                 "ArrowUp" | "ArrowDown" if plain => app.send(of(DrillMsg::Recall(event.key() == "ArrowUp"))),
-                // From an empty prompt the key leads on, as everywhere.
+                // At an empty prompt, Tab moves the focus as usual.
                 "Tab" if plain && !line.trim().is_empty() => completes(line),
                 "l" if event.ctrl_key() => app.send(of(DrillMsg::Run("clear".to_owned()))),
                 _ => return,
@@ -142,7 +141,7 @@ fn prompt(app: &App, it: &Drilling) -> Html {
         })
     };
     let oninput = app.on_with(|event: InputEvent| of(DrillMsg::Type(field(&event).map(|it| it.value()).unwrap_or_default())));
-    // A field would join the lines.
+    // An input element would join the lines of a multi-line paste.
     let onpaste = {
         let app = app.clone();
         Callback::from(move |event: Event| {

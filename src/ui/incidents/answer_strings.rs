@@ -1,33 +1,25 @@
-//! Words for how new output changes earlier findings.
+//! User-facing text about how new output changes earlier findings.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Label of the earlier line.
 pub const BEFORE: Text = text!("Earlier evidence", "此前的依据");
-/// Label of the line that decides.
 pub const AFTER: Text = text!("New evidence", "新的依据");
 
-/// Asks for the answer to a command whose output only a person can judge.
 #[doc(hidden)]
 pub const QUESTION: Text = text!("Does the output show what is wrong?", "从输出中能看出问题所在吗？");
-/// It does.
 pub const YES: Text = text!("Yes", "是");
-/// It does not.
 pub const NO: Text = text!("No", "否");
-/// After a yes.
 #[doc(hidden)]
 pub const SEEN: Text = text!("shows the cause", "已看出原因");
-/// After a no.
 #[doc(hidden)]
 pub const UNSEEN: Text = text!("shows nothing wrong", "没有异常");
 
-/// In the trail, after a question that the user answered with yes.
+/// Shown in the trail after a question that the user answered.
 pub const SAID_YES: Text = text!("You said yes.", "你回答了“是”。");
-/// The same for no.
 pub const SAID_NO: Text = text!("You said no.", "你回答了“否”。");
 
-/// Questions about a fact, by a part of the command. Each is worded so that yes points to the fault.
+/// Questions keyed by a substring of the command. Each is worded so that yes points to the fault.
 const QUESTIONS: &[(&str, Text)] = &[
     ("get configmaps,secrets", text!("Is the ConfigMap or Secret missing from the list?", "列表中是否缺少该 ConfigMap 或 Secret？")),
     (".metadata.finalizers", text!("Does the output list a finalizer?", "输出中是否列出了 finalizer？")),

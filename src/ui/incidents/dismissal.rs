@@ -1,4 +1,4 @@
-//! Setting a finding aside with a reason, and the list of what was set aside.
+//! The form that dismisses a finding, and the list of dismissed findings.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::severity_mark;
 
-/// The button, or once it was pressed the form that asks why. `index` is the finding's place in the report.
+/// The Dismiss button or, once pressed, the form for the reason. `index` is the finding's index in the report.
 pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
     let Some((_, reason)) = app.state.dismissing.as_ref().filter(|(at, _)| *at == index) else {
         return html! {
@@ -31,7 +31,7 @@ pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
         event.prevent_default();
         dismiss.emit(());
     });
-    // The state holds what is typed: the form is drawn anew with every result, and the finding may stand elsewhere then.
+    // The text is kept in the state, because a new result renders the form again and may move the finding.
     let oninput = app.on_with(move |event: InputEvent| {
         let field = event.target_dyn_into::<HtmlInputElement>();
         Msg::Dismissing(Some((index, field.map(|it| it.value()).unwrap_or_default())))
@@ -46,7 +46,7 @@ pub fn dismiss(app: &App, index: usize, finding: &Finding) -> Html {
     }
 }
 
-/// What was set aside, with the reasons; nothing where nothing was.
+/// The dismissed findings with their reasons; nothing if there are none.
 pub fn dismissed(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let dismissals = &app.state.wish.dismissals;

@@ -1,23 +1,17 @@
-//! Words for setting a finding aside.
+//! User-facing text for dismissing a finding.
 
 use crate::base::i18n::Text;
 use crate::text;
 
-/// Sets it aside.
 pub const DISMISS: Text = text!("Dismiss", "忽略");
-/// Asks for the reason.
 pub const WHY: Text = text!("Reason for dismissing", "忽略原因");
-/// In the empty field.
 pub const EXAMPLE: Text = text!("known issue, ticket 1234", "已知问题，工单 1234");
-/// What it does.
 pub const MEANS: Text = text!(
     "The finding moves to a list below with your reason and no longer affects other findings. You can restore it at any time.",
     "它会连同原因列在下方，随时可以恢复；其他发现将不再受它影响。"
 );
-/// Leaves it as it is.
 pub const CANCEL: Text = text!("Cancel", "取消");
 pub use crate::export::words::DISMISSED;
-/// In place of a finding that the text no longer shows.
+/// Replaces the title of a dismissed finding that the input no longer produces.
 pub const GONE: Text = text!("no longer found", "现已不再出现");
-/// Brings it back.
 pub const RESTORE: Text = text!("Restore", "恢复");

@@ -1,4 +1,4 @@
-//! A finding on its own, folded to its title.
+//! A single finding, folded to its title.
 
 use yew::prelude::*;
 
@@ -15,12 +15,12 @@ use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, linked, prose};
 use crate::ui::widgets::severity::{confidence_tag, severity_mark};
 
-/// Title; unfolded: why, what to do, evidence, commands. `index` is its place in the report.
+/// The title and, when unfolded, the reason, evidence, fix and commands. `index` is the finding's index in the report.
 pub fn finding_note(app: &App, column: Column, index: usize) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let Some(finding) = analysis.finding(index) else { return Html::default() };
     let evidence: Vec<Evidence> = finding.evidence.iter().cloned().collect();
-    // Alone it is the answer.
+    // A sole finding is the answer, so it starts unfolded.
     let alone = analysis.brief.diagnosis.findings.len() == 1 && analysis.brief.diagnosis.troubled;
     // A new result folds every note, but must not hide a reason that is being typed.
     let has_form = column == Column::Findings && app.state.dismissing.as_ref().is_some_and(|(at, _)| *at == index);

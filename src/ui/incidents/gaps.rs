@@ -1,4 +1,4 @@
-//! What this text could not have shown, with the commands that would.
+//! What could not be judged from the input, with the commands that would provide the missing output.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::incidents::strings as incidents;
 use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::prose::prose;
 
-/// The gaps, folded; nothing where there are none.
+/// The gaps, folded; nothing if there are none.
 pub fn gaps(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let gaps = &analysis.brief.diagnosis.not_judged;

@@ -1,45 +1,34 @@
-//! Words of the verdict at the top of a result, and of the trail below it.
+//! User-facing text of the verdict and of the trail below it.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Copies a few lines for the incident channel.
 pub const COPY_SUMMARY: Text = text!("Copy summary", "复制摘要");
-/// Last line of the summary where the text is too much for a link.
+/// The last line of a summary whose link would be too long.
 pub const LONG: Text = text!("(too large for a link: ask for the file)", "（内容太多，无法放进链接：请索取文件）");
-/// Before what a page without an address has instead of a link.
 #[doc(hidden)]
 pub const INTO_PAGE: Text = text!("Paste into any Porthole page: ", "粘贴到任意 Porthole 页面：");
-/// After the command was copied.
 pub const WAITING: Text = text!("Now paste the output here", "现在把它的输出粘贴到这里");
-/// Heading of what leads to the verdict.
 pub const WHY: Text = text!("Why", "原因与依据");
-/// Before a root that only tells what became of something.
+/// Replaces the label "Cause" if the root finding is only a symptom.
 pub const SEEN: Text = text!("Symptom", "现象");
-/// To the next incident.
 #[doc(hidden)]
 pub const ANOTHER: Text = text!("Next incident", "查看下一起");
-/// Leads from the diagnosis to the picture below it.
 #[doc(hidden)]
 pub const PICTURE: Text = text!("Go to diagram", "查看图");
-/// Name of the trail.
 pub const TRAIL: Text = text!("Results so far", "各次输出的结论");
-/// A hypothesis that a line now proves.
+/// Newer output proves a hypothesis.
 pub const CONFIRMED: Text = text!("confirmed", "已证实");
-/// A statement that now has a deeper cause.
+/// Newer output shows a deeper cause.
 pub const EXPLAINED: Text = text!("explained by", "原因是");
-/// The same, said of the output that shows that cause.
 pub const EXPLAINS: Text = text!("shows the cause", "查明原因");
-/// A hypothesis that the newer output contradicts.
+/// Newer output contradicts a hypothesis.
 pub const REFUTED: Text = text!("ruled out", "已排除");
-/// A fact that is past.
 pub const RECOVERED: Text = text!("recovered", "已恢复");
-/// A fault that nobody had spoken of.
 pub const FOUND: Text = text!("found", "新发现");
-/// The output changes nothing of what is said.
 pub const NOTHING: Text = text!("no new findings", "已读取，没有新的结论");
 
-/// `1 of 4 incidents`.
+/// `Incident 1 of 4`. `at` is 0-based.
 #[doc(hidden)]
 pub fn one_of(at: usize, count: usize) -> Phrase {
     phrase!("Incident {at} of {count}", "第 {at} 起故障，共 {count} 起", at = at + 1, count = count)
@@ -74,7 +63,7 @@ pub fn snapshot(time: Option<&str>) -> Phrase {
     )
 }
 
-/// The title of the tab.
+/// The title of the browser tab.
 pub fn title(headline: &Phrase) -> Phrase {
     let of = |said: &str| [said, " · Porthole"].concat().replace('`', "");
     Phrase { en: of(&headline.en), zh: of(&headline.zh) }

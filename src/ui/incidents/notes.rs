@@ -1,4 +1,4 @@
-//! What belongs to no incident: notes grouped by rule, hardening advice, and errors that no rule explains.
+//! Findings outside any incident: notes grouped by rule, hardening advice, and errors that no rule explains.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The facts of the cluster, each with where it stands.
+//! The cluster overview: facts, each with its source line.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::ui::inspector::strings as details;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 
-/// The facts, folded; nothing where the text tells none.
+/// The facts, folded; nothing if there are none.
 pub fn overview(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     if analysis.brief.facts.is_empty() {

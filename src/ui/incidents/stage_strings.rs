@@ -1,14 +1,13 @@
-//! Words of the view of the fault.
+//! User-facing text for the stages of an incident.
 
 use crate::base::i18n::Text;
 use crate::explain::incident::State;
 use crate::text;
 
-/// Its former tab.
 #[doc(hidden)]
 pub const TAB: Text = text!("Fault", "故障");
 
-/// How something is, for those who do not see its sign.
+/// The name of a state, for screen readers.
 pub const fn state(state: State) -> Text {
     match state {
         State::Done => text!("done", "完成"),

@@ -64,7 +64,7 @@ struct StepsProps {
     items: Vec<Item>,
 }
 
-/// Steps that follow each other. The one that fails says why; of another the reader may ask what happens there.
+/// A sequence of steps. The failing step shows its reason, and the others unfold on a click.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
     let asked = use_state(|| None::<usize>);
@@ -76,7 +76,7 @@ fn Steps(props: &StepsProps) -> Html {
     html! { <ol class="fault-items">{ for steps }</ol> }
 }
 
-/// `asked`: whether the reader wants to know what happens there, and what changes that.
+/// One item. `toggle` holds whether it is unfolded, and the callback that switches that.
 fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Html {
     let (class, glyph) = match it.state {
         State::Done => ("is-done", Some(Glyph::Ok)),

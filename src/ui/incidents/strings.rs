@@ -1,4 +1,4 @@
-//! Words of the left column: incidents, notes, and what the text does not cover.
+//! User-facing text of the left column: incidents, notes and gaps.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::finding::{Confidence, Severity};
@@ -9,63 +9,41 @@ pub use crate::export::words::{
     ALTERNATIVES, AT_RISK as RISK, CHANGES, FIX, HIT, NEXT, NOT_JUDGED as GAPS, NOTES, POSTURE, POSTURE_WHY, STILL_WORKS as WORKS,
 };
 
-/// Heading of a fix that is shown as a diff.
 pub const DIFF: Text = text!("Suggested change", "建议的修改");
-/// Copies the lines that replace the user's line.
 pub const COPY_LINES: Text = text!("Copy new text", "复制修改后的内容");
 
-/// Name of the column.
 pub const COLUMN: Text = text!("Findings", "诊断结果");
-/// The fold with the background of the verdict.
 pub const MORE: Text = text!("More", "更多");
-/// The fold with errors that are over.
 pub const HISTORY: Text = text!("Past errors", "历史报错");
-/// Below it.
 pub const HISTORY_WHY: Text = text!("These errors are not part of a current fault.", "这些报错不属于当前故障。");
-/// The fold of an incident.
 pub const DETAILS: Text = text!("All evidence and commands", "全部依据和命令");
-/// The same, if the incident has other possible causes.
+/// Replaces [`DETAILS`] if the incident has other possible causes.
 pub const DETAILS_AND_CAUSES: Text = text!("Other causes, evidence, commands", "其他原因、依据和命令");
-/// Heading of the commands after the next one.
 pub const FURTHER: Text = text!("More commands", "更多命令");
-/// Heading of all quoted lines.
 pub const EVIDENCE: Text = text!("Evidence", "依据");
-/// Numbers the steps of an incident over the picture.
 #[doc(hidden)]
 pub const SHOW_STEPS: Text = text!("Show steps in diagram", "在图中标出各个步骤");
-/// Before the root.
 pub const CAUSE: Text = text!("Cause", "根因");
-/// Before what follows.
 #[doc(hidden)]
 pub const EFFECT: Text = text!("so", "于是");
-/// Label of the field under the next command.
 pub const PASTE_IT: Text = text!("Paste output", "粘贴其输出");
-/// Below it.
 pub const GAPS_WHY: Text = text!("Paste the output of these commands to find out.", "执行以下命令并粘贴输出，即可判断。");
-/// Heading of the folded list of such files.
 pub const UNREAD_FILES: Text = text!("Unread files", "未读取的文件");
-/// Shows the part in the picture.
 const SHOW_PART: Text = text!("Show in diagram", "在图中查看");
 const TELL_PART: Text = text!("Details", "了解这个对象");
 
-/// Leads to what a finding is about, which the picture draws or not.
+/// The label of the button that selects a finding's subject, depending on whether the diagram draws it.
 pub const fn show_label(drawn: bool) -> Text {
     if drawn { SHOW_PART } else { TELL_PART }
 }
 
 /// Heading of kubectl commands that follow a command on a node.
 pub const ON_KUBECTL: Text = text!("on your workstation", "在你的工作机上");
-/// The words of a severity and a confidence.
 pub const CRITICAL: Text = words::severity(Severity::Critical);
-/// See [`CRITICAL`].
 pub const WARNING: Text = words::severity(Severity::Warning);
-/// See [`CRITICAL`].
 pub const INFO: Text = words::severity(Severity::Info);
-/// See [`CRITICAL`].
 pub const CERTAIN: Text = words::confidence(Confidence::Certain);
-/// See [`CRITICAL`].
 pub const LIKELY: Text = words::confidence(Confidence::Likely);
-/// See [`CRITICAL`].
 pub const POSSIBLE: Text = words::confidence(Confidence::Possible);
 
 /// `2 incidents · 6 notes`.

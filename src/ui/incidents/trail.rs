@@ -1,4 +1,4 @@
-//! The trail of a conversation: what the newest output changed, with its evidence and the earlier outputs in a fold.
+//! The trail of follow-up outputs: what the newest one changed, with its evidence and the earlier outputs in a fold.
 
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ const fn is_by_hand(answer: &Answer) -> bool {
     matches!(answer.outcome, Outcome::Seen | Outcome::Unseen)
 }
 
-/// What an outcome looks like, and its word.
+/// The CSS class, icon and label of an outcome.
 fn sign(outcome: Outcome) -> (&'static str, Glyph, Text) {
     match outcome {
         Outcome::Confirmed => ("is-broken", Glyph::Ok, words::CONFIRMED),

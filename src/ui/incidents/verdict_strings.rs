@@ -1,4 +1,4 @@
-//! Words of the card that sums up a text without incidents.
+//! User-facing text of the verdict on an input without incidents.
 
 pub use crate::diagnose::headline::{
     NO_FAULT_WHY as HEALTHY_WHY, NO_OTHER_FAULT as HEALTHY_ELSE, NOT_SHOWN_WHY, NOTHING_JUDGED_WHY, UNEXPLAINED_WHY,

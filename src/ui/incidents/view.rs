@@ -32,7 +32,7 @@ pub fn findings(app: &App) -> Html {
     let diagnosis: &Diagnosis = &analysis.brief.diagnosis;
     let sources: &[SourceReport] = &analysis.brief.sources;
     let comparing = !app.state.beside.is_empty();
-    // Without an incident, what the text does not cover is the way forward.
+    // Without an incident, the missing output is the next step, so the gaps are shown outside the fold.
     let gaps_matter = diagnosis.troubled && diagnosis.incidents.is_empty();
     let current = || html! { <>{ incident_list(app) }{ verdict(app) }</> };
     html! {
@@ -75,7 +75,7 @@ pub fn findings(app: &App) -> Html {
     }
 }
 
-/// Says that some of the text was not understood, and leads there.
+/// A button that counts the unrecognised lines and opens the first.
 fn unread(app: &App, sources: &[SourceReport]) -> Html {
     let is_folded = has_many_unread_files(sources);
     let issues = sources.iter().zip(0..).filter(|(source, _)| !is_folded || source.problem.is_none()).flat_map(|(source, index)| {

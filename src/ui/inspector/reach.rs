@@ -36,7 +36,7 @@ struct ReachProps {
 #[component]
 fn ReachForm(props: &ReachProps) -> Html {
     let field = use_node_ref();
-    // With the run that it belongs to: after another paste it may no longer hold.
+    // Stored with its run, because another paste can invalidate the answer.
     let answer = use_state(|| None::<(u32, Connection)>);
     let app = &props.app;
     let run = app.state.analysis.as_ref().map_or(0, |it| it.run);
@@ -81,7 +81,7 @@ fn title(app: &App, answer: &Connection) -> Html {
 
 fn checks(app: &App, answer: &Connection) -> Html {
     let check = |it: &Check| {
-        // The line matters where the connection fails.
+        // Quote the line only for a failing check.
         let line = it.line.filter(|_| it.passes == Some(false));
         html! {
             <li>

@@ -23,7 +23,6 @@ use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::flags::flags;
 use crate::ui::widgets::prose::{Seen, linked};
 
-/// The tab.
 pub fn summary(app: &App, explanation: &Explanation) -> Html {
     let inspection = &explanation.inspection;
     let seen = Seen::new(explanation.article.iter().filter_map(|it| Some(topic(it.id)?.id.as_str())).collect());
@@ -73,7 +72,7 @@ fn article(app: &App, article: &Article, seen: &Seen) -> Html {
     }
 }
 
-/// What the lines of the picture tell under the pointer, for those who have none.
+/// The purposes of the part's edges, for users who cannot hover over them.
 fn lines(app: &App, part: &PartId) -> Html {
     let said = app.state.scene().map(|scene| lines_of(&scene, part, app.lang())).unwrap_or_default();
     html! {

@@ -23,9 +23,9 @@ use crate::ui::state::msg::Msg;
 /// The id of the column. It takes the focus when a link in it selects another part.
 pub const ID: &str = "inspector";
 
-/// The column; empty, and out of sight, with nothing selected. An entry of the reference covers what was selected.
+/// The column; empty and hidden if nothing is selected. A reference entry takes precedence over the selection.
 pub fn details(app: &App) -> Html {
-    // While a class is given, it shows the entry.
+    // During a class, the class screen shows the entry.
     if app.state.reference.is_some() && app.state.class.is_none() {
         return html! {
             <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ back(app, Msg::Refer(None)) }{ reference(app) }</aside>
@@ -46,7 +46,7 @@ pub fn details(app: &App) -> Html {
     }
 }
 
-/// The button in the corner that closes a page.
+/// The close button in the corner of a page.
 pub fn close(app: &App, msg: Msg) -> Html {
     html! {
         <button type="button" class="icon-button details-close" onclick={app.on(msg)} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
@@ -55,7 +55,7 @@ pub fn close(app: &App, msg: Msg) -> Html {
     }
 }
 
-/// The button that uncovers the column below.
+/// The button that returns to the left column.
 fn back(app: &App, msg: Msg) -> Html {
     html! {
         <div class="details-bar">

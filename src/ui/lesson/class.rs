@@ -1,4 +1,4 @@
-//! A class: the lesson step by step, for a projector.
+//! The class screen: the lesson step by step, for a projector.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -31,20 +31,20 @@ use crate::ui::widgets::evidence::quoted;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::{link, prose};
 
-/// Its id, by which it takes the focus.
+/// The id of the class screen.
 pub const ID: &str = "class";
 
-/// So many lines are shown with an answer.
+/// Maximum number of evidence lines per answer.
 const MOST_LINES: usize = 3;
 
 const SWITCHES: [(Switch, &str); 5] =
     [(Switch::Whole, "W"), (Switch::States, "S"), (Switch::Pointer, "P"), (Switch::Notes, "N"), (Switch::Both, "L")];
 
-/// The class over the whole page; nothing while none is given.
+/// The class screen, which covers the page; nothing without a class.
 pub fn class_screen(app: &App) -> Html {
     let Some(class) = &app.state.class else { return Html::default() };
     let steps = app.state.told.steps.as_deref().unwrap_or_default();
-    // After a click on a button the space bar goes on with the lesson; whoever uses the keyboard keeps the focus.
+    // After a mouse click on a button, take the focus back so that Space advances the lesson. Keyboard users keep their focus.
     let free = Callback::from(|event: MouseEvent| {
         let on_button = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok()).and_then(|it| it.closest("button").ok()?);
         if event.detail() > 0 && on_button.is_some() {
@@ -63,7 +63,7 @@ pub fn class_screen(app: &App) -> Html {
     }
 }
 
-/// A phrase in the class's language, and in the other below it where both are wanted.
+/// A phrase in the current language, followed by the other language in bilingual mode.
 pub fn say(app: &App, class: &Class, phrase: &Phrase) -> Html {
     let other = if app.lang() == Lang::En { Lang::Zh } else { Lang::En };
     html! {
@@ -109,7 +109,7 @@ fn board(app: &App, class: &Class, steps: &[Step]) -> Html {
     html! { <div class="class-board"><Room app={app.clone()} zoom={1.34}>{ drawing }</Room></div> }
 }
 
-/// An entry of the reference beside the picture, with the way back.
+/// A reference entry beside the diagram, with a button back to the lesson.
 fn looked_up(app: &App) -> Html {
     html! {
         <div key="entry" class="class-side class-entry">
@@ -119,13 +119,14 @@ fn looked_up(app: &App) -> Html {
     }
 }
 
-/// What the class reads, is asked and has been told of a step; whether it is the last, and whether its lines are shown beside it.
+/// The panel with a step's text, question and revealed answers. `last` marks the final step, and `listed` means that a table
+/// beside the panel already shows the evidence.
 fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> Html {
     let left = step.covered.len().saturating_sub(class.uncovered);
     let names = step.read_on.iter().filter_map(|id| Some((id, entry(id)?.name)));
-    // Once there are answers, of what was read and asked only the question stays: all of it has to fit.
+    // Once an answer is revealed, there is room for either the text or the question.
     let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !step.has_questions());
-    // In two languages there is room for one answer.
+    // In bilingual mode, only one answer fits.
     let before = if class.both { class.uncovered.saturating_sub(1) } else { 0 };
     html! {
         <div key="step" class="class-side" aria-live="polite">
@@ -134,7 +135,7 @@ fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> 
                 <section class="class-ask"><h3>{ app.t(if step.is_vote() { words::HINT } else { words::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
             }
             { for step.covered.iter().enumerate().take(class.uncovered).skip(before).map(|(at, it)| {
-                // The lines of the newest answer alone: the class follows one thing at a time.
+                // Only the newest answer shows its evidence, so that the class follows one thing at a time.
                 let newest = at + 1 == class.uncovered;
                 let text = if newest || it.brief.en.is_empty() { &it.text } else { &it.brief };
                 html! {
@@ -156,7 +157,7 @@ fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> 
     }
 }
 
-/// A command whose output the step lacks; or one that shows more than the answers, in a line.
+/// A command to run: a whole section if the step `lacks` its output, otherwise one line.
 fn run(app: &App, step: &finding::Step, lacks: bool) -> Html {
     let place = match &step.place {
         Place::Kubectl => None,
@@ -196,12 +197,12 @@ fn bar(app: &App, class: &Class, steps: &[Step]) -> Html {
     }
 }
 
-/// The button that begins it, in full screen where the browser allows that.
+/// The button that starts the class, in full screen if the browser allows it.
 pub fn begin(app: &App) -> Html {
     let app_then = app.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let root = web_sys::window().and_then(|it| it.document()?.document_element()?.dyn_into::<HtmlElement>().ok());
-        // Where it is not allowed (a phone, a frame) the class fills the page.
+        // If the browser refuses, as on phones and in frames, the class still fills the page.
         let _ = root.map(|it| it.request_fullscreen());
         app_then.send(Msg::Class(ClassMsg::Begin));
     });

@@ -1,4 +1,4 @@
-//! What the trainer alone sees in a class: on a second screen, or beside the step.
+//! The trainer's notes in a second window.
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -20,7 +20,7 @@ pub struct NotesWindowProps {
     pub app: App,
 }
 
-/// The button that opens the second window, and what that shows.
+/// The button that opens the second window, and that window's content.
 #[component]
 pub fn NotesWindow(props: &NotesWindowProps) -> Html {
     let app = &props.app;
@@ -43,7 +43,7 @@ pub fn NotesWindow(props: &NotesWindowProps) -> Html {
             });
             move || {
                 drop(listeners);
-                // The class has ended, or the window has closed itself.
+                // The class has ended, or the user has closed the window.
                 let _ = open.map(|it| it.window.close());
             }
         });
@@ -52,7 +52,7 @@ pub fn NotesWindow(props: &NotesWindowProps) -> Html {
         let (app, beside) = (app.clone(), beside.clone());
         Callback::from(move |_: MouseEvent| match SecondWindow::open(app.lang()) {
             Some(opened) => beside.set(Some(opened)),
-            // Where no window may open, the notes stand beside the step.
+            // If pop-ups are blocked, show the notes beside the step.
             None => app.send(Msg::Class(ClassMsg::Turn(Switch::Notes))),
         })
     };
@@ -64,7 +64,7 @@ pub fn NotesWindow(props: &NotesWindowProps) -> Html {
     }
 }
 
-/// All of a step at once, so that the trainer knows the answers before the class does.
+/// The whole step, including the answers that the class has not seen yet.
 fn speaker(app: &App, minutes: u32) -> Html {
     let steps = app.state.told.steps.as_deref().unwrap_or_default();
     let Some((class, step)) = app.state.class.as_ref().and_then(|class| Some((class, steps.get(class.at)?))) else {

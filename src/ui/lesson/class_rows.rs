@@ -1,4 +1,4 @@
-//! Rows of a pasted list as a table, in letters that a class can read: the columns that kubectl prints without `-o wide`.
+//! Rows of pasted `kubectl get` output as a table in large type, without the columns of `-o wide`.
 
 use yew::prelude::*;
 
@@ -9,20 +9,20 @@ use crate::ui::context::App;
 use crate::ui::lesson::class_strings;
 use crate::ui::sources::fetch_lines::want_lines;
 
-/// So many columns a list has without `-o wide`; those of all namespaces have one more.
+/// Number of columns without `-o wide`. Output for all namespaces has one more.
 const COLUMNS: usize = 5;
 
-/// The cells of a row: at least two spaces lie between them.
+/// Splits a row into cells at runs of two or more spaces.
 pub fn cells(line: &str) -> Vec<&str> {
     line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()
 }
 
-/// The mark of a column that a title names.
+/// The CSS class for a column that the step's title mentions.
 fn asked(title: &str, column: &str) -> Option<&'static str> {
     title.split([' ', '`', ':']).any(|it| it == column).then_some("is-asked")
 }
 
-/// The table; nothing if the text has none. Columns that the title names are marked, and once it is `told` the rows that show a fault.
+/// The table; `None` if the input has none. Columns that the title mentions are marked, and so are faulty rows once `revealed`.
 pub fn rows(app: &App, list: &Rows, title: &str, told: bool) -> Option<Html> {
     let head = list.head?;
     let line = |source: u32, at: u32| {

@@ -1,4 +1,4 @@
-//! A class that is being given with the lesson's steps. Pure.
+//! The state of a class: the current step, the revealed answers and the trainer's switches.
 
 pub mod board;
 
@@ -13,17 +13,16 @@ const HALVES: &str = "two-halves";
 /// Number of workers that this step unfolds.
 const MAX_WORKERS: usize = 3;
 
-/// Where the class is, and what the trainer has switched on.
 #[expect(clippy::struct_excessive_bools, reason = "the switches of the trainer")]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Class {
-    /// The step, from 0.
+    /// Index of the current step.
     pub at: usize,
-    /// How many of its answers are uncovered.
+    /// Number of its answers that are revealed.
     pub uncovered: usize,
-    /// Whether the whole picture is drawn, instead of part by part.
+    /// Whether the whole diagram is drawn, instead of being built up step by step.
     pub whole: bool,
-    /// Whether all states are shown, instead of those that were uncovered.
+    /// Whether all states are shown, instead of only the revealed ones.
     pub states: bool,
     /// Whether a ring follows the pointer.
     pub pointer: bool,
@@ -33,40 +32,32 @@ pub struct Class {
     pub both: bool,
 }
 
-/// A switch of the trainer.
+/// Names one of the boolean fields of [`Class`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Switch {
-    /// The whole picture.
     Whole,
-    /// All states.
     States,
-    /// The ring.
     Pointer,
-    /// The notes.
     Notes,
-    /// Both languages.
     Both,
 }
 
-/// What happens in a class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClassMsg {
-    /// It begins.
     Begin,
-    /// It ends.
     End,
-    /// The next answer, or the next step.
+    /// Reveals the next answer, or goes to the next step.
     Onwards,
-    /// The step before.
+    /// Goes to the previous step.
     Back,
-    /// To a step.
+    /// Goes to the step with this index.
     Go(usize),
-    /// A switch is turned.
+    /// Toggles a switch.
     Turn(Switch),
 }
 
 impl ClassMsg {
-    /// What a key does, by its `KeyboardEvent.key`; presenters send `PageDown` and `PageUp`.
+    /// The message for a `KeyboardEvent.key`. Presentation clickers send `PageDown` and `PageUp`.
     pub fn of_key(key: &str) -> Option<Self> {
         Some(match key {
             " " | "PageDown" | "ArrowRight" => Self::Onwards,
@@ -83,7 +74,7 @@ impl ClassMsg {
 }
 
 impl Class {
-    /// The class after that; `None` once it has ended.
+    /// Applies a message. Returns `None` if it ends the class.
     pub fn after(mut self, msg: ClassMsg, steps: &[Step]) -> Option<Self> {
         let covered = |at: usize| steps.get(at).map_or(0, |it| it.covered.len());
         match msg {
@@ -91,7 +82,7 @@ impl Class {
             ClassMsg::End => return None,
             ClassMsg::Onwards if self.uncovered < covered(self.at) => self.uncovered += 1,
             ClassMsg::Onwards => self.go((self.at + 1).min(steps.len().saturating_sub(1)), steps),
-            // What was uncovered stays so when one looks back.
+            // Going back shows the previous step with its answers revealed.
             ClassMsg::Back if self.at > 0 => {
                 self.at -= 1;
                 self.uncovered = covered(self.at);
@@ -122,18 +113,17 @@ impl Class {
         }
     }
 
-    /// Whether a switch is on.
     pub fn is_on(&self, switch: Switch) -> bool {
         *self.clone().switch(switch)
     }
 
-    /// Whether a part is in the picture yet.
+    /// Whether a part has been introduced yet.
     #[doc(hidden)]
     pub fn draws(&self, part: &PartId, steps: &[Step]) -> bool {
         self.whole || steps.iter().take(self.at + 1).any(|it| it.drawn.contains(part))
     }
 
-    /// Whether the class may see how a part does: it was uncovered, in this step or before.
+    /// Whether a part's state has been revealed, in this step or an earlier one.
     #[doc(hidden)]
     pub fn tells(&self, part: &PartId, steps: &[Step]) -> bool {
         let done = |(at, step): (usize, &Step)| at < self.at || self.uncovered >= step.covered.len();
@@ -160,15 +150,15 @@ impl AppState {
         parts
     }
 
-    /// The diagram for the board; `None` until one has been laid out for the board's room.
-    /// Between two steps it is that of the step before, so that the board does not flicker.
+    /// The diagram for the board; `None` until one has been laid out for the board's size. While the next step loads, the
+    /// previous diagram stays, so that the board does not flicker.
     #[cfg_attr(not(any(feature = "web", test)), expect(dead_code, reason = "only the page paints"))]
     pub(crate) fn board_scene(&self) -> Option<&Scene> {
         let (request, sheet) = self.told.diagram.as_ref()?;
         (self.room == Some((request.width, request.height))).then_some(&*sheet.0)
     }
 
-    /// Goes on with the class. From an entry of the reference that lies over a step, the keys lead back to that step.
+    /// Applies a class message. While a reference entry is open, the navigation keys only close it.
     pub(crate) fn teach(&mut self, msg: ClassMsg) {
         let leaves = matches!(msg, ClassMsg::Onwards | ClassMsg::Back | ClassMsg::End);
         if self.class.is_some() && self.reference.is_some() && leaves {
@@ -180,7 +170,7 @@ impl AppState {
         }
         let was_open = self.class.is_some();
         self.class = self.class.take().unwrap_or_default().after(msg, self.told.steps.as_deref().unwrap_or_default());
-        // The stage and the board each measure their own room, and neither can use the other's diagram.
+        // The stage and the board differ in size, so neither can use the other's diagram.
         if self.class.is_some() != was_open {
             self.room = None;
             self.told.diagram = None;
@@ -243,7 +233,7 @@ mod tests {
         state.teach(ClassMsg::Begin);
         assert!(state.board_scene().is_none() && state.diagram_request().is_none());
         state.room = Some((612, 448));
-        // An answer for the stage can still be on its way.
+        // A response for the stage can still be in flight.
         state.told.diagram = drawn(1000, 650);
         assert!(state.board_scene().is_none());
         state.told.diagram = drawn(612, 448);

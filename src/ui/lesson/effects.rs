@@ -1,4 +1,4 @@
-//! The keys of a class, and the way out of full screen.
+//! Effects of a class: keys, focus, scrolling and leaving full screen.
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -11,7 +11,7 @@ use crate::ui::lesson::class_state::ClassMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
-/// Brings what a step is about, and its newest answer, into sight. An entry of the reference gives the focus back.
+/// Scrolls the newest answer into view, and takes the focus back when a reference entry closes.
 #[hook]
 pub fn use_class_in_view(app: &App) {
     use_effect_with(app.state.class.is_some() && app.state.reference.is_none(), |reads| {
@@ -19,7 +19,7 @@ pub fn use_class_in_view(app: &App) {
             focus(ID);
         }
     });
-    // Lines that come later make an answer longer.
+    // Lines that arrive later make an answer taller.
     use_effect_with(app.state.class.as_ref().map(|it| (it.at, it.uncovered, app.state.lines.clone())), |_| {
         let Some(document) = web_sys::window().and_then(|it| it.document()) else { return };
         for wanted in [".board .is-lit:not(.board-column)", ".class-answer.is-new"] {
@@ -32,11 +32,11 @@ pub fn use_class_in_view(app: &App) {
     });
 }
 
-/// Has the keys of a window lead through the class.
+/// Listens for the class's keys in a window.
 pub fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(window, "keydown", options, move |event| {
-        // Each window has types of its own, which `dyn_ref` would not know.
+        // Each window has its own constructors, so `dyn_ref` would fail in the second window.
         let event = event.unchecked_ref::<KeyboardEvent>();
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
@@ -50,7 +50,7 @@ pub fn listen(window: &Window, dispatcher: UseReducerDispatcher<Store>) -> Event
     })
 }
 
-/// While a class is given, its keys come before those of the page.
+/// During a class, handles its keys before the page does. Leaves full screen afterwards.
 #[hook]
 pub fn use_class(app: &App) {
     let dispatcher = app.dispatcher.clone();
@@ -61,7 +61,7 @@ pub fn use_class(app: &App) {
         });
         move || {
             if listener.is_some() {
-                // Nothing is lost if the page was not in full screen.
+                // This is harmless if the page was not in full screen.
                 let _ = web_sys::window().and_then(|it| it.document()).map(|it| it.exit_fullscreen());
             }
             drop(listener);

@@ -1,4 +1,4 @@
-//! The reader's homework: which set of questions, and what was answered. Pure.
+//! The state of the homework: the question set and the answers so far.
 
 use std::rc::Rc;
 
@@ -9,10 +9,10 @@ use crate::teach::lesson::Question;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 
-/// So often a question may be answered.
+/// Maximum number of attempts per question.
 const TRIES: usize = 2;
 
-/// What a trainer prints.
+/// What to print.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Paper {
     /// The questions.
@@ -20,64 +20,60 @@ pub enum Paper {
     Sheet,
     /// The questions with their solutions.
     Solutions,
-    /// The steps of the class with the notes on each.
+    /// The steps of the class, with the trainer's notes.
     Notes,
 }
 
-/// The questions and their answers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Homework {
-    /// Which set: the same number gives everybody the same questions.
+    /// Selects the questions. The same number gives everyone the same ones.
     pub set: u32,
-    /// Chosen answers by question, in the order in which they were chosen.
+    /// Pairs of question id and choice, in the order of answering.
     pub answers: Vec<(String, usize)>,
-    /// The question that the next click on the picture answers.
+    /// The id of the question that the next click on the diagram answers.
     pub pointing: Option<String>,
-    /// Whether the picture shows states, which answer many questions.
+    /// Whether the diagram shows states, which give away many answers.
     pub states: bool,
-    /// What paper shows.
     pub paper: Paper,
 }
 
-/// What happens to the homework.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HomeworkMsg {
-    /// Another set is wanted.
+    /// Switches to another question set.
     Set(u32),
-    /// A question was answered with that choice.
+    /// Answers a question with a choice.
     Answer(String, usize),
-    /// The next click on the picture is to answer a question; or not.
+    /// Lets the next click on the diagram answer this question; `None` cancels that.
     Point(Option<String>),
-    /// The picture is to show states, or to hide them.
+    /// Shows or hides the states in the diagram.
     States(bool),
-    /// Paper is to show that.
+    /// Chooses what to print.
     Paper(Paper),
 }
 
-/// How a question stands.
+/// The progress on one question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Standing {
     /// The choices, in order.
     pub tries: Vec<usize>,
     /// Whether the last one is right.
     pub solved: bool,
-    /// Whether there is nothing left to choose.
+    /// Whether no attempt is left, or none is needed.
     pub over: bool,
 }
 
 impl Homework {
-    /// How a question stands.
     pub fn standing(&self, question: &Question) -> Standing {
         let tries: Vec<usize> = self.answers.iter().filter(|(id, _)| *id == question.id).map(|(_, choice)| *choice).collect();
         let solved = tries.last().is_some_and(|it| question.is_right(*it));
-        // Of two choices, the second try would be no question.
+        // With only two choices, a second attempt could not be wrong.
         let over = solved || tries.len() >= TRIES.min(question.choices.len() - 1);
         Standing { tries, solved, over }
     }
 }
 
 impl AppState {
-    /// Takes a message about the homework.
+    /// Applies a homework message.
     pub(crate) fn work(&mut self, msg: HomeworkMsg) {
         let homework = &mut self.homework;
         match msg {
@@ -95,23 +91,23 @@ impl AppState {
         }
     }
 
-    /// The set that an address names, if it does.
+    /// Switches to the question set from the URL, if there is one.
     pub(crate) fn take_up_set(&mut self, set: Option<u32>) {
         if let Some(set) = set.filter(|it| *it != self.homework.set) {
             self.work(HomeworkMsg::Set(set));
         }
     }
 
-    /// A click on the picture: it answers the question that waits for one, else it selects.
+    /// Handles a click on the diagram: answers the pending question if there is one, and otherwise selects the part.
     pub(crate) fn point_at(&mut self, part: Option<PartId>) {
         let Some(id) = self.homework.pointing.clone().filter(|_| self.view == View::Lesson) else { return self.select(part) };
-        // Whoever misses every choice tries again.
+        // A click that matches no choice does not count as an attempt.
         if let Some(choice) = part.and_then(|part| self.clicked_choice(&part)) {
             self.work(HomeworkMsg::Answer(id, choice));
         }
     }
 
-    /// The question that the next click on the picture answers.
+    /// The question that the next click on the diagram answers.
     fn pointed_question(&self) -> Option<&Question> {
         let id = self.homework.pointing.as_ref().filter(|_| self.view == View::Lesson)?;
         self.told.questions.as_deref()?.iter().find(|it| it.id == *id)
@@ -130,13 +126,13 @@ impl AppState {
         })
     }
 
-    /// Whether the picture beside the questions keeps their answers to itself. A class uncovers states step by step instead.
+    /// Whether the diagram beside the questions hides states. A class reveals them step by step instead.
     pub fn hides_states(&self) -> bool {
         self.view == View::Lesson && !self.homework.states && self.class.is_none()
     }
 }
 
-/// The choice that a chip stands for without having its id: the only one among the pods of a workload, or the node around the chip.
+/// The choice that a chip represents without sharing its id: the only choice among a workload's pods, or the enclosing node.
 fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<usize> {
     let part = scene.parts.iter().find(|it| it.id == *id && it.shape == Shape::Chip)?;
     let mut held = part.objects.iter().filter_map(|it| question.choice_of(&PartId::Pod(it.clone())));
@@ -146,12 +142,12 @@ fn choice_drawn_as(question: &Question, scene: &Scene, id: &PartId) -> Option<us
     }
 }
 
-/// A picture that names its parts and says nothing of how they do.
+/// A copy of the scene with the names of the parts but nothing about their health.
 pub fn without_states(scene: &Scene) -> Rc<Scene> {
     let mut scene = scene.clone();
     for part in &mut scene.parts {
         part.health = Health::Unknown;
-        // That a part is missing is an answer as well.
+        // Drawing a part as missing would also give an answer away.
         if part.presence == Drawn::Absent {
             part.presence = Drawn::Seen;
         }

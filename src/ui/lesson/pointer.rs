@@ -1,11 +1,11 @@
-//! A ring that follows the pointer, large enough for the last row of a class.
+//! A ring that follows the pointer, large enough to see from the back of a classroom.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, MouseEvent};
 use yew::prelude::*;
 
-/// The ring. It is moved without drawing anything anew.
+/// The ring. It moves by a style change, without rendering again.
 #[component]
 pub fn Ring() -> Html {
     let node = use_node_ref();
@@ -15,7 +15,7 @@ pub fn Ring() -> Html {
             let listener = web_sys::window().map(|window| {
                 EventListener::new(&window, "pointermove", move |event| {
                     if let (Some(event), Some(ring)) = (event.dyn_ref::<MouseEvent>(), node.cast::<HtmlElement>()) {
-                        // Both names are properties of CSS.
+                        // This fails only for a read-only style.
                         let _ = ring.style().set_property("translate", &format!("{}px {}px", event.client_x(), event.client_y()));
                     }
                 })

@@ -1,24 +1,22 @@
-//! A window beside the page, for a second screen. The page draws into it, with its own styles.
+//! A pop-up window for a second screen. The page renders into it and copies its styles there.
 
 use web_sys::{Element, Window};
 
 use crate::base::i18n::Lang;
 use crate::ui::lesson::strings as words;
 
-/// The attributes of the page's root that its styles need.
+/// The attributes of the root element that the style sheet depends on.
 const OF_ROOT: [&str; 2] = ["lang", "data-theme"];
 
-/// An open window.
 #[derive(Clone, PartialEq)]
 pub struct SecondWindow {
-    /// The window.
     pub window: Window,
-    /// What is drawn goes in here.
+    /// The element to render into.
     pub body: Element,
 }
 
 impl SecondWindow {
-    /// Opens it after a click; `None` where the browser does not allow that.
+    /// Opens the window, which browsers allow only after a click. Returns `None` if it is blocked.
     pub fn open(lang: Lang) -> Option<Self> {
         let page = web_sys::window()?.document()?;
         let window = web_sys::window()?.open_with_url_and_target_and_features("", "_blank", "popup,width=820,height=760").ok()??;
@@ -29,7 +27,7 @@ impl SecondWindow {
                 root.set_attribute(name, &value).ok()?;
             }
         }
-        // The page's policy holds there, too: it knows these styles and no others.
+        // The window inherits the page's content security policy, which allows only this style sheet.
         let styles = page.query_selector("style").ok()??.clone_node_with_deep(true).ok()?;
         document.query_selector("head").ok()??.append_child(&styles).ok()?;
         let body = document.query_selector("body").ok()??;

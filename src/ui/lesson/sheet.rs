@@ -1,4 +1,4 @@
-//! The lesson on paper: a work sheet with the text that answers it, its solutions with the lines that prove them, or the trainer's notes.
+//! The printed lesson: a worksheet with the kubectl output, an answer key with evidence, or the trainer's notes.
 
 use yew::prelude::*;
 
@@ -12,20 +12,20 @@ use crate::ui::shell::strings as page;
 use crate::ui::sources::fetch_lines::want_lines;
 use crate::ui::widgets::prose::prose;
 
-/// A longer text stays on the screen.
+/// Longer input is not printed.
 const MOST_LINES: u32 = 200;
 
-/// So many lines prove an answer on paper.
+/// Maximum number of evidence lines per answer.
 const PROOF: usize = 2;
 
-/// The numbers of all texts with their lines; nothing if they are too long for a class.
+/// The index and line count of each source; empty if the input is too long to print.
 fn texts(app: &App) -> Vec<(u32, u32)> {
     let sources = app.state.analysis.as_ref().map_or(&[][..], |it| &*it.brief.sources);
     let all: Vec<(u32, u32)> = (0..).zip(sources.iter().map(|it| it.lines)).collect();
     if all.iter().map(|(_, lines)| lines).sum::<u32>() > MOST_LINES { Vec::new() } else { all }
 }
 
-/// Fetches what paper shows of the text, since printing does not wait for it.
+/// Fetches the lines that a printout needs, because the browser does not wait for them when printing.
 pub fn prepare(app: &App, questions: &[Question]) {
     for (source, lines) in texts(app) {
         want_lines(app, source, 1, lines + 1);
@@ -35,7 +35,7 @@ pub fn prepare(app: &App, questions: &[Question]) {
     }
 }
 
-/// What is printed.
+/// The printout.
 pub fn sheet(app: &App) -> Html {
     let homework = &app.state.homework;
     if homework.paper == Paper::Notes {
@@ -56,7 +56,7 @@ pub fn sheet(app: &App) -> Html {
     }
 }
 
-/// The steps of the class as the trainer goes through them.
+/// The trainer's notes for every step.
 fn notes(app: &App) -> Html {
     let mut minute = 0;
     let step = |step: &Step| {
@@ -101,7 +101,7 @@ fn line(text: &str) -> Html {
     html! { <code class="sheet-line">{ reveal_for_page(text) }</code> }
 }
 
-/// The text that the questions are about.
+/// The kubectl output that the questions are about.
 fn outputs(app: &App) -> Html {
     let lines = texts(app).into_iter().flat_map(|(source, lines)| (1..=lines).map(move |at| (source, at)));
     let told: Vec<_> = lines.filter_map(|(source, at)| app.state.lines.get(source, at)).filter(|it| !it.trim().is_empty()).collect();

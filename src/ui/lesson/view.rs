@@ -1,4 +1,4 @@
-//! The lesson: a class to give, and homework about this very cluster, marked with the reason and the lines.
+//! The lesson column: the button that starts a class, and questions about the current cluster, graded with reasons and evidence.
 
 use std::rc::Rc;
 
@@ -19,10 +19,9 @@ use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
-/// The letters of the choices, on the screen as on paper.
+/// The letters of the choices, on screen and on paper.
 pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
-/// The list of questions.
 pub fn lesson(app: &App) -> Html {
     let told = app.state.told.questions.as_deref();
     let questions = told.unwrap_or_default();
@@ -67,7 +66,7 @@ fn copy_result(app: &App, result: Rc<str>) -> Html {
     }
 }
 
-/// What a trainee sends to the trainer: the numbers of the questions are those of the solutions.
+/// The result that a trainee copies for the trainer. Its numbering matches the answer key.
 fn result(app: &App, score: &Phrase, questions: &[Question], standings: &[Standing]) -> Rc<str> {
     let mut lines = vec![format!("Porthole · {}", app.p(&words::set(app.state.homework.set + 1))), app.p(score).to_string()];
     for (at, (question, standing)) in questions.iter().zip(standings).enumerate().filter(|(_, it)| it.1.over) {
@@ -78,14 +77,14 @@ fn result(app: &App, score: &Phrase, questions: &[Question], standings: &[Standi
     lines.join("\n").into()
 }
 
-/// What a trainer does with the set: another one, the same for everybody, on paper. For a pupil, these are folded away.
+/// The trainer's tools: new questions, a link for the class, and printing. For a pupil, most are folded away.
 fn tools(app: &App) -> Html {
     let homework = &app.state.homework;
     let prints = |paper: Paper| {
         let app = app.clone();
         Callback::from(move |_: MouseEvent| {
             app.send(Msg::Homework(HomeworkMsg::Paper(paper)));
-            // A browser that does not print says so itself.
+            // If printing is blocked, the browser reports that itself.
             let _ = web_sys::window().map(|it| it.print());
         })
     };
@@ -136,7 +135,7 @@ fn card(app: &App, index: usize, question: &Question, standing: &Standing) -> Ht
     }
 }
 
-/// What is said to the answers so far; the solution only when there is no try left.
+/// Feedback on the last attempt. The solution is shown only when the question is over.
 fn answer(app: &App, question: &Question, standing: &Standing) -> Html {
     let Some(last) = standing.tries.last().and_then(|it| question.choices.get(*it)) else { return Html::default() };
     let word = match (standing.solved, standing.over) {

@@ -1,4 +1,4 @@
-//! Looking for something: in every picture, where what does not match is dimmed, and in the reference.
+//! The search field. It dims what does not match in the diagram, and lists matching reference entries.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -12,12 +12,11 @@ use crate::ui::reference::strings::REFERENCE;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
-/// The id of the field: `/` leads there.
+/// The id of the search field, which `/` focuses.
 pub const FIELD: &str = "find";
-/// So many entries are offered.
 const MOST: usize = 6;
 
-/// The field, with how many objects were found, and the entries of the reference that fit.
+/// The field, the number of matching objects, and the matching reference entries.
 pub fn search(app: &App) -> Html {
     let value =
         |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
@@ -30,7 +29,7 @@ pub fn search(app: &App) -> Html {
                 value={app.state.find.clone()} {oninput} autocomplete="off" spellcheck="false" />
             <span class="soft" role="status">{ count }</span>
             if !hits.is_empty() {
-                // A browser that gives a clicked link no focus gives it to the list, which stays open.
+                // Some browsers do not focus a clicked link. The list then takes the focus, and so stays open.
                 <ul class="find-entries" tabindex="-1" aria-label={app.t(REFERENCE)}>
                     { for hits.iter().enumerate().map(|(at, it)| html! {
                         <li><a id={hit_id(at)} href={["#ref=", &it.id].concat()}>{ it.name.get(app.lang()) }<span class="soft">{ app.t(it.group.name()) }</span></a></li>
@@ -45,12 +44,12 @@ fn hit_id(at: usize) -> String {
     format!("{FIELD}-{at}")
 }
 
-/// Arrow keys lead from the field through the entries and back; Enter in the field opens the first.
+/// The arrow keys move between the field and the entries. Enter in the field opens the first entry.
 fn move_focus(app: &App) -> Callback<KeyboardEvent> {
     let app = app.clone();
     Callback::from(move |event: KeyboardEvent| {
         let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else { return };
-        // The field stands before the first.
+        // Position 0 is the field, and the entries follow.
         let at = target.id().strip_prefix(FIELD).and_then(|it| it.strip_prefix('-')?.parse().ok()).map_or(0, |at: usize| at + 1);
         let to = match event.key().as_str() {
             "ArrowDown" => at + 1,
@@ -71,7 +70,7 @@ fn open_first(app: &App, target: &Element) {
     }
 }
 
-/// By what the nodes are grouped, beside their picture.
+/// The buttons that choose how the nodes view is grouped.
 pub fn grouping(app: &App) -> Html {
     if app.state.view.picture() != Some(Picture::Nodes) {
         return Html::default();

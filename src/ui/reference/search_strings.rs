@@ -1,17 +1,14 @@
-//! Words for looking for something, and for grouping.
+//! User-facing text of the search and of the node grouping.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::layout::request::Grouping;
 use crate::{phrase, text};
 
-/// Label of the field.
 pub const FIND: Text = text!("Find (/)", "查找 (/)");
-/// What can be looked for.
 pub const HOW: Text = text!(
     "Name, kind, namespace, label, node, image, status or rule; ns:shop status:crash app=web",
     "名称、类型、命名空间、标签、节点、镜像、状态或规则；例如 ns:shop status:crash app=web"
 );
-/// Label of the groupings.
 pub const GROUP: Text = text!("Group by", "分组");
 
 /// `12 found`.
@@ -19,7 +16,6 @@ pub fn found(count: &usize) -> Phrase {
     phrase!("{count} found", "找到 {count} 个", count = count)
 }
 
-/// The word of a grouping.
 pub const fn grouping(by: Grouping) -> Text {
     match by {
         Grouping::Role => text!("role", "角色"),

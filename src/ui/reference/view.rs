@@ -1,4 +1,4 @@
-//! The reference: its list, or one entry. It opens without a paste, and beside a picture in the right column.
+//! The reference: the list of entries, or one entry. It fills the page without a result, and takes the left column with one.
 
 use std::cmp::Reverse;
 
@@ -24,28 +24,28 @@ use crate::ui::state::view::View;
 use crate::ui::table::view::state;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
-/// The id of the heading of what is open.
+/// The id of the reference's heading.
 pub const HEADING: &str = "entry";
-/// So many parts of a cluster are listed with an entry.
+/// Maximum number of the cluster's parts that an entry lists.
 const MOST_PARTS: usize = 5;
-/// So many entries are called related, or offered for a name that nothing has.
+/// Maximum number of related or suggested entries.
 const MOST_RELATED: usize = 8;
-/// What the start page offers to begin with.
+/// The entries that the start page suggests.
 const SUGGESTED: [&str; 5] = ["etcd", "crashloopbackoff", "oomkilled", "exit-137", "taint"];
 
-/// What the tab is called while the reference is open.
+/// The title of the browser tab while the reference is open.
 pub fn document_title(state: &AppState) -> Option<Phrase> {
     Some(entry(state.reference.as_ref()?).map_or_else(|| words::REFERENCE.phrase(), |it| it.name))
 }
 
-/// The reference with the page to itself.
+/// The reference as a full page.
 pub fn reference_page(app: &App) -> Html {
     html! {
         <main key="reference" class="reference-page" id="main" tabindex="-1">{ close(app, Msg::Refer(None)) }{ reference(app) }</main>
     }
 }
 
-/// Its place on the start page.
+/// The reference's section on the start page.
 pub fn start_section(app: &App) -> Html {
     let first = SUGGESTED.iter().filter_map(|id| topic(id)).map(|it| html! { <li>{ link(&it.id, it.name.get(app.lang())) }</li> });
     html! {
@@ -58,7 +58,7 @@ pub fn start_section(app: &App) -> Html {
     }
 }
 
-/// The field, and below it the entry that was asked for; else the list.
+/// The search field, followed by the requested entry or the list.
 pub fn reference(app: &App) -> Html {
     let name = app.state.reference.as_deref().unwrap_or_default();
     let found = entry(name);
@@ -72,7 +72,7 @@ pub fn reference(app: &App) -> Html {
     }
 }
 
-/// The entry alone, as a class reads it.
+/// The open entry without the search field, for a class.
 pub fn open_entry(app: &App) -> Html {
     app.state.reference.as_deref().and_then(entry).map_or_else(Html::default, |it| entry_article(app, &it))
 }
@@ -155,7 +155,7 @@ fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
     html! {
         <>
             if let Some(sort) = note.sort { <h2 class="reference-sort">{ app.t(sort) }</h2> } else { <h2><code>{ &note.name }</code></h2> }
-            // The title has said it.
+            // Skip a paragraph that repeats the title.
             { for note.text.iter().filter(|it| **it != entry.name).map(|it| html! { <p>{ linked(&app.p(it), seen) }</p> }) }
             if !note.shown_by.is_empty() {
                 <h2>{ app.t(SHOWN_BY) }</h2>
@@ -165,9 +165,9 @@ fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
     }
 }
 
-/// What the pasted cluster has of it, the worst first, each with its state and the way to it in the picture.
+/// The parts of the user's cluster that the entry is about, worst first. Clicking one selects it in the diagram.
 fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
-    // A class has the picture beside it.
+    // A class already shows the diagram beside the entry.
     let Some(analysis) = app.state.analysis.as_ref().filter(|_| app.state.class.is_none()) else { return Html::default() };
     let lines = |part: &Part| part.captions.iter().map(|it| words_of(it, app.lang())).collect::<Vec<_>>();
     let named = |line: &String| line.split('·').any(|it| it.trim().eq_ignore_ascii_case(entry.name.get(app.lang())));

@@ -1,4 +1,4 @@
-//! Has the browser keep this tab's session for a reload, and those that the reader saves for longer.
+//! Stores this tab's session so that it survives a reload, and saves, opens and deletes named sessions.
 
 use std::rc::Rc;
 
@@ -17,14 +17,14 @@ use crate::ui::start::input_store::Vault;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Overlay, Run};
 
-/// The session that this tab had before it was loaded anew; an empty one where it had none.
+/// The session that this tab had before a reload, or an empty one.
 pub fn restored_session(vault: &Vault) -> AppState {
     let state = AppState::from_memo(&storage::memo(), &storage::is_held);
     vault.count_from(state.next_id());
     state
 }
 
-/// Notes the session whenever it changes, and has its texts stored once they are read.
+/// Stores the session whenever it changes, and its texts once they have been analysed.
 #[hook]
 pub fn use_keep(app: &App) {
     let noting = app.clone();
@@ -52,7 +52,7 @@ fn numbers(ids: &[u32]) -> String {
     ids.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// Has every text stored that is not.
+/// Stores every text that is not stored yet.
 async fn hold_texts(app: &App) {
     let (client, AppState { inputs, beside, .. }) = (&app.services.client, &*app.state);
     let (numbers, beside_numbers) = (ids(inputs), ids(beside));
@@ -61,7 +61,7 @@ async fn hold_texts(app: &App) {
         if storage::is_held(input.id) {
             continue;
         }
-        // Once other inputs are read, that reading has its own turn.
+        // The worker now has other inputs. Their analysis will call this again.
         if !client.has_inputs(&numbers) || !client.compares(&beside_numbers) {
             return;
         }
@@ -77,7 +77,7 @@ async fn hold_texts(app: &App) {
     }
 }
 
-/// Lists what was saved.
+/// Loads the list of saved sessions into the state.
 async fn list(app: &App) {
     let found = JsFuture::from(storage::saved(app.lang().tag())).await.map(|it| Array::from(&it)).unwrap_or_default();
     let saved = found.iter().map(|it| {
@@ -90,20 +90,19 @@ async fn list(app: &App) {
     app.send(Msg::Keep(KeepMsg::Listed(saved.collect())));
 }
 
-/// What the reader can do with saved sessions.
 #[derive(Clone, Debug)]
 pub enum SavedAction {
-    /// Save this one under a name.
+    /// Saves the current session under a name.
     Save(String),
-    /// Show the one of that key.
+    /// Opens the session with this key.
     Open(String),
-    /// Delete it.
+    /// Deletes the session with this key.
     Delete(String),
-    /// Delete everything that the page has stored.
+    /// Deletes everything that the page has stored.
     Wipe,
 }
 
-/// Does it, and says what became of it.
+/// Performs the action and reports its outcome.
 pub fn act(app: &App, what: SavedAction) {
     let app = app.clone();
     spawn_local(async move {

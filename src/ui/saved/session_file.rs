@@ -1,7 +1,7 @@
-//! A session on paper, without its texts: what was given, said and looked at, so that it can be taken up again.
+//! The text format of a stored session, called a memo: the list of inputs, the user's edits and the view, but not the input texts.
 //!
-//! A line each, `dismiss <rule> <part> <reason>`, in words of the address; a line that is not understood is left out. So a page
-//! reads what an older or a newer one has written.
+//! Each line is a keyword with percent-encoded fields, such as `dismiss <rule> <part> <reason>`. Unknown lines are skipped, so a
+//! page can read what older and newer versions wrote.
 
 use std::rc::Rc;
 
@@ -17,9 +17,10 @@ use crate::ui::state::view::View;
 use crate::ui::table::state::TableState;
 use crate::ui::theme::Theme;
 
-/// Before each line of the session that came before.
+/// Prefixes each line of the previous session, which undo restores.
 const BEFORE: char = '<';
-/// Number of the run before a removal that was the last thing done, and of one after which others have begun; what is read has none.
+/// Run numbers for a restored previous session. The restored current session has run 0, so `can_undo` holds for `JUST_NOW` and
+/// not for `LONG_AGO`.
 const JUST_NOW: u32 = u32::MAX;
 const LONG_AGO: u32 = u32::MAX - 1;
 
@@ -48,7 +49,7 @@ fn read_input([id, origin, bytes, name]: [&str; 4], first: u32) -> Option<Input>
     })
 }
 
-/// Writes a session down; nothing where there is nothing to take up again.
+/// Serialises a session; empty if there is nothing to restore.
 pub fn write(state: &AppState) -> String {
     let mut out = String::new();
     let mut line = |key: &str, fields: &[&str]| {
@@ -72,7 +73,7 @@ pub fn write(state: &AppState) -> String {
         if state.wish.older || state.wish.turned {
             line("compared", &[flag(state.wish.older), flag(state.wish.turned)]);
         }
-        // Where no round answered another, all can be read at once.
+        // If the analysis has no follow-up rounds, all inputs can be read at once.
         if state.analysis.as_ref().is_none_or(|it| !it.brief.rounds.is_empty()) {
             for id in &state.rounds {
                 line("round", &[&id.to_string()]);
@@ -129,7 +130,7 @@ pub fn write(state: &AppState) -> String {
     out
 }
 
-/// Words of the reader's own, without secrets.
+/// Masks secrets in text that the user typed.
 fn masked(words: &str) -> String {
     redact::value("", words).into_owned()
 }
@@ -138,7 +139,7 @@ fn flag(is: bool) -> &'static str {
     if is { "yes" } else { "" }
 }
 
-/// Takes a session up again. Its inputs get numbers from `first` on, in the order of those that they had.
+/// Parses a session, adding `first` to the id of each input.
 pub fn read(memo: &str, first: u32) -> AppState {
     let mut state = AppState::default();
     let mut before = String::new();
@@ -152,7 +153,7 @@ pub fn read(memo: &str, first: u32) -> AppState {
         let Some(words) = line.split(' ').map(decode).collect::<Option<Vec<_>>>() else { continue };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         since |= words == ["since"];
-        // A line that lacks something says nothing.
+        // Malformed lines are skipped.
         let _ = state.take_line(&words, first);
     }
     if !before.is_empty() {
@@ -209,19 +210,19 @@ impl AppState {
         Some(())
     }
 
-    /// The numbers of the inputs that are shown or compared.
+    /// The ids of the inputs, including those of a comparison.
     pub fn ids(&self) -> Vec<u32> {
         self.inputs.iter().chain(&self.beside).map(|it| it.id).collect()
     }
 
-    /// The numbers of those, and of all that can be brought back.
+    /// Like [`Self::ids`], plus the inputs that undo can restore.
     pub fn all_ids(&self) -> Vec<u32> {
         let mut ids = self.ids();
         ids.extend(self.before.iter().flat_map(|it| it.all_ids()));
         ids
     }
 
-    /// A number above all of them.
+    /// An id above all those in use.
     pub fn next_id(&self) -> u32 {
         self.all_ids().into_iter().max().map_or(0, |it| it.saturating_add(1))
     }

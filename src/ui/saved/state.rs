@@ -1,4 +1,4 @@
-//! What the browser stores for the page, as far as the page shows it, and the way back to what was removed.
+//! The state of saved sessions, and undo for removed inputs.
 
 use std::rc::Rc;
 
@@ -9,46 +9,43 @@ use crate::ui::saved::session_file;
 use crate::ui::state::on_demand::Answers;
 use crate::ui::state::{AppState, Run};
 
-/// What is known of the browser's storage.
+/// What the page knows about the browser's storage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Keeping {
-    /// The sessions that the reader saved, the newest first; `None` until they are listed.
+    /// The saved sessions, newest first; `None` until they have been listed.
     pub saved: Option<Rc<[Saved]>>,
-    /// What became of the last that was asked for.
+    /// The outcome of the last action.
     pub outcome: Option<Text>,
-    /// What a reload would lose, and why; until it was read.
+    /// A warning about what a reload would lose, until the user closes it.
     pub unkept: Option<Phrase>,
-    /// Whether that was said already.
+    /// Whether such a warning has been shown. Only the first one is.
     pub warned: bool,
 }
 
-/// A session that the reader saved under a name.
+/// A session that the user saved under a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Saved {
-    /// By what the browser finds it.
+    /// The storage key.
     pub key: String,
-    /// As the reader called it.
     pub name: String,
-    /// When, in the reader's own way of writing it.
+    /// When it was saved, formatted for the user's language.
     pub made: String,
-    /// How much room it takes.
     pub bytes: u64,
 }
 
-/// What can happen to it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum KeepMsg {
-    /// These are there.
+    /// The list of saved sessions has loaded.
     Listed(Rc<[Saved]>),
-    /// Something was done, or could not be.
+    /// An action has succeeded or failed.
     Done(Text),
-    /// Something would not outlive a reload.
+    /// Something would not survive a reload, for this reason.
     Unkept(Phrase),
-    /// That was read.
+    /// The user closed that warning.
     UnkeptRead,
-    /// What was removed earlier is to come back, beside what there is now.
+    /// Restores the inputs that were removed earlier, next to the current ones.
     BringBack,
-    /// A saved session is to be shown: its memo, and the number for its first input.
+    /// Opens a saved session, given its memo and the offset for its input ids.
     Open(Rc<str>, u32),
 }
 
@@ -74,30 +71,30 @@ impl AppState {
         }
     }
 
-    /// Takes over another session; what is the page's own stays.
+    /// Replaces the session, but keeps the page's own settings.
     fn become_session(&mut self, other: Self) {
         let Self { lang, theme, run_no, keeping, .. } = std::mem::take(self);
         *self = Self { lang, theme, keeping, run_no, ..other };
     }
 
-    /// What is needed to bring this session back.
+    /// A copy of the session for undo, without anything that a new analysis recomputes.
     pub(crate) fn remembered(&self) -> Self {
         Self { analysis: None, told: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
     }
 
-    /// Forgets the session, but for the way back.
+    /// Clears the session, but keeps the undo history.
     pub(crate) fn leave(&mut self) {
         let before = self.before.take();
         self.become_session(Self { before, ..Self::default() });
     }
 
-    /// Whether nothing was read since something was removed, so that undo leads back exactly.
+    /// Whether no analysis has started since the last removal, so that undo restores the exact previous state.
     pub fn can_undo(&self) -> bool {
         self.before.as_ref().is_some_and(|before| before.run_no.wrapping_add(1) == self.run_no)
     }
 
-    /// Brings back what was removed. If all of it was, and nothing has come since, then with everything as it was; else beside
-    /// what there is now.
+    /// Restores the removed inputs. If all were removed and nothing has happened since, this restores the whole previous
+    /// session. Otherwise it adds them to the current inputs.
     pub(crate) fn bring_back(&mut self) {
         let Some(before) = self.before.take() else { return };
         let present = |id: u32| self.inputs.iter().any(|it| it.id == id);
@@ -107,7 +104,7 @@ impl AppState {
         } else {
             for input in before.inputs.iter().filter(|it| !present(it.id)).cloned().collect::<Vec<_>>() {
                 let name = self.free_name(&input.name);
-                // What was said of it is said of a source by its name.
+                // Corrections refer to a source by name, so a renamed input loses them.
                 let said = before.wish.corrections.iter().filter(|it| name == input.name && input.contains_source(&it.source));
                 self.wish.corrections.retain(|it| !input.contains_source(&it.source));
                 self.wish.corrections.extend(said.cloned());
@@ -122,7 +119,7 @@ impl AppState {
         self.go_on(before.can_undo());
     }
 
-    /// Has everything read; whether undo then leads on, to what was removed before.
+    /// Starts an analysis. With `undo`, the next older removal remains undoable.
     fn go_on(&mut self, undo: bool) {
         self.start();
         if let Some(before) = self.before.as_mut().filter(|_| undo) {
@@ -130,7 +127,7 @@ impl AppState {
         }
     }
 
-    /// The session of a memo, about to be read, with those inputs whose text is there.
+    /// Restores a session from its memo and starts its analysis. Inputs whose text is no longer stored are dropped.
     pub fn from_memo(memo: &str, is_held: &dyn Fn(u32) -> bool) -> Self {
         let mut state = session_file::read(memo, 0);
         state.inputs.retain(|it| is_held(it.id));

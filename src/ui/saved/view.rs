@@ -1,4 +1,4 @@
-//! What the browser stores for the page: sessions that were saved, the way to save this one, and the way to wipe it all.
+//! The dialog that saves, opens and deletes sessions.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -13,7 +13,6 @@ use crate::ui::saved::strings as keep;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::modal::modal;
 
-/// The layer.
 pub fn saved_overlay(app: &App) -> Html {
     let keeping = &app.state.keeping;
     let saved = keeping.saved.as_deref().unwrap_or_default();
@@ -45,7 +44,7 @@ fn does(app: &App, what: SavedAction) -> Callback<MouseEvent> {
 }
 
 fn save_form(app: &App) -> Html {
-    // What the cluster is called, else what is wrong with it, else what was given first.
+    // The default name is that of the cluster, or else the first headline, or else the name of the first input.
     let analysis = app.state.analysis.as_ref();
     let called = analysis.map(|it| it.brief.called.clone()).filter(|it| !it.is_empty());
     let headline = || analysis.and_then(|it| it.brief.diagnosis.incidents.first()).map(|it| app.p(&it.headline).to_string());
@@ -83,7 +82,7 @@ fn saved_row(app: &App, saved: &Saved) -> Html {
     }
 }
 
-/// The way back to what was removed, once something else has been read; before that it stands on the page itself.
+/// Offers to restore removed inputs once plain undo is no longer possible.
 fn removed_earlier(app: &App) -> Html {
     let Some(before) = app.state.before.as_ref().filter(|_| !app.state.can_undo()) else { return Html::default() };
     let gone = |it: &&Input| app.state.inputs.iter().all(|present| present.id != it.id);

@@ -1,4 +1,4 @@
-//! Makes files of what is shown and hands them to the browser, or to the clipboard.
+//! Exports the diagram, the report and shareable files, as downloads or to the clipboard.
 
 use std::rc::Rc;
 
@@ -39,25 +39,18 @@ extern "C" {
     fn save_png(name: &str, svg: &str) -> Promise;
 }
 
-/// A kind of file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// The picture in shapes.
     Svg,
-    /// The picture in pixels.
     Png,
-    /// The picture for Mermaid.
     Mermaid,
-    /// The picture for draw.io.
     Drawio,
-    /// The report for people.
     Markdown,
-    /// The report for programs.
     Json,
 }
 
 impl Format {
-    /// What it is called.
+    /// The name on the format's button.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Svg => "SVG",
@@ -69,7 +62,7 @@ impl Format {
         }
     }
 
-    /// The end of the file's name, and the type that browsers go by.
+    /// The file extension and the MIME type.
     const fn ending(self) -> (&'static str, &'static str) {
         match self {
             Self::Svg => ("svg", "image/svg+xml"),
@@ -82,18 +75,18 @@ impl Format {
     }
 }
 
-/// Where it goes, and how much of it.
+/// What to export, and where to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ExportTarget {
-    /// All into a file.
+    /// Everything, as a download.
     Whole,
-    /// What the camera shows into a file.
+    /// The visible region, as a download.
     Seen,
-    /// All onto the clipboard.
+    /// Everything, to the clipboard.
     Copy,
 }
 
-/// A callback that packs all that was read into a file of Porthole's own, or into a page that shows it.
+/// A callback that downloads all inputs as a `.porthole` file or, with `as_page`, as a self-contained HTML page.
 pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
@@ -107,13 +100,13 @@ pub fn hands_over(app: &App, as_page: bool) -> Callback<MouseEvent> {
     })
 }
 
-/// A callback that does the same with a drill. Its name does not tell the cluster's.
+/// Like [`hands_over`], for a drill. The file name does not reveal the cluster.
 pub fn saves_drill(app: &App, made: &Rc<Made>, as_page: bool) -> Callback<MouseEvent> {
     let (app, made) = (app.clone(), made.clone());
     Callback::from(move |_| save(&app, "", "drill", &made.payload, as_page))
 }
 
-/// The name of the cluster for the name of a file, masked like the file's content.
+/// The cluster's name for use in a file name, masked like the file's content.
 fn cluster_name(app: &App) -> String {
     app.services.client.masks().apply(app.state.analysis.as_ref().map_or("", |it| it.brief.called.as_str())).into_owned()
 }
@@ -128,7 +121,7 @@ fn save(app: &App, called: &str, what: &str, payload: &str, as_page: bool) {
     app.send(Msg::Exported(strings::saved(&name)));
 }
 
-/// A callback that copies the incident in sight in six lines, with the link to all of it. `name` stands for them while the page says so.
+/// A callback that copies a short summary of the open incident, with a link. `name` identifies the button that then shows "Copied".
 pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
@@ -144,7 +137,7 @@ pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
     })
 }
 
-/// A callback that makes that file.
+/// A callback that runs an export and reports its outcome.
 pub fn exports(app: &App, format: Format, take: ExportTarget) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
@@ -156,7 +149,7 @@ pub fn exports(app: &App, format: Format, take: ExportTarget) -> Callback<MouseE
     })
 }
 
-/// Makes the text, gives it away, and says what became of it.
+/// Renders the export, and downloads or copies it. Returns the message to show.
 async fn hand_on(app: &App, format: Format, take: ExportTarget) -> Result<Phrase, Text> {
     let mut text = text_of(app, format, take).await.ok_or(strings::NO_REPORT)?;
     let hide = app.state.hide;
@@ -200,7 +193,7 @@ async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String
     Some(app.services.client.masks().apply(&picture).into_owned())
 }
 
-/// The painters shorten long names, and what is left of a name would not be recognised afterwards. So those are hidden first.
+/// Masks the long names in a scene. This must precede painting, which may truncate a name so that no mask matches it.
 async fn with_long_names_hidden(app: &App, scene: &Scene) -> Option<Scene> {
     /// No chip is too narrow for a text this short.
     const NEVER_CUT: usize = 8;

@@ -1,4 +1,4 @@
-//! The part of the Share menu from which pictures and reports leave the page as files.
+//! The export section of the Share menu.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::export::{ExportTarget, Format, exports};
 use crate::ui::share::export_strings as strings;
 
-/// The formats; pictures only where one is shown. The menu stays open, because it says what became of the file.
+/// The export buttons, with image formats only if a diagram is shown. The menu stays open to show the outcome.
 pub fn export_panel(app: &App) -> Html {
     use Format::{Drawio, Json, Markdown, Mermaid, Png, Svg};
     html! {
@@ -53,7 +53,7 @@ fn button(app: &App, of: &str, format: Format, take: ExportTarget) -> Html {
 
 fn print() {
     if let Some(window) = web_sys::window() {
-        // A frame that may not print leaves the page as it is.
+        // This fails in a frame that is not allowed to print.
         let _ = window.print();
     }
 }

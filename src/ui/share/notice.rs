@@ -8,11 +8,11 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::headline_strings;
 use crate::ui::share::strings as share;
 
-/// The notice; nothing for the reader's own texts.
+/// The notice; nothing if no input was shared.
 pub fn shared_notice(app: &App) -> Html {
     let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
     let Some(((version, _), brief)) = app.state.shared_by.as_ref().zip(brief) else { return Html::default() };
-    // Output that the reader has added can be newer than the snapshot.
+    // Output that the user has added can be newer than the snapshot.
     let time = brief.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
     html! {
         <p class="shared-notice">

@@ -1,4 +1,4 @@
-//! Opens what was shared: from a link, from the file that this page came in, from a text that was pasted.
+//! Opens a shared diagnosis or drill from a link, from the page's embedded payload, or from a pasted text or file.
 
 use std::rc::Rc;
 
@@ -27,20 +27,20 @@ extern "C" {
     fn embedded() -> String;
 }
 
-/// Shows what the address or the page itself brings, once, at the start.
+/// At startup, opens the payload in the URL or the one embedded in the page.
 #[hook]
 pub fn use_shared(app: &App) {
     let app = app.clone();
     use_effect_with((), move |()| {
         let route = current();
         let payload = route.payload.clone().or_else(|| {
-            // What the page came with is shown once; then the reader's own session counts.
+            // A restored session takes precedence over the embedded payload.
             let embedded: Rc<str> = embedded().into();
             (app.state.inputs.is_empty() && !embedded.is_empty()).then_some(embedded)
         });
         if let Some(payload) = payload {
             open(&app, &payload, route.payload.is_some());
-            // A drill has but one view.
+            // A drill has only one view.
             if !is_drill(&payload) {
                 app.send(Msg::Routed(route));
             }
@@ -48,19 +48,19 @@ pub fn use_shared(app: &App) {
     });
 }
 
-/// Shows what a link carries, unless it is shown already.
+/// Opens the payload of a link, unless it is already open.
 pub fn open_link(app: &App, payload: &Rc<str>) {
     open(app, payload, true);
 }
 
-/// Tells how the texts of an input are to be looked at, once it was taken.
+/// Applies the corrections and dismissals of a shared payload, after its input has been added.
 pub fn note(app: &App, input: u32, parcel: Result<Payload, Flaw>) {
     let Ok(parcel) = parcel else { return };
     let app = app.clone();
     spawn_local(async move { app.send(Msg::Noted(input, Box::new(Notes::read(&parcel.notes, NAME)))) });
 }
 
-/// The same for a file, which is read here for its notes alone.
+/// Like [`note`], for a `.porthole` file. If the file is a drill, opens the drill instead.
 pub fn note_file(app: &App, input: u32, file: File) {
     let app = app.clone();
     spawn_local(async move {
@@ -75,7 +75,7 @@ pub fn note_file(app: &App, input: u32, file: File) {
     });
 }
 
-/// A link that is cut or altered is opened, too: the reader of texts says what is wrong with it.
+/// A truncated or corrupt link is opened too, so that the parser can report what is wrong with it.
 fn open(app: &App, payload: &Rc<str>, from_address: bool) {
     if is_drill(payload) {
         return play_payload(app, payload);

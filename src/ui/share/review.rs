@@ -41,7 +41,6 @@ struct Content {
     counts: Vec<usize>,
 }
 
-/// The section.
 #[function_component]
 pub(crate) fn ShareReview(Props { app, shared }: &Props) -> Html {
     let wants_files = use_state(|| false);

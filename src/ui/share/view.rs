@@ -1,4 +1,4 @@
-//! Handing on what is shown: a link with its length and a QR code, and files for what is too long for one.
+//! The share dialog: a link with its length and a QR code, the masking options, and files.
 
 use std::rc::Rc;
 
@@ -23,10 +23,9 @@ use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::link_field::{link_field, whole};
 use crate::ui::widgets::modal::modal;
 
-/// So many replacements are listed, the most frequent first.
+/// Maximum number of replacements listed. The most frequent come first.
 const MOST_REPLACED: usize = 200;
 
-/// The layer.
 pub fn share_overlay(app: &App) -> Html {
     // While an analysis runs, the link in the state may lack a mask that was just added.
     let shared = app.state.told.shared.as_ref().filter(|_| app.state.run == Run::Idle).map(|(_, it)| it.clone());
@@ -56,17 +55,17 @@ pub fn share_overlay(app: &App) -> Html {
     modal(app, "share", share::SHARE, content)
 }
 
-/// The whole address, or what stands behind its `#` where the page has none that others could open.
+/// The link to share, and whether it is a full URL. A page opened from a file has only the fragment.
 fn address(app: &App, shared: &Handover) -> (Rc<str>, bool) {
     let mut route = app.state.route();
     if app.state.hide != HideOptions::default() || !app.services.client.masks().is_empty() {
-        // What is selected or looked for goes by its name.
+        // The selection and the search could reveal masked names.
         route = Route { view: route.view, grouping: route.grouping, set: route.set, lang: route.lang, ..Route::default() };
     }
     whole(&Route { payload: Some(shared.payload.as_str().into()), ..route })
 }
 
-/// The last line of a summary: the link, or what to do if it is too long. Empty if the page has no address to link.
+/// The last line of a summary: the link, or advice if it is too long. Empty if the page has no public URL.
 pub fn line(app: &App, shared: &Handover) -> String {
     let (address, opens) = address(app, shared);
     match (opens, address.len() > COMFORTABLE) {
@@ -85,7 +84,7 @@ fn link(app: &App, shared: &Handover) -> Html {
     link_field(app, &address(app, shared), share::LINK, share::FROM_FILE, detail)
 }
 
-/// What is hidden in links, files and exports, with a switch for each.
+/// The checkboxes for what is masked in links, files and exports.
 pub fn hiding(app: &App) -> Html {
     let hide = app.state.hide;
     let switches = [
@@ -104,7 +103,7 @@ pub fn hiding(app: &App) -> Html {
     }
 }
 
-/// What stands in the place of what.
+/// The table of masked values and their replacements.
 fn replaced(app: &App) -> Html {
     let Some((_, shared)) = app.state.told.shared.as_ref().filter(|(_, it)| !it.replaced.is_empty()) else { return Html::default() };
     let row = |it: &Replacement| {

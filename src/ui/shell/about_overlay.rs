@@ -1,4 +1,4 @@
-//! What Porthole is, its licence, and the notices of the software that the page contains.
+//! The About dialog: version, licence and third-party notices.
 
 use yew::prelude::*;
 
@@ -7,7 +7,6 @@ use crate::export::about;
 use crate::ui::context::App;
 use crate::ui::widgets::modal::modal;
 
-/// The layer.
 pub fn about_overlay(app: &App) -> Html {
     let content = html! {
         <>

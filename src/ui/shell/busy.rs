@@ -1,4 +1,4 @@
-//! While the worker reads: what, how much, and a way out.
+//! The progress notice shown while the worker reads, with a Cancel button.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::ui::input::{LARGE, human_size, size_range};
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 
-/// The notice. It fades in, so that a short reading does not flash.
+/// The notice. It fades in, so that it does not flash for a small input.
 pub fn busy(app: &App) -> Html {
     let bytes: u64 = app.state.inputs.iter().map(|input| input.bytes).sum();
     html! {

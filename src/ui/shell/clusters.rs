@@ -1,4 +1,4 @@
-//! Where the text shows several clusters: said so, and one of them chosen.
+//! The bar that switches between clusters when the input covers several.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 
-/// The bar; nothing where there is one cluster.
+/// The bar; nothing for a single cluster.
 pub fn clusters(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.as_ref().filter(|it| it.brief.clusters.len() > 1) else { return Html::default() };
     let button = |(at, name): (usize, &Phrase)| {

@@ -1,4 +1,4 @@
-//! When reading ended without a result: what happened, what to do, and a report to copy.
+//! The notice for a cancelled or failed analysis, with advice and an error report to copy.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::command::command_line;
 use crate::ui::worker::fault::{FaultKind, redacted_report};
 
-/// The notice; nothing where all is well.
+/// The notice; nothing unless the analysis was cancelled or has failed.
 pub fn fault_notice(app: &App) -> Html {
     let again =
         html! { <button type="button" class="button is-primary" onclick={app.on(Msg::Again)}>{ app.t(notice_strings::AGAIN) }</button> };

@@ -1,4 +1,4 @@
-//! Language and theme on the document's root, so that style sheets, screen readers and the browser know them.
+//! Keeps the document's language, title and theme in sync with the state.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -15,18 +15,17 @@ use crate::ui::theme::Theme;
 
 const DARK: &str = "(prefers-color-scheme: dark)";
 
-/// The element of that id.
 pub fn element(id: &str) -> Option<Element> {
     web_sys::window()?.document()?.get_element_by_id(id)
 }
 
-/// The first of the browser's languages that the page speaks.
+/// The first of the browser's languages that the page supports.
 pub fn preferred_lang() -> Lang {
     let languages = web_sys::window().map(|window| window.navigator().languages()).unwrap_or_default();
     languages.iter().filter_map(|tag| tag.as_string()).find_map(|tag| Lang::from_tag(&tag)).unwrap_or_default()
 }
 
-/// Keeps `lang` and the title in step with the language and with what is wrong.
+/// Keeps `lang` and the document title up to date.
 #[hook]
 pub fn use_document_title(app: &App) {
     let drill = app.state.drill.as_ref();
@@ -42,7 +41,7 @@ pub fn use_document_title(app: &App) {
     });
 }
 
-/// Keeps `data-theme` in step with the choice and, where that is left to the system, with the system.
+/// Keeps `data-theme` in sync with the user's choice, and with the system's if the theme follows it.
 #[hook]
 pub fn use_document_theme(theme: Theme) {
     use_effect_with(theme, |theme| {
@@ -62,7 +61,7 @@ pub fn use_document_theme(theme: Theme) {
 
 fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element()) {
-        // Fails only for names that are no attribute names.
+        // This fails only for an invalid attribute name.
         let _ = root.set_attribute(name, value);
     }
 }

@@ -1,4 +1,4 @@
-//! Keeps the address and the state in step, so that a link opens what it shows and Back closes the details.
+//! Keeps the URL and the state in sync, so that a link reopens the same view and Back closes the inspector.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsValue;
@@ -10,13 +10,13 @@ use crate::ui::route::Route;
 use crate::ui::share::open::open_link;
 use crate::ui::state::msg::Msg;
 
-/// What the address says now.
+/// The route in the address bar.
 pub fn current() -> Route {
     let fragment = web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
     Route::parse(&fragment)
 }
 
-/// Writes the address when the state changes and follows it when the reader goes back or forth.
+/// Updates the URL when the state changes, and the state when the user navigates.
 #[hook]
 pub fn use_fragment(app: &App) {
     let first = app.clone();
@@ -27,7 +27,7 @@ pub fn use_fragment(app: &App) {
                 let app = app.clone();
                 EventListener::new(&window, event, move |_| {
                     let route = current();
-                    // Whoever puts another link into the address bar wants to see that.
+                    // The user may have pasted another link into the address bar.
                     if let Some(payload) = &route.payload {
                         open_link(&app, payload);
                     }
@@ -40,8 +40,8 @@ pub fn use_fragment(app: &App) {
     use_effect_with(app.state.route(), write);
 }
 
-/// A new selection, a new entry and a drill are steps that Back undoes; everything else replaces the address in place. So does what belongs to an
-/// address that named only an entry.
+/// Pushes a history entry when the selection or the reference entry changes, or a drill starts or ends. Other changes replace
+/// the current entry, as does completing a URL that named only a reference entry.
 fn write(route: &Route) {
     let before = current();
     if before == *route {
@@ -57,6 +57,6 @@ fn write(route: &Route) {
     } else {
         history.push_state_with_url(&JsValue::NULL, "", Some(&fragment))
     };
-    // Where the browser allows no history (a sandboxed frame) the page works without.
+    // A sandboxed frame has no history, and the page works without it.
     drop(written);
 }

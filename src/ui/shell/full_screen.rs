@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Document;
 use yew::prelude::*;
 
-/// Whether the stage fills the screen, and what switches that. Escape leaves.
+/// Whether the stage is in full screen, and a callback that toggles it. Escape also leaves full screen.
 #[hook]
 pub fn use_full_screen() -> (bool, Callback<MouseEvent>) {
     let state = use_state_eq(|| false);
@@ -23,7 +23,7 @@ pub fn use_full_screen() -> (bool, Callback<MouseEvent>) {
                     escaped.set(false);
                 }
             });
-            // A browser that leaves by itself sends no key.
+            // When the browser leaves full screen by itself, there is no key event.
             let left = EventListener::new(&window, "fullscreenchange", move |_| {
                 if filling().is_none() {
                     setter.set(false);
@@ -38,7 +38,7 @@ pub fn use_full_screen() -> (bool, Callback<MouseEvent>) {
         }
     });
     let switch = Callback::from(move |_: MouseEvent| {
-        // Browsers grant it only while they handle the click.
+        // Browsers grant full screen only while handling a click.
         if !full && let Some(root) = document().filter(Document::fullscreen_enabled).and_then(|it| it.document_element()) {
             let _ = root.request_fullscreen();
         }
@@ -51,7 +51,7 @@ fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-/// The document, while it fills the screen.
+/// The document, if it is in full screen.
 fn filling() -> Option<Document> {
     document().filter(|it| it.fullscreen_element().is_some())
 }

@@ -1,4 +1,4 @@
-//! The result on paper: the whole picture, then every incident with its proof, then the notes. It exists only while the browser prints.
+//! The printed result: the diagram, every incident with its evidence, and the notes. It is rendered only while printing.
 
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ use crate::ui::state::view::View;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::severity_mark;
 
-/// The sheets; nothing while nobody prints.
+/// The printout; nothing unless the browser is printing.
 pub fn handout(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone().filter(|it| app.state.printing && it.brief.understood()) else {
         return Html::default();
@@ -55,7 +55,7 @@ pub fn handout(app: &App) -> Html {
     }
 }
 
-/// All of it, with the steps of the incident that is open, numbered as in its text.
+/// The whole diagram, with the numbered steps of the open incident.
 fn picture(app: &App, scene: &Sheet) -> Html {
     let steps =
         app.state.analysis.as_ref().zip(app.state.incident).map(|(analysis, incident)| analysis.chain(incident)).unwrap_or_default();
@@ -72,7 +72,7 @@ fn picture(app: &App, scene: &Sheet) -> Html {
     }
 }
 
-/// Has the lines fetched that a print would quote: the browser does not wait for them.
+/// Fetches the lines that a printout quotes, because the browser does not wait for them when printing.
 pub fn want_proofs(app: &App) {
     const MOST: usize = 300;
     let Some(analysis) = app.state.analysis.clone() else { return };

@@ -1,12 +1,11 @@
-//! Words of the layer that lists the keys.
+//! User-facing text of the keyboard shortcuts dialog.
 
 use crate::base::i18n::Text;
 use crate::text;
 
-/// Heading.
 pub const HEADING: Text = text!("Keyboard shortcuts", "快捷键");
 
-/// Keys and what they do.
+/// Each shortcut with its description. Two spaces separate keys.
 pub const KEYS: [(&str, Text); 11] = [
     ("n  p", text!("next, previous incident", "下一个、上一个故障")),
     (

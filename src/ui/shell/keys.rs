@@ -1,4 +1,4 @@
-//! The keys that work anywhere on the page.
+//! Global keyboard shortcuts.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -13,7 +13,7 @@ use crate::ui::state::view::View;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::widgets::focus::focus;
 
-/// Listens for Esc, `n`, `p`, `/`, `?` and the numbers of the views.
+/// Listens for Esc, Ctrl+Z, `n`, `p`, `/`, `?` and the digits that switch views.
 #[hook]
 pub fn use_keys(app: &App) {
     let dispatcher = app.dispatcher.clone();
@@ -38,7 +38,7 @@ pub fn use_keys(app: &App) {
                     }
                     "?" if !typing => dispatcher.dispatch(Msg::Overlay(Some(Overlay::Keys))),
                     key => match View::of_key(key).filter(|_| !typing) {
-                        // Only old addresses lead to the view of the fault.
+                        // Only URLs from earlier releases open the fault view.
                         Some(View::Fault) => dispatcher.dispatch(Msg::View(View::Architecture)),
                         Some(View::Lesson) => {
                             dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::End));
@@ -54,7 +54,7 @@ pub fn use_keys(app: &App) {
     });
 }
 
-/// Whether the event belongs to something that takes text itself.
+/// Whether the event's target is a form field or editable content.
 pub fn in_text_field(event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
     target.is_some_and(|element| matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT") || element.is_content_editable())

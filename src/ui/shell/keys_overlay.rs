@@ -1,4 +1,4 @@
-//! The list of keys.
+//! The keyboard shortcuts dialog.
 
 use yew::prelude::*;
 
@@ -6,7 +6,6 @@ use crate::ui::context::App;
 use crate::ui::shell::key_strings;
 use crate::ui::widgets::modal::modal;
 
-/// The layer.
 pub fn keys_overlay(app: &App) -> Html {
     let content = html! {
         <dl class="keys">

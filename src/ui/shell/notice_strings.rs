@@ -1,68 +1,47 @@
-//! Words for when something takes long, fails, or cannot be used.
+//! User-facing text for progress, errors and empty views.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// While the worker reads.
 pub const READING: Text = text!("Reading", "正在读取");
-/// Ends the reading.
 pub const CANCEL: Text = text!("Cancel", "取消");
-/// After that.
 pub const CANCELLED: Text = text!("Reading was cancelled. Your input is still here.", "已取消读取，输入内容仍然保留。");
-/// Reads again.
 pub const AGAIN: Text = text!("Retry", "重新读取");
-/// In place of what needs a worker that has read the text.
 pub const UNTOLD: Text = text!("Available after the text has been analysed.", "读取文本之后，这里才有内容。");
-/// A panic.
 pub const PANIC: Text = text!("Porthole stopped with an internal error", "Porthole 因自身的程序错误而停止");
-/// About it.
 pub const PANIC_WHY: Text = text!(
     "Your input is still here, and nothing was sent anywhere. Removing the last input may help. The report below contains only \
     a code location and input sizes, none of your text.",
     "输入内容仍然保留，也没有发送到任何地方。移除最后添加的输入可能可以继续。下面的报告只包含 Porthole 的代码位置和数\
     据大小，不含你的文本。"
 );
-/// The worker died.
 pub const DEATH: Text = text!("The analysis stopped unexpectedly", "读取意外中断");
-/// About it.
 pub const DEATH_WHY: Text = text!(
     "The browser probably ran out of memory. Your input is still here. Try less data: one namespace, or kubectl get tables \
     instead of -o json.",
     "很可能是浏览器内存不足。输入内容仍然保留。请减少单次输入：只取一个命名空间，或用 kubectl get 的表格代替 -o json。"
 );
-/// A file that is gone.
 pub const UNREADABLE: Text = text!("A file could not be read", "有文件无法读取");
-/// About it.
 pub const UNREADABLE_WHY: Text = text!(
     "The file may have been moved, changed or deleted since you selected it. Remove it and select it again.",
     "浏览器无法提供该文件：选择之后它可能被移动、修改或删除。请移除后重新选择。"
 );
-/// Copies the report.
 pub const REPORT: Text = text!("Error report", "错误报告");
-/// Inputs that are too large.
 pub const TOO_LARGE: Text = text!("Too large to read in a browser", "文件太大，浏览器无法读取");
-/// What to do.
 pub const TOO_LARGE_WHY: Text = text!(
     "The limit is 4 GiB per file. Export one namespace at a time (-n), filter objects (--field-selector), or use kubectl get \
     tables instead of -o json.",
     "单个文件最多读取 4 GiB。请按命名空间分别导出（-n）、用 --field-selector 筛选对象，或用 kubectl get 的表格代替 -o json。"
 );
-/// Inputs that take long.
 pub const LARGE: Text = text!("This input is large and may take a minute to read.", "文本较大：读取可能需要一分钟左右。");
-/// Nothing was understood.
 pub const UNUSABLE: Text = text!("No kubectl output found", "没有找到 kubectl 的输出");
-/// About it.
 pub const UNUSABLE_WHY: Text = text!(
     "Your input is still here. See below for what was detected and what to run instead.",
     "输入内容已保留。下面列出识别结果，以及应当执行的命令。"
 );
-/// What was seen.
 pub const SEEN: Text = text!("Detected content", "识别结果");
-/// What to run.
 pub const INSTEAD: Text = text!("Run this instead and paste the full output", "请改为执行以下命令，并粘贴完整输出");
-/// Nothing to draw.
 pub const NO_PICTURE: Text = text!("Nothing to draw yet", "还没有可以绘制的内容");
-/// About it.
 pub const NO_PICTURE_WHY: Text =
     text!("The diagram needs nodes or pods. Also paste the output of:", "架构图需要节点或 Pod。请一并粘贴以下命令的输出：");
 
@@ -83,20 +62,14 @@ pub fn named_size(name: &str, size: &str) -> Phrase {
     phrase!("{name} ({size})", "{name}（{size}）", name = name, size = size)
 }
 
-/// Names the switch between clusters.
 pub const CLUSTERS: Text = text!("Clusters in the text", "文本中的集群");
 
-/// Where the text shows several clusters.
 pub fn clusters(count: &usize) -> Phrase {
     phrase!("This text covers {count} clusters, shown separately:", "这些文本来自 {count} 个集群，已分开显示：", count = count)
 }
 
-/// Until a picture has come.
 pub const DRAWING: Text = text!("Drawing", "正在绘制");
-/// Where a picture would be empty.
 pub const NOTHING_TO_DRAW: Text = text!("The pasted text has no data for this view.", "粘贴的文本中没有可供此图展示的内容。");
-/// Where the text dates nothing.
 pub const NOTHING_DATED: Text =
     text!("The pasted text has no timestamps. Also paste the events:", "粘贴的文本中没有时间信息。请一并粘贴事件：");
-/// Before the commands that show what a picture lacks.
 pub const ADD_THIS: Text = text!("Also paste:", "请一并粘贴：");

@@ -1,4 +1,4 @@
-//! The page: the bar, the screen that fits the state, and what lies on top.
+//! The page: the top bar, the screen for the current state, and any dialog.
 
 use yew::prelude::*;
 
@@ -30,13 +30,12 @@ use crate::ui::start::view::start;
 use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::focus::focus;
 
-/// The page.
 pub fn page(app: &App) -> Html {
     let drill = app.state.drill.as_ref();
     let screen = match &app.state.analysis {
         _ if drill.is_some() && app.state.reference.is_some() => reference_page(app),
         _ if drill.is_some() => drill.map(|it| drill_screen(app, it)).unwrap_or_default(),
-        // Beside a result it takes the left column.
+        // With a result, the reference takes the left column instead of the whole page.
         analysis if app.state.reference.is_some() && analysis.as_ref().is_none_or(|it| !it.brief.understood()) => reference_page(app),
         _ if app.state.inputs.is_empty() => start(app),
         Some(analysis) if analysis.brief.understood() => result_screen(app),
@@ -45,9 +44,9 @@ pub fn page(app: &App) -> Html {
     };
     html! {
         <div class="page">
-            // A drill shows nothing of what the reader has read before.
+            // A drill hides the user's own inputs.
             if drill.is_none() { { handout(app) } }
-            // Not a link: the address belongs to what is shown.
+            // A button, because a link would overwrite the URL fragment, which holds the view.
             <button type="button" class="skip" onclick={Callback::from(|_: MouseEvent| focus("main"))}>{ app.t(page::SKIP) }</button>
             { top_bar(app) }
             if drill.is_none() {

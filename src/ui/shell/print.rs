@@ -1,4 +1,4 @@
-//! Tells when the browser prints: then the page shows its hand-out.
+//! Listens for print events, so that the page can render its printout.
 
 use gloo_events::EventListener;
 use yew::prelude::*;
@@ -6,19 +6,18 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::state::msg::Msg;
 
-/// Paper is white: the browser prints before an effect of the state could say so.
+/// Switches to the light theme for printing, and back. This cannot go through the state, because the browser prints before effects run.
 fn whiten(printing: bool) {
     const BEFORE: &str = "data-theme-before";
     let Some(root) = web_sys::window().and_then(|it| it.document()?.document_element()) else { return };
     let (from, to) = if printing { ("data-theme", BEFORE) } else { (BEFORE, "data-theme") };
-    // Fails only for names that are no attribute names.
+    // This fails only for an invalid attribute name.
     let _ = root.get_attribute(from).map(|theme| root.set_attribute(to, &theme));
     if printing {
         let _ = root.set_attribute("data-theme", "light");
     }
 }
 
-/// Listens for the begin and the end of a print.
 #[hook]
 pub fn use_print(app: &App) {
     let dispatcher = app.dispatcher.clone();

@@ -1,4 +1,4 @@
-//! The promise that nothing leaves the page, and how to check it.
+//! The privacy panel: nothing leaves the page, and how to verify that.
 
 use yew::prelude::*;
 
@@ -7,7 +7,6 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::start::strings as start;
 use crate::ui::widgets::prose::prose;
 
-/// The panel.
 pub fn privacy(app: &App) -> Html {
     html! {
         <section class="start-panel" aria-labelledby="privacy">

@@ -20,7 +20,6 @@ use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::whatif;
 use crate::ui::widgets::focus::use_inspector_focus;
 
-/// The screen.
 pub fn result_screen(app: &App) -> Html {
     want_proofs(app);
     let (mode, column) = match (&app.state.whatif, app.state.view) {
@@ -28,7 +27,7 @@ pub fn result_screen(app: &App) -> Html {
         (None, View::Lesson) => (Some("lesson-view"), lesson(app)),
         (None, _) => (None, findings(app)),
     };
-    // In what-if a part is selected to make it fail, not to read about it.
+    // In what-if, selecting a part offers its failures instead of opening the inspector.
     let inspects = app.state.whatif.is_none() || app.state.reference.is_some();
     html! {
         <div key="result" class={classes!("result", mode)}>
@@ -62,7 +61,7 @@ struct StageFrameProps {
     app: App,
 }
 
-/// The stage with its bar and the drawer. It alone knows whether it fills the screen.
+/// The stage with its bar and the drawer. It owns the full-screen state.
 #[component]
 fn StageFrame(props: &StageFrameProps) -> Html {
     let app = &props.app;

@@ -1,4 +1,4 @@
-//! Measures the room for the architecture, so that it is laid out to fit.
+//! Measures the space available to the architecture, so that the layout can fit it.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -8,12 +8,10 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::state::msg::Msg;
 
-/// What [`Room`] takes.
 #[derive(Properties, PartialEq)]
 pub struct RoomProps {
-    /// The page.
     pub app: App,
-    /// How many times larger than usual the text is to be.
+    /// The factor by which the text is enlarged.
     #[prop_or(1.0)]
     pub zoom: f32,
     /// Pixels at the bottom that the diagram must leave free.
@@ -33,7 +31,7 @@ pub fn Room(props: &RoomProps) -> Html {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the size of a window, not negative")]
         let scaled = move |pixels: i32| (pixels.max(0) as f32 / zoom) as u32;
         let changed = Closure::<dyn Fn()>::new(move || {
-            // A room that is hidden, as in print, keeps its last size.
+            // A hidden element, as in print, keeps its last size.
             if let Some(it) = room.cast::<Element>().filter(|it| it.client_width() > 0 && it.client_height() > reserved) {
                 app.send(Msg::Room(scaled(it.client_width()), scaled(it.client_height() - reserved)));
             }

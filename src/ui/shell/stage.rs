@@ -1,4 +1,4 @@
-//! The content of the current view: a picture or the table.
+//! The content of the current view: a diagram or the table.
 
 use yew::prelude::*;
 
@@ -19,10 +19,9 @@ use crate::ui::widgets::command::command_line;
 /// The height of the legend below the architecture, as in `diagram.css`.
 const LEGEND_HEIGHT: i32 = 26;
 
-/// The view.
 pub fn stage(app: &App) -> Html {
     match app.state.view.picture() {
-        // The class covers the stage, and measures a room of its own.
+        // A class covers the stage and measures its own space.
         _ if app.state.class.is_some() => Html::default(),
         None => table(app),
         Some(Picture::Architecture) => {
@@ -59,7 +58,7 @@ fn picture(app: &App) -> Html {
     }
     // In the architecture, the note on what was not pasted leads to these commands.
     let lacks = if scene.is_fitted() { Vec::new() } else { lacks(&scene) };
-    // A picture of one note alone is none.
+    // The scene contains only the note about missing output.
     if let ([_], [command]) = (&*scene.parts, &*lacks) {
         return html! {
             <div class="no-picture">
@@ -89,7 +88,7 @@ fn picture(app: &App) -> Html {
     }
 }
 
-/// The commands that show what a picture says it lacks.
+/// The commands that would provide the output that a scene reports as missing.
 fn lacks(scene: &Scene) -> Vec<&'static str> {
     let command = |it: &Caption| match it {
         Caption::NotPasted(Kind::Node) => Some("kubectl get nodes -o wide"),
@@ -101,7 +100,7 @@ fn lacks(scene: &Scene) -> Vec<&'static str> {
     scene.parts.iter().flat_map(|it| &it.captions).filter_map(command).collect()
 }
 
-/// A folded chip of the architecture opens at once. In other pictures, the second pick of an area folds or unfolds it.
+/// Handles a click on a part. A folded chip of the architecture opens at once. In other views, a second click toggles an area.
 fn pick(app: &App, scene: &Sheet) -> Callback<Option<PartId>> {
     let (selected, scene) = (app.state.selected.clone(), scene.clone());
     app.on_with(move |part: Option<PartId>| {

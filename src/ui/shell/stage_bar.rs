@@ -1,4 +1,4 @@
-//! The row above the picture: the views that have something to show, Find, the namespace filter and full screen.
+//! The bar above the diagram: view tabs, search, the namespace filter and full screen.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -25,7 +25,7 @@ const TABS: [(View, Text); 6] = [
     (View::Table, page::TABLE),
 ];
 
-/// The row. `switch` enters full screen, or leaves it while `full`.
+/// The bar. `switch` toggles full screen, and `full` is its current state.
 pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let shown = match app.state.view {
@@ -33,7 +33,7 @@ pub fn stage_bar(app: &App, full: bool, switch: Callback<MouseEvent>) -> Html {
         View::Lesson if app.state.whatif.is_some() => View::Architecture,
         view => view,
     };
-    // An address or a key can lead to an empty view, which then says what to paste.
+    // A URL or a shortcut can open an empty view, which then says what to paste.
     let tabs = TABS.into_iter().filter(|(view, _)| *view == shown || has_content(analysis, *view, app.state.namespace()));
     let (glyph, label) = if full { (Glyph::Shrink, page::LEAVE_FULL_SCREEN) } else { (Glyph::Expand, page::FULL_SCREEN) };
     html! {
@@ -54,7 +54,7 @@ fn tab(app: &App, view: View, text: Text, current: bool) -> Html {
     html! { <button type="button" {id} aria-current={current.then_some("page")} onclick={app.on(Msg::View(view))}>{ app.t(text) }</button> }
 }
 
-/// Whether a view has something to show. Pictures are drawn on demand, so all but the timeline go by what was read.
+/// Whether a view has something to show. Scenes are laid out on demand, so this is judged from the report.
 fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool {
     let brief = &analysis.brief;
     let blocks = || brief.sources.iter().flat_map(|it| &it.blocks);
@@ -77,13 +77,13 @@ fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool
     }
 }
 
-/// Nothing where there is nothing to choose from.
+/// The namespace filter; nothing if there is no choice to make.
 fn namespace_filter(app: &App) -> Html {
     let (all, chosen) = (app.state.namespaces(), app.state.namespace());
     if all.len() < 2 && chosen.is_none() {
         return Html::default();
     }
-    // A select has a `value` as an input has.
+    // A select element has the same `value` property as an input element.
     let onchange = app.on_with(|event: Event| {
         Msg::Namespace(event.target().map(|it| it.unchecked_into::<HtmlInputElement>().value()).filter(|it| !it.is_empty()))
     });

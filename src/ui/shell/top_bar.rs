@@ -1,4 +1,4 @@
-//! The bar at the top, one line at every width: what was read on the left, the menus on the right.
+//! The top bar, one line at every width: the inputs on the left and the menus on the right.
 
 use yew::prelude::*;
 
@@ -22,9 +22,8 @@ use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::whatif::view::way_in;
 use crate::ui::widgets::menu::{Menu, item};
 
-/// The bar.
 pub fn top_bar(app: &App) -> Html {
-    // A drill shows nothing of what the reader has read before.
+    // A drill hides the user's own inputs.
     let plays = app.state.drill.is_some();
     let has_input = !plays && !app.state.inputs.is_empty();
     let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| has_input && it.understood());
@@ -102,7 +101,7 @@ fn more_menu(app: &App) -> Html {
     html! {
         <Menu id="more-menu" glyph={Glyph::Dots} label={app.t(page::MORE_MENU)}>
             { item(Glyph::Bookmark, app.t(keep::SAVED_SESSIONS), open(app, Overlay::Saved)) }
-            // It may take two clicks to reach a theme.
+            // The menu stays open, because reaching a theme can take two clicks.
             <div class="keeps-menu">{ item(glyph, app.t(theme), app.on(Msg::Theme(app.state.theme.next()))) }</div>
             { item(Glyph::Keys, app.t(page::KEYS), open(app, Overlay::Keys)) }
             { item(Glyph::Info, app.t(about::HEADING), open(app, Overlay::About)) }
@@ -110,7 +109,7 @@ fn more_menu(app: &App) -> Html {
     }
 }
 
-/// Names the other language in that language, for whoever cannot read this one.
+/// The language switch. It is labelled in the other language, for users who cannot read the current one.
 fn language_button(app: &App) -> Html {
     let (other, name) = match app.lang() {
         Lang::En => (Lang::Zh, "中文"),

@@ -1,4 +1,4 @@
-//! What is said over the page: that something was removed, with the way back, and what a reload would lose.
+//! The undo toast, and the warning about what a reload would lose.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::ui::saved::strings as keep;
 use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;
 
-/// The line with the way back; nothing where nothing was removed, or something else was read since.
+/// The toast; nothing unless the last removal can be undone.
 pub fn undo(app: &App) -> Html {
     let Some(before) = app.state.before.as_ref().filter(|_| app.state.can_undo()) else { return Html::default() };
     let left = |id: u32| app.state.inputs.iter().any(|it| it.id == id);
@@ -26,7 +26,7 @@ pub fn undo(app: &App) -> Html {
     }
 }
 
-/// Says once what would not outlive a reload.
+/// The warning that something will not survive a reload.
 pub fn unkept(app: &App) -> Html {
     let Some(why) = &app.state.keeping.unkept else { return Html::default() };
     html! {

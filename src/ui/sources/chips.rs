@@ -1,4 +1,4 @@
-//! What was read, as chips: command and what it was taken for. A click shows the text, the cross removes the input.
+//! The inputs as chips, each with its command and detected content. Clicking a chip opens the text, and the cross removes it.
 
 use yew::prelude::*;
 
@@ -12,17 +12,17 @@ use crate::ui::sources::strings as sources;
 use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
 
-/// From so many blocks in one input on, the input is one chip.
+/// An input with more blocks than this is shown as a single chip.
 const BLOCKS_APART: usize = 4;
 
-/// How many outputs were read; an input that is not read yet, or was not understood, is one.
+/// The number of recognised outputs, but at least the number of inputs.
 pub fn output_count(app: &App) -> usize {
     let sources = app.state.analysis.iter().flat_map(|it| it.brief.sources.iter());
     let known = sources.flat_map(|it| &it.blocks).filter(|it| it.format != "unknown").count();
     known.max(app.state.inputs.len())
 }
 
-/// The list of chips, the newest first, one group an input; what came in one folder is one.
+/// The chips, newest first, grouped by input. The files of a folder form one group.
 pub fn chips(app: &App) -> Html {
     let sources = app.state.analysis.as_ref().filter(|_| app.state.run == Run::Idle).map(|analysis| &*analysis.brief.sources);
     let mut first = 0;
@@ -48,7 +48,7 @@ pub fn chips(app: &App) -> Html {
     html! { <ul class="chips" aria-label={app.t(page::INPUTS)}>{ for groups.collect::<Vec<_>>().into_iter().rev() }</ul> }
 }
 
-/// The name of an input, or of the folder that several came in.
+/// The name of a single input, or of the folder that contains several.
 fn name(group: &[Input]) -> &str {
     match group {
         [one] => &one.name,
@@ -72,7 +72,7 @@ fn source_chips(app: &App, index: usize, source: &SourceReport) -> Html {
     }
     html! {
         { for known.iter().map(|block| {
-            // A command that names one thing says more than what it was taken for.
+            // A command about one object is more informative than the detected format.
             let counted = matches!(block.format.as_str(), "table" | "objects" | "events" | "top");
             let what = if counted || block.command.is_none() { app.p(&block.taken_for) } else { AttrValue::default() };
             chip(app, Msg::Open(index, Some(block.lines)), block.command.as_deref(), &source.name, &what, !block.issues.iter().all(IssueReport::is_read))
@@ -80,7 +80,7 @@ fn source_chips(app: &App, index: usize, source: &SourceReport) -> Html {
     }
 }
 
-/// Names the command where there is one; every command begins with kubectl, which says nothing here.
+/// A chip, labelled with its command (without `kubectl`) or else with the name of its source.
 fn chip(app: &App, open: Msg, command: Option<&str>, source: &str, what: &AttrValue, doubtful: bool) -> Html {
     let of = reveal_for_page(command.unwrap_or(source));
     let name = if command.is_some() { of.strip_prefix("kubectl ").unwrap_or(&of) } else { &of };

@@ -1,4 +1,4 @@
-//! What the user knows better of a block: its kind, namespace, time and cluster, or that it is to be left out. The report follows at once.
+//! The form that overrides a block's kind, namespace, time and cluster, or ignores the block. Each change starts an analysis.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +13,7 @@ use crate::ui::context::App;
 use crate::ui::sources::correction_strings;
 use crate::ui::state::msg::Msg;
 
-/// Kinds that are offered; any other can be typed.
+/// Suggested kinds. Any other can be typed.
 const KINDS: &[&str] = &[
     "pods",
     "nodes",
@@ -38,7 +38,7 @@ const KINDS: &[&str] = &[
     "poddisruptionbudgets",
 ];
 
-/// What is offered in the fields; to be drawn once beside all forms.
+/// The suggestion lists that all correction forms share. Render them once.
 pub fn correction_lists(app: &App) -> Html {
     let clusters = app.state.analysis.iter().flat_map(|it| it.brief.handles.clone());
     html! {
@@ -49,13 +49,13 @@ pub fn correction_lists(app: &App) -> Html {
     }
 }
 
-/// What was said of a block, if anything.
+/// The user's correction of a block, if any.
 pub fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) -> Option<&'a CorrectedFields> {
     let corrections = &app.state.wish.corrections;
     corrections.iter().find(|it| it.source == source && it.line == block.lines.0).map(|it| &it.told)
 }
 
-/// A field: how its text becomes a part of what is said, where an empty one takes it back; and how that reads.
+/// The setter and getter of a form field. Empty text clears the correction.
 type Field = (fn(&mut CorrectedFields, &str), fn(&CorrectedFields) -> Option<String>);
 
 const KIND: Field = (|told, text| told.resource = Some(text).filter(|it| !it.is_empty()).map(plural), |told| told.resource.clone());
@@ -67,8 +67,7 @@ const PRINTED: Field = (
 );
 const CLUSTER: Field = (|told, text| told.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |told| told.cluster.clone());
 
-/// The form. Its fields keep what is typed until it is said: Yew would put a `value` back whenever the page is drawn, a
-/// `defaultValue` only shows in a field that nobody has touched, or after a reset.
+/// The form. Its fields use `defaultValue`, because Yew would reset `value` on every render and discard what is being typed.
 pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
     let have = correction_of_block(app, source, block);
     let say = {

@@ -1,4 +1,4 @@
-//! The drawer with the user's own text: sources on one side, the chosen one's lines on the other.
+//! The drawer with the input: the list of sources on one side, and the lines of the chosen source on the other.
 
 use yew::prelude::*;
 
@@ -12,9 +12,8 @@ use crate::ui::sources::strings as sources;
 use crate::ui::sources::text_viewer::TextViewer;
 use crate::ui::state::msg::Msg;
 
-/// Of more sources than this only the chosen one is shown with its blocks.
+/// With more sources than this, only the chosen one shows its blocks.
 const CARDS: usize = 8;
-/// So many sources are listed.
 const MOST: usize = 1_000;
 
 /// The drawer; nothing while it is closed.

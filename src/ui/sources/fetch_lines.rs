@@ -1,4 +1,4 @@
-//! Fetches lines of the user's text from the worker, many at a time.
+//! Fetches input lines from the worker, in batches.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -11,10 +11,10 @@ use crate::ui::context::App;
 use crate::ui::lines::ranges;
 use crate::ui::state::msg::Msg;
 
-/// How many places are fetched before what came is shown.
+/// Number of ranges fetched between two renders.
 const AT_ONCE: usize = 64;
 
-/// Lines that are wanted or on their way, of one run; clones share it.
+/// The lines of one run that are queued or in flight. Clones share the queue.
 #[derive(Clone, Default)]
 pub struct LineFetcher {
     wanted: Rc<RefCell<Wanted>>,
@@ -34,7 +34,7 @@ impl PartialEq for LineFetcher {
 }
 
 impl LineFetcher {
-    /// Asks for lines; what is asked for in one go of drawing is fetched together.
+    /// Queues lines. All lines queued during one render are fetched together.
     fn want(&self, app: &App, run: u32, source: u32, lines: Range<u32>) {
         let mut wanted = self.wanted.borrow_mut();
         if wanted.run != run {
@@ -63,16 +63,17 @@ impl LineFetcher {
             wanted.coming.extend_from_slice(&batch);
             batch
         };
-        // Each message draws the page anew, and a hundred incidents quote hundreds of places.
+        // Each message renders the page again, and a hundred incidents quote hundreds of lines.
         for some in ranges(batch).chunks(AT_ONCE) {
             let (mut came, mut settled) = (Vec::new(), Vec::new());
             for &(source, from, to) in some {
-                // A worker that was stopped has no lines; the notice about that is shown by the run itself.
+                // A stopped worker returns an error, which the failed run already reports.
                 let answer = app.services.client.lines(source, from, to).await;
                 if self.wanted.borrow().run != run {
                     return;
                 }
-                // What came may be asked for again, once the cache has let go of it; what does not exist stays asked for.
+                // Received lines can be requested again after the cache drops them. Lines that do not exist stay pending, so
+                // they are not retried.
                 let end = answer.as_ref().map_or(to, |lines| from.saturating_add(u32::try_from(lines.len()).unwrap_or(u32::MAX)));
                 settled.push((source, from..end));
                 came.extend(answer.ok().map(|lines| (source, from, lines)));
@@ -86,8 +87,7 @@ impl LineFetcher {
     }
 }
 
-/// Fetches the lines `from..to` of a source unless they are there, as long as the worker holds them. To be called by what
-/// draws them, each time: asking again costs nothing.
+/// Fetches the lines `from..to` of a source, unless they are cached or pending. Views call this on every render.
 pub fn want_lines(app: &App, source: u32, from: u32, to: u32) {
     if let Some(run) = app.answerable_run() {
         app.services.lines.want(app, run, source, from..to);

@@ -1,18 +1,14 @@
-//! Words of the notice about secrets in the text.
+//! User-facing text of the notice about secrets.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Name of the notice.
 pub const HEADING: Text = text!("Secrets in the text", "文本中的敏感信息");
-/// What is done about them, and what is not.
 pub const MASKED: Text = text!(
     "Secrets are masked here and in everything you share. Your original text still contains them, so consider rotating them.",
     "这里以及你分享的所有内容都会遮盖它们，但原文中仍然存在，建议更换。"
 );
-/// Opens the list of lines.
 pub const WHERE: Text = text!("Locations", "所在的行");
-/// Closes the notice.
 pub const KNOWN: Text = text!("Got it", "知道了");
 
 /// `This text contains 3 secrets`.

@@ -1,4 +1,4 @@
-//! The notice that the text itself holds secrets: how many of which kind, and where.
+//! The notice that the input contains secrets: how many of each kind, and where.
 
 use yew::prelude::*;
 
@@ -10,10 +10,10 @@ use crate::ui::shell::strings as page;
 use crate::ui::sources::secret_strings;
 use crate::ui::state::msg::Msg;
 
-/// Of so many texts the lines are listed.
+/// Maximum number of sources whose lines are listed.
 const SHOWN: usize = 12;
 
-/// The card; nothing where there is no secret, or the reader knows.
+/// The notice; nothing if there are no secrets or the user has acknowledged them.
 pub fn secrets_card(app: &App) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let found = &app.state.secrets;
@@ -37,7 +37,7 @@ pub fn secrets_card(app: &App) -> Html {
     }
 }
 
-/// What can be used by whoever reads it; the rest is masked without a word.
+/// The secrets that an attacker could use. The others are masked without a notice.
 #[expect(clippy::ptr_arg, reason = "what it is given to hands out references to such")]
 fn grave(found: &Vec<Tally>) -> impl Iterator<Item = &Tally> {
     found.iter().filter(|it| it.kind.grave())
@@ -54,7 +54,7 @@ fn kinds(found: &[Vec<Tally>]) -> Phrase {
     Phrase { en: joined(|it| &it.en, ", "), zh: joined(|it| &it.zh, "、") }
 }
 
-/// The lines of one text, each of which leads there.
+/// The line numbers of one source's secrets, each of which opens the text.
 fn lines(app: &App, index: u32, name: &str, found: &Vec<Tally>) -> Html {
     let mut lines: Vec<u32> = grave(found).flat_map(|it| it.lines.iter().copied()).collect();
     lines.sort();

@@ -1,4 +1,4 @@
-//! One source: what each block was taken for, and the lines that were not understood.
+//! The card of one source: the detected content of each block, and the unrecognised lines.
 
 use yew::prelude::*;
 
@@ -14,19 +14,19 @@ use crate::ui::sources::{correction_strings, strings as sources};
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
-/// So many lines that were not understood are listed a block.
+/// Maximum number of issues listed per block.
 const ISSUES_SHOWN: usize = 12;
 
-/// Up to so many are shown at once where nothing else is known of the block.
+/// An unrecognised block with at most this many issues shows them unfolded.
 const ISSUES_OPEN: usize = 3;
-/// So many blocks are listed a source; a text with more of them is read in the viewer.
+/// Maximum number of blocks listed per source.
 const BLOCKS_SHOWN: usize = 60;
-/// So many blocks that were not understood are quoted.
+/// Maximum number of unrecognised blocks that get a preview.
 const QUOTED_BLOCKS: usize = 12;
-/// So many lines are quoted of a block that was not understood.
+/// Number of lines in a preview.
 const QUOTED: u32 = 4;
 
-/// A source in one line, for where there are many: what it is, or why nothing of it was read.
+/// A source on one line, for long lists: what it contains, or why it was not read.
 pub fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
     let index = u32::try_from(place).unwrap_or(u32::MAX);
     let known: Vec<&BlockReport> = source.blocks.iter().filter(|block| block.format != "unknown").collect();
@@ -44,7 +44,7 @@ pub fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
     }
 }
 
-/// The card of the source at that place in the report.
+/// The card of the source with this index in the report.
 pub fn source_card(app: &App, place: usize) -> Html {
     let Some(analysis) = &app.state.analysis else { return Html::default() };
     let Some(source) = analysis.brief.sources.get(place) else { return Html::default() };
@@ -119,7 +119,7 @@ fn block_entry(app: &App, source: u32, name: &str, block: &BlockReport, quote: b
     }
 }
 
-/// The first lines of a block, as they stand.
+/// The first lines of a block, verbatim.
 fn preview(app: &App, source: u32, (first, last): (u32, u32)) -> Html {
     let end = last.saturating_add(1).min(first.saturating_add(QUOTED));
     want_lines(app, source, first, end);

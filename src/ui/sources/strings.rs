@@ -1,27 +1,17 @@
-//! Words of the drawer with the user's own text.
+//! User-facing text of the drawer.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::{phrase, text};
 
-/// Name of the drawer.
 pub const DRAWER: Text = text!("Your text", "原文");
-/// A block that was not understood.
 pub const UNKNOWN: Text = text!("not recognised", "未能识别");
-/// A block whose command is not in the text.
 pub const NO_COMMAND: Text = text!("command not in the text", "文本中没有命令");
-/// Every namespace.
 pub const ALL_NAMESPACES: Text = text!("all namespaces", "所有命名空间");
-/// While lines come.
 pub const LOADING: Text = text!("loading…", "加载中……");
-/// To the page of lines before.
 pub const EARLIER: Text = text!("Earlier lines", "前面的行");
-/// To the page of lines after.
 pub const LATER: Text = text!("Later lines", "后面的行");
-/// Before a line's number, for screen readers.
 pub const LINE: Text = text!("line", "行");
-/// The scrolling text.
 pub const LINES: Text = text!("Lines of the text", "文本内容");
-/// Issues of a block.
 pub const ISSUES: Text = text!("Uncertain lines", "有疑问的行");
 
 /// `4 KB · 120 lines`.
@@ -30,7 +20,6 @@ pub fn size(size: &str, lines: u32) -> Phrase {
     Phrase { en: format!("{size} · {lines} {word}"), zh: format!("{size} · {lines} 行") }
 }
 
-/// What is said of blocks that are not listed.
 pub fn more_blocks(more: usize) -> Phrase {
     phrase!("and {more} more ‹part|parts› in the text", "另有 {more} 个部分，见原文", more = more)
 }
@@ -56,7 +45,6 @@ pub fn files(count: &usize) -> Phrase {
     phrase!("{count} files", "{count} 个文件", count = count)
 }
 
-/// What is said of files that are not listed.
 pub fn more_files(more: usize) -> Phrase {
     phrase!("and {more} more ‹file|files›", "另有 {more} 个文件", more = more)
 }

@@ -1,4 +1,4 @@
-//! The lines of one source. Only those in sight are drawn and fetched, whatever the size of the text.
+//! A virtualised view of one source: only the visible lines are fetched and rendered.
 
 use std::ops::Range;
 
@@ -12,31 +12,28 @@ use crate::ui::state::Place;
 
 /// Height of a line, as in `sources.css`.
 const ROW: i32 = 20;
-/// Lines drawn above and below the sight.
+/// Number of extra lines rendered above and below the visible ones.
 const SPARE: u32 = 20;
-/// Browsers cannot scroll further than some tens of millions of pixels: more lines than this are shown in pages.
+/// Browsers limit an element's height to some tens of millions of pixels, so longer sources are split into pages.
 const PAGE: u32 = 500_000;
 
-/// From so many lines on, a marked passage is long.
+/// In a passage with more lines than this, only the first is fully marked.
 const LONG: u32 = 6;
 
-/// Properties of [`TextViewer`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TextViewerProps {
-    /// The state and its surroundings.
     pub app: App,
-    /// What is to be shown.
+    /// The source and the lines to mark.
     pub place: Place,
-    /// Lines of the source.
+    /// Number of lines in the source.
     pub lines: u32,
 }
 
-/// The scrolling text.
 #[component]
 pub fn TextViewer(props: &TextViewerProps) -> Html {
     let app = &props.app;
     let node = use_node_ref();
-    // The page, and the rows of it that are in sight.
+    // The current page, and its rows to render.
     let sight = use_state_eq(|| (0_u32, 0..60_u32));
     let Place { source, lines: marked, asked } = props.place;
     use_effect_with((asked, source, marked), {
@@ -93,7 +90,7 @@ pub fn TextViewer(props: &TextViewerProps) -> Html {
     }
 }
 
-/// A short passage is marked line by line; of a long one its first line, and a bar beside the others.
+/// The CSS class of a line. A short passage is fully marked, while a long one has its first line marked and a bar beside the rest.
 fn mark_class(marked: Option<(u32, u32)>, line: u32) -> Option<&'static str> {
     let (first, last) = marked?;
     if !(first..=last).contains(&line) {
@@ -102,7 +99,7 @@ fn mark_class(marked: Option<(u32, u32)>, line: u32) -> Option<&'static str> {
     Some(if line == first || last - first < LONG { "is-marked" } else { "is-ranged" })
 }
 
-/// The rows in sight and some more, in steps, so that a little scrolling draws nothing anew.
+/// The visible rows plus a margin, rounded to steps so that a small scroll does not render again.
 fn in_sight(element: &HtmlElement) -> Range<u32> {
     let row = |pixels: i32| u32::try_from(pixels / ROW).unwrap_or(0);
     let top = row(element.scroll_top());

@@ -1,4 +1,4 @@
-//! Adding more output to the session.
+//! The dialog that adds more output to the session.
 
 use yew::prelude::*;
 
@@ -12,7 +12,6 @@ use crate::ui::state::Overlay;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::modal::modal;
 
-/// The layer.
 pub fn add_overlay(app: &App) -> Html {
     let content = html! {
         <>

@@ -1,4 +1,4 @@
-//! Files and folders dropped anywhere on the page.
+//! Handles files and folders that are dropped anywhere on the page.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -14,7 +14,7 @@ use crate::ui::context::App;
 use crate::ui::start::paste::{take_files, take_text};
 use crate::ui::state::msg::Msg;
 
-/// Shows that files may be dropped, and takes them.
+/// Shows the drop target during a drag, and adds what is dropped.
 #[hook]
 pub fn use_drop(app: &App) {
     let app = app.clone();
@@ -36,7 +36,7 @@ pub fn use_drop(app: &App) {
 fn handle(app: &App, event: &DragEvent) {
     match event.type_().as_str() {
         "dragleave" => {
-            // Leaving one element for another is not leaving the page.
+            // `dragleave` also fires when the pointer moves between elements of the page.
             if event.related_target().is_none() {
                 app.send(Msg::Dropping(false));
             }
@@ -58,7 +58,7 @@ fn handle(app: &App, event: &DragEvent) {
 }
 
 fn take_drop(app: &App, data: &DataTransfer) {
-    // The list is only valid during the event: entries are taken now and read later.
+    // The list is only valid during the event, so collect the entries now and read them later.
     let items = data.items();
     let entries: Vec<FileSystemEntry> =
         (0..items.length()).filter_map(|index| items.get(index)).filter_map(|item| item.webkit_get_as_entry().ok().flatten()).collect();
@@ -79,7 +79,7 @@ fn take_drop(app: &App, data: &DataTransfer) {
     });
 }
 
-/// All files below an entry, in the order of their names. What cannot be read is left out: the browser says no more than that.
+/// Collects all files below an entry, sorted by name. Unreadable files are skipped.
 fn collect(entry: FileSystemEntry, files: &mut Vec<(String, File)>) -> Pin<Box<dyn Future<Output = ()> + '_>> {
     Box::pin(async move {
         let path = entry.full_path().trim_start_matches('/').to_owned();
@@ -103,11 +103,11 @@ async fn children(folder: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
     loop {
         let promise = Promise::new(&mut |resolve, reject| {
             if let Err(error) = reader.read_entries_with_callback_and_callback(&resolve, &reject) {
-                // A promise that is settled twice keeps the first.
+                // Rejecting a promise that is already settled has no effect.
                 let _ = reject.call1(&JsValue::NULL, &error);
             }
         });
-        // A folder comes in portions; an empty one is the end.
+        // The entries arrive in batches, and an empty batch marks the end.
         let portion = JsFuture::from(promise).await.map(|it| Array::from(&it)).unwrap_or_default();
         if portion.length() == 0 {
             break;

@@ -1,4 +1,4 @@
-//! The gallery: clusters to practise on. They are unpacked when the list is opened for the first time.
+//! The gallery of practice clusters. They are unpacked on first use.
 
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ thread_local! {
     static STORIES: OnceCell<Rc<[Story]>> = const { OnceCell::new() };
 }
 
-/// The lesson, and the stories that `pack/src/teach/gallery.rs` joined.
+/// The lesson, and the stories that `pack/src/gallery.rs` joined.
 fn unpacked() -> Rc<[Story]> {
     lesson().into_iter().chain(stories(&String::from_utf8_lossy(&joined_stories()))).collect()
 }
@@ -55,7 +55,7 @@ pub fn open_next(app: &App, briefing: &Briefing) {
     }
 }
 
-/// The way in, on the start screen.
+/// The gallery's section on the start screen.
 pub fn gallery_offer(app: &App) -> Html {
     html! {
         <section class="gallery-offer" aria-labelledby="practise">
@@ -68,7 +68,7 @@ pub fn gallery_offer(app: &App) -> Html {
     }
 }
 
-/// The list.
+/// The dialog that lists the stories.
 pub fn gallery_overlay(app: &App) -> Html {
     let stories = all_stories();
     let topic = |topic: Topic| {
@@ -82,7 +82,7 @@ pub fn gallery_overlay(app: &App) -> Html {
     let any = {
         let (app, stories) = (app.clone(), stories.clone());
         Callback::from(move |_: MouseEvent| {
-            // The milliseconds of the clock choose well enough.
+            // The clock's milliseconds are random enough.
             let at = js_sys::Date::new_0().get_milliseconds() as usize % stories.len();
             if let Some(story) = stories.get(at) {
                 open(&app, story);
@@ -101,7 +101,7 @@ pub fn gallery_overlay(app: &App) -> Html {
     modal(app, "gallery", gallery_strings::TITLE, content)
 }
 
-/// A story that waits to be played: what it is called, what the caller says, how hard it is.
+/// A story's card: its title, the user's complaint and the difficulty.
 fn card(app: &App, story: &Story) -> Html {
     let play = {
         let (app, story) = (app.clone(), story.clone());
@@ -119,7 +119,7 @@ fn card(app: &App, story: &Story) -> Html {
     }
 }
 
-/// Opens it as a drill.
+/// Opens a story as a drill.
 fn open(app: &App, story: &Story) {
     play(app, &Drill::new(&[("outputs.txt", &story.outputs)], Some(story.title.clone()), Some(story.situation.clone())));
 }

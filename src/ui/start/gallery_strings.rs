@@ -1,23 +1,18 @@
-//! Words of the gallery.
+//! User-facing text of the gallery.
 
 use crate::base::i18n::Text;
 use crate::text;
 
-/// Heading on the start screen, and of the list.
 pub const TITLE: Text = text!("Practise: find the fault", "练习：找出故障");
-/// Below it.
 pub const WHY: Text = text!(
     "Small clusters, each with a user's complaint and one hidden fault. A few have no fault. Works offline.",
     "一组小型集群，每个都有人来电求助，并藏着一处故障；个别集群其实没有问题。可离线使用。"
 );
-/// Above the list.
 pub const HOW: Text = text!(
     "A user reports a problem, and you find the cause with kubectl commands. Hints and a solution with evidence are included.",
     "有人来电求助，你输入 kubectl 命令查找原因。随时可以看提示，最后有答案和依据。"
 );
-/// Opens one by chance.
 pub const ANY: Text = text!("Surprise me", "随机选一个");
-/// Opens the list.
 pub const OPEN: Text = text!("Choose a cluster", "选择集群");
-/// How hard a story is, from 1 to 3.
+/// The names of difficulty levels 1 to 3.
 pub const LEVELS: [Text; 3] = [text!("easy", "简单"), text!("medium", "中等"), text!("hard", "较难")];

@@ -1,4 +1,4 @@
-//! Where output is given: a field to paste or type in, and a file dialog.
+//! The input area: a text field and a file picker.
 
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement, HtmlTextAreaElement};
@@ -10,14 +10,12 @@ use crate::ui::start::paste::{take_files, take_paste, take_text};
 use crate::ui::start::strings as start;
 use crate::ui::state::msg::Msg;
 
-/// Properties of [`InputArea`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct InputAreaProps {
-    /// The state and its surroundings.
     pub app: App,
 }
 
-/// The field with its buttons. What is pasted into the empty field is read at once.
+/// The field with its buttons. A paste into the empty field is analysed at once.
 #[component]
 pub fn InputArea(props: &InputAreaProps) -> Html {
     let app = &props.app;

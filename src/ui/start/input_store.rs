@@ -1,4 +1,4 @@
-//! The bytes of the inputs, on the page's side, so that they outlive the worker and a removal that is undone.
+//! Holds the contents of the inputs on the page's side, so that they survive a worker restart and can be restored by undo.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -13,7 +13,7 @@ use crate::ui::saved::storage::recall;
 use crate::ui::worker::client;
 use crate::ui::worker::fault::{Fault, FaultKind};
 
-/// Keeps the bytes, each at the place that is the input's number; clones share it.
+/// The contents of the inputs, indexed by input id. Clones share them.
 #[derive(Clone, Default)]
 pub struct Vault {
     bodies: Rc<RefCell<Vec<Body>>>,
@@ -22,9 +22,9 @@ pub struct Vault {
 #[derive(Clone)]
 enum Body {
     Text(Rc<str>),
-    /// A handle: the browser reads the file when it is asked to.
+    /// A handle. The browser reads the file on demand.
     File(File),
-    /// What the browser has stored of one.
+    /// The contents are in the browser's storage.
     Stored,
 }
 
@@ -35,26 +35,25 @@ impl PartialEq for Vault {
 }
 
 impl Vault {
-    /// Keeps a text.
     pub fn keep_text(&self, name: &str, text: &str, origin: Origin) -> Input {
         let bytes = u64::try_from(text.len()).unwrap_or(u64::MAX);
         self.keep(name, bytes, origin, Body::Text(text.into()))
     }
 
-    /// Keeps a file, under its path where it came with a folder.
+    /// Adds a file. `name` is its path if it was dropped as part of a folder.
     pub fn keep_file(&self, name: &str, file: File) -> Input {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a size in bytes: a whole number below 2^53")]
         let bytes = file.size() as u64;
         self.keep(name, bytes, Origin::File, Body::File(file))
     }
 
-    /// An input for the worker: the bytes of a text, fresh, or the handle of a file that can still be read.
+    /// An input's contents for the worker: a copy of the bytes, or the handle of a file that is still readable.
     pub async fn body(&self, id: u32) -> Result<client::Body, Fault> {
         let body = usize::try_from(id).ok().and_then(|at| self.bodies.borrow().get(at).cloned());
         match body {
             Some(Body::Text(text)) => Ok(client::Body::Bytes(Uint8Array::from(text.as_bytes()))),
             Some(Body::File(file)) => {
-                // Whether it is still there, the browser says only to those who read it.
+                // The only way to check that the file is still readable is to read from it.
                 let first = file.slice_with_f64_and_f64(0.0, 1.0).map_err(|_error| unreadable())?;
                 JsFuture::from(first.array_buffer()).await.map_err(|_error| unreadable())?;
                 Ok(client::Body::File(file))
@@ -67,12 +66,11 @@ impl Vault {
         }
     }
 
-    /// The number of the next input.
     pub fn next_id(&self) -> u32 {
         u32::try_from(self.bodies.borrow().len()).unwrap_or(u32::MAX)
     }
 
-    /// Goes on counting from that number: the inputs before it are stored.
+    /// Sets the next id. The contents for ids that this skips are looked up in the browser's storage.
     pub fn count_from(&self, next_id: u32) {
         self.bodies.borrow_mut().resize(next_id as usize, Body::Stored);
     }

@@ -1,4 +1,4 @@
-//! Paste anywhere on the page.
+//! Handles pastes anywhere on the page, and turns texts and files into inputs.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -20,12 +20,12 @@ use crate::ui::state::msg::Msg;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Hands over what was pasted before anybody listened.
+    /// Replays a paste that happened before the listener was installed.
     #[wasm_bindgen(js_namespace = porthole)]
     fn listening();
 }
 
-/// Takes what is pasted outside of text fields.
+/// Handles pastes outside text fields.
 #[hook]
 pub fn use_paste(app: &App) {
     let app = app.clone();
@@ -46,7 +46,7 @@ pub fn use_paste(app: &App) {
     });
 }
 
-/// Takes files or text from a paste; keeps the browser from inserting it as well.
+/// Adds the files or the text of a paste, and prevents the browser from inserting them.
 pub fn take_paste(app: &App, event: &ClipboardEvent) {
     let Some(data) = event.clipboard_data() else { return };
     let files = data.files().map(|files| take_files(app, &files)).unwrap_or_default();
@@ -72,7 +72,7 @@ pub fn take_output(app: &App, command: &str, text: &str) {
     app.send(Msg::Offered(take_text(app, &as_output_of(command, text))));
 }
 
-/// Keeps a text as a paste; nothing if there is nothing in it.
+/// Turns a text into an input. Returns none for an empty text, or for a drill, which is opened instead.
 pub fn take_text(app: &App, text: &str) -> Vec<Input> {
     if text.is_empty() {
         return Vec::new();
@@ -89,7 +89,7 @@ pub fn take_text(app: &App, text: &str) -> Vec<Input> {
     vec![app.services.vault.keep_text(app.t(page::PASTE), text, Origin::Paste)]
 }
 
-/// Keeps the files of a list.
+/// Turns files into inputs.
 pub fn take_files(app: &App, files: &FileList) -> Vec<Input> {
     let files = (0..files.length()).filter_map(|index| files.get(index));
     let keep = |file: File| {

@@ -17,14 +17,12 @@ use crate::ui::start::strings as start;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
-/// Properties of [`StartPreview`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct StartPreviewProps {
-    /// The state and its surroundings.
     pub app: App,
 }
 
-/// What the worker has answered. It stays out of the page's state, so a late answer cannot replace a paste.
+/// The worker's response. It is kept out of the page's state, so that a late response cannot replace a paste.
 enum Preview {
     Loading,
     Ready(Rc<(Phrase, Scene)>),

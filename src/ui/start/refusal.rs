@@ -1,4 +1,4 @@
-//! Inputs that were too large to take, with what to do instead.
+//! The notice about inputs that are too large, with advice.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::ui::input::human_size;
 use crate::ui::shell::{notice_strings, strings as page};
 use crate::ui::state::msg::Msg;
 
-/// The notice; nothing where everything was taken.
+/// The notice; nothing if no input was rejected.
 pub fn refusal(app: &App) -> Html {
     if app.state.refused.is_empty() {
         return Html::default();

@@ -1,39 +1,28 @@
-//! Words of the start screen.
+//! User-facing text of the start screen.
 
 use crate::base::i18n::Text;
 use crate::text;
 
-/// The promise.
 pub const PROMISE: Text =
     text!("Paste kubectl output. See your cluster, what is broken, and why.", "粘贴 kubectl 的输出，看清集群的架构、哪里坏了、为什么坏。");
-/// Below the promise.
 pub const HOW: Text = text!(
     "Get a diagram, the evidence for each finding, and the next command to run. No cluster access needed.",
     "你会得到架构图、每条结论的原文依据，以及下一条该执行的命令。无需访问集群。"
 );
-/// Label of the text area.
 pub const FIELD: Text = text!("kubectl output", "kubectl 输出");
-/// In the empty text area.
 pub const PLACEHOLDER: Text = text!(
     "Paste here, or anywhere on the page. Several outputs at once are fine, prompts and all.\n\n$ kubectl get nodes \
     -o wide\nNAME   STATUS   ROLES           AGE   VERSION …",
     "粘贴到这里，或页面任意位置。可以一次粘贴多条命令的输出，带提示符也没关系。\n\n$ kubectl get nodes -o wide\nNAME   \
     STATUS   ROLES           AGE   VERSION …"
 );
-/// Reads what was typed.
 pub const READ: Text = text!("Analyse", "开始分析");
-/// Opens the file dialog.
 pub const CHOOSE: Text = text!("Choose files", "选择文件");
-/// Beside the file button.
 pub const DROP_HINT: Text = text!("or drop files and folders anywhere", "或将文件、文件夹拖到页面任意位置");
-/// While files hang over the page.
 pub const DROP_NOW: Text = text!("Drop to analyse", "松开即可分析");
-/// Below it.
 pub const DROP_STAYS: Text = text!("The files stay in this browser tab.", "文件不会离开此浏览器标签页。");
-/// Above the one command to start with.
 pub const FIRST_COMMAND: Text =
     text!("Not sure where to start? Run this and paste the output:", "不知从何开始？执行这条命令，再粘贴输出：");
-/// Heading of the kinds of input.
 pub const ACCEPTED: Text = text!("You can also paste", "也可以粘贴");
 /// The kinds of input, each with examples.
 pub const INPUT_KINDS: [(Text, Text); 3] = [
@@ -41,49 +30,33 @@ pub const INPUT_KINDS: [(Text, Text); 3] = [
     (text!("Manifests", "清单文件"), text!("YAML or JSON, even before you apply it", "YAML 或 JSON，部署之前也可以")),
     (text!("A dump", "集群转储"), text!("`kubectl cluster-info dump`, or an archive", "`kubectl cluster-info dump` 的输出或压缩包")),
 ];
-/// Above the headline of the small diagram.
 pub const PREVIEW: Text = text!("Example: three manifests", "示例：三份清单");
-/// Says what a click on the small diagram does.
 pub const PREVIEW_OPEN: Text = text!("Explore", "查看详情");
-/// Heading of the examples.
 pub const EXAMPLES: Text = text!("No output handy? Try an example", "手边没有输出？打开一个示例");
-/// Heading of the commands.
 pub const COMMANDS: Text = text!("What to run and paste", "执行这些命令，再粘贴输出");
-/// Below that heading.
 pub const COMMANDS_WHY: Text = text!("Start with any one. Together they give the full picture.", "任意一条都可以开始，合在一起最完整。");
-/// About `get nodes`.
 pub const NODES_WHY: Text = text!("nodes, their roles and versions", "节点、角色与版本");
-/// About `get pods`.
 pub const PODS_WHY: Text = text!("what is running, and where", "运行着什么、在哪里");
-/// About `cluster-info`.
 pub const INFO_WHY: Text = text!("the API server address", "API 服务器的地址");
-/// About `describe pod`.
 pub const DESCRIBE_WHY: Text = text!("the API server's flags, probes and events", "API 服务器的参数、探针与事件");
-/// Heading of the privacy promise.
 pub const PRIVATE: Text = text!("Nothing leaves this page", "数据不会离开本页");
-/// The promise.
 pub const PRIVATE_WHY: Text = text!(
     "Your text is processed in this tab. The page's Content-Security-Policy blocks all network connections. Reloading keeps \
     your text, with recognised secrets masked. Closing the tab deletes it unless you save it.",
     "文本只由此标签页中的代码读取。页面内的 Content-Security-Policy 禁止任何网络连接。重新加载后文本仍在（能识别的敏感信息已遮\
     盖）；关闭标签页后即消失，除非你主动保存。"
 );
-/// How to check it.
 pub const PRIVATE_CHECK: Text = text!("Check it yourself", "自行验证");
-/// First way.
 pub const CHECK_SOURCE: Text = text!(
     "View the page source: the policy is in the first lines and includes connect-src 'none'.",
     "查看网页源代码：开头几行就是该策略，其中包含 connect-src 'none'。"
 );
-/// Second way.
 pub const CHECK_NETWORK: Text = text!(
     "Open the Network tab in the developer tools, then paste: no requests appear.",
     "打开开发者工具的“网络”面板再粘贴：不会出现任何请求。"
 );
-/// Third way.
 pub const CHECK_OFFLINE: Text =
     text!("Go offline and reload the saved file: everything still works.", "断开网络，重新打开保存到本地的页面文件：功能完全一样。");
-/// Fourth way.
 pub const CHECK_SUM: Text = text!(
     "Compare the output of `sha256sum porthole.html` with the checksum published with the release.",
     "核对文件：`sha256sum porthole.html` 的输出应与发布页上的校验和相同。"

@@ -1,4 +1,4 @@
-//! When nothing of the input is kubectl output: what it was seen as, line by line, and what to run instead.
+//! The screen for input without any kubectl output: what was detected, and what to run instead.
 
 use yew::prelude::*;
 
@@ -16,10 +16,8 @@ use crate::ui::sources::strings as sources;
 use crate::ui::start::input_area::InputArea;
 use crate::ui::start::view::command_list;
 
-/// So many inputs are shown.
 const MOST: usize = 12;
 
-/// The screen.
 pub fn unusable(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let shared = app.state.inputs.iter().all(|it| it.origin == Origin::Shared);

@@ -1,4 +1,4 @@
-//! The first screen: the promise, the field beside a live diagram, the examples, the commands, the privacy.
+//! The start screen: the input area beside a live diagram, the examples, the commands to run, and the privacy panel.
 
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::prose::prose;
 
-/// What to run, and what it gives.
+/// The suggested commands, each with what it shows.
 pub const COMMANDS: [(&str, Text); 4] = [
     ("kubectl get nodes -o wide", start::NODES_WHY),
     ("kubectl get pods -A -o wide", start::PODS_WHY),
@@ -29,7 +29,6 @@ pub const COMMANDS: [(&str, Text); 4] = [
 /// Gives a diagram of the whole cluster in one paste.
 const FIRST_COMMAND: &str = "kubectl get nodes,pods -A -o wide";
 
-/// The screen.
 pub fn start(app: &App) -> Html {
     html! {
         <main key="start" class="start" id="main" tabindex="-1">
@@ -71,7 +70,7 @@ fn input_kinds(app: &App) -> Html {
     }
 }
 
-/// The examples; in the layer that takes the output to compare with, they are that.
+/// The example cards. In the comparison dialog, the chosen example becomes the second output.
 pub fn examples(app: &App) -> Html {
     html! {
         <section class="start-examples" aria-labelledby="examples">
@@ -81,7 +80,7 @@ pub fn examples(app: &App) -> Html {
     }
 }
 
-/// The commands that make a good start, each with what it gives.
+/// The list of [`COMMANDS`].
 pub fn command_list(app: &App) -> Html {
     html! {
         <ul class="command-list">

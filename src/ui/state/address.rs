@@ -1,4 +1,4 @@
-//! The address of what is shown, and what is shown for an address.
+//! Converts between the state and a [`Route`].
 
 use crate::layout::request::Grouping;
 use crate::link::MOST;
@@ -9,7 +9,7 @@ use crate::ui::state::view::View;
 use crate::ui::table::state::TableState;
 
 impl AppState {
-    /// The address of what is shown.
+    /// The route for the current state.
     pub fn route(&self) -> Route {
         if let Some(drill) = &self.drill {
             let payload = Some(drill.payload.clone()).filter(|it| it.len() <= MOST);
@@ -33,14 +33,14 @@ impl AppState {
         }
     }
 
-    /// Shows what an address says, as Back and Forward do. The language stays: an older entry still names the one before a switch.
+    /// Applies a route, as after Back or Forward. The language is kept, because older history entries name the one before a switch.
     pub(crate) fn follow(&mut self, route: Route) {
         let alone = route.only_refers();
         self.reference = route.reference;
         if alone {
             return self.find.clear();
         }
-        // What lies below a drill stays as it is.
+        // A drill leaves the state underneath it unchanged.
         if route.payload.as_deref().is_some_and(is_drill) {
             return;
         }
@@ -53,7 +53,7 @@ impl AppState {
         self.toggled = route.toggled;
         self.follow_failures(route.failures);
         let table = route.table.unwrap_or_default();
-        // The rows in sight stay where only something else has changed.
+        // Keep the scroll position unless the table's settings have changed.
         if table != self.table.chosen() {
             self.table = table;
         }

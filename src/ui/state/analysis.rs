@@ -1,4 +1,4 @@
-//! One result of the worker, and what the page looks up in it.
+//! One result from the worker, and the page's queries on it.
 
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -18,61 +18,60 @@ use crate::ui::diagram::locate::locate;
 use crate::ui::lesson::homework::without_states;
 use crate::ui::worker::report_summary::ReportSummary;
 
-/// A brief with its picture.
+/// A report summary with its architecture scene.
 #[derive(Clone, Debug)]
 pub struct Analysis {
-    /// Number of the run that made it.
+    /// Number of the run that produced it.
     pub run: u32,
-    /// What was found.
     pub brief: ReportSummary<'static>,
-    /// The picture.
+    /// The unfolded architecture.
     pub scene: Rc<Scene>,
-    /// The picture without states, once the homework needs it.
+    /// The scene without states, computed when the homework first needs it.
     pub(super) quiet: OnceCell<Rc<Scene>>,
-    /// What a comparison marks in it.
+    /// The marks of a comparison.
     pub marks: Rc<Marks>,
 }
 
 impl PartialEq for Analysis {
-    /// A run has one result: no need to compare a whole cluster.
+    /// A run has only one result, so comparing run numbers is enough.
     fn eq(&self, other: &Self) -> bool {
         self.run == other.run
     }
 }
 
 impl Analysis {
-    /// The result of a run; of two texts that are compared it may be that of the `older`.
+    /// In a comparison, `older` means that this is the result for the older output.
     pub fn new(run: u32, (brief, scene): (ReportSummary<'static>, Scene), older: bool) -> Self {
         let marks = brief.compared.first().map_or_else(Marks::default, |it| Marks::new(&it.differences, older));
         Self { run, brief, scene: Rc::new(scene), quiet: OnceCell::new(), marks: Rc::new(marks) }
     }
 
-    /// The picture without states.
+    /// The scene without states.
     pub fn quiet_scene(&self) -> Rc<Scene> {
         self.quiet.get_or_init(|| without_states(&self.scene)).clone()
     }
 
-    /// Whether the picture shows that part, or a finding is about an object that it does not draw.
+    /// Whether a part can be selected in this result.
     pub fn knows(&self, part: &PartId) -> bool {
-        // Areas and objects may stand in another picture than this one.
+        // Groups and objects may appear in another view's scene.
         matches!(part, PartId::Group { .. } | PartId::Pod(_) | PartId::Product(_))
             || self.scene.parts.iter().any(|it| it.id == *part)
             || matches!(part, PartId::Node(_) | PartId::Component { .. }) && locate(&self.scene, part, &[]).is_some()
             || self.brief.diagnosis.findings.iter().any(|finding| Self::undrawn(finding).as_ref() == Some(part))
     }
 
-    /// What a finding is about, where that has no place in any picture: neither pod nor node.
+    /// The id for a finding's subject if that is neither a pod, a node nor the cluster, and so may not be drawn.
     fn undrawn(finding: &Finding) -> Option<PartId> {
         (!matches!(finding.subject.kind, Kind::Pod | Kind::Node | Kind::Cluster)).then(|| PartId::Pod(finding.subject.clone()))
     }
 
-    /// What can be told of a finding's subject, and whether the picture shows it.
+    /// The part to select for a finding's subject, and whether the scene draws it.
     pub fn explainable_part(&self, finding: &Finding) -> Option<(PartId, bool)> {
         let drawn = self.part_of_finding(finding).map(|part| (part, true));
         drawn.or_else(|| Some((Self::undrawn(finding)?, false)))
     }
 
-    /// The part that stands for an object: the one with the fewest objects in it.
+    /// The part that represents an object: its own, or else the one with the fewest objects.
     pub fn part_of(&self, object: &ObjectRef) -> Option<PartId> {
         let stands_for = self.scene.parts.iter().filter(|part| part.focusable && part.objects.contains(object));
         let part = stands_for.min_by_key(|part| (!part.is(object), part.objects.len()))?;
@@ -95,13 +94,13 @@ impl Analysis {
         finding.objects().find_map(|object| self.part_of(object))
     }
 
-    /// The objects of an incident, in their order.
+    /// The objects of all findings of an incident.
     pub fn objects_of_incident(&self, incident: usize) -> Set<ObjectRef> {
         let incident = self.brief.diagnosis.incidents.get(incident);
         incident.into_iter().flat_map(Incident::findings).filter_map(|at| self.finding(at)).flat_map(|it| it.objects()).cloned().collect()
     }
 
-    /// The effects of an incident in their order; those of one cause that the same rule found are one step. Restatements are left out.
+    /// The effects of an incident, grouped into steps by cause and rule. Restatements are left out.
     pub fn effects(&self, incident: usize) -> impl Iterator<Item = &[Effect]> {
         let rule = |it: &Effect| self.finding(it.finding).map(|finding| &finding.rule);
         let diagnosis = &*self.brief.diagnosis;
@@ -111,7 +110,7 @@ impl Analysis {
         effects.chunk_by(move |a, b| a.cause == b.cause && rule(a) == rule(b)).filter(move |group| group.iter().any(is_step))
     }
 
-    /// The steps of an incident as a picture shows them: the root, then the effects as they are numbered beside it.
+    /// The steps of an incident for the diagram: the root, then the effects, numbered as in the incident's card.
     pub fn chain(&self, incident: usize) -> Vec<Step> {
         let Some(root) = self.brief.diagnosis.incidents.get(incident).map(|it| it.root) else { return Vec::new() };
         let mut members = vec![vec![root]];
@@ -143,12 +142,11 @@ impl Analysis {
         parts
     }
 
-    /// The place at which a finding of another result stands in this one.
+    /// The index in this result of a finding from another result.
     pub fn find_same(&self, other: &Finding) -> Option<usize> {
         self.brief.diagnosis.findings.iter().position(|it| it.rule == other.rule && it.subject == other.subject)
     }
 
-    /// The finding of that index.
     pub fn finding(&self, index: usize) -> Option<&Finding> {
         self.brief.diagnosis.findings.get(index)
     }

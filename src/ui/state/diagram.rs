@@ -1,4 +1,4 @@
-//! What the architecture is drawn for: its room, the open incident, the namespace filter and the chips that were opened.
+//! Builds the request for the architecture from its size, the open incident, the namespace filter and the opened chips.
 
 use crate::base::order;
 use crate::layout::diagram::{DiagramRequest, close_chip};
@@ -11,17 +11,17 @@ use crate::ui::state::view::View;
 /// A comparison unfolds this many of the objects that changed.
 const MAX_CHANGED: usize = 24;
 
-/// Marks the chips of the architecture among the toggled groups. Other pictures have groups with the same ids.
+/// The prefix of architecture chips among the toggled groups. Other views have groups with the same ids.
 const OPENED: &str = "open-";
 
-/// The chip of the architecture that a toggled group stands for.
+/// The architecture chip that a toggled group refers to.
 fn opened_chip(toggled: &PartId) -> Option<PartId> {
     let PartId::Group { by, name } = toggled else { return None };
     Some(PartId::Group { by: by.strip_prefix(OPENED)?.to_owned(), name: name.clone() })
 }
 
 impl AppState {
-    /// The architecture that is shown, if it is shown and its room is known.
+    /// The request for the architecture; `None` if it is not shown or its size is not known yet.
     pub fn diagram_request(&self) -> Option<DiagramRequest> {
         let (width, height) = self.room.filter(|_| self.class.is_some() || self.view.picture() == Some(Picture::Architecture))?;
         let request = DiagramRequest { width, height, ..DiagramRequest::default() };
@@ -41,8 +41,8 @@ impl AppState {
         })
     }
 
-    /// The incident that the architecture unfolds and numbers. A lesson must not give it away, what-if supposes another failure, and a
-    /// comparison opens on what changed.
+    /// The incident that the architecture unfolds and numbers. There is none in a lesson, which must not give it away, in
+    /// what-if, or in a comparison until the user chooses one.
     pub fn drawn_incident(&self) -> Option<usize> {
         let compares = self.analysis.as_ref().is_some_and(|it| it.brief.compared.iter().any(|it| !it.differences.is_empty()));
         let is_hidden = self.view == View::Lesson || self.whatif.is_some() || compares && !self.tracing;
@@ -67,7 +67,7 @@ impl AppState {
         self.incident.into_iter().chain(0..incidents.len()).find(touches)
     }
 
-    /// The only namespace that the pictures show, if one was chosen.
+    /// The namespace that the diagrams are filtered to.
     pub fn namespace(&self) -> Option<&str> {
         only_namespace(&self.toggled)
     }

@@ -1,4 +1,4 @@
-//! What the page says before anything else, and what stands in the title of its tab.
+//! The headline, the open incident and the next commands.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::Limit;
@@ -13,21 +13,19 @@ use crate::ui::state::analysis::Analysis;
 /// A younger first sign is usually just the newest line of the text, not the start of the incident.
 const MIN_AGE_SECS: i64 = 60;
 
-/// The verdict on what is shown.
+/// The verdict on the current result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Headline {
-    /// What was found, all in all.
     pub verdict: Verdict,
-    /// How bad it is, where it is a fault or a remark.
+    /// `None` if the verdict names no finding.
     pub severity: Option<Severity>,
-    /// In one line.
     pub title: Phrase,
-    /// What that means, where the title leaves it open.
+    /// An explanation, if the title needs one.
     pub why: Option<Text>,
 }
 
 impl AppState {
-    /// The incident in sight: the chosen one, else the gravest.
+    /// The open incident and its index: the chosen one, or else the first.
     pub fn shown_incident(&self) -> Option<(usize, &Incident)> {
         let incidents = &self.analysis.as_ref()?.brief.diagnosis.incidents;
         let at = self.incident.unwrap_or(0);
@@ -40,10 +38,10 @@ impl AppState {
         secs.filter(|secs| *secs >= MIN_AGE_SECS)
     }
 
-    /// The incident of a new result that the reader has chosen in the one before; else its gravest.
+    /// The incident to open in a new result: the one that the user chose in the previous result, or else the first.
     pub(super) fn same_incident(&self, next: &Analysis) -> Option<usize> {
         let incidents = &next.brief.diagnosis.incidents;
-        // A session that is taken up again has its incident noted by its place.
+        // A restored session knows its incident only by index.
         let noted = self.incident.filter(|at| self.analysis.is_none() && *at < incidents.len());
         let chosen = self.shown_incident().filter(|_| self.tracing).and_then(|(_, it)| self.analysis.as_ref()?.finding(it.root));
         let again =
@@ -51,7 +49,7 @@ impl AppState {
         noted.or(again).or((!incidents.is_empty()).then_some(0))
     }
 
-    /// The headline; `None` until something was read and understood.
+    /// The headline; `None` until some input has been recognised.
     pub fn headline(&self) -> Option<Headline> {
         let diagnosis = &self.analysis.as_ref().filter(|it| it.brief.understood())?.brief.diagnosis;
         let first = diagnosis.headline();
@@ -60,7 +58,7 @@ impl AppState {
         Some(Headline { verdict: first.verdict, severity, title, why: first.why })
     }
 
-    /// Whether a paste that does not show its command looks like what that one prints.
+    /// Whether a paste without a command line looks like the output of `command`.
     fn fits(&self, input: u32, command: &str) -> bool {
         let (Some(at), Some(analysis)) = (self.inputs.iter().position(|it| it.id == input), &self.analysis) else { return false };
         let format = match command.split_whitespace().nth(1) {
@@ -72,7 +70,7 @@ impl AppState {
         blocks.all(|it| it.command.is_none() && (format.is_empty() || it.format == format))
     }
 
-    /// What to run next, without what was run already, and what it is for.
+    /// The commands to run next, without those that the user has already run.
     pub fn next_steps(&self) -> Vec<&Step> {
         let Some(brief) = self.analysis.as_ref().map(|it| &it.brief) else { return Vec::new() };
         let diagnosis = &*brief.diagnosis;
@@ -80,7 +78,7 @@ impl AppState {
             answered(&brief.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
         };
         if let Some((_, incident)) = self.shown_incident() {
-            // Whoever has seen the cause needs no more commands, but what to do.
+            // A user who has confirmed the cause needs the fix, not more commands.
             let seen = |it: &&SourceReport| it.blocks.iter().any(|it| it.format == ANSWER && it.rows > 0);
             let seen: Vec<SourceReport> = brief.sources.iter().filter(seen).cloned().collect();
             let found = incident.settle.iter().any(|it| answered(&seen, &it.command));

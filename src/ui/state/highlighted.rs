@@ -1,4 +1,4 @@
-//! What the picture lifts out, and which part of it stands for what.
+//! Derives the diagram's highlighting from the state, and maps between objects and parts.
 
 use std::rc::Rc;
 
@@ -8,15 +8,15 @@ use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::state::AppState;
 
 impl AppState {
-    /// The parts that belong to the incident that is traced.
+    /// The parts of the incident that the user chose.
     pub fn highlighted(&self) -> Vec<PartId> {
         let (Some(analysis), Some(incident), true) = (&self.analysis, self.incident, self.tracing) else { return Vec::new() };
         analysis.parts_of_incident(incident)
     }
 
-    /// What the picture lifts out: what was found, else the incident that is traced.
+    /// What the diagram highlights: the search results, or else the chosen incident.
     pub fn emphasis(&self) -> Emphasis {
-        // What goes on looks as ever.
+        // What-if dims nothing, so that unaffected parts look normal.
         if let Some((marks, failed)) = self.fates() {
             return Emphasis { marks, failed, ..Emphasis::default() };
         }
@@ -25,7 +25,7 @@ impl AppState {
         let highlighted = if is_architecture { Vec::new() } else { self.highlighted() };
         let elsewhere = !is_architecture && self.tracing;
         let traced = self.analysis.as_ref().zip(self.incident).filter(|_| elsewhere);
-        // In another picture than the architecture the objects of the incident stand at other parts.
+        // Other views have different parts, so they highlight the incident by its objects.
         let found = self.found().or_else(|| traced.map(|(analysis, incident)| Rc::new(analysis.objects_of_incident(incident))));
         let numbered = if is_architecture { self.drawn_incident() } else { self.incident.filter(|_| self.tracing) };
         let steps = self.analysis.as_ref().zip(numbered).map(|(analysis, incident)| analysis.chain(incident));
@@ -33,12 +33,12 @@ impl AppState {
         Emphasis { highlighted, found, searched: self.query().is_some(), steps: steps.unwrap_or_default(), marks, failed: None }
     }
 
-    /// The part that stands for an object in the picture.
+    /// The part that represents an object in the architecture.
     pub fn part_of(&self, object: &ObjectRef) -> Option<PartId> {
         self.analysis.as_ref()?.part_of(object)
     }
 
-    /// The objects for which the selected part stands in the architecture: in another picture those are looked up.
+    /// The objects of the selected part in the architecture. Other views use them to locate the selection.
     pub fn objects_of_selected(&self) -> Vec<ObjectRef> {
         let part = self.selected.as_ref().zip(self.analysis.as_ref());
         let fitted = self.told.diagram.iter().flat_map(|(_, scene)| &scene.parts);

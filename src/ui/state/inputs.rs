@@ -1,4 +1,4 @@
-//! Inputs that come and go; each change asks for an analysis.
+//! Adds, removes and corrects inputs. Each change starts an analysis.
 
 use std::rc::Rc;
 
@@ -15,9 +15,9 @@ use crate::ui::state::{AppState, Overlay, Run};
 use crate::ui::worker::state::AnalysisOptions;
 
 impl AppState {
-    /// Shows what was shared in place of what there is; that can be brought back.
+    /// Replaces the session with a shared one. Undo restores the previous session.
     pub(super) fn open_shared(&mut self, opened: Opened) {
-        // Back and Forward lead past the link again, while more may have been added to what it brought.
+        // Back and Forward can revisit the link, and must not discard inputs that were added since.
         let known = self.shared_by.as_ref().and_then(|(_, payload)| payload.as_ref());
         if known.is_some() && known == opened.payload.as_ref() {
             if self.inputs.len() == 1 {
@@ -36,7 +36,7 @@ impl AppState {
         self.shared_by = Some((by, opened.payload));
     }
 
-    /// Looks at what was shared as notes say, unless there are texts of the reader's own beside it.
+    /// Applies the notes of a shared input, unless the session also has other inputs.
     pub(super) fn take_notes(&mut self, input: u32, notes: Notes) {
         if self.inputs.iter().all(|it| it.id == input) {
             let by = self.look_as(notes);
@@ -45,7 +45,7 @@ impl AppState {
         }
     }
 
-    /// Takes over how texts are looked at; gives the version that noted it.
+    /// Adopts the analysis options in `notes`. Returns the version of Porthole that wrote them.
     fn look_as(&mut self, notes: Notes) -> String {
         let Notes { version, corrections, dismissals, cluster } = notes;
         self.wish = AnalysisOptions { corrections, dismissals, cluster, ..AnalysisOptions::default() };
@@ -65,10 +65,10 @@ impl AppState {
         }
         if self.inputs.is_empty() {
             self.beside.clear();
-            // It was looked for in the reference.
+            // On the start screen, the query was for the reference.
             self.find.clear();
         }
-        // What was said of an input that is gone is not said of a new one that gets its name.
+        // A new input must not inherit the corrections of a removed one with the same name.
         let Self { wish, inputs: present, .. } = self;
         wish.corrections.retain(|it| present.iter().any(|input| input.contains_source(&it.source)));
         if !self.inputs.is_empty() {
@@ -81,7 +81,7 @@ impl AppState {
             input.name = self.free_name(&input.name);
             self.inputs.push(input);
         }
-        // Another text has come: only what was removed last can still be brought back, beside it.
+        // After a new input, only the last removal can still be restored.
         if let Some(before) = &mut self.before {
             Rc::make_mut(before).before = None;
         }
@@ -90,7 +90,7 @@ impl AppState {
         self.start();
     }
 
-    /// Takes more to compare with; ends the comparison, if there is nothing.
+    /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
     pub(super) fn compare(&mut self, inputs: Vec<Input>) {
         if inputs.is_empty() {
             self.beside.clear();
@@ -107,13 +107,13 @@ impl AppState {
         self.start();
     }
 
-    /// Has the inputs looked at in another way.
+    /// Changes the analysis options and starts an analysis.
     pub(super) fn look_again(&mut self, change: impl FnOnce(&mut AnalysisOptions)) {
         change(&mut self.wish);
         self.start();
     }
 
-    /// `name`, with a number where another input has it.
+    /// `name`, with a number appended if another input already has it.
     pub(crate) fn free_name(&self, name: &str) -> String {
         let taken = |name: &str| self.inputs.iter().chain(&self.beside).any(|input| input.name == name);
         let mut free = name.to_owned();
@@ -138,7 +138,7 @@ impl AppState {
         }
     }
 
-    /// Sets a finding aside, in place of what was said of it before.
+    /// Dismisses a finding, replacing any earlier dismissal of it.
     pub(super) fn dismiss(&mut self, dismissal: Dismissal) {
         let dismissals = &mut self.wish.dismissals;
         dismissals.retain(|it| (&it.rule, &it.subject) != (&dismissal.rule, &dismissal.subject));
@@ -146,7 +146,7 @@ impl AppState {
         self.start();
     }
 
-    /// Takes a dismissal back, by its place among them.
+    /// Removes the dismissal with this index.
     pub(super) fn restore(&mut self, place: usize) {
         if place < self.wish.dismissals.len() {
             self.wish.dismissals.remove(place);
@@ -154,7 +154,7 @@ impl AppState {
         }
     }
 
-    /// Takes what the user says of a block in place of what was said of it before; nothing said takes it back.
+    /// Replaces the correction of a block. An empty correction removes it.
     pub(super) fn correct(&mut self, correction: Correction) {
         let corrections = &mut self.wish.corrections;
         corrections.retain(|it| (&it.source, it.line) != (&correction.source, correction.line));
@@ -164,7 +164,7 @@ impl AppState {
         self.start();
     }
 
-    /// Asks for an analysis of what there is.
+    /// Requests an analysis of the current inputs.
     pub(crate) fn start(&mut self) {
         self.run_no += 1;
         self.payload = None;
@@ -179,7 +179,7 @@ impl AppState {
         }
     }
 
-    /// Drops all that belongs to a result.
+    /// Drops everything that belongs to the current result.
     pub(super) fn forget(&mut self) {
         self.analysis = None;
         self.told = Answers::default();

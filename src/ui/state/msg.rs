@@ -1,4 +1,4 @@
-//! All that can happen to the page.
+//! The messages that change the state.
 
 use std::rc::Rc;
 
@@ -26,142 +26,129 @@ use crate::ui::theme::Theme;
 use crate::ui::whatif::state::WhatIfMsg;
 use crate::ui::worker::fault::Fault;
 
-/// One thing that happened.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// The reader chose a language.
     Lang(Lang),
-    /// The reader chose light or dark.
     Theme(Theme),
     /// Output was pasted, dropped or chosen.
     Offered(Vec<Input>),
-    /// Something that was shared takes the place of all inputs.
+    /// A shared diagnosis replaces all inputs.
     Opened(Box<Opened>),
-    /// How the texts of that input are to be looked at, as whoever shared them did.
+    /// The analysis options that came with the shared input of this id.
     Noted(u32, Box<Notes>),
-    /// What is to be hidden in all that leaves the page.
+    /// Sets what to mask in links, files and exports.
     Hide(HideOptions),
-    /// These inputs are to go.
+    /// Removes the inputs with these ids.
     Remove(Vec<u32>),
-    /// All inputs are to go.
+    /// Removes all inputs.
     Clear,
-    /// What was removed last is to come back.
+    /// Undoes the last removal.
     Undo,
-    /// Something happened to what the browser stores.
+    /// A message about saved sessions.
     Keep(KeepMsg),
-    /// Compare with these as well; with nothing, if there are none.
+    /// Adds inputs to the second side of the comparison. An empty list ends the comparison.
     Compare(Vec<Input>),
-    /// Of two outputs that are compared, show the older, or the newer.
+    /// Shows the older (`true`) or the newer side of the comparison.
     Older(bool),
-    /// What was taken for the older output is the newer.
+    /// Swaps which side counts as older.
     Turn,
-    /// The notice about inputs that are too large was read.
+    /// Closes the notice about inputs that are too large.
     DismissRefusals,
-    /// The texts of that run hold these secrets.
+    /// The secrets in each source of this run.
     Secrets(u32, Vec<Vec<Tally>>),
-    /// The notice about secrets was read, when there were so many.
+    /// The user acknowledged this number of secrets.
     SecretsKnown(u32),
-    /// The running analysis is to end.
+    /// Cancels the running analysis.
     Cancel,
-    /// The analysis is to run again.
+    /// Runs the analysis again.
     Again,
-    /// Another cluster of the text is to be shown, by its place among them.
+    /// Shows the cluster with this index.
     Cluster(usize),
-    /// The user says what a block is, or takes that back.
+    /// Sets or removes the correction of a block.
     Correct(Correction),
-    /// The user asks to set a finding aside, by its place in the report, and types why; or thinks better of it.
+    /// Opens or updates the dismissal form, given the finding's index and the reason so far. `None` closes it.
     Dismissing(Option<(usize, String)>),
-    /// The user sets a finding aside.
+    /// Dismisses a finding.
     Dismiss(Dismissal),
-    /// The user takes a dismissal back, by its place among them.
+    /// Removes the dismissal with this index.
     Restore(usize),
-    /// The worker has read everything, and told this of it.
+    /// The analysis has finished. The answers are the details that the page needs at once.
     Analysed(Rc<Analysis>, Answers),
-    /// The worker has told more of the result of that run.
+    /// Details that were requested for this run have arrived.
     Told(u32, Answers),
-    /// The worker did not answer; the number is that of the run.
+    /// The worker failed during this run.
     Failed(u32, Fault),
-    /// A tab was chosen.
     View(View),
-    /// Something is looked for.
+    /// The search query changed.
     Find(String),
-    /// The reader has moved the camera; `None`: it stands as at first.
+    /// The user moved the camera. `None` is the initial position.
     Look(Option<Look>),
-    /// Nodes are to be grouped by something else.
+    /// Changes the grouping of nodes.
     Group(Grouping),
-    /// A group is to fold, or to unfold.
+    /// Folds or unfolds a group.
     Toggle(PartId),
-    /// The room for the architecture has this width and height, in CSS pixels.
+    /// The width and height available to the architecture, in CSS pixels.
     Room(u32, u32),
-    /// The pictures are to show only this namespace, or all.
+    /// Filters the diagrams to a namespace. `None` shows all.
     Namespace(Option<String>),
-    /// Something happened to the table.
     Table(TableMsg),
-    /// An entry of the reference was chosen by name; empty for the list, `None` to close it.
+    /// Opens a reference entry by name. An empty name opens the list, and `None` closes the reference.
     Refer(Option<String>),
-    /// A part was chosen, or none.
+    /// Selects a part, or clears the selection.
     Select(Option<PartId>),
-    /// An incident was chosen, or none.
+    /// Opens the incident with this index.
     Incident(Option<usize>),
-    /// To the next or previous incident.
+    /// Goes to the next or previous incident.
     Walk(Turn),
-    /// These bytes are to be shown in the text.
+    /// Opens the drawer at a span.
     Show(Span),
-    /// A source is to be shown, with these lines marked.
+    /// Opens the drawer at a source, and marks these lines.
     Open(u32, Option<(u32, u32)>),
-    /// The text is to be hidden.
     CloseDrawer,
-    /// Lines of the text have come.
+    /// Input lines have arrived from the worker.
     Lines {
         /// The run they belong to.
         run: u32,
-        /// Lines that follow each other: of which source, the number of the first, and they.
+        /// Ranges of lines, each as source index, first line number and texts.
         came: Vec<(u32, u32, Vec<String>)>,
     },
-    /// Something happens to the homework.
     Homework(HomeworkMsg),
-    /// Something happens in a class.
     Class(ClassMsg),
-    /// Something happens to a failure that is played through.
     WhatIf(WhatIfMsg),
-    /// Something happens in a drill, or to one that is being made.
     Drill(Box<DrillMsg>),
-    /// A finding in a column is to unfold, or to fold again.
+    /// Folds or unfolds a finding in a column.
     Fold(Column, usize),
-    /// That command is on the clipboard.
+    /// This text was copied to the clipboard.
     Copied(Rc<str>),
-    /// It was said for long enough that this command was copied.
+    /// The "Copied" confirmation for this text has expired.
     CopyTold(Rc<str>),
-    /// A file was made, or could not be; in words.
+    /// The outcome of an export.
     Exported(Phrase),
-    /// A layer opens or closes.
+    /// Opens or closes a dialog.
     Overlay(Option<Overlay>),
-    /// Files came over the page, or left it.
+    /// Files were dragged over the page, or away from it.
     Dropping(bool),
-    /// The browser begins to print, or has done so.
+    /// Printing has started or ended.
     Printing(bool),
-    /// The topmost thing is to close.
+    /// Closes the topmost dialog, panel or mode.
     Escape,
-    /// The address changed.
+    /// The URL changed.
     Routed(Route),
 }
 
-/// What was shared with the reader.
+/// A shared diagnosis that is being opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Opened {
-    /// Its texts.
     pub input: Input,
-    /// The payload, where it came in a link.
+    /// The payload, if it came in a link.
     pub payload: Option<Rc<str>>,
-    /// How they are to be looked at.
+    /// The sender's corrections, dismissals and choice of cluster.
     pub notes: Notes,
 }
 
 /// A direction through the incidents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn {
-    /// Onwards.
     Next,
-    /// Back.
     Previous,
 }

@@ -1,4 +1,4 @@
-//! What the worker tells of a result only when it is to be shown, and what of that is still wanted.
+//! Details of a result that are fetched from the worker only when the page shows them.
 
 use std::rc::Rc;
 
@@ -21,64 +21,65 @@ use crate::ui::state::{AppState, Overlay, Run};
 use crate::whatif::Course;
 use crate::whatif::failure::Failure;
 
-/// What has been told of the newest result.
+/// The details fetched for the current result. Most are stored with their request, and stay until the next response so that
+/// nothing flickers.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answers {
-    /// On the selected part; until that comes, on the one selected before, so that nothing flickers.
+    /// The explanation of the selected part.
     pub explanation: Option<Rc<Explanation>>,
-    /// What an incident looks like, and which; until the next comes, the one before.
+    /// The stages of an incident, with its index.
     pub fault: Option<(usize, Rc<[Group]>)>,
-    /// What follows from a failure, and from which.
+    /// The course of a what-if, with its failures.
     pub course: Option<(Vec<Failure>, Rc<Course>)>,
     /// The questions of the lesson.
     pub questions: Option<Rc<[Question]>>,
     /// The steps of the guided lesson.
     pub steps: Option<Rc<[Step]>>,
-    /// Another picture than the architecture, and what was asked for; until the next comes, the one before.
+    /// The scene of a view other than the architecture.
     pub picture: Option<(LayoutRequest, Sheet)>,
-    /// The architecture for a room, and what was asked for; until the next comes, the one before.
+    /// The architecture, laid out for the available space.
     pub diagram: Option<(DiagramRequest, Sheet)>,
-    /// The same without states, for the homework.
+    /// The same scene without states, for the homework.
     pub quiet_diagram: Option<Sheet>,
-    /// What the search has found, and what was looked for.
+    /// The search results, with their query.
     pub found: Option<(String, Rc<Set<ObjectRef>>)>,
-    /// Rows of the table, and what was asked for; until the next come, those before.
+    /// Rows of the table.
     pub rows: Option<(RowsRequest, Rc<Rows>)>,
-    /// What a link carries, and what was to be hidden in it; until the next comes, the one before.
+    /// The shareable link, with its masking options.
     pub shared: Option<(HideOptions, Rc<Handover>)>,
-    /// A drill about this cluster, and with which question.
+    /// A drill made from this cluster, with its question.
     pub drill: Option<(String, Rc<Made>)>,
 }
 
-/// What is shown, or would be, and has not been told.
+/// The details that the page needs and has not received yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Queries {
-    /// The part to be explained.
+    /// The part to explain.
     pub part: Option<PartId>,
-    /// The incident that is looked at.
+    /// The incident whose stages are needed.
     pub fault: Option<usize>,
-    /// What would follow from that.
+    /// The failures to simulate.
     pub course: Option<Vec<Failure>>,
-    /// The questions of the lesson, of that set.
+    /// The question set of the lesson.
     pub lesson: Option<u32>,
-    /// The steps of the guided lesson.
+    /// Whether the steps of the guided lesson are needed.
     pub steps: bool,
-    /// Another picture.
+    /// The scene of a view other than the architecture.
     pub picture: Option<LayoutRequest>,
-    /// The architecture for a room.
+    /// The architecture.
     pub diagram: Option<DiagramRequest>,
-    /// Objects to look for.
+    /// The search query.
     pub find: Option<String>,
     /// Rows of the table.
     pub rows: Option<RowsRequest>,
-    /// What a link carries, with that hidden.
+    /// The masking options for a shareable link.
     pub shared: Option<HideOptions>,
-    /// A drill, with that question.
+    /// The question for a drill.
     pub drill: Option<String>,
 }
 
 impl AppState {
-    /// What has not been told yet.
+    /// The details that are still missing.
     pub fn wanted(&self) -> Queries {
         let told = self.told.explanation.as_ref().map(|it| &it.part);
         Queries {
@@ -86,7 +87,7 @@ impl AppState {
             fault: self.fault_wanted().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
             course: self.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty() && self.course().is_none()),
             lesson: Some(self.homework.set).filter(|_| self.view == View::Lesson && self.told.questions.is_none()),
-            // Beside the questions they are there for paper.
+            // The lesson view needs the steps to print the teaching notes.
             steps: (self.class.is_some() || self.view == View::Lesson && self.told.questions.is_some()) && self.told.steps.is_none(),
             find: self.query().filter(|it| self.told.found.as_ref().is_none_or(|(of, _)| of != it)).map(str::to_owned),
             picture: self.layout_request().filter(|it| self.told.picture.as_ref().is_none_or(|(of, _)| of != it)),
@@ -104,29 +105,29 @@ impl AppState {
         self.incident_of_selected().or((self.view == View::Fault).then(|| self.incident.unwrap_or(0)))
     }
 
-    /// What is looked for, if anything.
+    /// The search query, unless it is blank.
     pub fn query(&self) -> Option<&str> {
         Some(self.find.trim()).filter(|it| !it.is_empty())
     }
 
-    /// What was found; `None` while nothing is looked for, or until it has come.
+    /// The search results; `None` without a query, or until the first results arrive.
     pub fn found(&self) -> Option<Rc<Set<ObjectRef>>> {
         self.query()?;
         self.told.found.as_ref().map(|(_, found)| found.clone())
     }
 
-    /// The picture that the view shows, if it is another than the architecture.
+    /// The request for the current view's scene; `None` for the architecture and the table.
     pub fn layout_request(&self) -> Option<LayoutRequest> {
         let picture = self.view.picture().filter(|it| *it != Picture::Architecture)?;
         Some(LayoutRequest { picture, grouping: self.grouping, toggled: self.toggled.clone(), narrow: false })
     }
 
-    /// The rows that the view shows, if it shows any.
+    /// The request for the table's rows; `None` in other views.
     pub fn rows_request(&self) -> Option<RowsRequest> {
         (self.view == View::Table).then(|| self.table.request())
     }
 
-    /// The picture that is shown now; `None` until it has come.
+    /// The scene to show; `None` until it has arrived.
     pub fn scene(&self) -> Option<Sheet> {
         match self.layout_request() {
             None => {
@@ -142,13 +143,13 @@ impl AppState {
         }
     }
 
-    /// What to ask the worker now, and of which run; nothing while it reads, or after it was ended.
+    /// The run and the queries to send to the worker now; `None` if there are none, or if the worker is busy or stopped.
     pub fn question(&self) -> Option<(u32, Queries)> {
         let run = self.analysis.as_ref().filter(|_| self.run == Run::Idle)?.run;
         Some((run, self.wanted())).filter(|(_, wanted)| *wanted != Queries::default())
     }
 
-    /// Takes an answer, unless the reader has turned to something else meanwhile.
+    /// Stores fetched details, unless they belong to another run or, for an explanation, to another selection.
     pub(super) fn receive_answer(&mut self, run: u32, told: Answers) {
         if self.analysis.as_ref().is_none_or(|analysis| analysis.run != run) {
             return;

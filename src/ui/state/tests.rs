@@ -1,4 +1,4 @@
-//! `update` as a table: a state, what happens, the state after it.
+//! Tests of `update`: a state, some messages, and the resulting state.
 
 use std::borrow::Cow;
 
@@ -38,7 +38,7 @@ fn part(id: PartId, objects: Vec<ObjectRef>) -> Part {
     Part { id, parent: None, rect, shape, health, presence, captions: Vec::new(), objects, focusable: true, cells: None }
 }
 
-/// A result with a node in the picture and one source of three lines.
+/// A result with one node in its scene and one source of three lines.
 pub fn analysis(run: u32) -> Rc<Analysis> {
     let source = SourceReport { input: 0, name: "paste".to_owned(), bytes: 12, lines: 3, blocks: Vec::new(), problem: None };
     let brief = ReportSummary { sources: vec![source].into(), ..ReportSummary::default() };
@@ -141,7 +141,7 @@ fn another_cluster_is_a_run_and_new_inputs_begin_with_the_first() {
     let state = state_after(&analysed(), [Msg::Cluster(1)]);
     assert_eq!((state.run.clone(), state.wish.cluster), (Run::Busy, 1));
     assert_eq!(state_after(&state, [Msg::Offered(vec![input(3, "more", 1)])]).wish.cluster, 0);
-    // The worker has the last word: there may be no such cluster.
+    // The worker's result decides, because there may be no such cluster.
     let run = state.run_no;
     assert_eq!(state_after(&state, [Msg::Analysed(analysis(run), Answers::default())]).wish.cluster, 0);
 }

@@ -3,39 +3,38 @@
 use crate::layout::request::Picture;
 use crate::ui::state::AppState;
 
-/// What fills the page.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
-    /// The architecture, with the stages of the open incident unfolded beside it. Only addresses of earlier releases lead here.
+    /// The architecture, with the stages of the open incident unfolded beside it. Only URLs from earlier releases open this view.
     Fault,
-    /// The architecture, beside what is wrong with it.
+    /// The control plane, nodes and workloads in one diagram.
     #[default]
     Architecture,
     /// Nodes with their pods.
     Nodes,
-    /// Who answers what.
+    /// Ingresses and Services with their backends.
     Traffic,
     /// Owners and their pods.
     Workloads,
-    /// What happened when.
+    /// Events along a time axis.
     Timeline,
-    /// Everything in rows.
+    /// Objects as sortable rows.
     Table,
     /// Questions about this cluster, beside its architecture.
     Lesson,
 }
 
 impl View {
-    /// All, in the order of the tabs.
+    /// All views, in the order of their shortcuts.
     pub const ALL: [Self; 8] =
         [Self::Fault, Self::Architecture, Self::Nodes, Self::Traffic, Self::Workloads, Self::Timeline, Self::Table, Self::Lesson];
 
-    /// The view behind a key: the first has 1.
+    /// The view for a digit key, starting at 1.
     pub fn of_key(key: &str) -> Option<Self> {
         Self::ALL.into_iter().zip('1'..).find(|(_, it)| key.chars().eq([*it])).map(|(view, _)| view)
     }
 
-    /// The word that stands for it in an address.
+    /// The view's name in a URL.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Fault => "fault",
@@ -49,12 +48,12 @@ impl View {
         }
     }
 
-    /// The view behind a word.
+    /// The inverse of [`Self::as_str`].
     pub fn from_word(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.as_str() == word)
     }
 
-    /// The picture that it shows; `None` where it shows rows.
+    /// The diagram that the view shows; `None` for the table.
     pub const fn picture(self) -> Option<Picture> {
         match self {
             Self::Fault | Self::Architecture | Self::Lesson => Some(Picture::Architecture),

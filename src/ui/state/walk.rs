@@ -1,4 +1,4 @@
-//! From incident to incident, and to the lines that prove one.
+//! Navigation between incidents, and to lines of the input.
 
 use crate::base::span::Span;
 use crate::ui::state::msg::Turn;
@@ -13,7 +13,7 @@ impl AppState {
             return;
         }
         let incident = match (self.incident, turn) {
-            // Another picture first points out the incident that is open; the architecture shows it already.
+            // In other views, the first key press highlights the open incident. The architecture already shows it.
             (Some(at), _) if !self.tracing && self.layout_request().is_some() => at,
             (None, Turn::Next) => 0,
             (None, Turn::Previous) => count - 1,

@@ -1,52 +1,46 @@
-//! Which rows of the table are looked at. The words of the filter are a plain text, so that whatever else searches can share them.
+//! The state of the table: kind, order, filter and scroll position.
 
 use crate::base::kind::Kind;
 use crate::layout::table::RowsRequest;
 
-/// Rows that are asked for before their place is known.
+/// Number of rows requested before the viewport has been measured.
 const FIRST: u32 = 60;
 
-/// What the reader has chosen of the table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableState {
-    /// Objects of which kind; of none, the first that the text shows.
+    /// The kind to list; `None` for the first kind in the input.
     pub kind: Option<Kind>,
-    /// By which column: 0 is the state.
+    /// Index of the sort column. Column 0 is the state.
     pub sort: u32,
-    /// The greatest first.
     pub descending: bool,
-    /// Words that a row must have.
+    /// Words that a row must contain.
     pub filter: String,
-    /// The rows in sight, and some around them.
+    /// The range of visible rows, plus a margin.
     pub sight: (u32, u32),
-    /// The row at which the keyboard stands.
+    /// Index of the row with the keyboard cursor.
     pub active: u32,
 }
 
 impl Default for TableState {
-    /// The worst first.
+    /// Sorts by state, worst first.
     fn default() -> Self {
         Self { kind: None, sort: 0, descending: true, filter: String::new(), sight: (0, FIRST), active: 0 }
     }
 }
 
-/// What can happen to the table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TableMsg {
-    /// Another kind was chosen.
     Kind(Kind),
-    /// The heading of a column was pressed: sort by it, or turn its order.
+    /// Sorts by this column, or reverses the order if it already does.
     Sort(u32),
-    /// Other words are looked for.
     Filter(String),
-    /// Other rows came into sight.
+    /// The range of visible rows changed.
     Sight(u32, u32),
-    /// The keyboard stands at another row.
+    /// The keyboard cursor moved to this row.
     Active(u32),
 }
 
 impl TableState {
-    /// The state after that.
     pub fn apply(&mut self, msg: TableMsg) {
         match msg {
             TableMsg::Kind(kind) => *self = Self { kind: Some(kind), filter: std::mem::take(&mut self.filter), ..Self::default() },
@@ -64,12 +58,11 @@ impl TableState {
         }
     }
 
-    /// What of it a link keeps: not the place to which the reader has scrolled.
+    /// The settings that a link preserves: everything but the scroll position and the cursor.
     pub fn chosen(&self) -> Self {
         Self { sight: (0, FIRST), active: 0, ..self.clone() }
     }
 
-    /// What to ask for.
     pub fn request(&self) -> RowsRequest {
         let (from, to) = self.sight;
         RowsRequest {

@@ -1,5 +1,6 @@
-//! Everything as rows that can be sorted and filtered: the way for those who hear the page, and for clusters that no picture holds.
-//! Only the rows in sight are fetched and drawn.
+//! A sortable, filterable table of objects, for screen readers and for clusters that are too large for a diagram.
+//!
+//! Only the visible rows are fetched and rendered.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -19,34 +20,30 @@ use crate::ui::table::strings as words;
 
 /// Height of a row, as in `table.css`.
 const ROW: i32 = 30;
-/// Rows drawn above and below the sight.
+/// Number of extra rows rendered above and below the visible ones.
 const SPARE: u32 = 20;
-/// Browsers cannot scroll further than some tens of millions of pixels.
+/// Browsers limit an element's height to some tens of millions of pixels.
 const MOST: u32 = 500_000;
-/// Width of the state and of the worst finding, in letters.
+/// Widths of the state and finding columns, in characters.
 const STATE: u32 = 17;
 const FINDING: u32 = 60;
 
-/// Properties of [`Table`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
-    /// The state and its surroundings.
     pub app: App,
 }
 
-/// The table.
 pub fn table(app: &App) -> Html {
     html! { <Table app={app.clone()} /> }
 }
 
-/// The table, which knows how far it is scrolled.
 #[component]
 pub fn Table(props: &TableProps) -> Html {
     let app = &props.app;
     let node = use_node_ref();
     let state = &app.state.table;
     let request = state.request();
-    // Other rows begin at their top.
+    // Scroll to the top when the kind, order or filter changes.
     use_effect_with((request.kind.clone(), request.sort, request.descending, request.filter.clone()), {
         let (node, app) = (node.clone(), app.clone());
         move |_| {
@@ -75,7 +72,7 @@ pub fn Table(props: &TableProps) -> Html {
     let Some((of, rows)) = app.state.told.rows.as_ref() else {
         return html! { <p class="no-picture soft">{ app.t(notice_strings::DRAWING) }</p> };
     };
-    // Until rows of the new order come, those of the old one stay.
+    // The old rows stay until the new ones arrive.
     let fresh = of.is_like(&request);
     let total = rows.total.min(MOST);
     let on_key = {
@@ -126,7 +123,7 @@ pub fn Table(props: &TableProps) -> Html {
 
 fn bar(app: &App, rows: &Rows) -> Html {
     let all = rows.kinds.iter().find(|(kind, _)| Some(kind) == rows.kind.as_ref()).map_or(0, |(_, count)| *count);
-    // A select has a `value` as an input has.
+    // A select element has the same `value` property as an input element.
     let value = |event: &Event| event.target().map(|it| it.unchecked_into::<HtmlInputElement>().value()).unwrap_or_default();
     let on_kind = app.on_with(move |event: Event| Msg::Table(TableMsg::Kind(Kind::parse(&value(&event)))));
     let on_filter = app.on_with(move |event: InputEvent| Msg::Table(TableMsg::Filter(value(&event))));
@@ -151,7 +148,7 @@ fn bar(app: &App, rows: &Rows) -> Html {
     }
 }
 
-/// The columns as they are shown: STATUS next to NAME, since it says why somebody looks. They keep their numbers, which stand in links.
+/// The display order of the columns, with STATUS moved next to NAME. The indices stay the same, because links contain them.
 fn order(columns: &[Column]) -> Vec<usize> {
     let mut order: Vec<usize> = (0..columns.len()).collect();
     let place = |title: &str| columns.iter().position(|it| it.title == title);
@@ -204,7 +201,7 @@ fn row(app: &App, row: &Row, order: &[usize], at: u32) -> Html {
     }
 }
 
-/// Icon and word together.
+/// The icon and label of a health.
 pub fn state(app: &App, health: Option<Health>) -> Html {
     let Some(health) = health else { return html! { <span class="soft">{ app.t(words::NO_FINDING) }</span> } };
     let glyph = match health {
@@ -221,9 +218,9 @@ fn choose(app: &App, at: u32, part: &crate::model::part::PartId) {
     app.send(Msg::Select(Some(part.clone())));
 }
 
-/// Arrows, Home, End and pages move; Enter and the space bar choose.
+/// The arrow keys, Home, End and the page keys move the cursor. Enter and Space select the row.
 fn key(app: &App, rows: &Rows, page: u32, total: u32, event: &KeyboardEvent) {
-    // A heading has its own Enter.
+    // The buttons in the header handle their own keys.
     let own = event.target_dyn_into::<HtmlElement>().is_some_and(|it| it.tag_name() == "TABLE");
     if !own || total == 0 || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
@@ -250,7 +247,7 @@ fn key(app: &App, rows: &Rows, page: u32, total: u32, event: &KeyboardEvent) {
     app.send(Msg::Table(TableMsg::Active(to.min(last))));
 }
 
-/// Tells which rows are in sight, in steps, so that a little scrolling asks for nothing anew.
+/// Reports the visible rows, rounded to steps so that a small scroll requests nothing.
 fn look(app: &App, element: &HtmlElement) {
     let row = |pixels: i32| u32::try_from(pixels / ROW).unwrap_or(0);
     let top = row(element.scroll_top());
@@ -261,7 +258,7 @@ fn look(app: &App, element: &HtmlElement) {
     }
 }
 
-/// Scrolls by as little as it takes to show a row below the headings.
+/// Scrolls as little as needed to show a row below the header.
 fn show(element: &HtmlElement, row: u32) {
     let top = i32::try_from(row.min(MOST)).unwrap_or(0) * ROW;
     let (from, height) = (element.scroll_top(), element.client_height() - ROW);

@@ -1,4 +1,4 @@
-//! Lets the clock of a failure run.
+//! Effects of what-if: runs the clock and scrolls to the current moment.
 
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
@@ -9,10 +9,10 @@ use crate::ui::whatif::state::{WhatIfMsg, begun};
 use crate::ui::whatif::view::NOW;
 use crate::ui::widgets::scroll::{page_scrolls, scroll_near};
 
-/// Milliseconds a tick: long enough to read what a moment says.
+/// The duration of a tick, slow enough to read each moment.
 const TICK: u32 = 300;
 
-/// Brings what begins into view beside the picture. Where the whole page scrolls, the picture would go.
+/// Scrolls the current moment into view, unless that would scroll the whole page and hide the diagram.
 #[hook]
 pub fn use_moment_in_view(app: &App) {
     let begun = app.state.whatif.as_ref().zip(app.state.course()).map(|(it, course)| begun(&course, it.at));
@@ -23,7 +23,7 @@ pub fn use_moment_in_view(app: &App) {
     });
 }
 
-/// Ticks while the reader wants it to.
+/// Sends ticks while the clock is running.
 #[hook]
 pub fn use_clock(app: &App) {
     let dispatcher = app.dispatcher.clone();

@@ -1,4 +1,4 @@
-//! A failure that is played through on the picture, with a clock. Pure.
+//! The state of what-if: the chosen failures and the simulation clock.
 
 use std::rc::Rc;
 
@@ -12,60 +12,57 @@ use crate::ui::state::view::View;
 use crate::whatif::failure::Failure;
 use crate::whatif::{Course, Fate, Moment};
 
-/// So many ticks of the clock lie between two moments, however long that takes in the cluster.
+/// Number of ticks between two moments, regardless of the simulated time between them.
 const TICKS: u32 = 16;
-/// The clock goes on for so long after the last moment.
+/// The simulated time that the clock covers after the last moment.
 const AFTER: u32 = 3_600;
 /// Number of objects that the diagram unfolds for a failure.
 const MAX_UNFOLDED: usize = 40;
 
-/// What fails, and where the clock stands.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct WhatIf {
-    /// What fails; nothing while the reader chooses.
+    /// The chosen failures; empty while the user is choosing.
     pub failures: Vec<Failure>,
-    /// The ticks since the failure.
+    /// Ticks since the failure.
     pub at: u32,
-    /// Whether the clock runs by itself.
+    /// Whether the clock is running.
     pub runs: bool,
-    /// How many moments the picture shows, and how.
+    /// The cached marks for the diagram.
     drawn: Option<Drawn>,
 }
 
-/// What the picture shows of a course.
+/// The diagram's marks after the first `begun` moments of a course.
 #[derive(Clone, Debug, PartialEq)]
 struct Drawn {
     course: Rc<Course>,
     begun: usize,
     marks: Rc<Marks>,
-    /// The first thing that failed.
+    /// The first object that failed.
     failed: Option<ObjectRef>,
 }
 
-/// What the reader does with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum WhatIfMsg {
-    /// Chooses what fails.
+    /// Enters what-if mode.
     Open,
-    /// That fails as well, or no longer does.
+    /// Adds or removes a failure.
     Toggle(Failure),
-    /// That alone fails.
+    /// Replaces all failures with this one.
     Only(Failure),
-    /// Turns the clock to a tick.
+    /// Sets the clock to a tick.
     To(u32),
-    /// Goes to the next moment, or back to the one before.
+    /// Goes to the next (`true`) or previous moment.
     Step(bool),
-    /// Lets the clock run, or stops it.
+    /// Starts or stops the clock.
     Run(bool),
-    /// A tick has passed.
     Tick,
-    /// The last thing that failed works again.
+    /// Removes the last failure.
     Undo,
-    /// Ends it.
+    /// Leaves what-if mode.
     End,
 }
 
-/// The times at which moments begin, and one after the last.
+/// The times in seconds at which moments begin, plus one after the last.
 fn stops(course: &Course) -> Vec<u32> {
     let mut stops: Vec<u32> = std::iter::once(0).chain(course.moments.iter().map(|it| it.from)).collect();
     stops.push(stops.iter().max().copied().unwrap_or_default() + AFTER);
@@ -74,12 +71,11 @@ fn stops(course: &Course) -> Vec<u32> {
     stops
 }
 
-/// The last tick.
 pub fn last_tick(course: &Course) -> u32 {
     u32::try_from(stops(course).len().saturating_sub(1)).unwrap_or_default() * TICKS
 }
 
-/// The seconds after the failure at a tick. Between two moments the clock runs as fast as it must.
+/// The seconds since the failure at a tick, interpolated between moments.
 pub fn seconds(course: &Course, tick: u32) -> u32 {
     let stops = stops(course);
     let at = (tick / TICKS) as usize;
@@ -100,7 +96,7 @@ pub fn begun(course: &Course, tick: u32) -> usize {
     course.moments.iter().take_while(|it| it.from <= now).count()
 }
 
-/// What has failed, then what users lose by it. A node stands for the pods that stop with it.
+/// The objects that failed, followed by those affected. A failed node represents the pods that stop with it.
 fn failed_objects(course: &Course) -> Vec<ObjectRef> {
     let touched = || course.moments.iter().flat_map(|it| &it.touched);
     let nodes = touched().filter(|(id, fate)| id.kind == Kind::Node && matches!(fate, Fate::Stopped | Fate::CutOff | Fate::Weaker));
@@ -113,7 +109,7 @@ fn failed_objects(course: &Course) -> Vec<ObjectRef> {
 }
 
 impl AppState {
-    /// What the diagram unfolds: what has failed, then what users lose by it. It is the same at every moment, so nothing moves.
+    /// The objects that the diagram unfolds. They are the same at every moment, so that the layout does not change.
     pub fn failed_objects(&self) -> Vec<ObjectRef> {
         self.course().map_or_else(Vec::new, |course| failed_objects(&course))
     }
@@ -124,13 +120,13 @@ impl AppState {
         course.moments.iter().flat_map(Moment::moves).map(|(pod, node)| (pod.clone(), node.name.clone())).collect()
     }
 
-    /// The course of what fails, once it has come.
+    /// The course of the chosen failures, once the worker has computed it.
     pub fn course(&self) -> Option<Rc<Course>> {
         let wanted = &self.whatif.as_ref()?.failures;
         self.told.course.as_ref().filter(|(of, _)| of == wanted).map(|(_, course)| course.clone())
     }
 
-    /// What the reader did with the failure.
+    /// Applies a what-if message.
     pub(crate) fn play(&mut self, msg: WhatIfMsg) {
         let course = self.course().unwrap_or_default();
         let last = last_tick(&course);
@@ -156,7 +152,7 @@ impl AppState {
                 it.at = if onwards { (at + TICKS).min(last) } else { it.at.saturating_sub(1) / TICKS * TICKS };
                 it.runs = false;
             }
-            // From the end it begins anew.
+            // Playing from the end restarts the clock.
             WhatIfMsg::Run(runs) => (it.at, it.runs) = (if runs && it.at >= last { 0 } else { it.at }, runs),
             WhatIfMsg::Tick => {
                 it.at = (it.at + 1).min(last);
@@ -164,20 +160,20 @@ impl AppState {
             }
         }
         self.whatif = Some(it);
-        // It is played in a picture.
+        // What-if needs a diagram of the cluster.
         if matches!(self.view, View::Fault | View::Lesson | View::Table | View::Timeline) {
             self.view = View::Architecture;
         }
     }
 
-    /// Plays what an address names; the clock goes on where that is the same.
+    /// Applies the failures from a URL. The clock is reset only if they differ from the current ones.
     pub(crate) fn follow_failures(&mut self, failures: Option<Vec<Failure>>) {
         if self.whatif.as_ref().map(|it| &it.failures) != failures.as_ref() {
             self.whatif = failures.map(|failures| WhatIf { failures, ..WhatIf::default() });
         }
     }
 
-    /// Draws anew what the picture shows of the course, if another moment has begun.
+    /// Recomputes the diagram's marks if the course or the current moment has changed.
     pub(crate) fn draw_course(&mut self) {
         let course = self.course();
         let Some(it) = &mut self.whatif else { return };
@@ -199,7 +195,7 @@ impl AppState {
         it.drawn = Some(Drawn { marks: Rc::new(Marks::of_fates(fates)), failed, begun, course });
     }
 
-    /// What the picture marks, and what failed first.
+    /// The diagram's marks, and the first object that failed.
     pub fn fates(&self) -> Option<(Rc<Marks>, Option<ObjectRef>)> {
         let drawn = self.whatif.as_ref()?.drawn.as_ref()?;
         Some((drawn.marks.clone(), drawn.failed.clone()))

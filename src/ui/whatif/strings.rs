@@ -1,64 +1,40 @@
-//! Words of a failure that is played through.
+//! User-facing text of what-if.
 
 use crate::base::i18n::{Phrase, Text};
 use crate::whatif::failure::What;
 use crate::{phrase, text};
 
-/// The panel, and the way to it.
 pub const HEADING: Text = text!("What if something fails?", "如果发生故障？");
-/// Beside a part that was chosen.
 pub const THIS: Text = text!("What if this fails?", "如果它发生故障？");
-/// Above what would take something down.
 pub const WEAK: Text = text!("Single points of failure", "单点故障");
-/// Where there are none.
 pub const NONE: Text =
     text!("Based on this text, no single failure takes down a workload.", "就文本所示，没有任何单点故障会使工作负载不可用。");
-/// Above the nodes.
 pub const CHOOSE: Text = text!("Choose what fails", "选择故障对象");
-/// Names the choice between a power failure and a drain.
 pub const NODE_ACTION: Text = text!("What happens to the node", "对节点的操作");
-/// Above the parts of the control plane and the DNS.
 pub const OR_STOP: Text = text!("Or stop a component", "或停止一个组件");
-/// Returns to the diagnosis.
 #[doc(hidden)]
 pub const LEAVE: Text = text!("Exit what-if", "退出假设");
-/// How to choose anything else.
 pub const CHOOSE_MORE: Text = text!("For other failures, select a part in the diagram.", "要模拟其他故障，请在图中选择一个部分。");
-/// Beside the views.
 pub const TAB: Text = text!("What if?", "假设故障");
-/// The last thing that failed works again.
 pub const UNDO: Text = text!("Undo", "撤销");
-/// Leads to the panel.
 pub const TRY: Text = text!("Simulate a failure", "模拟故障");
-/// Ends it.
 #[doc(hidden)]
 pub const END: Text = text!("Close", "关闭");
-/// Lets the clock run.
 pub const RUN: Text = text!("Play", "播放");
-/// Stops it.
 pub const PAUSE: Text = text!("Pause", "暂停");
-/// To the moment before.
 pub const BACK: Text = text!("Previous step", "上一步");
-/// To the next moment.
 pub const NEXT: Text = text!("Next step", "下一步");
-/// The clock.
 pub const CLOCK: Text = text!("Time since failure", "故障后的时间");
-/// What happens when.
 pub const MOMENTS: Text = text!("What happens", "会发生什么");
-/// What somebody must do.
 pub const ACT: Text = text!("Action needed", "需要处理");
-/// Below a moment at which pods move.
 #[cfg(feature = "web")]
 pub(crate) const PLACEMENT: Text =
     text!("The scheduler chooses the nodes. The diagram shows one possible placement.", "实际节点由调度器决定。图中只是一种可能的分布。");
-/// What still works.
 pub const WORKS: Text = text!("Still works", "仍然正常");
-/// What is assumed.
 pub const ASSUMED: Text = text!("Assumptions", "假设");
-/// Above the commands that would show it.
 pub const ASK: Text = text!("To find out, run", "以下命令可以显示");
 
-/// What there is but one of, in a word or two.
+/// The short name of a component that can fail.
 pub const fn part(what: What) -> Text {
     match what {
         What::Balancer => text!("API address", "API 访问地址"),
@@ -68,7 +44,7 @@ pub const fn part(what: What) -> Text {
     }
 }
 
-/// What is done to it.
+/// The label of the button for a failure.
 pub const fn act(what: What) -> Text {
     match what {
         What::Power | What::Zone => text!("Power off", "断电"),

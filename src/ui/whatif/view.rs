@@ -1,4 +1,4 @@
-//! A failure played through: the clock, what happens when, what still works. The picture beside it shows what is hit.
+//! The what-if column: the clock, the sequence of events, and what still works.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -18,19 +18,19 @@ use crate::ui::widgets::prose::prose;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::{Course, Moment, clock};
 
-/// So many nodes are offered by name; in a larger cluster the picture is the way.
+/// Maximum number of nodes offered by name. The others can be selected in the diagram.
 const NODES: usize = 12;
-/// So many single points of failure are listed.
+/// Maximum number of single points of failure listed.
 const POINTS: usize = 8;
 
 fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
     app.on(Msg::WhatIf(msg))
 }
 
-/// Of the newest moment, by which it comes into view.
+/// The id of the current moment's element.
 pub const NOW: &str = "whatif-now";
 
-/// The whole mode in the place of the findings: the outcome, the clock and what can fail.
+/// The column, which replaces the findings: the outcome, the clock and the choice of failures.
 pub fn whatif(app: &App, it: &WhatIf) -> Html {
     let course = app.state.course();
     let chooses = it.failures.is_empty();
@@ -83,7 +83,7 @@ fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
                         moment(app, course, it, Phase::of(at < now, it, newest), (first == Some(at)).then_some(NOW))
                     }) }
                 </ol>
-                // Those who do not see the list light up hear what begins.
+                // Announce the current moment to screen readers.
                 <p class="sr-only" role="status">{ for course.moments.iter().take(now).filter(|it| it.from == newest).map(|it| html! { <>{ app.p(&it.what) }{ " " }</> }) }</p>
                 { list(app, words::WORKS, &course.works) }
                 { list(app, words::ASSUMED, &course.assumptions) }
@@ -94,7 +94,7 @@ fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
     }
 }
 
-/// Where a moment stands against the clock.
+/// A moment's position relative to the clock.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
     Past,
@@ -112,7 +112,7 @@ impl Phase {
     }
 }
 
-/// One moment, with its rule. All is there from the start, so that nothing moves while the clock runs.
+/// One moment, with its rule. Later moments are rendered too, so that nothing moves while the clock runs.
 fn moment(app: &App, course: &Course, it: &Moment, phase: Phase, id: Option<&'static str>) -> Html {
     let (new, acts) = (phase == Phase::New, !it.act.en.is_empty());
     let moves_pods = it.moves().next().is_some();
@@ -128,7 +128,7 @@ fn moment(app: &App, course: &Course, it: &Moment, phase: Phase, id: Option<&'st
     }
 }
 
-/// Whose page it is: `kubernetes.io`.
+/// The host of a URL, such as `kubernetes.io`.
 fn source(url: &str) -> String {
     url.split('/').nth(2).unwrap_or(url).to_owned()
 }
@@ -145,7 +145,7 @@ struct FailureListProps {
     app: App,
 }
 
-/// What can fail by name: a node, by a power failure or a drain, or a component.
+/// The buttons that choose a failure: a node (powered off or drained) or a component.
 #[component]
 fn FailureList(props: &FailureListProps) -> Html {
     let app = &props.app;
@@ -193,7 +193,7 @@ fn toggle(app: &App, chosen: &[Failure], failure: Failure, name: AttrValue) -> H
     html! { <button type="button" class="button" aria-pressed={off.to_string()} onclick={send(app, WhatIfMsg::Toggle(failure))}>{ name }</button> }
 }
 
-/// What can happen to the part that is selected in the picture.
+/// The possible failures of the selected part.
 fn selected_part(app: &App, it: &WhatIf) -> Html {
     let all = app.state.selected.as_ref().map(Failure::of_part).unwrap_or_default();
     let Some(first) = all.first() else { return Html::default() };
@@ -206,7 +206,7 @@ fn selected_part(app: &App, it: &WhatIf) -> Html {
     }
 }
 
-/// What would take something down, the worst first.
+/// The single points of failure, worst first.
 fn weak(app: &App, most: usize) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let points = &analysis.brief.weak;
@@ -226,7 +226,7 @@ fn weak(app: &App, most: usize) -> Html {
     }
 }
 
-/// Beside the findings: the worst of it, which asks for nothing.
+/// The worst single points of failure, folded, for the findings column.
 pub fn weak_points(app: &App) -> Html {
     let any = app.state.analysis.as_ref().is_some_and(|it| !it.brief.empty);
     if !any {
@@ -241,7 +241,7 @@ pub fn weak_points(app: &App) -> Html {
     }
 }
 
-/// Beside a part that was chosen: what can happen to it.
+/// The inspector's buttons that simulate a failure of a part.
 pub fn what_can_happen(app: &App, part: &PartId) -> Html {
     let all = Failure::of_part(part);
     if all.is_empty() {
@@ -259,7 +259,7 @@ pub fn what_can_happen(app: &App, part: &PartId) -> Html {
     }
 }
 
-/// Enters the mode from a menu, or leaves it.
+/// The menu item that enters or leaves what-if mode.
 pub fn way_in(app: &App) -> Html {
     let open = app.state.whatif.is_some();
     let msg = if open { WhatIfMsg::End } else { WhatIfMsg::Open };

@@ -1,4 +1,4 @@
-//! Copies text, and says for a moment that it did.
+//! Copies text to the clipboard and briefly confirms it.
 
 use std::rc::Rc;
 
@@ -21,11 +21,11 @@ pub fn copies(app: &App, text: Rc<str>) -> Callback<MouseEvent> {
     })
 }
 
-/// Copies the text; `name` stands for it while the page says so.
+/// Copies the text. `name` identifies the button that then shows "Copied".
 pub fn copy(app: &App, text: &str, name: Rc<str>) {
     let Some(window) = web_sys::window() else { return };
     let clipboard = window.navigator().clipboard();
-    // Pages from plain http have none; the text can still be selected.
+    // Pages served over plain HTTP have no clipboard API. The text can still be selected.
     if clipboard.is_undefined() {
         return;
     }

@@ -15,7 +15,7 @@ use crate::ui::widgets::prose::prose;
 
 /// One command.
 pub fn command_line(app: &App, command: &str) -> Html {
-    // What is copied is what is read: a terminal must not get more.
+    // Copy exactly what is displayed, so that no invisible character reaches a terminal.
     let command = reveal_for_page(command);
     let command = command.as_str();
     let copied = app.state.copied.as_deref() == Some(command);
@@ -32,7 +32,7 @@ pub fn command_line(app: &App, command: &str) -> Html {
     }
 }
 
-/// Commands with what they tell and where to run them; the place is said once for those that share it.
+/// Commands with their purpose. Consecutive commands that run in the same place share a heading.
 pub fn steps(app: &App, steps: &[Step]) -> Html {
     let mut place = None;
     let items = steps.iter().map(|step| {

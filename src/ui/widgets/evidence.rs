@@ -1,4 +1,4 @@
-//! Lines of the user's own text that prove something; a click shows them where they stand.
+//! Evidence: quoted lines of the input. Clicking one opens the drawer at that line.
 
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ use crate::ui::state::msg::Msg;
 /// A longer line is shortened around its decisive words.
 const MAX_QUOTE_BYTES: usize = 260;
 
-/// The number of its first line, and that line once it has come.
+/// The number of the evidence's first line, and its text once fetched.
 fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
     let span = evidence.span;
     let first = app.state.analysis.as_ref().and_then(|analysis| analysis.lines_of(span)).map_or(1, |(first, _)| first);
@@ -24,7 +24,7 @@ fn first_line<'a>(app: &'a App, evidence: &Evidence) -> (u32, Option<&'a str>) {
     (first, app.state.lines.get(span.source.0, first).map(|it| &**it))
 }
 
-/// One line with its number, and what it shows below it where `with_note`.
+/// One line with its number and, if `with_note` is set, the note below it.
 pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
     let (first, text) = first_line(app, evidence);
     let text = text.map_or_else(|| html! { { app.t(sources::LOADING) } }, |text| marked(&shorten_quote(text.trim(), MAX_QUOTE_BYTES)));
@@ -41,7 +41,7 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
     }
 }
 
-/// The most telling of these lines as a plain quote, with what it shows.
+/// The most informative of these lines as a plain quote, with its note.
 pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
     let Some(evidence) = evidence.iter().find(|it| tells(app, it)).or_else(|| evidence.first()) else { return Html::default() };
     let note = app.p(&evidence.note);
@@ -59,29 +59,29 @@ pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
     }
 }
 
-/// A shorter line is one field of an object.
+/// A shorter line is probably a single field of an object.
 const SHORT: usize = 40;
 
-/// A row of more columns comes from `-o wide`.
+/// A row with more columns than this comes from `-o wide`.
 const WIDE: usize = 8;
 
-/// The line by itself, as a class sees it.
+/// The line without its number, for a class.
 pub fn quoted(app: &App, evidence: &Evidence) -> Html {
     let (_, Some(text)) = first_line(app, evidence) else { return Html::default() };
-    // The head of a list or of a command shows that something is not in it: what that is stands in the note.
+    // A table header or a bare command proves only that something is absent, which the note says.
     if text.starts_with("NAME") || !text.trim().contains([' ', '=']) {
         return html! { <p class="quoted">{ app.p(&evidence.note) }</p> };
     }
-    // `Restart Count: 31` does not say whose.
+    // `Restart Count: 31` does not name its container, but the note does.
     let whose = app.p(&evidence.note);
     let alone = text.len() < SHORT && !text.contains(&*whose);
-    // Of a wide row, what `-o wide` adds has no room.
+    // There is no room for the extra columns of `-o wide`.
     let cells = cells(text);
     let told = if cells.len() > WIDE { cells.get(..6).unwrap_or_default().join("  ") } else { text.trim().to_owned() };
     html! { <code class="quoted">if alone { <span class="soft">{ whose }{ app.t(page::COLON) }</span> }{ marked(&told) }</code> }
 }
 
-/// A line with the words marked that prove something.
+/// A line with its decisive words highlighted.
 fn marked(line: &str) -> Html {
     pieces(line)
         .into_iter()
@@ -95,14 +95,14 @@ fn marked(line: &str) -> Html {
         .collect()
 }
 
-/// Whether a line that has come holds words that prove something.
+/// Whether the line has been fetched and contains words to highlight.
 fn tells(app: &App, evidence: &Evidence) -> bool {
     app.state.lines.get(evidence.span.source.0, evidence.span.line).is_some_and(|it| !highlights(it).is_empty())
 }
 
-/// The first `shown` lines, and the others behind a fold; `with_notes` says below each what it shows.
+/// The first `shown` lines, with the rest in a fold. `with_notes` adds the note below each.
 pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes: bool) -> Html {
-    // Of several the one in sight is one that says so itself.
+    // If all lines with highlights would be folded away, move the first one to the top.
     let mut evidence = evidence.to_vec();
     if let Some(at) = evidence.iter().position(|it| tells(app, it)).filter(|at| *at >= shown) {
         evidence.get_mut(..=at).unwrap_or_default().rotate_right(1);

@@ -1,4 +1,4 @@
-//! The flags of a command, each unfolding to what it means; the notable ones first.
+//! The flags of a component, each of which unfolds to its meaning.
 
 use yew::prelude::*;
 
@@ -11,7 +11,6 @@ use crate::ui::shell::strings as page;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
 
-/// The list.
 pub fn flags(app: &App, flags: &[FlagNote]) -> Html {
     html! {
         <section class="flags">

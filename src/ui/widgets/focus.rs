@@ -1,4 +1,4 @@
-//! Moves the keyboard's focus.
+//! Manages the keyboard focus.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -9,15 +9,15 @@ use crate::ui::shell::document::element;
 use crate::ui::state::Overlay;
 use crate::ui::widgets::modal;
 
-/// To the element of that id, if there is one that takes it.
+/// Focuses the element with this id, if there is one.
 pub fn focus(id: &str) {
     if let Some(element) = element(id).and_then(|it| it.dyn_into::<HtmlElement>().ok()) {
-        // An element that cannot take the focus leaves it where it is.
+        // If the element is not focusable, the focus stays where it is.
         let _ = element.focus();
     }
 }
 
-/// Gives the focus to a layer that opens, and back to where it was when that closes.
+/// Focuses a dialog when it opens, and restores the focus when it closes.
 #[hook]
 pub fn use_layer_focus(layer: Option<Overlay>) {
     use_effect_with(layer, |layer| {
@@ -41,7 +41,7 @@ pub fn use_inspector_focus(open: bool) {
             let _ = close.focus();
         }
         move || {
-            // Whoever has moved on to the picture stays there.
+            // Do not take the focus back if the user has moved it elsewhere.
             if let Some(before) = before.filter(|_| focused().is_none_or(|it| it.tag_name() == "BODY")) {
                 let _ = before.focus();
             }
@@ -58,7 +58,7 @@ fn focused() -> Option<HtmlElement> {
     web_sys::window()?.document()?.active_element()?.dyn_into().ok()
 }
 
-/// Leads to the heading of an entry that opens: whoever followed a link reads on there.
+/// Focuses the heading of a reference entry when it opens.
 #[hook]
 pub fn use_entry_focus(entry: Option<String>) {
     use_effect_with(entry, |entry| {

@@ -1,4 +1,4 @@
-//! A link to copy: its length, where it arrives whole, and a QR code.
+//! A link to copy, with its length, the channels that it fits, and a QR code.
 
 use std::rc::Rc;
 
@@ -16,15 +16,15 @@ use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
 
-/// A QR code of more characters has squares too small for the camera of a phone.
+/// A longer QR code is too dense for a phone camera.
 const MOST_QR: usize = 1_200;
-/// The shortest limit among mail programs: classic Outlook cuts links there.
+/// The lowest limit among email clients: classic Outlook truncates longer links.
 const MOST_MAIL: usize = 2_000;
 
-/// An address, and whether others can open it.
+/// A link, and whether it is a full URL that others can open.
 pub type Address = (Rc<str>, bool);
 
-/// The whole address, or what stands behind its `#` where the page has none that others could open.
+/// The full URL of a route, or only its fragment if the page is not served over HTTP.
 pub fn whole(route: &Route) -> Address {
     let fragment = route.fragment();
     let here = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
@@ -32,7 +32,7 @@ pub fn whole(route: &Route) -> Address {
     if base.starts_with("http") { (format!("{base}{fragment}").into(), true) } else { (fragment.into(), false) }
 }
 
-/// The field; `without` is said where the page has no address, `detail` of what the link carries.
+/// The link field. `without` is shown if the link is only a fragment, and `detail` describes what the link contains.
 pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Text, detail: Html) -> Html {
     let length = address.len();
     if length > MOST {
@@ -75,7 +75,7 @@ pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Te
     }
 }
 
-/// Whether the link arrives whole somewhere.
+/// A tag that says whether the link fits a channel.
 fn place(app: &App, name: Text, fits: bool) -> Html {
     let (class, glyph, word) = if fits { ("tag is-ok", Glyph::Ok, share::FITS) } else { ("tag is-look", Glyph::Look, share::TOO_LONG) };
     html! { <span {class}>{ icon(glyph) }{ app.t(name) }{ app.t(page::COLON) }{ app.t(word) }</span> }

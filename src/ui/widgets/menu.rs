@@ -9,26 +9,25 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::document::element;
 use crate::ui::widgets::focus::focus;
 
-/// Properties of [`Menu`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct MenuProps {
-    /// Its id, and one of its classes. The button that opens it has this id with `-open` behind it.
+    /// The menu's id, also used as a CSS class. Its button has the id `<id>-open`.
     pub id: &'static str,
-    /// The icon of that button.
+    /// The icon of the button.
     pub glyph: Glyph,
-    /// Its name.
+    /// The label of the button.
     pub label: AttrValue,
     /// The items. A button or a link closes the menu, unless it is within an element of the class `keeps-menu`.
     pub children: Html,
 }
 
-/// The button and its items. Escape, a choice, and a click or the focus elsewhere close it.
+/// The button and its items. It closes on Escape, on a choice, and on a click or focus elsewhere.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let id = props.id;
     use_effect_with(id, move |_| {
         let listeners = web_sys::window().map(|window| {
-            // In the capture phase: Escape closes the menu alone, and the diagram cannot keep a click to itself.
+            // Use the capture phase, so that Escape closes only the menu and the diagram cannot swallow a click.
             let escape = EventListener::new_with_options(&window, "keydown", EventListenerOptions::run_in_capture_phase(), move |event| {
                 if event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape") && opened(id).is_some() {
                     event.stop_propagation();
@@ -56,13 +55,12 @@ pub fn Menu(props: &MenuProps) -> Html {
             <summary id={opener(id)} class="button is-quiet" title={props.label.clone()}>
                 { icon(props.glyph) }<span class="label">{ props.label.clone() }</span>{ icon(Glyph::Down) }
             </summary>
-            // It takes the focus of a click that a browser gives to no button.
+            // Some browsers do not focus a clicked button, so the panel takes the focus instead.
             <div class="menu-panel" tabindex="-1" {onclick}>{ props.children.clone() }</div>
         </details>
     }
 }
 
-/// An item of a menu.
 pub fn item(glyph: Glyph, label: &'static str, onclick: Callback<MouseEvent>) -> Html {
     html! { <button type="button" class="menu-item" {onclick}>{ icon(glyph) }{ label }</button> }
 }
@@ -75,7 +73,7 @@ fn opened(id: &str) -> Option<Element> {
     element(id).filter(|it| it.has_attribute("open"))
 }
 
-/// Closes the menu with the focus on its button, where a dialog that an item opens will give it back.
+/// Closes the menu and focuses its button, so that a dialog opened by an item returns the focus there.
 fn leave(id: &str) {
     focus(&opener(id));
     close_unless_within(id, None);
@@ -84,7 +82,7 @@ fn leave(id: &str) {
 fn close_unless_within(id: &str, target: Option<EventTarget>) {
     let target = target.and_then(|it| it.dyn_into::<Node>().ok());
     if let Some(menu) = opened(id).filter(|it| !it.contains(target.as_ref())) {
-        // Only the browser opens it: nothing is drawn anew for that.
+        // The browser owns the `open` attribute, so no render is needed.
         let _ = menu.remove_attribute("open");
     }
 }

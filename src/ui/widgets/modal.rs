@@ -1,4 +1,4 @@
-//! A layer on top of the page. It takes the focus and gives it back.
+//! A modal dialog.
 
 use yew::prelude::*;
 
@@ -8,10 +8,10 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;
 
-/// Its id, by which it takes the focus.
+/// The id of the dialog element.
 pub const ID: &str = "modal";
 
-/// The layer; a click beside it or Esc closes it. `key` tells one layer from another.
+/// The dialog, which Esc or a click outside closes. `key` distinguishes one dialog from another.
 pub fn modal(app: &App, key: &'static str, title: Text, content: Html) -> Html {
     let title = app.t(title);
     let close = app.on(Msg::Overlay(None));

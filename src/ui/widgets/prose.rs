@@ -1,4 +1,4 @@
-//! Sentences with names in them: what stands between backticks is set as code, and terms lead to their entries.
+//! Renders sentences: text between backticks becomes code, and known terms link to the reference.
 
 use std::cell::RefCell;
 
@@ -6,15 +6,15 @@ use yew::prelude::*;
 
 use crate::explain::reference::terms;
 
-/// Entries that a text has linked already, or is about.
+/// The reference entries that a text is about or has already linked.
 pub type Seen = RefCell<Vec<&'static str>>;
 
-/// The sentence. A backtick without its partner stays as it is.
+/// Renders a sentence. If its backticks are unbalanced, it is rendered verbatim.
 pub fn prose(sentence: &str) -> Html {
     set(sentence, |piece| html! { { piece.to_owned() } })
 }
 
-/// The same with links. Not for what is a button itself.
+/// Like [`prose`], with links to the reference. Do not use it inside a button.
 pub fn linked(sentence: &str, seen: &Seen) -> Html {
     set(sentence, |piece| {
         let pieces = terms::linked(piece, &mut seen.borrow_mut()).into_iter();
@@ -22,7 +22,7 @@ pub fn linked(sentence: &str, seen: &Seen) -> Html {
     })
 }
 
-/// A link to an entry.
+/// A link to a reference entry.
 pub fn link(id: &str, text: &str) -> Html {
     html! { <a href={["#ref=", id].concat()}>{ text.to_owned() }</a> }
 }

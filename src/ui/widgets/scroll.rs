@@ -1,4 +1,4 @@
-//! Brings into view what the reader was led to.
+//! Scrolls elements into view.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::ui::shell::document::element;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 
-/// The incident that is walked through, when it is chosen or its column appears.
+/// Scrolls to the chosen incident when it changes or its column appears.
 #[hook]
 pub fn use_incident_in_view(state: &AppState) {
     let chosen = state.incident.filter(|_| state.tracing && state.view == View::Architecture && state.analysis.is_some());
@@ -18,7 +18,7 @@ pub fn use_incident_in_view(state: &AppState) {
     });
 }
 
-/// By as little as it takes: what is in view stays where it is.
+/// Scrolls as little as needed to show the element with this id.
 pub fn scroll_near(id: &str) {
     if let Some(element) = element(id) {
         let options = web_sys::ScrollIntoViewOptions::new();
@@ -27,7 +27,7 @@ pub fn scroll_near(id: &str) {
     }
 }
 
-/// Whether the page is higher than its window.
+/// Whether the page is taller than the window.
 pub fn page_scrolls() -> bool {
     let root = web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element());
     root.is_some_and(|root| root.scroll_height() > root.client_height() + 1)

@@ -1,4 +1,4 @@
-//! Severity and confidence: always icon, word and colour together.
+//! Severity and confidence, always shown by text as well as by colour.
 
 use yew::prelude::*;
 
@@ -8,7 +8,6 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;
 
-/// The word of a severity.
 pub const fn severity_text(severity: Severity) -> Text {
     match severity {
         Severity::Critical => incidents::CRITICAL,
@@ -17,7 +16,6 @@ pub const fn severity_text(severity: Severity) -> Text {
     }
 }
 
-/// The class that colours a severity.
 pub const fn severity_class(severity: Severity) -> &'static str {
     match severity {
         Severity::Critical => "is-broken",
@@ -26,7 +24,6 @@ pub const fn severity_class(severity: Severity) -> &'static str {
     }
 }
 
-/// The word of a confidence.
 pub const fn confidence_text(confidence: Confidence) -> Text {
     match confidence {
         Confidence::Certain => incidents::CERTAIN,
@@ -35,7 +32,7 @@ pub const fn confidence_text(confidence: Confidence) -> Text {
     }
 }
 
-/// The icon of a severity, with its word for those who do not see it.
+/// The icon of a severity, with its name for screen readers.
 pub fn severity_mark(app: &App, severity: Severity) -> Html {
     html! {
         <span class={classes!("severity", severity_class(severity))}>
@@ -45,7 +42,6 @@ pub fn severity_mark(app: &App, severity: Severity) -> Html {
     }
 }
 
-/// How surely something is so, in a word.
 pub fn confidence_tag(app: &App, confidence: Confidence) -> Html {
     html! { <span class="tag">{ app.t(confidence_text(confidence)) }</span> }
 }

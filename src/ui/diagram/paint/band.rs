@@ -38,7 +38,7 @@ pub(super) fn band(part: &Part, lang: Lang) -> Html {
     html! { <>{ rect("dg-area", part.rect, 12.0) }{ heading }{ for part.cells.iter().map(cells) }</> }
 }
 
-/// Two lines, each of a label and a value: what the reference asks for, and what is there.
+/// Two lines, each with a label and a value: what the reference expects, and what exists.
 pub(super) fn callout(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let texts: Vec<String> = part.captions.iter().map(|it| caption_text(it, lang)).collect();

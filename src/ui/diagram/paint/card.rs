@@ -1,4 +1,4 @@
-//! A component's card: sign, name, and what its row tells.
+//! Paints a component's card: status icon, name and details.
 
 use yew::{Html, html};
 
@@ -13,14 +13,13 @@ use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{rect, text, text_to};
 use crate::ui::diagram::paint::tile::cells;
 
-/// Paints a card.
 pub fn card(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let details: Vec<&Caption> = part.captions.iter().skip(1).filter(|it| **it != Caption::PlacedByCounting).collect();
     let low = r.h <= LOW + 0.5;
     let title = part.captions.first().map(|it| truncate(&caption_text(it, lang), SHOWN_CHARS)).unwrap_or_default();
     let middle = r.y + r.h / 2.0;
-    // Squares stand below the words.
+    // Squares go below the text.
     let centred = part.cells.is_none() && (low || details.is_empty());
     let title_y = if centred { middle + 4.5 } else { r.y + 23.0 };
     let icon_y = if centred { middle } else { r.y + 18.5 };
@@ -43,7 +42,7 @@ pub fn card(part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// A name of the user's own keeps the face of the terminal.
+/// Names from the user's cluster are set in monospace.
 fn title_class(part: &Part) -> &'static str {
     match part.captions.first() {
         Some(Caption::Name(_)) => "dg-title dg-mono",
@@ -51,7 +50,7 @@ fn title_class(part: &Part) -> &'static str {
     }
 }
 
-/// Details at the right end of a low card; restarts as a sign and a number.
+/// The details at the right end of a low card. Restarts are shown as an icon and a number.
 fn beside(details: &[&Caption], x: f32, y: f32, lang: Lang) -> Html {
     match details {
         [only @ Caption::Restarts(count, _)] => html! {

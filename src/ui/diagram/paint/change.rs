@@ -1,4 +1,4 @@
-//! The mark of a comparison, on the edge of a part.
+//! Paints the badge of a comparison or a what-if on the edge of a part.
 
 use yew::{Html, html};
 
@@ -13,11 +13,11 @@ use crate::ui::diagram::paint::svg::{rect, text_at};
 const SIZE: f32 = 12.6;
 const HEIGHT: f32 = 17.0;
 
-/// Paints it, over the right corner.
+/// Paints the badge at the part's right corner.
 pub fn mark(part: &Part, mark: &Mark, lang: Lang) -> Html {
     let words = mark.label(lang);
     let w = ems(&words) * SIZE + 16.0;
-    // Chips are close to each other, so their marks lie inside the upper edge.
+    // Chips are close together, so their badges sit just inside the top edge.
     let edge = match part.shape {
         Shape::Chip | Shape::Band => part.rect.y + 1.0,
         _ if mark.low => part.rect.bottom(),

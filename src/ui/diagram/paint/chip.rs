@@ -36,7 +36,7 @@ pub(super) fn chip(part: &Part, lang: Lang) -> Html {
     let (class, size) = if is_note { ("dg-detail", SMALL) } else { ("dg-title", BOLD) };
     let title = if is_note { fit(&title, right - r.x - INDENT, size) } else { fit_name(&title, right - r.x - INDENT, size) };
     let detail = if has_two_lines {
-        // A detail that needs the room begins below the icon.
+        // A long detail starts below the icon to gain space.
         let x = r.x + if details.first().is_some_and(|it| ems(it) * SMALL > r.w - INDENT - 6.0) { 9.0 } else { INDENT };
         let room = r.right() - x - 6.0;
         let words = fitting(&details, room).unwrap_or_else(|| fit(details.first().map_or("", String::as_str), room, SMALL));
@@ -69,17 +69,17 @@ pub(super) fn chip(part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// As many whole details as fit, from the first on.
+/// Joins as many leading details as fit into `room`.
 pub(super) fn fitting(details: &[String], room: f32) -> Option<String> {
     (1..=details.len()).rev().filter_map(|count| Some(details.get(..count)?.join(" · "))).find(|it| ems(it) * SMALL <= room)
 }
 
-/// A text cut at its end, for `room` pixels and an em of `size` pixels.
+/// Truncates a text to `room` pixels, at an em of `size` pixels.
 pub(super) fn fit(text: &str, room: f32, size: f32) -> String {
     if ems(text) * size <= room { text.to_owned() } else { truncate_to_width(text, room / size - 0.4) }
 }
 
-/// A name cut in its middle, because generated names differ at their ends. Host names and names of several words are cut at the end.
+/// Shortens a name in the middle, because generated names differ at the end. Host names and names with spaces are cut at the end.
 pub(super) fn fit_name(name: &str, room: f32, size: f32) -> String {
     let fits = |it: &str| ems(it) * size <= room;
     if let Some(whole) = [Some(name), name.strip_prefix("kube-")].into_iter().flatten().find(|it| fits(it)) {

@@ -1,4 +1,4 @@
-//! Lines between parts: rounded corners, an arrow at the end, a cross where one is broken.
+//! Paints edges: rounded corners, an arrowhead, and a cross on a broken edge.
 
 use yew::{Html, classes, html};
 
@@ -13,7 +13,7 @@ use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 
 const CORNER: f32 = 10.0;
 
-/// Paints a line; `emphasis` is a class for one that is pointed at or dimmed.
+/// Paints an edge. `emphasis` is an extra CSS class for a highlighted or dimmed one.
 pub fn edge(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> Html {
     let joins_ring = edge.to == PartId::Quorum;
     let end = edge.points.last().copied().unwrap_or_default();
@@ -29,7 +29,7 @@ pub fn edge(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> H
             // A fitted diagram has a part for each label.
             if let Some(label) = edge.label.as_ref().filter(|_| !scene.is_fitted()) {
                 { match edge.points.as_slice() {
-                    // A line that goes across has its words above its end.
+                    // An edge that ends horizontally has its label above the end.
                     [from, .., before, _] if (from.y - before.y).abs() > 0.1 && (before.y - end.y).abs() < 0.1 => ending(label, end, lang),
                     [from, _] if (from.y - end.y).abs() < 0.1 => ending(label, end, lang),
                     points => worded(label, middle(points), lang),
@@ -39,7 +39,7 @@ pub fn edge(scene: &Scene, edge: &Edge, emphasis: &'static str, lang: Lang) -> H
     }
 }
 
-/// The corners as a path with round turns, up to just before the arrow's tip.
+/// A path through the points, with rounded corners.
 fn route(points: &[Point]) -> String {
     let step = |(i, at): (usize, &Point)| {
         let before = i.checked_sub(1).and_then(|j| points.get(j));
@@ -55,7 +55,7 @@ fn route(points: &[Point]) -> String {
     points.iter().enumerate().map(step).collect()
 }
 
-/// The point where a turn begins: `CORNER` from `at`, or half way.
+/// The point where a rounded corner starts: `CORNER` from `at`, but at most halfway to `other`.
 fn toward(at: Point, other: Point) -> Point {
     let length = ((other.x - at.x).abs() + (other.y - at.y).abs()).max(0.01);
     let part = CORNER.min(length / 2.0) / length;
@@ -72,7 +72,7 @@ fn arrow(points: &[Point], end: Point) -> String {
     }
 }
 
-/// The middle of the longest upright stretch, else of the first.
+/// The midpoint of the longest vertical segment, or of the first segment if none is vertical.
 fn middle(points: &[Point]) -> Point {
     let upright = |pair: &&[Point]| matches!(pair, [a, b] if (a.x - b.x).abs() < 0.1);
     let length = |pair: &&[Point]| if let [a, b] = pair { (b.y - a.y).abs() } else { 0.0 };
@@ -83,7 +83,7 @@ fn middle(points: &[Point]) -> Point {
     }
 }
 
-/// The middle of the longest stretch.
+/// The midpoint of the longest segment.
 fn longest_middle(points: &[Point]) -> Point {
     let length = |(a, b): &(&Point, &Point)| (a.x - b.x).abs() + (a.y - b.y).abs();
     let longest = points.iter().zip(points.iter().skip(1)).max_by(|a, b| length(a).total_cmp(&length(b)));

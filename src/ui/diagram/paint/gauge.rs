@@ -1,4 +1,4 @@
-//! The etcd ring: a loop that every member hangs on, its majority, and what may still fail.
+//! Paints the etcd ring: its members, the quorum, and how many more members may fail.
 
 use yew::{Html, html};
 
@@ -14,20 +14,20 @@ use crate::ui::diagram::paint::svg::{circle, n, path, rect, text};
 
 const SEGMENT: f32 = 28.0;
 const SEGMENT_GAP: f32 = 8.0;
-/// Up to this height, the words are on one line.
+/// Up to this height, the text is on one line.
 const ONE_LINE: f32 = 44.0;
 
-/// What is known of a member.
+/// The state of an etcd member.
 #[derive(Clone, Copy, PartialEq)]
 enum Member {
     Lives,
-    /// Its node is silent: what is printed of it may be long past.
+    /// Its node has stopped reporting, so its status may be stale.
     Unheard,
     Gone,
 }
 
 impl Member {
-    /// The classes of its bead and of the mark in it.
+    /// The CSS classes of its bead and of the symbol in the bead.
     fn classes(self) -> (&'static str, &'static str) {
         match self {
             Self::Lives => ("dg-bead", "dg-bead-mark"),
@@ -37,7 +37,7 @@ impl Member {
     }
 }
 
-/// Paints the ring of `(members, alive, needed)`.
+/// Paints the ring. `counts` is `(members, alive, needed)`.
 pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) -> Html {
     let r = part.rect;
     let mut members: Vec<(Point, Member)> = scene
@@ -75,7 +75,7 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
     }
 }
 
-/// By the health of the line that leads to the ring. Where all are counted as alive, none is doubted.
+/// A member's state, from the health of its edge to the ring. If all members count as alive, none is shown as unknown.
 fn member(health: Health, (members, alive, _): (u32, u32, u32)) -> Member {
     match health {
         Health::Broken => Member::Gone,
@@ -84,7 +84,7 @@ fn member(health: Health, (members, alive, _): (u32, u32, u32)) -> Member {
     }
 }
 
-/// The loop: whole between two living members and around the back, broken beside one that is not.
+/// The arcs of the ring. An arc is drawn as broken if a member next to it is not alive.
 fn ring(r: Rect, members: &[(Point, Member)]) -> Vec<Html> {
     let class = |lives: bool| if lives { "dg-ring" } else { "dg-ring is-gone" };
     let Some((first, last)) = members.first().zip(members.last()) else { return Vec::new() };
@@ -105,7 +105,7 @@ fn ring(r: Rect, members: &[(Point, Member)]) -> Vec<Html> {
     arcs
 }
 
-/// Whether members hang too close to each other for signs: those of several rows come down side by side.
+/// Whether the members are too close together for full beads, as when they come from several rows of nodes.
 fn is_tight(members: &[(Point, Member)]) -> bool {
     members.windows(2).any(|pair| matches!(pair, [a, b] if b.0.x - a.0.x < 16.0))
 }
@@ -125,7 +125,7 @@ fn bar_width(members: u32) -> f32 {
     members as f32 * (SEGMENT + SEGMENT_GAP) - SEGMENT_GAP
 }
 
-/// One segment a member, the living first, and the line that they must reach.
+/// A bar with one segment per member, live ones first, and a line at the quorum.
 fn majority(at: Point, (members, alive, needed): (u32, u32, u32)) -> Html {
     let segment = |i: u32| Rect { x: at.x + i as f32 * (SEGMENT + SEGMENT_GAP), y: at.y, w: SEGMENT, h: 13.0 };
     html! {

@@ -1,4 +1,4 @@
-//! Areas: a node, the cluster services, and the titled rows inside them.
+//! Paints areas: nodes, the cluster services, and the titled rows inside them.
 
 use yew::{Html, html};
 
@@ -13,7 +13,6 @@ use crate::ui::diagram::decimal::hundredths;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::{icon, tile};
 
-/// Paints an area with its heading.
 pub fn group(part: &Part, lang: Lang) -> Html {
     if let Some(Caption::Fold(folded)) = part.captions.last() {
         return folding(part, *folded, lang);
@@ -40,7 +39,7 @@ pub fn group(part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// A heading with its remark on one line, and the squares where the area itself holds some.
+/// An area with a one-line heading and its own squares.
 fn of_many(part: &Part, cells: &Cells, lang: Lang) -> Html {
     let r = part.rect;
     let high = cells.at.y - r.y;
@@ -72,7 +71,7 @@ fn of_many(part: &Part, cells: &Cells, lang: Lang) -> Html {
     }
 }
 
-/// An area that folds: a sign that says so, its name, and the line below it.
+/// A foldable area: a chevron, its name, and a line of details.
 fn folding(part: &Part, folded: bool, lang: Lang) -> Html {
     let r = part.rect;
     let name = part.captions.first().map(|it| truncate(&caption_text(it, lang), SHOWN_CHARS)).unwrap_or_default();
@@ -107,7 +106,7 @@ pub fn section(part: &Part, lang: Lang) -> Html {
 fn heading(part: &Part, x: f32, y: f32, lang: Lang) -> Html {
     let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
     let remark = part.captions.get(1).map(|it| caption_text(it, lang));
-    // Latin titles are set in spaced capitals: wider than their letters.
+    // Latin titles are set in letter-spaced capitals, which are wider than the measured text.
     let spread = if title.is_ascii() { 1.4 } else { 1.12 };
     let after = x + ems(&title) * 12.0 * spread + 12.0;
     html! {

@@ -1,4 +1,4 @@
-//! What stands alone: kubectl, the endpoint, the note on what was not pasted.
+//! Paints the standalone parts: kubectl, the API endpoint, and the note about missing output.
 
 use yew::{Html, html};
 
@@ -11,7 +11,7 @@ use crate::ui::diagram::paint::chip::{BOLD, fit, fit_name};
 use crate::ui::diagram::paint::icon;
 use crate::ui::diagram::paint::svg::{n, path, rect, text};
 
-/// Paints the terminal.
+/// Paints the kubectl client.
 pub fn client(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let name = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
@@ -53,7 +53,7 @@ pub fn endpoint(part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// Paints what the paste leaves open.
+/// Paints the note about what the input does not show.
 pub fn note(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let lines = part.captions.iter().flat_map(|it| wrap(&caption_text(it, lang), (r.w - 56.0) / DETAIL));

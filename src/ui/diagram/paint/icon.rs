@@ -1,11 +1,11 @@
-//! Signs of state: each rank has its own outline, so that none depends on colour.
+//! Status icons. Each health has its own shape, so that none depends on colour alone.
 
 use yew::{Html, html};
 
 use crate::layout::scene::{Drawn, Health};
 use crate::ui::diagram::paint::svg::{n, path};
 
-/// The sign of a part's state, 16 units wide, around `x`, `y`.
+/// The status icon, 16 units wide and centred on `x`, `y`.
 pub fn state(health: Health, presence: Drawn, x: f32, y: f32) -> Html {
     let (class, outline, mark) = match (presence, health) {
         (Drawn::NotShown, _) | (_, Health::Unknown) => {
@@ -27,12 +27,12 @@ pub fn state(health: Health, presence: Drawn, x: f32, y: f32) -> Html {
 
 const CIRCLE: &str = "M-7.5 0a7.5 7.5 0 1 0 15 0a7.5 7.5 0 1 0 -15 0z";
 
-/// The sign of what is inferred: two waves, 10 units wide, around `x`, `y`.
+/// The icon for an inferred part: two waves, 10 units wide and centred on `x`, `y`.
 pub fn inferred(x: f32, y: f32) -> Html {
     path("dg-inferred", format!("M{} {}q2.5 -3 5 0t5 0m-10 4q2.5 -3 5 0t5 0", n(x - 5.0), n(y - 2.0)))
 }
 
-/// The sign of a restart: an arrow that turns back on itself; 12 units wide.
+/// The restart icon: a circular arrow, 12 units wide.
 pub fn restarts(x: f32, y: f32) -> Html {
     html! {
         <g class="dg-icon-restarts" transform={format!("translate({} {})", n(x), n(y))}>

@@ -1,11 +1,11 @@
-//! The few SVG elements that everything is made of.
+//! Helpers for the SVG elements that the painters use.
 
 use yew::{AttrValue, Html, html};
 
 use crate::layout::geometry::Rect;
 use crate::ui::diagram::decimal::tenths;
 
-/// A coordinate as an attribute.
+/// Formats a coordinate as an attribute value.
 pub fn n(value: f32) -> AttrValue {
     AttrValue::from(tenths(value))
 }
@@ -20,32 +20,30 @@ pub fn grown(at: Rect, by: f32) -> Rect {
     Rect { x: at.x - by, y: at.y - by, w: at.w + 2.0 * by, h: at.h + 2.0 * by }
 }
 
-/// A line of text on its baseline, from `x` to the right. The space at the end is not drawn: it parts the words for those who read the whole card as one text.
+/// Left-aligned text with its baseline at `y`. The trailing space is not drawn, but separates words in the card's text content.
 pub fn text(class: &'static str, x: f32, y: f32, words: String) -> Html {
     html! { <text {class} x={n(x)} y={n(y)}>{ words }{ " " }</text> }
 }
 
-/// A line of text that ends at `x`.
+/// Right-aligned text that ends at `x`.
 pub fn text_to(class: &'static str, x: f32, y: f32, words: String) -> Html {
     html! { <text {class} x={n(x)} y={n(y)} text-anchor="end">{ words }{ " " }</text> }
 }
 
-/// A line of text around `x`.
+/// Text centred on `x`.
 pub fn text_at(class: &'static str, x: f32, y: f32, words: String) -> Html {
     html! { <text {class} x={n(x)} y={n(y)} text-anchor="middle">{ words }</text> }
 }
 
-/// A path.
 pub fn path(class: &'static str, d: impl Into<AttrValue>) -> Html {
     html! { <path {class} d={d.into()} /> }
 }
 
-/// A circle.
 pub fn circle(class: &'static str, x: f32, y: f32, r: f32) -> Html {
     html! { <circle {class} cx={n(x)} cy={n(y)} r={n(r)} /> }
 }
 
-/// What an absent part is filled with; the style sheet names it.
+/// The fill pattern for missing parts. The style sheet refers to it by id.
 pub fn hatch() -> Html {
     html! {
         <defs>

@@ -1,4 +1,4 @@
-//! A box with a name and squares, and the bars in it.
+//! Paints tiles: a box with a name, squares and meters.
 
 use std::fmt::Write as _;
 
@@ -15,7 +15,7 @@ use crate::ui::diagram::decimal::hundredths;
 use crate::ui::diagram::paint::svg::{n, path, rect, text, text_to};
 use crate::ui::diagram::paint::{health_class, icon};
 
-/// Paints a tile, in the size that its squares tell.
+/// Paints a tile. The pitch of its squares determines the level of detail.
 pub fn tile(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let level = Level::of_pitch(part.cells.as_ref().map_or(7.0, |it| it.pitch));
@@ -47,7 +47,7 @@ fn is_short(part: &Part) -> bool {
     matches!(part.captions.get(1), Some(Caption::PodsReady(ready, all)) if ready < all)
 }
 
-/// How many are ready, without the words.
+/// Shortens a count of ready pods to `3/4`.
 fn short(caption: &Caption, lang: Lang) -> String {
     match caption {
         Caption::PodsReady(ready, all) => format!("{ready}/{all}"),
@@ -68,7 +68,7 @@ fn size_class(level: &Level) -> &'static str {
     }
 }
 
-/// Paints squares: one path a rank, so that a thousand squares are a handful of elements.
+/// Paints the squares as one path per health, so that thousands of them need only a few elements.
 pub fn cells(cells: &Cells) -> Html {
     let ranks = [Health::Ok, Health::Unknown, Health::Look, Health::Broken];
     html! { { for ranks.into_iter().map(|rank| {
@@ -80,7 +80,7 @@ pub fn cells(cells: &Cells) -> Html {
     }) } }
 }
 
-/// State by form as well as by colour: well is a square, what needs a look a triangle, broken a cross-cut diamond, unknown a ring.
+/// Appends one square's outline to `path`: a square if healthy, a triangle for a warning, a diamond if broken, hollow if unknown.
 fn outline(path: &mut String, at: Rect, rank: Health) {
     let w = at.w;
     // Writing to a String cannot fail.
@@ -94,7 +94,7 @@ fn outline(path: &mut String, at: Rect, rank: Health) {
     };
 }
 
-/// Paints a bar that is filled so far, after its words. Beyond all there is, a line stands where that ends.
+/// Paints a labelled bar, filled to `permille`. Above 100%, a tick marks the capacity.
 pub fn meter(part: &Part, permille: u32, lang: Lang) -> Html {
     let r = part.rect;
     let words = part.captions.first().map(|it| caption_text(it, lang));

@@ -1,4 +1,4 @@
-//! Lanes along an axis of time, what happened on them, and the ticks across.
+//! Paints the timeline: lanes, events and ticks.
 
 use yew::{Html, html};
 
@@ -27,7 +27,7 @@ pub fn lane(part: &Part, lang: Lang) -> Html {
     }
 }
 
-/// Paints something that happened: a point, or a span where it lasted, with the sign at its end. Ranks differ in form as well as in colour.
+/// Paints an event as a point, or as a bar with an icon at its end if it has a duration.
 pub fn mark(part: &Part) -> Html {
     let r = part.rect;
     let y = r.center().y;
@@ -41,7 +41,7 @@ pub fn mark(part: &Part) -> Html {
     }
 }
 
-/// Paints a line across with its words: below them on the axis, beside them where it is a first sign.
+/// Paints a vertical line with its label: centred for an axis tick, to one side for the first sign of an incident.
 pub fn tick(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
     let mut said = part.captions.iter().map(|it| caption_text(it, lang));

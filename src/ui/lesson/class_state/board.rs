@@ -1,4 +1,4 @@
-//! The diagram as a class sees it in one step: which parts are drawn, pointed at or without power, and whose states are uncovered.
+//! The diagram for one step of a class: which parts are drawn, highlighted or powered off, and whose states are revealed.
 
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
 use crate::model::part::{PartId, Section};

@@ -1,4 +1,4 @@
-//! What is written down comes back.
+//! Round-trip tests of the session format.
 
 use super::*;
 use crate::base::i18n::Lang;
@@ -13,7 +13,7 @@ use crate::ui::state::tests::{input, state_after, with_inputs};
 use crate::ui::state::view::View;
 use crate::ui::worker::state::AnalysisOptions;
 
-/// A session in which everything that is kept has been touched.
+/// A session in which the stored fields differ from their defaults.
 fn busy_session() -> AppState {
     let told = CorrectedFields {
         resource: Some("pods".to_owned()),
@@ -69,12 +69,12 @@ fn what_was_removed_can_be_brought_back_afterwards() {
     let state = busy_session();
     let cleared = state_after(&state, [Msg::Clear]);
     assert_eq!((cleared.inputs.len(), cleared.find.as_str(), cleared.theme), (0, "", Theme::Dark));
-    // The language stands in the address.
+    // The language is stored in the URL.
     let again = state_after(&AppState::from_memo(&write(&cleared), &|_| true), [Msg::Lang(Lang::Zh), Msg::Undo]);
     assert_eq!(write(&again), write(&state), "with view, corrections and all");
     assert!(again.run == crate::ui::state::Run::Busy);
 
-    // Another text came meanwhile: what was removed stands beside it.
+    // Another text was added in the meantime, so the removed inputs are restored next to it.
     let other = state_after(&cleared, [Msg::Offered(vec![Input { id: 9, name: "paste".to_owned(), bytes: 1, origin: Origin::Paste }])]);
     assert!(cleared.can_undo() && !other.can_undo());
     let reloaded = AppState::from_memo(&write(&other), &|_| true);

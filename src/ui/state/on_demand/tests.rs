@@ -1,4 +1,4 @@
-//! What is asked of the worker, when, and what becomes of its answers.
+//! Tests of when details are requested from the worker, and how the responses are stored.
 
 use super::*;
 use crate::base::i18n::Lang;
