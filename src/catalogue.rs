@@ -14,6 +14,7 @@ pub(crate) mod eviction;
 mod finder;
 pub mod level;
 pub(crate) mod mention;
+mod pattern;
 pub(crate) mod probe;
 pub(crate) mod said;
 pub(crate) mod scheduler;
@@ -23,7 +24,6 @@ pub(crate) mod stated;
 pub(crate) mod target;
 pub(crate) mod validity;
 pub(crate) mod webhook_call;
-mod wording;
 
 use std::ops::Range;
 use std::sync::OnceLock;
@@ -31,7 +31,7 @@ use std::sync::OnceLock;
 use crate::catalogue::entry::Entry;
 use crate::catalogue::finder::Finder;
 use crate::catalogue::level::Level;
-use crate::catalogue::wording::Wording;
+use crate::catalogue::pattern::Pattern;
 
 /// The pseudo-program for text that a person wrote: `my pod is in CrashLoopBackOff`. Entries that name it match only such text. Other
 /// entries can match it too, because people quote programs.
@@ -93,11 +93,11 @@ fn finder() -> &'static Finder {
 }
 
 /// The names of the slots in a pattern.
-pub fn slot_names(wording: &'static str) -> Vec<&'static str> {
-    Wording::new(wording).names().collect()
+pub fn slot_names(pattern: &'static str) -> Vec<&'static str> {
+    Pattern::new(pattern).names().collect()
 }
 
 /// The literal of a pattern that the search looks for first.
-pub fn anchor(wording: &'static str) -> String {
-    Wording::new(wording).anchor().to_owned()
+pub fn anchor(pattern: &'static str) -> String {
+    Pattern::new(pattern).anchor().to_owned()
 }

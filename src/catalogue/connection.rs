@@ -66,8 +66,8 @@ impl Failure {
 /// The host that a failed request was aimed at, if it was on this port.
 pub(crate) fn host_on_port(message: &str, port: u16) -> Option<String> {
     let address = Target::in_message(message).address?;
-    let (host, asked) = address.rsplit_once(':')?;
-    (asked.parse::<u16>().ok()? == port).then(|| host.to_owned())
+    let (host, actual) = address.rsplit_once(':')?;
+    (actual.parse::<u16>().ok()? == port).then(|| host.to_owned())
 }
 
 #[cfg(test)]

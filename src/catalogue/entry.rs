@@ -1,7 +1,7 @@
 //! An entry of the catalogue.
 
 use crate::base::i18n::{Lang, Phrase};
-use crate::catalogue::wording::is_chinese;
+use crate::catalogue::pattern::is_chinese;
 
 /// How severe a matched message is for the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -87,13 +87,13 @@ impl Entry {
 
     /// One of the texts in both languages, with the slots filled in.
     pub fn phrase(&self, part: fn(&EntryText) -> &'static str, value: &dyn Fn(&str) -> Option<String>) -> Phrase {
-        Phrase { en: fill_slots(part(&self.en), value), zh: close_up(&fill_slots(part(&self.zh), value)) }
+        Phrase { en: fill_slots(part(&self.en), value), zh: remove_spaces_in_chinese(&fill_slots(part(&self.zh), value)) }
     }
 
     /// Whether the texts never use this slot without a default.
     pub fn can_do_without(&self, slot: &str) -> bool {
         let texts = [&self.en, &self.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
-        !texts.flat_map(slots).any(|(name, other_words)| name == slot && !other_words)
+        !texts.flat_map(slots).any(|(name, has_default)| name == slot && !has_default)
     }
 }
 
@@ -108,14 +108,14 @@ pub fn fill_slots(template: &str, value: &dyn Fn(&str) -> Option<String>) -> Str
             rest = after;
             continue;
         };
-        let (name, other) = slot.split_once('|').unwrap_or((slot, ""));
+        let (name, default) = slot.split_once('|').unwrap_or((slot, ""));
         if name.is_empty() || !name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_') {
             // A brace of a command, such as `{.status}` of a JSONPath.
             out.push('{');
             out.push_str(slot);
             out.push('}');
         } else {
-            out.push_str(&value(name).filter(|it| other.is_empty() || has_content(it)).unwrap_or_else(|| other.to_owned()));
+            out.push_str(&value(name).filter(|it| default.is_empty() || has_content(it)).unwrap_or_else(|| default.to_owned()));
         }
         rest = after;
     }
@@ -129,7 +129,7 @@ fn has_content(value: &str) -> bool {
 }
 
 /// Removes spaces between Chinese characters. They appear when a slot meant for a Latin name is filled with Chinese text.
-fn close_up(text: &str) -> String {
+fn remove_spaces_in_chinese(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     let mut chars = text.chars().peekable();
     while let Some(c) = chars.next() {
@@ -145,8 +145,8 @@ fn close_up(text: &str) -> String {
 pub fn slots(template: &str) -> impl Iterator<Item = (&str, bool)> {
     let slot = |part: &'_ str| -> Option<usize> { part.find('}') };
     template.split('{').skip(1).filter_map(move |part| part.get(..slot(part)?)).filter_map(|slot| {
-        let (name, other) = slot.split_once('|').unwrap_or((slot, ""));
+        let (name, default) = slot.split_once('|').unwrap_or((slot, ""));
         let named = !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_');
-        named.then_some((name, !other.is_empty()))
+        named.then_some((name, !default.is_empty()))
     })
 }

@@ -11,23 +11,23 @@ use memchr::memmem;
 
 use crate::catalogue::entry::Entry;
 use crate::catalogue::level::Level;
-use crate::catalogue::wording::{Matched, Wording, folded};
+use crate::catalogue::pattern::{Matched, Pattern, folded};
 use crate::catalogue::{Circumstances, KnownSentence, Meaning, PEOPLE};
 
 /// Longer anchors make the automaton larger but hardly more selective.
-const ANCHOR: usize = 20;
+const MAX_ANCHOR_LEN: usize = 20;
 
 /// Shorter literals are only separators between slots.
-const MIN_FIXED_BYTES: usize = 4;
+const MIN_LITERAL_LEN: usize = 4;
 
 /// The weight of an entry whose program has to be known.
-const OF_ONE: usize = 1_000;
+const KNOWN_PROGRAM_WEIGHT: usize = 1_000;
 
 /// The compiled patterns of the catalogue.
 pub struct Finder {
     automaton: Option<NFA>,
     /// Indexed by the automaton's pattern id.
-    wordings: Vec<(&'static Entry, Wording)>,
+    patterns: Vec<(&'static Entry, Pattern)>,
     /// Most log lines have level info, at which few entries apply. Those few fit into a faster automaton, stored here with the indexes of
     /// its patterns.
     for_info: OnceLock<(Option<DFA>, Vec<usize>)>,
@@ -36,33 +36,33 @@ pub struct Finder {
 impl Finder {
     /// Builds the automaton.
     pub fn new(entries: &'static [Entry]) -> Self {
-        let wordings: Vec<_> = entries.iter().flat_map(|entry| entry.says.iter().map(move |says| (entry, Wording::new(says)))).collect();
-        let automaton = NFA::builder().ascii_case_insensitive(true).dense_depth(4).build(wordings.iter().map(|(_, it)| anchor(it)));
-        Self { automaton: automaton.ok(), wordings, for_info: OnceLock::new() }
+        let patterns: Vec<_> = entries.iter().flat_map(|entry| entry.says.iter().map(move |says| (entry, Pattern::new(says)))).collect();
+        let automaton = NFA::builder().ascii_case_insensitive(true).dense_depth(4).build(patterns.iter().map(|(_, it)| anchor(it)));
+        Self { automaton: automaton.ok(), patterns, for_info: OnceLock::new() }
     }
 
     /// The best meaning and the best signal for a text. The heaviest match wins.
     pub fn find(&self, text: &str, circumstances: Circumstances<'_>) -> KnownSentence {
         let mut known = KnownSentence::default();
-        let wordings = self.candidates(text, circumstances.level);
-        if !wordings.iter().any(|(entry, _)| fits(entry, circumstances)) {
+        let patterns = self.candidates(text, circumstances.level);
+        if !patterns.iter().any(|(entry, _)| fits(entry, circumstances)) {
             return known;
         }
-        let search = Search::new(text, wordings);
-        let (mut most, mut most_of_sign) = (0, 0);
-        for (entry, wording) in &search.wordings {
-            let weight = weight_in(entry, wording, circumstances);
-            let means = !entry.id.is_empty() && weight > most;
-            let signs = !entry.sign.is_empty() && weight > most_of_sign;
-            if (means || signs)
-                && let Some(found) = search.matches(entry, wording, circumstances)
+        let search = Search::new(text, patterns);
+        let (mut meaning_weight, mut signal_weight) = (0, 0);
+        for (entry, pattern) in &search.patterns {
+            let weight = weight_in(entry, pattern, circumstances);
+            let improves_meaning = !entry.id.is_empty() && weight > meaning_weight;
+            let improves_signal = !entry.sign.is_empty() && weight > signal_weight;
+            if (improves_meaning || improves_signal)
+                && let Some(found) = search.matches(entry, pattern, circumstances)
                 && !found.is_excluded
             {
-                if signs {
-                    (most_of_sign, known.sign) = (weight, entry.sign);
+                if improves_signal {
+                    (signal_weight, known.sign) = (weight, entry.sign);
                 }
-                if means {
-                    (most, known.meaning) = (weight, Some(found.meaning));
+                if improves_meaning {
+                    (meaning_weight, known.meaning) = (weight, Some(found.meaning));
                 }
             }
         }
@@ -72,22 +72,22 @@ impl Finder {
     /// Every match of an entry with an id, in the order of the catalogue, and the normalised text that their ranges refer to.
     pub fn find_all(&self, text: &str, circumstances: Circumstances<'_>) -> (Vec<Match>, String) {
         let Some(search) = self.search(text) else { return Default::default() };
-        let with_id = search.wordings.iter().filter(|(entry, _)| !entry.id.is_empty());
-        (with_id.filter_map(|(entry, wording)| search.matches(entry, wording, circumstances)).collect(), search.text)
+        let with_id = search.patterns.iter().filter(|(entry, _)| !entry.id.is_empty());
+        (with_id.filter_map(|(entry, pattern)| search.matches(entry, pattern, circumstances)).collect(), search.text)
     }
 
     /// The literals of all non-fallback patterns that match a text, for any program, as byte ranges of that text.
     pub fn fixed_words(&self, text: &str) -> Vec<(&'static Entry, Range<usize>)> {
         let Some(search) = self.search(text) else { return Vec::new() };
-        let small = folded(text);
+        let lower = folded(text);
         let mut found = Vec::new();
-        for (entry, wording) in search.wordings.iter().filter(|(entry, _)| !entry.general) {
-            let Some(matched) = wording.read(&search.text, &search.small) else { continue };
+        for (entry, pattern) in search.patterns.iter().filter(|(entry, _)| !entry.general) {
+            let Some(matched) = pattern.read(&search.text, &search.lower) else { continue };
             for (start, end) in matched.literals {
                 // Normalising changes quotation marks and shifts offsets, so the words between the marks are located again.
-                let pieces = search.small.get(start..end).unwrap_or_default().split('"').map(str::trim);
-                for piece in pieces.filter(|it| it.len() >= MIN_FIXED_BYTES) {
-                    let nearest = small.match_indices(piece).map(|(at, _)| at).min_by_key(|at| at.abs_diff(start));
+                let pieces = search.lower.get(start..end).unwrap_or_default().split('"').map(str::trim);
+                for piece in pieces.filter(|it| it.len() >= MIN_LITERAL_LEN) {
+                    let nearest = lower.match_indices(piece).map(|(at, _)| at).min_by_key(|at| at.abs_diff(start));
                     found.extend(nearest.map(|at| (*entry, at..at + piece.len())));
                 }
             }
@@ -97,36 +97,36 @@ impl Finder {
 
     /// Prepares a search with the patterns whose anchor occurs in the text; `None` if there are none.
     fn search(&self, text: &str) -> Option<Search<'_>> {
-        let wordings = self.candidates(text, Level::Unknown);
-        (!wordings.is_empty()).then(|| Search::new(text, wordings))
+        let patterns = self.candidates(text, Level::Unknown);
+        (!patterns.is_empty()).then(|| Search::new(text, patterns))
     }
 
     /// The patterns that can apply at a level and whose anchor occurs in the text.
-    fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Wording)> {
+    fn candidates(&self, text: &str, level: Level) -> Vec<&(&'static Entry, Pattern)> {
         match level {
             Level::Debug => Vec::new(),
             Level::Info => {
                 let (automaton, indexes) = self.for_info.get_or_init(|| self.build_for_info());
-                patterns_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(*indexes.get(at)?)).collect()
+                anchors_in(text, automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(*indexes.get(at)?)).collect()
             }
-            _ => patterns_in(text, self.automaton.as_ref()).into_iter().filter_map(|at| self.wordings.get(at)).collect(),
+            _ => anchors_in(text, self.automaton.as_ref()).into_iter().filter_map(|at| self.patterns.get(at)).collect(),
         }
     }
 
     fn build_for_info(&self) -> (Option<DFA>, Vec<usize>) {
-        let for_info = self.wordings.iter().enumerate().filter(|(_, (entry, _))| entry.info);
-        let (indexes, anchors): (Vec<usize>, Vec<&str>) = for_info.map(|(at, (_, wording))| (at, anchor(wording))).unzip();
+        let for_info = self.patterns.iter().enumerate().filter(|(_, (entry, _))| entry.info);
+        let (indexes, anchors): (Vec<usize>, Vec<&str>) = for_info.map(|(at, (_, pattern))| (at, anchor(pattern))).unzip();
         (DFA::builder().ascii_case_insensitive(true).build(anchors).ok(), indexes)
     }
 }
 
-fn anchor(wording: &Wording) -> &str {
-    let anchor = wording.anchor();
-    anchor.get(..anchor.floor_char_boundary(ANCHOR)).unwrap_or(anchor)
+fn anchor(pattern: &Pattern) -> &str {
+    let anchor = pattern.anchor();
+    anchor.get(..anchor.floor_char_boundary(MAX_ANCHOR_LEN)).unwrap_or(anchor)
 }
 
 /// The indexes of the patterns that occur in a text, in order.
-fn patterns_in(text: &str, automaton: Option<&impl Automaton>) -> Vec<usize> {
+fn anchors_in(text: &str, automaton: Option<&impl Automaton>) -> Vec<usize> {
     let Some(automaton) = automaton else { return Vec::new() };
     let (input, mut state) = (Input::new(text), OverlappingState::start());
     let mut found: Vec<usize> = Vec::new();
@@ -156,54 +156,54 @@ pub struct Match {
 struct Search<'a> {
     text: String,
     /// The text, folded.
-    small: String,
-    wordings: Vec<&'a (&'static Entry, Wording)>,
+    lower: String,
+    patterns: Vec<&'a (&'static Entry, Pattern)>,
 }
 
 impl<'a> Search<'a> {
-    fn new(text: &str, wordings: Vec<&'a (&'static Entry, Wording)>) -> Self {
-        let mut text = plain(text);
+    fn new(text: &str, patterns: Vec<&'a (&'static Entry, Pattern)>) -> Self {
+        let mut text = normalise(text);
         // A pager cuts a line at the edge of the terminal and marks it with `>`.
         if let Some(kept) = text.strip_suffix(['>', '…']) {
-            let small = folded(kept);
-            if let Some(rest) = wordings.iter().filter_map(|(_, wording)| wording.completion(&small)).min_by_key(|rest| rest.len()) {
+            let lower = folded(kept);
+            if let Some(rest) = patterns.iter().filter_map(|(_, pattern)| pattern.completion(&lower)).min_by_key(|rest| rest.len()) {
                 text = [kept, rest].concat();
             }
         }
         // A quote that omits the reason usually omits the colon before it too.
         let text = with_quoted_urls(text + ": ");
-        Self { small: folded(&text), text, wordings }
+        Self { lower: folded(&text), text, patterns }
     }
 
     fn excludes(&self, entry: &Entry) -> bool {
-        entry.not.iter().any(|word| self.small.contains(&folded(word)))
+        entry.not.iter().any(|word| self.lower.contains(&folded(word)))
     }
 
-    fn matches(&self, entry: &'static Entry, wording: &Wording, circumstances: Circumstances<'_>) -> Option<Match> {
+    fn matches(&self, entry: &'static Entry, pattern: &Pattern, circumstances: Circumstances<'_>) -> Option<Match> {
         if !fits(entry, circumstances) {
             return None;
         }
-        let Matched { mut slots, literals } = wording.read(&self.text, &self.small)?;
+        let Matched { mut slots, literals } = pattern.read(&self.text, &self.lower)?;
         if slots.iter().any(|(name, value)| value.is_empty() && !entry.can_do_without(name)) {
             return None;
         }
         slots.retain(|(_, value)| !value.is_empty());
-        let weight = weight_in(entry, wording, circumstances);
+        let weight = weight_in(entry, pattern, circumstances);
         Some(Match { meaning: Meaning { entry, slots }, weight, literals, is_excluded: self.excludes(entry) })
     }
 }
 
 /// Of two entries with the same pattern, the one that names the event's reason is the more specific.
-fn weight_in(entry: &Entry, wording: &Wording, circumstances: Circumstances<'_>) -> usize {
-    weight(entry, wording) + usize::from(!entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it)))
+fn weight_in(entry: &Entry, pattern: &Pattern, circumstances: Circumstances<'_>) -> usize {
+    weight(entry, pattern) + usize::from(!entry.general && circumstances.reason.is_some_and(|it| entry.reason.contains(&it)))
 }
 
 /// An entry that is specific to one program outweighs longer patterns that apply to any program.
-fn weight(entry: &Entry, wording: &Wording) -> usize {
+fn weight(entry: &Entry, pattern: &Pattern) -> usize {
     match entry {
         Entry { general: true, .. } => 1,
-        Entry { known: true, .. } => OF_ONE,
-        _ => wording.weight(),
+        Entry { known: true, .. } => KNOWN_PROGRAM_WEIGHT,
+        _ => pattern.weight(),
     }
 }
 
@@ -211,16 +211,16 @@ fn weight(entry: &Entry, wording: &Wording) -> usize {
 fn fits(entry: &Entry, circumstances: Circumstances<'_>) -> bool {
     let Circumstances { program, reason, level } = circumstances;
     // k3s and similar distributions log for every component.
-    let all = |it: &str| ["k3s", "rke2", "k0s", "kubelite", "microk8s"].iter().any(|name| it.starts_with(name));
-    let said_by = |it: &str| all(it) || it == PEOPLE && !entry.known || entry.by.iter().any(|by| it.starts_with(by));
+    let is_all_in_one = |it: &str| ["k3s", "rke2", "k0s", "kubelite", "microk8s"].iter().any(|name| it.starts_with(name));
+    let matches_program = |it: &str| is_all_in_one(it) || it == PEOPLE && !entry.known || entry.by.iter().any(|by| it.starts_with(by));
     level != Level::Debug
         && (level != Level::Info || entry.info)
-        && (entry.by.is_empty() || program.map_or(!entry.known, said_by))
+        && (entry.by.is_empty() || program.map_or(!entry.known, matches_program))
         && (entry.reason.is_empty() || reason.is_none_or(|it| entry.reason.contains(&it)))
 }
 
 /// Normalises a message: removes the escaping of logs and JSON, straightens quotes and collapses whitespace.
-fn plain(text: &str) -> String {
+fn normalise(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 2);
     let mut chars = text.chars();
     loop {
@@ -257,10 +257,10 @@ fn with_quoted_urls(mut text: String) -> String {
     let mut from = 0;
     while let Some(at) = text.as_bytes().get(from..).and_then(|rest| memmem::find(rest, b" http")).map(|at| from + at + 1) {
         from = at;
-        let asks =
+        let is_request =
             ["Get ", "Post ", "Put ", "Patch ", "Delete ", "Head "].iter().any(|verb| text.get(..at).is_some_and(|it| it.ends_with(verb)));
         let end = text.get(at..).and_then(|it| it.find(' ')).map_or(text.len(), |end| at + end);
-        if asks && text.get(..end).is_some_and(|it| it.ends_with(':')) {
+        if is_request && text.get(..end).is_some_and(|it| it.ends_with(':')) {
             text.insert(end - 1, '"');
             text.insert(at, '"');
         }
@@ -270,7 +270,7 @@ fn with_quoted_urls(mut text: String) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{plain, with_quoted_urls};
+    use super::{normalise, with_quoted_urls};
 
     #[test]
     fn addresses_of_requests_are_quoted() {
@@ -285,14 +285,14 @@ mod tests {
     }
 
     #[test]
-    fn the_quoting_of_a_carrier_is_undone() {
+    fn escaping_is_removed() {
         for (text, words) in [
             (r#"err="secret \"a\" not found""#, r#"err="secret "a" not found""#),
             ("secret “a”  not\n\tfound", r#"secret "a" not found"#),
             (r#"\\\"a\\\""#, r#""a""#),
             (r"C:\Users", r"C:\Users"),
         ] {
-            assert_eq!(plain(text), words, "{text}");
+            assert_eq!(normalise(text), words, "{text}");
         }
     }
 }

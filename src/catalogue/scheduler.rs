@@ -207,7 +207,7 @@ fn clause(text: &str) -> Option<(RefusalReason, Option<Detail>, Option<&str>)> {
 mod tests {
     use super::*;
 
-    fn told(message: &str) -> (Option<u32>, Vec<(u32, RefusalReason)>) {
+    fn counts(message: &str) -> (Option<u32>, Vec<(u32, RefusalReason)>) {
         let it = read(message);
         (it.of, it.reasons.iter().map(|it| (it.nodes, it.what)).collect())
     }
@@ -263,7 +263,7 @@ mod tests {
             ("", (None, vec![(0, RefusalReason::Other)])),
         ];
         for (message, wanted) in all {
-            assert_eq!(told(message), wanted, "{message}");
+            assert_eq!(counts(message), wanted, "{message}");
         }
     }
 

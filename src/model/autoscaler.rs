@@ -29,8 +29,8 @@ impl Other {
         let wants_more = |now: i64, target: i64| now.saturating_mul(10) > target.saturating_mul(11);
         let above = self.metrics().into_iter().find_map(|(now, target, shown, span)| wants_more(now?, target?).then_some((shown, span)));
         // Source: the HPA controller's condition ScalingLimited.
-        let told = self.condition("ScalingLimited").filter(|it| it.status == "True" && it.reason == "TooManyReplicas");
-        let (above, span) = above.or_else(|| Some((String::new(), told?.span)))?;
+        let limited = self.condition("ScalingLimited").filter(|it| it.status == "True" && it.reason == "TooManyReplicas");
+        let (above, span) = above.or_else(|| Some((String::new(), limited?.span)))?;
         Some(AtMost { most, above, span })
     }
 

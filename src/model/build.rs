@@ -114,7 +114,7 @@ impl Builder {
     }
 
     fn ignored(&self) -> bool {
-        self.budget.is_closed() || self.parts.last().is_none_or(|part| part.context.told.as_ref().is_some_and(|told| told.ignored))
+        self.budget.is_closed() || self.parts.last().is_none_or(|part| part.context.told.as_ref().is_some_and(|it| it.ignored))
     }
 
     fn row(&mut self, row: Row<'_>) {
@@ -177,9 +177,9 @@ impl Builder {
         let it = whole.as_ref().unwrap_or(it);
         let events = find(&it.fields, "Events");
         let assigned = |events: &Field| events.table().rows().find_map(|row| events::scheduled_pod(row.cell("Message")?));
-        let told = if named { None } else { events.and_then(assigned) };
-        let stand_in = !named && whole.is_some() && told.is_none();
-        let id = told.unwrap_or_else(|| id(&it.resource, it.namespace.as_deref(), &it.name));
+        let scheduled = if named { None } else { events.and_then(assigned) };
+        let stand_in = !named && whole.is_some() && scheduled.is_none();
+        let id = scheduled.unwrap_or_else(|| id(&it.resource, it.namespace.as_deref(), &it.name));
         // Outputs copied without the object's name are named later, with the help of the outputs around them.
         let about = Some(&id).filter(|_| named || whole.is_none() && !it.name.is_empty()).cloned();
         let what = match id.kind {
@@ -352,7 +352,7 @@ impl Sink for Builder {
                         let resource = part.context.resource().map(str::to_owned);
                         let namespace = part.context.namespace().map(str::to_owned);
                         let text = message.text.to_owned();
-                        Observation::Said(Box::new(KubectlMessage { class: message.class, resource, namespace, text, span: message.span }))
+                        Observation::Message(Box::new(KubectlMessage { class: message.class, resource, namespace, text, span: message.span }))
                     }
                 };
                 self.see(what);

@@ -56,7 +56,7 @@ pub fn node_changes(old: &Node, new: &Node) -> Vec<Change> {
 /// The differences between two observations of any other object.
 pub fn object_changes(old: &Other, new: &Other) -> Vec<Change> {
     let mut changes = Changes { object: &old.id, found: Vec::new() };
-    for (field, value) in new.fields.iter().filter(|(field, _)| !passes(field)) {
+    for (field, value) in new.fields.iter().filter(|(field, _)| !is_volatile(field)) {
         changes.compare(field, old.fields.get(field), Some(value), String::clone);
     }
     changes.found
@@ -82,7 +82,7 @@ impl Changes<'_> {
 }
 
 /// Whether a field is volatile, or is named after its position in a list without a fixed order.
-fn passes(field: &str) -> bool {
+fn is_volatile(field: &str) -> bool {
     let parts = || field.split('.');
     matches!(
         field,

@@ -127,7 +127,7 @@ impl Cluster {
         // Nodes are sorted, so starting with them keeps the index sorted.
         let mut on_node: Map<(u128, &str), Vec<usize>> = self.nodes.keys().map(|node| (key(node), Vec::new())).collect();
         let mut of_role: Map<Role, Vec<usize>> = Map::new();
-        let (mut told, mut odd) = (Vec::new(), Vec::new());
+        let (mut noteworthy, mut odd) = (Vec::new(), Vec::new());
         let mut see = |name: &str| {
             if !is_plain(name) {
                 odd.push(name.to_owned());
@@ -143,12 +143,12 @@ impl Cluster {
                 of_role.slot(component.role, Vec::new).push(at);
             }
             if !pod.merely_runs() {
-                told.push(at);
+                noteworthy.push(at);
             }
         }
         on_node.keys().for_each(|(_, node)| see(node));
         self.on_node = on_node.into_iter().filter(|(_, pods)| !pods.is_empty()).map(|((_, node), pods)| (node.to_owned(), pods)).collect();
-        (self.of_role, self.told) = (of_role, told);
+        (self.of_role, self.told) = (of_role, noteworthy);
         let objects = self.others.keys().chain(self.events.iter().filter_map(|it| it.object.as_ref()));
         let logs = self.logs.iter().flat_map(|it| [it.name.as_deref(), it.namespace.as_deref(), it.program.as_deref()]);
         let names = objects.flat_map(|it| [Some(it.name.as_str()), it.namespace.as_deref()]).chain(logs).flatten();

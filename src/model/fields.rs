@@ -55,7 +55,7 @@ impl Other {
 
     /// Whether its description shows no events, although its controller writes one for every action.
     fn is_quiet(&self) -> bool {
-        let tells = matches!(
+        let writes_events = matches!(
             self.id.kind,
             Kind::Deployment
                 | Kind::StatefulSet
@@ -65,7 +65,7 @@ impl Other {
                 | Kind::CronJob
                 | Kind::PersistentVolumeClaim
         );
-        tells && self.field_text(&["Events"]) == "<none>"
+        writes_events && self.field_text(&["Events"]) == "<none>"
     }
 }
 

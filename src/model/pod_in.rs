@@ -36,7 +36,7 @@ fn of_drain(text: &str) -> Option<(&str, &str)> {
 fn of_runtime(text: &str) -> Option<(&str, &str)> {
     let parts: Vec<&str> = text.split_once("k8s_")?.1.split([' ', '(', '"']).next()?.split('_').collect();
     let is_uid =
-        |it: &&str| it.split_once('-').is_some_and(|(first, _)| first.len() == 8 && first.bytes().all(|it| it.is_ascii_hexdigit()));
+        |it: &&str| it.split_once('-').is_some_and(|(first, _)| first.len() == 8 && first.bytes().all(|byte| byte.is_ascii_hexdigit()));
     let uid = parts.iter().position(is_uid)?;
     Some((parts.get(uid.checked_sub(1)?)?, parts.get(uid.checked_sub(2)?)?))
 }

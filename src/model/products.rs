@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn each_sign_tells_one_product() {
+    fn each_sign_identifies_one_product() {
         let mut prefixes = BTreeMap::new();
         let mut namespaces = BTreeMap::new();
         for it in all_products() {

@@ -87,12 +87,12 @@ mod tests {
     use super::*;
     use crate::model::component::Role;
 
-    fn told(namespace: Option<&str>, pod: &str, images: &[&str]) -> Option<(String, Role, Certainty)> {
+    fn summary(namespace: Option<&str>, pod: &str, images: &[&str]) -> Option<(String, Role, Certainty)> {
         recognise(namespace, pod, images).map(|it| (it.product, it.role, it.certainty))
     }
 
     fn product_of(namespace: &str, pod: &str) -> Option<String> {
-        told(Some(namespace), pod, &[]).map(|it| it.0)
+        summary(Some(namespace), pod, &[]).map(|it| it.0)
     }
 
     #[test]
@@ -111,7 +111,7 @@ mod tests {
             ("open-local-scheduler-extender-6976f89876-cdpw9", "open-local-scheduler-extender"),
             ("tigera-operator-6bbdd8d949-z4lll", "tigera-operator"),
         ] {
-            let got = told(Some("kube-system"), pod, &[]);
+            let got = summary(Some("kube-system"), pod, &[]);
             assert_eq!(got.as_ref().map(|it| it.0.as_str()), Some(product), "{pod}");
             assert_eq!(got.map(|it| it.2), Some(Certainty::Certain), "{pod}");
         }
@@ -122,11 +122,11 @@ mod tests {
     #[test]
     fn only_the_cluster_s_own_etcd_is_etcd() {
         assert_eq!(product_of("shop", "etcd-0"), None);
-        assert_eq!(told(None, "etcd-0", &[]), None);
+        assert_eq!(summary(None, "etcd-0", &[]), None);
         assert_eq!(product_of("shop", "etcd-operator-7d9c4b6f9-abcde").as_deref(), Some("etcd-operator"));
         assert_eq!(product_of("kube-system", "etcd-operator-7d9c4b6f9-abcde").as_deref(), Some("etcd-operator"));
-        assert_eq!(told(Some("shop"), "store-0", &["quay.example/coreos/etcd:v3.5.9"]), None);
-        assert_eq!(told(None, "etcd-cp-1", &[]), Some(("etcd".to_owned(), Role::Etcd, Certainty::Likely)));
+        assert_eq!(summary(Some("shop"), "store-0", &["quay.example/coreos/etcd:v3.5.9"]), None);
+        assert_eq!(summary(None, "etcd-cp-1", &[]), Some(("etcd".to_owned(), Role::Etcd, Certainty::Likely)));
         assert_eq!(product_of("openshift-etcd", "etcd-master-0").as_deref(), Some("etcd"));
         assert_eq!(product_of("openshift-etcd", "etcd-guard-master-0").as_deref(), Some("openshift-guard"));
         assert_eq!(product_of("shop", "kube-apiserver-cp-1"), None);
@@ -144,12 +144,12 @@ mod tests {
             ("prometheus-k8s-0", "prometheus", Role::Monitoring),
             ("kube-vip-cp-1", "kube-vip", Role::LoadBalancer),
         ] {
-            assert_eq!(told(Some("kube-system"), pod, &[]).map(|it| (it.0, it.1)), Some((product.to_owned(), role)), "{pod}");
+            assert_eq!(summary(Some("kube-system"), pod, &[]).map(|it| (it.0, it.1)), Some((product.to_owned(), role)), "{pod}");
         }
     }
 
     #[test]
-    fn a_namespace_of_its_own_tells_what_the_name_does_not() {
+    fn a_dedicated_namespace_identifies_a_product() {
         assert_eq!(product_of("metallb-system", "speaker-x7k2p").as_deref(), Some("metallb"));
         assert_eq!(product_of("calico-system", "calico-node-x7k2p").as_deref(), Some("calico"));
         assert_eq!(product_of("istio-system", "grafana-5b9c8b4c8f-x7k2p").as_deref(), Some("grafana"));
@@ -166,10 +166,10 @@ mod tests {
     }
 
     #[test]
-    fn an_image_tells_where_the_name_does_not() {
-        let got = told(Some("shop"), "infra-abc", &["registry.example:5000/ingress-nginx/nginx-ingress-controller:v1.9@sha256:00"]);
+    fn an_image_identifies_a_product() {
+        let got = summary(Some("shop"), "infra-abc", &["registry.example:5000/ingress-nginx/nginx-ingress-controller:v1.9@sha256:00"]);
         assert_eq!(got, Some(("ingress-nginx".to_owned(), Role::Ingress, Certainty::Likely)));
-        assert_eq!(told(Some("shop"), "grafana-0", &["grafana/grafana"]).map(|it| it.2), Some(Certainty::Certain));
-        assert_eq!(told(Some("shop"), "grafana-0", &[]).map(|it| it.2), Some(Certainty::Likely));
+        assert_eq!(summary(Some("shop"), "grafana-0", &["grafana/grafana"]).map(|it| it.2), Some(Certainty::Certain));
+        assert_eq!(summary(Some("shop"), "grafana-0", &[]).map(|it| it.2), Some(Certainty::Likely));
     }
 }

@@ -278,7 +278,7 @@ fn states(pod: &Pod) -> impl Iterator<Item = Statement<'_>> {
         let now = it.message.as_ref().map(|message| (message, &it.reason));
         let last = it.last_message.as_ref().map(|message| (message, &it.last_reason));
         now.into_iter().chain(last).map(|(message, reason)| Statement {
-            reason: reason.as_ref().map(|it| it.value.as_str()),
+            reason: reason.as_ref().map(|reason| reason.value.as_str()),
             level: Level::Error,
             ..of_state(&pod.id, &message.value, message.span)
         })

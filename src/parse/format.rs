@@ -52,12 +52,12 @@ impl Typed {
 impl Context {
     /// The resource, from the user's correction or the command.
     pub fn resource(&self) -> Option<&str> {
-        self.told.as_ref().and_then(|told| told.resource.as_deref()).or_else(|| self.asked.resource())
+        self.told.as_ref().and_then(|it| it.resource.as_deref()).or_else(|| self.asked.resource())
     }
 
     /// The namespace, from the same places.
     pub fn namespace(&self) -> Option<&str> {
-        self.told.as_ref().and_then(|told| told.namespace.as_deref()).or(self.asked.namespace.as_deref())
+        self.told.as_ref().and_then(|it| it.namespace.as_deref()).or(self.asked.namespace.as_deref())
     }
 }
 

@@ -53,8 +53,8 @@ impl<'a> InnerTable<'a> {
     fn row(&self, row: &'a Field) -> InnerRow<'a> {
         let mut cells: Vec<Cell> = Vec::new();
         let text = row.raw.as_str();
-        let old = self.columns.first().is_some_and(|(_, name)| *name == "FirstSeen");
-        if !(self.squeezed || old || self.shifted(text)) || !align(text, &self.sorts(), self.squeezed, &mut cells) {
+        let is_legacy = self.columns.first().is_some_and(|(_, name)| *name == "FirstSeen");
+        if !(self.squeezed || is_legacy || self.shifted(text)) || !align(text, &self.cell_kinds(), self.squeezed, &mut cells) {
             self.by_place(text, &mut cells);
         }
         let cells =
@@ -82,7 +82,7 @@ impl<'a> InnerTable<'a> {
         }
     }
 
-    fn sorts(&self) -> Vec<CellKind> {
+    fn cell_kinds(&self) -> Vec<CellKind> {
         let of = |name: &str| match name {
             "Type" if self.columns.iter().any(|(_, name)| *name == "Reason") && !self.columns.iter().any(|(_, name)| *name == "Status") => {
                 CellKind::EventType

@@ -28,7 +28,7 @@ impl KubeContext {
     }
 
     /// Notes what a command selects, and adds earlier selections to it. Returns the command with explicit flags if it lacked them.
-    pub fn add_selection(&mut self, asked: &mut KubectlCommand, command: &Command) -> Option<String> {
+    pub fn add_selection(&mut self, kubectl: &mut KubectlCommand, command: &Command) -> Option<String> {
         let words: Vec<&str> = command.words.iter().map(String::as_str).skip_while(|word| *word == "sudo").collect();
         let tool = words.first().map(|it| program(it)).unwrap_or_default();
         match (tool, words.get(1..).unwrap_or_default()) {
@@ -36,16 +36,16 @@ impl KubeContext {
                 *self = Self { context: Some((*context).to_owned()), namespace: None };
             }
             ("kubens", [name]) | ("oc", ["project" | "new-project", name, ..]) => self.namespace = Some((*name).to_owned()),
-            (_, ["config", "set-context", ..]) => self.namespace = asked.namespace.take().or_else(|| self.namespace.take()),
-            _ if asked.foreign.is_none() && asked.context.is_none() && !asked.verb.is_empty() => {
-                let of_cluster = asked.resources.iter().any(|it| Kind::parse(it).namespaced() == Some(false));
-                let open = asked.namespace.is_none() && !asked.all_namespaces && !of_cluster;
+            (_, ["config", "set-context", ..]) => self.namespace = kubectl.namespace.take().or_else(|| self.namespace.take()),
+            _ if kubectl.foreign.is_none() && kubectl.context.is_none() && !kubectl.verb.is_empty() => {
+                let of_cluster = kubectl.resources.iter().any(|it| Kind::parse(it).namespaced() == Some(false));
+                let open = kubectl.namespace.is_none() && !kubectl.all_namespaces && !of_cluster;
                 let namespace = self.namespace.as_ref().filter(|_| open);
                 let flags = [("--context", self.context.as_ref()), ("-n", namespace)];
                 let flags: String = flags.iter().filter_map(|(flag, value)| Some(format!(" {flag} {}", value.as_ref()?))).collect();
-                asked.namespace = asked.namespace.take().or_else(|| namespace.cloned());
-                asked.context.clone_from(&self.context);
-                let at = command.text.find(&format!(" {}", asked.verb)).filter(|_| !flags.is_empty())?;
+                kubectl.namespace = kubectl.namespace.take().or_else(|| namespace.cloned());
+                kubectl.context.clone_from(&self.context);
+                let at = command.text.find(&format!(" {}", kubectl.verb)).filter(|_| !flags.is_empty())?;
                 let (tool, rest) = command.text.split_at(at);
                 return Some(format!("{tool}{flags}{rest}"));
             }
@@ -106,18 +106,18 @@ mod tests {
     }
 
     #[test]
-    fn what_was_chosen_holds_for_the_next_commands() {
-        let mut home = KubeContext::default();
+    fn a_selection_applies_to_later_commands() {
+        let mut selection = KubeContext::default();
         let mut place = |line: &str, typed: &str| {
             let command = Command::parse(typed, Span::default());
-            let mut asked = KubectlCommand::parse(&command);
-            home.read_prompt(line);
-            if let Some(whole) = home.add_selection(&mut asked, &command) {
+            let mut kubectl = KubectlCommand::parse(&command);
+            selection.read_prompt(line);
+            if let Some(whole) = selection.add_selection(&mut kubectl, &command) {
                 // The expanded command must parse to the same selection without the earlier lines.
                 let whole = KubectlCommand::parse(&Command::parse(&whole, Span::default()));
-                assert_eq!(KubectlCommand { access: Vec::new(), ..whole }, asked);
+                assert_eq!(KubectlCommand { access: Vec::new(), ..whole }, kubectl);
             }
-            format!("{}/{}", asked.context.unwrap_or_default(), asked.namespace.unwrap_or_default())
+            format!("{}/{}", kubectl.context.unwrap_or_default(), kubectl.namespace.unwrap_or_default())
         };
         for (line, typed, expected) in [
             ("", "kubectl get pods", "/"),

@@ -50,7 +50,7 @@ pub fn plural(name: &str) -> String {
 }
 
 /// Programs with output of their own. Others (`cat`, `ssh`, a script, an alias) may print kubectl output.
-const OTHERS: &[&str] = &[
+const FOREIGN_PROGRAMS: &[&str] = &[
     "docker",
     "crictl",
     "nerdctl",
@@ -128,12 +128,12 @@ impl KubectlCommand {
                 return Self::of_other_program(other, &words.collect::<Vec<_>>());
             }
         }
-        let mut asked = Self { program: tool.to_owned(), ..Self::default() };
+        let mut parsed = Self { program: tool.to_owned(), ..Self::default() };
         let mut place: Vec<(&str, &str)> = Vec::new();
         // `KUBECONFIG=staging.yaml kubectl get pods`
         if let Some((_, file)) = command.words.iter().map_while(|word| word.split_once('=')).find(|(name, _)| *name == "KUBECONFIG") {
             place.push(("--kubeconfig", file));
-            asked.access.push(("--kubeconfig".to_owned(), file.to_owned()));
+            parsed.access.push(("--kubeconfig".to_owned(), file.to_owned()));
         }
         let mut plain = Vec::new();
         while let Some(word) = words.next() {
@@ -154,18 +154,18 @@ impl KubectlCommand {
                 None => (word, None),
             };
             if let Some(value) = value.filter(|it| ACCESS.contains(&flag) && !it.is_empty()) {
-                asked.access.push((flag.to_owned(), value.to_owned()));
+                parsed.access.push((flag.to_owned(), value.to_owned()));
             }
             match flag {
-                "-n" | "--namespace" => asked.namespace = value.filter(|it| is_name(it)).map(str::to_owned),
-                "-A" | "--all-namespaces" => asked.all_namespaces = value != Some("false"),
+                "-n" | "--namespace" => parsed.namespace = value.filter(|it| is_name(it)).map(str::to_owned),
+                "-A" | "--all-namespaces" => parsed.all_namespaces = value != Some("false"),
                 "-l" | "--selector" | "--field-selector" => {
-                    asked.by = Some(String::new()).filter(|_| !asked.filtered && flag != "--field-selector");
-                    asked.filtered = true;
+                    parsed.by = Some(String::new()).filter(|_| !parsed.filtered && flag != "--field-selector");
+                    parsed.filtered = true;
                 }
-                "-c" | "--container" => asked.container = value.map(str::to_owned),
-                "-o" | "--output" => asked.values = value.is_some_and(|it| VALUES.iter().any(|form| it.starts_with(form))),
-                "--no-headers" => asked.no_headers = value != Some("false"),
+                "-c" | "--container" => parsed.container = value.map(str::to_owned),
+                "-o" | "--output" => parsed.values = value.is_some_and(|it| VALUES.iter().any(|form| it.starts_with(form))),
+                "--no-headers" => parsed.no_headers = value != Some("false"),
                 "--context" | "--kubeconfig" | "-s" | "--server" | "--cluster" => place.extend(value.map(|value| (flag, value))),
                 _ => {}
             }
@@ -173,25 +173,25 @@ impl KubectlCommand {
         // Two kubeconfigs may both call their context `admin`.
         place.sort_unstable();
         let place: Vec<&str> = place.into_iter().map(|(_, value)| value).collect();
-        asked.context = Some(place.join(", ")).filter(|it| !it.is_empty());
+        parsed.context = Some(place.join(", ")).filter(|it| !it.is_empty());
         for pipe in command.pipes.iter().filter(|pipe| !pipe.split_whitespace().next().is_some_and(|tool| HARMLESS_PIPES.contains(&tool))) {
             let word = pipe.trim().strip_prefix("grep ").map(|it| it.trim_start_matches("-i ").trim_matches(['"', '\'', ' ']));
-            asked.by = word.filter(|it| !asked.filtered && is_name(it)).map(str::to_owned);
-            asked.filtered = true;
+            parsed.by = word.filter(|it| !parsed.filtered && is_name(it)).map(str::to_owned);
+            parsed.filtered = true;
         }
         let mut plain = plain.into_iter();
-        asked.verb = plain.next().unwrap_or_default().to_owned();
-        asked.dump = asked.verb == "cluster-info" && plain.clone().any(|word| word == "dump");
-        if matches!(asked.verb.as_str(), "get" | "describe" | "top" | "delete" | "edit") {
-            asked.read_objects(plain);
-        } else if matches!(asked.verb.as_str(), "logs" | "log") {
+        parsed.verb = plain.next().unwrap_or_default().to_owned();
+        parsed.dump = parsed.verb == "cluster-info" && plain.clone().any(|word| word == "dump");
+        if matches!(parsed.verb.as_str(), "get" | "describe" | "top" | "delete" | "edit") {
+            parsed.read_objects(plain);
+        } else if matches!(parsed.verb.as_str(), "logs" | "log") {
             // `logs POD`, `logs deployment/web`, and in old releases `logs POD CONTAINER`.
             let mut plain = plain.map(str::to_owned);
             let pod = plain.next().map(|it| it.trim_start_matches("pod/").trim_start_matches("pods/").to_owned());
-            asked.names.extend(pod);
-            asked.container = asked.container.or_else(|| plain.next());
+            parsed.names.extend(pod);
+            parsed.container = parsed.container.or_else(|| plain.next());
         }
-        asked
+        parsed
     }
 
     /// A command of a program other than kubectl, with the words after its name.
@@ -208,7 +208,7 @@ impl KubectlCommand {
         let namespace = flagged.or_else(|| words.iter().find_map(|word| word.strip_prefix("--namespace=")));
         Self {
             program: program.to_owned(),
-            foreign: OTHERS.contains(&program).then(|| program.to_owned()),
+            foreign: FOREIGN_PROGRAMS.contains(&program).then(|| program.to_owned()),
             verb: verb.to_owned(),
             namespace: namespace.filter(|it| is_tail && is_name(it)).map(str::to_owned),
             ..Self::default()
@@ -270,28 +270,28 @@ mod tests {
     use super::*;
     use crate::base::span::Span;
 
-    fn asked(typed: &str) -> KubectlCommand {
+    fn parsed(typed: &str) -> KubectlCommand {
         KubectlCommand::parse(&Command::parse(typed, Span::default()))
     }
 
     #[test]
     fn namespaces_and_resources() {
-        let it = asked("kubectl get pods -n kube-system");
+        let it = parsed("kubectl get pods -n kube-system");
         assert_eq!(
             (it.verb.as_str(), it.resource(), it.namespace.as_deref(), it.filtered),
             ("get", Some("pods"), Some("kube-system"), false)
         );
-        let it = asked("sudo k3s kubectl -nkube-system get po,svc -owide");
+        let it = parsed("sudo k3s kubectl -nkube-system get po,svc -owide");
         assert_eq!((it.resources, it.namespace.as_deref()), (vec!["pods".to_owned(), "services".to_owned()], Some("kube-system")));
-        let it = asked("kubectl describe pod kube-apiserver-a    -n kube-system");
+        let it = parsed("kubectl describe pod kube-apiserver-a    -n kube-system");
         assert_eq!((it.resource(), it.names.as_slice()), (Some("pods"), ["kube-apiserver-a".to_owned()].as_slice()));
-        assert!(asked("kubectl get pods --all-namespaces").all_namespaces);
-        assert_eq!(asked("oc get pod/a node/b").resources, ["pods", "nodes"]);
-        assert_eq!(asked("ssh cp-1 sudo kubectl get no").resource(), Some("nodes"));
-        let it = asked("kubectl logs -f web-1 -c proxy --tail 20");
+        assert!(parsed("kubectl get pods --all-namespaces").all_namespaces);
+        assert_eq!(parsed("oc get pod/a node/b").resources, ["pods", "nodes"]);
+        assert_eq!(parsed("ssh cp-1 sudo kubectl get no").resource(), Some("nodes"));
+        let it = parsed("kubectl logs -f web-1 -c proxy --tail 20");
         assert_eq!((it.names.as_slice(), it.container.as_deref()), (["web-1".to_owned()].as_slice(), Some("proxy")));
-        assert_eq!(asked("cluster/kubectl.sh get events | grep OOM").resource(), Some("events"));
-        assert_eq!(asked("kubectl --context=prod get po").context.as_deref(), Some("prod"));
+        assert_eq!(parsed("cluster/kubectl.sh get events | grep OOM").resource(), Some("events"));
+        assert_eq!(parsed("kubectl --context=prod get po").context.as_deref(), Some("prod"));
     }
 
     #[test]
@@ -303,7 +303,7 @@ mod tests {
             ("KUBECONFIG=b.yaml kubectl get po", "b.yaml", "--kubeconfig b.yaml"),
             ("kubectl -s https://example.com --token x get po", "https://example.com", ""),
         ] {
-            let it = asked(typed);
+            let it = parsed(typed);
             let flags: Vec<String> = it.access.iter().map(|(flag, value)| format!("{flag} {value}")).collect();
             assert_eq!((it.context.as_deref(), flags.join(" ").as_str()), (Some(context), access), "{typed}");
         }
@@ -317,16 +317,16 @@ mod tests {
             "kubectl get po -A | grep web",
             "kubectl get po | head -3",
         ] {
-            assert!(asked(typed).filtered, "{typed}");
+            assert!(parsed(typed).filtered, "{typed}");
         }
         for typed in ["kubectl get po | cat", "kubectl get po --sort-by=.metadata.name", "kubectl get po > all.txt"] {
-            assert!(!asked(typed).filtered, "{typed}");
+            assert!(!parsed(typed).filtered, "{typed}");
         }
     }
 
     #[test]
-    fn other_programs_are_said_to_be_such() {
-        assert_eq!(asked("docker ps").foreign.as_deref(), Some("docker"));
-        assert_eq!(asked("cat nodes.txt").foreign, None);
+    fn other_programs_are_foreign() {
+        assert_eq!(parsed("docker ps").foreign.as_deref(), Some("docker"));
+        assert_eq!(parsed("cat nodes.txt").foreign, None);
     }
 }

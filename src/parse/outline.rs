@@ -84,12 +84,12 @@ pub fn outline<'a>(lines: impl Iterator<Item = (&'a str, Span)>) -> Vec<Field> {
 /// that `rbd` prints.
 pub fn of_mount(event: &str, line: &str) -> bool {
     let line = line.trim_start();
-    let told = ["Mounting command:", "Mounting arguments:", "Output:"].iter().any(|begin| line.starts_with(begin));
+    let is_labelled = ["Mounting command:", "Mounting arguments:", "Output:"].iter().any(|begin| line.starts_with(begin));
     let more = !["Normal ", "Warning ", "```"].iter().any(|begin| line.starts_with(begin)) && !line.is_empty();
     let printed = event.contains("Output:") && more;
     // A window may have wrapped the long arguments.
     let broken = event.contains("Mounting arguments:") && !event.contains("Output:") && !line.is_empty();
-    event.contains("ount failed: ") && (told || printed || broken) || event.contains("rbd output: ") && more
+    event.contains("ount failed: ") && (is_labelled || printed || broken) || event.contains("rbd output: ") && more
 }
 
 /// A field whose children may still follow.

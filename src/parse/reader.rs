@@ -25,7 +25,7 @@ use crate::parse::unrecognised::Unrecognised;
 use crate::phrase;
 
 /// Longest command that someone would type.
-const MOST_TYPED: usize = 250;
+const MAX_COMMAND_LEN: usize = 250;
 /// A line that is indented this much further than the first line of a part is a value in it.
 const VALUE_INDENT: usize = 4;
 /// How many lines of a YAML object must be in the lookahead to recognise it.
@@ -49,8 +49,8 @@ pub fn read(window: &mut Window<'_>, path: &str, corrections: &[Correction], sin
         context: Context { path: path.into(), ..Context::default() },
         command: None,
         just_typed: false,
-        apart: false,
-        home: KubeContext::default(),
+        after_blank: false,
+        kube_context: KubeContext::default(),
         host: None,
         whole: None,
         corrections,
@@ -71,8 +71,8 @@ struct Reader<'a> {
     /// Whether nothing was read since the command.
     just_typed: bool,
     /// Whether the previous line was blank.
-    apart: bool,
-    home: KubeContext,
+    after_blank: bool,
+    kube_context: KubeContext,
     /// The host in the prompt that is being read.
     host: Option<String>,
     whole: Option<Rc<str>>,
@@ -137,7 +137,7 @@ impl Reader<'_> {
         }
         // A two-line prompt has the context on its first line.
         if look.text(0).contains(['⎈', '☸']) && prompted(look.text(0)).is_none() && prompted(look.text(1)).is_some() {
-            self.home.read_prompt(look.text(0));
+            self.kube_context.read_prompt(look.text(0));
             return Step::Lines(1);
         }
         // No part is open, so only indentation shows that a command further down is a value, such as an argument of a container.
@@ -181,16 +181,16 @@ impl Reader<'_> {
         self.end_left_over();
         if let Some(prompt) = prompted(text) {
             self.skim = Skim::default();
-            self.home.read_prompt(text);
+            self.kube_context.read_prompt(text);
             self.host = host_of_prompt(text, prompt.typed).map(str::to_owned);
             return self.prompt(prompt.typed, look);
         }
         if let Some(typed) = command_of_k9s_screen(text) {
-            self.command_is(Some(Command::parse(&typed, look.span(0))));
+            self.set_command(Some(Command::parse(&typed, look.span(0))));
             (self.command, self.whole) = (None, Some(typed.into()));
         } else if !self.just_typed {
             // A command can be inside a fence, right above it, or in its own fence.
-            self.command_is(None);
+            self.set_command(None);
         }
         1
     }
@@ -199,15 +199,15 @@ impl Reader<'_> {
     fn begin_part(&mut self, look: Lookahead<'_>) -> Step {
         let text = look.text(0);
         if text.trim().is_empty() {
-            self.apart = true;
+            self.after_blank = true;
             return Step::Lines(1);
         }
         // After the output of another program, the author may continue with text.
-        if std::mem::take(&mut self.apart) && self.context.asked.foreign.is_some() && is_talk(text) {
+        if std::mem::take(&mut self.after_blank) && self.context.asked.foreign.is_some() && is_talk(text) {
             self.end_left_over();
-            self.command_is(None);
+            self.set_command(None);
         }
-        self.context.told = self.told(look.span(0));
+        self.context.told = self.correction_at(look.span(0));
         let leads = || {
             Some(&(&log::FORMAT as &dyn Format)).filter(|_| self.context.asked.foreign.is_none() && is_log_preamble(look, &self.context))
         };
@@ -268,9 +268,9 @@ impl Reader<'_> {
         }
         self.just_typed = !typed.is_empty();
         let span = look.span(0).to(look.span(used - 1));
-        self.command_is((!typed.is_empty()).then(|| Command::parse(&typed, span)));
+        self.set_command((!typed.is_empty()).then(|| Command::parse(&typed, span)));
         // Too long for a typed command: a web page removed the line breaks of the output. The kernel may also write after a prompt.
-        if (typed.len() > MOST_TYPED || typed.starts_with('[')) && sentence::sentence_meaning(&typed).is_some() {
+        if (typed.len() > MAX_COMMAND_LEN || typed.starts_with('[')) && sentence::sentence_meaning(&typed).is_some() {
             self.sink.begin(span, &self.context);
             sentence::emit_sentence(&typed, span, self.sink);
             let taken_for = phrase!("kubectl output without line breaks", "丢失换行的 kubectl 输出");
@@ -279,17 +279,17 @@ impl Reader<'_> {
         used
     }
 
-    fn command_is(&mut self, command: Option<Command>) {
-        let mut asked = command.as_ref().map(KubectlCommand::parse).unwrap_or_default();
-        self.whole = command.as_ref().and_then(|command| self.home.add_selection(&mut asked, command)).map(Rc::from);
-        self.context.command_seen = command.is_some() && asked.foreign.is_none();
-        self.context.asked = Rc::new(asked);
+    fn set_command(&mut self, command: Option<Command>) {
+        let mut parsed = command.as_ref().map(KubectlCommand::parse).unwrap_or_default();
+        self.whole = command.as_ref().and_then(|command| self.kube_context.add_selection(&mut parsed, command)).map(Rc::from);
+        self.context.command_seen = command.is_some() && parsed.foreign.is_none();
+        self.context.asked = Rc::new(parsed);
         let typed = command.as_ref().map(|it| Typed { text: it.text.clone(), line: it.span.line, host: self.host.take() });
         self.context.typed = Rc::new(typed.unwrap_or_default());
         self.command = command.map(|it| it.text.into());
     }
 
-    fn told(&self, at: Span) -> Option<Rc<crate::parse::correction::CorrectedFields>> {
+    fn correction_at(&self, at: Span) -> Option<Rc<crate::parse::correction::CorrectedFields>> {
         let found = self.corrections.iter().find(|it| it.line == at.line && *it.source == *self.context.path);
         found.map(|it| Rc::new(it.told.clone()))
     }
@@ -341,7 +341,7 @@ impl Reader<'_> {
 /// Whether a line is a sentence by the author, or the header of a kubectl table.
 fn is_talk(text: &str) -> bool {
     let sentence = text.starts_with(|c: char| c.is_ascii_uppercase()) && !text.contains("  ") && text.trim_end().ends_with([':', '?', '.']);
-    let known = || header(text).is_some_and(|it| !identify(&it.columns.iter().map(|it| it.name.as_str()).collect::<Vec<_>>()).is_empty());
+    let known = || header(text).is_some_and(|it| !identify(&it.columns.iter().map(|col| col.name.as_str()).collect::<Vec<_>>()).is_empty());
     is_prose(text) || sentence && text.split(' ').nth(3).is_some() || known()
 }
 

@@ -11,7 +11,7 @@ use crate::parse::reader::empty_part;
 use crate::phrase;
 
 /// How many lines of a part are reported one by one.
-const MOST_ISSUES: usize = 5;
+const MAX_ISSUES: usize = 5;
 
 /// Adjacent lines that no format recognises.
 #[derive(Clone, Debug)]
@@ -50,7 +50,7 @@ impl Unrecognised {
         self.only_comments &= is_filler(look.text(0));
         if self.failure.is_none() && self.foreign.is_none() && shows_failure(look.text(0)) {
             self.failure = Some(span);
-        } else if self.first.len() < MOST_ISSUES {
+        } else if self.first.len() < MAX_ISSUES {
             self.first.push(span);
         }
     }

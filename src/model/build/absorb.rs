@@ -22,7 +22,7 @@ fn take_map<K: Ord, V>(have: &mut Map<K, V>, new: Map<K, V>) {
 
 impl Container {
     /// Marks the container as running and ready.
-    fn is_up_again(&mut self, span: Span) {
+    fn mark_ready(&mut self, span: Span) {
         self.state = Some(Seen::new("Running".to_owned(), span));
         self.ready = Some(Seen::new(true, span));
         (self.reason, self.message, self.started) = (None, None, None);
@@ -47,8 +47,8 @@ impl Pod {
             restarts.value.last_ago_secs = restarts.value.last_ago_secs.or(ago);
         }
         // An object's age is computed from the latest time beside it, so the real one may be greater.
-        let least = |new: &i64| self.age_secs.as_ref().is_some_and(|old| old.value > *new);
-        let known = new.created.is_some() && new.age_secs.as_ref().is_some_and(|new| least(&new.value));
+        let is_lower_bound = |new: &i64| self.age_secs.as_ref().is_some_and(|old| old.value > *new);
+        let known = new.created.is_some() && new.age_secs.as_ref().is_some_and(|new| is_lower_bound(&new.value));
         take(&mut self.age_secs, new.age_secs.filter(|_| !known));
         take(&mut self.created, new.created);
         take(&mut self.started, new.started);
@@ -64,7 +64,7 @@ impl Pod {
             self.containers = new.containers;
         } else if let Some(span) = all_ready {
             // A table row has no state for each container, but `2/2` shows that all are ready.
-            self.containers.iter_mut().filter(|it| !it.init).for_each(|it| it.is_up_again(span));
+            self.containers.iter_mut().filter(|it| !it.init).for_each(|it| it.mark_ready(span));
             for name in ["Ready", "ContainersReady"] {
                 if let Some(condition) = self.conditions.get_mut(name) {
                     *condition = Seen::new(Condition { status: "True".to_owned(), ..Condition::default() }, span);

@@ -10,7 +10,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 
 /// The kubelet repeats events of an ongoing problem at least every five minutes, its longest back-off.
-const NOW_SECS: i64 = 600;
+const RECENT_SECS: i64 = 600;
 /// Fewer starts of a container can be its recovery.
 const MIN_RESTARTS: i64 = 3;
 
@@ -56,16 +56,16 @@ fn is_vague(pod: &Pod) -> bool {
 
 /// The state reported by the newest relevant event, unless a later event ends it. If the text also shows a STATUS, only
 /// a crash counts, and only if the pod has not been started since.
-fn status(events: &[&Event], told: bool) -> Option<Seen<String>> {
+fn status(events: &[&Event], has_status: bool) -> Option<Seen<String>> {
     // An eviction is final.
-    let recent = events.iter().filter(|it| it.reason == "Evicted" || it.age_secs.is_none_or(|age| age <= NOW_SECS));
+    let recent = events.iter().filter(|it| it.reason == "Evicted" || it.age_secs.is_none_or(|age| age <= RECENT_SECS));
     let (event, state) = recent.filter_map(|it| Some((*it, state(it)?))).min_by_key(|(it, state)| (*state == "Running", it.age_secs))?;
     // Restarting the container does not end a crash loop.
     let ends = |it: &Event| {
-        it.reason == "Killing" || told && it.reason == "Started" || state.contains("Image") && it.message.starts_with("Successfully pulled")
+        it.reason == "Killing" || has_status && it.reason == "Started" || state.contains("Image") && it.message.starts_with("Successfully pulled")
     };
     let over = events.iter().any(|it| ends(it) && it.age_secs < event.age_secs);
-    (!over && (!told || state == "CrashLoopBackOff")).then(|| Seen::new(state.to_owned(), event.span))
+    (!over && (!has_status || state == "CrashLoopBackOff")).then(|| Seen::new(state.to_owned(), event.span))
 }
 
 /// A container that was in back-off earlier, and has been created several times in the last minutes, is still crash-looping.
@@ -73,10 +73,10 @@ fn still_restarts(events: &[&Event]) -> Option<Seen<String>> {
     let is_frequent = |it: &Event| {
         let count = it.count.and_then(|count| i64::try_from(count).ok()).filter(|count| *count >= MIN_RESTARTS);
         let ages = it.age_secs.zip(it.first_age_secs);
-        count.zip(ages).is_some_and(|(count, (last, first))| last <= NOW_SECS && first - last <= count.saturating_mul(NOW_SECS))
+        count.zip(ages).is_some_and(|(count, (last, first))| last <= RECENT_SECS && first - last <= count.saturating_mul(RECENT_SECS))
     };
     let start = events.iter().find(|it| matches!(it.reason.as_str(), "Created" | "Started") && is_frequent(it))?;
-    let was_in_back_off = events.iter().any(|it| state(it) == Some("CrashLoopBackOff") && it.age_secs > Some(NOW_SECS));
+    let was_in_back_off = events.iter().any(|it| state(it) == Some("CrashLoopBackOff") && it.age_secs > Some(RECENT_SECS));
     was_in_back_off.then(|| Seen::new("CrashLoopBackOff".to_owned(), start.span))
 }
 

@@ -9,7 +9,7 @@ use crate::model::build::part::Parts;
 use crate::model::object_ref::ObjectRef;
 
 /// How many of the last parts of a path may contain the pod's name.
-const PARTS: usize = 4;
+const MAX_PATH_PARTS: usize = 4;
 
 /// Assigns logs without a pod, or with an unknown one, to the pod named in their path.
 pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
@@ -30,8 +30,8 @@ pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
         let Observation::Log(log) = &mut it.what else { continue };
         let Some(path) = parts.get(it.part).map(|part| &*part.context.path) else { continue };
         // An owner from the lines or the command takes priority.
-        let told = |name: &str| !path.contains(name) || log.namespace.is_some() && !of(&pods, name).is_empty();
-        if log.name.as_deref().is_some_and(told) {
+        let is_settled = |name: &str| !path.contains(name) || log.namespace.is_some() && !of(&pods, name).is_empty();
+        if log.name.as_deref().is_some_and(is_settled) {
             continue;
         }
         if let Some(id) = of_parts.slot(it.part, || named(path, &pods)) {
@@ -103,14 +103,14 @@ fn of<'a>(pods: &'a [ObjectRef], name: &str) -> &'a [ObjectRef] {
 /// The pod named in a path; the longest name wins.
 fn named(path: &str, pods: &[ObjectRef]) -> Option<ObjectRef> {
     let mut best: &[ObjectRef] = &[];
-    for part in path.rsplit(['/', '\\']).take(PARTS) {
+    for part in path.rsplit(['/', '\\']).take(MAX_PATH_PARTS) {
         let ends = part.match_indices(['-', '_', '.']).map(|(at, _)| at).chain([part.len()]);
         for from in [0].into_iter().chain(part.match_indices(['-', '_', '.']).map(|(at, _)| at + 1)) {
             for name in ends.clone().filter_map(|to| part.get(from..to)) {
                 // A single word may mean anything, unless it is the whole part.
-                let telling =
+                let is_distinctive =
                     name.contains('-') || from == 0 && part.get(name.len()..).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'));
-                if telling && best.first().is_none_or(|best| best.name.len() < name.len()) {
+                if is_distinctive && best.first().is_none_or(|best| best.name.len() < name.len()) {
                     best = Some(of(pods, name)).filter(|it| !it.is_empty()).unwrap_or(best);
                 }
             }

@@ -25,10 +25,10 @@ pub(crate) struct Detached {
 
 /// The context of a part. Values that it shares with the previous part are left out, and are shared again afterwards.
 struct ContextChange {
-    asked: Option<Box<KubectlCommand>>,
+    command: Option<Box<KubectlCommand>>,
     path: Option<String>,
     typed: Option<Typed>,
-    told: Option<Box<CorrectedFields>>,
+    correction: Option<Box<CorrectedFields>>,
     command_seen: bool,
 }
 
@@ -38,10 +38,10 @@ impl Builder {
         let mut previous = Context::default();
         let mut change = |context: Context| {
             let change = ContextChange {
-                asked: (!Rc::ptr_eq(&context.asked, &previous.asked)).then(|| Box::new((*context.asked).clone())),
+                command: (!Rc::ptr_eq(&context.asked, &previous.asked)).then(|| Box::new((*context.asked).clone())),
                 path: (!Rc::ptr_eq(&context.path, &previous.path)).then(|| context.path.to_string()),
                 typed: (!Rc::ptr_eq(&context.typed, &previous.typed)).then(|| (*context.typed).clone()),
-                told: context.told.as_deref().cloned().map(Box::new),
+                correction: context.told.as_deref().cloned().map(Box::new),
                 command_seen: context.command_seen,
             };
             previous = context;
@@ -58,10 +58,10 @@ impl Detached {
         let mut current = Context::default();
         let mut context = |change: ContextChange| {
             current = Context {
-                asked: change.asked.map_or_else(|| Rc::clone(&current.asked), Rc::from),
+                asked: change.command.map_or_else(|| Rc::clone(&current.asked), Rc::from),
                 path: change.path.map_or_else(|| Rc::clone(&current.path), Rc::from),
                 typed: change.typed.map_or_else(|| Rc::clone(&current.typed), Rc::new),
-                told: change.told.map(Rc::from),
+                told: change.correction.map(Rc::from),
                 command_seen: change.command_seen,
             };
             current.clone()

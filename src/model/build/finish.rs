@@ -22,7 +22,7 @@ use crate::model::unit::{Unit, units};
 
 /// Builds the clusters, the one with most objects first.
 pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
-    let doubles = doubles(digests);
+    let duplicates = duplicates(digests);
     let mut parts = Parts { all: builder.parts, digests: digests.to_vec(), is_partial: builder.is_partial };
     let mut seen = builder.seen;
     let mut logs = builder.logs;
@@ -32,12 +32,12 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
         hide(&mut it.what);
         it
     }));
-    forget(&mut seen, &mut parts, &doubles);
+    forget(&mut seen, &mut parts, &duplicates);
     nameless_node::name(&mut seen);
     by_path::name(&mut seen, &parts);
     // A table that gets its namespace from a description can pass it on to another table of the same pods.
-    if name_spaces(&mut seen) {
-        name_spaces(&mut seen);
+    if infer_namespaces(&mut seen) {
+        infer_namespaces(&mut seen);
     }
     let names = partition(&mut parts);
     let mut of_clusters: Vec<Vec<Observed>> = names.iter().map(|_| Vec::new()).collect();
@@ -51,7 +51,7 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
     let mut clusters: Vec<Cluster> = named
         .map(|(at, (name, mut seen))| {
             gone::forget(&mut seen, &parts, builder.successive);
-            let is_own = |part: u32| parts.get(part).is_some_and(|it| it.cluster == at && !doubles.contains(&it.first.source.0));
+            let is_own = |part: u32| parts.get(part).is_some_and(|it| it.cluster == at && !duplicates.contains(&it.first.source.0));
             let reports = builder.units.iter().filter(|(part, _)| is_own(*part)).map(|(_, report)| report.clone());
             gather(name, seen, &parts, at, &series, units(reports.collect()))
         })
@@ -74,10 +74,10 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
 }
 
 /// Sources that repeat an earlier one, which are ignored.
-fn doubles(digests: &[u64]) -> Set<u32> {
+fn duplicates(digests: &[u64]) -> Set<u32> {
     let mut seen = Set::default();
-    let double = digests.iter().enumerate().filter(|(_, digest)| !seen.insert(**digest));
-    double.filter_map(|(at, _)| u32::try_from(at).ok()).collect()
+    let repeated = digests.iter().enumerate().filter(|(_, digest)| !seen.insert(**digest));
+    repeated.filter_map(|(at, _)| u32::try_from(at).ok()).collect()
 }
 
 /// Drops everything from some sources.
@@ -97,7 +97,7 @@ fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &Set<u32>) {
 }
 
 /// Fills in the namespaces of objects from tables that do not print them. Returns whether it found any.
-fn name_spaces(seen: &mut [Observed]) -> bool {
+fn infer_namespaces(seen: &mut [Observed]) -> bool {
     let mut known = Namespaces::default();
     for (part, id) in seen.iter().filter_map(|it| Some((it.part, it.what.id()?))) {
         known.add_object(part, id);
@@ -132,7 +132,7 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
             Observation::Event(it) => cluster.events.push(*it),
             Observation::Listing(it) => cluster.scope.listings.push(*it),
             Observation::Endpoint(it) => cluster.endpoints.push(*it),
-            Observation::Said(it) => cluster.messages.push(*it),
+            Observation::Message(it) => cluster.messages.push(*it),
             Observation::Check(it) => cluster.checks.push(*it),
             Observation::ClientVersion(it) => cluster.client_version = Some(*it),
             Observation::ServerVersion(it) => cluster.version = Some(*it),
@@ -158,9 +158,9 @@ fn gather(name: Option<String>, seen: Vec<Observed>, parts: &Parts, at: usize, s
 /// The connection flags of kubectl. If commands differ, prefer flags that name the cluster, then the shortest: impersonation in one command
 /// should not be suggested for the next.
 fn access(parts: &Parts, at: usize) -> Vec<(String, String)> {
-    let asked = parts.all.iter().filter(|part| part.cluster == at && part.context.command_seen).map(|part| &part.context.asked.access);
+    let flag_sets = parts.all.iter().filter(|part| part.cluster == at && part.context.command_seen).map(|part| &part.context.asked.access);
     let names = |flags: &[(String, String)]| flags.iter().any(|(flag, _)| !flag.starts_with("--as"));
-    asked.min_by_key(|flags| (!names(flags), flags.len(), *flags)).cloned().unwrap_or_default()
+    flag_sets.min_by_key(|flags| (!names(flags), flags.len(), *flags)).cloned().unwrap_or_default()
 }
 
 /// Where dumps begin: the first part of each source that belongs to one.

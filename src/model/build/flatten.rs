@@ -7,9 +7,9 @@ use crate::base::tree::{Sort, Value};
 use crate::parse::record::{Object, Places};
 
 /// Maximum number of fields of an object; the rest is left out.
-const MOST: usize = 600;
+const MAX_FIELDS: usize = 600;
 /// Longer values are cut, because a ConfigMap may contain whole files.
-const LONGEST: usize = 4_000;
+const MAX_VALUE_LEN: usize = 4_000;
 
 /// The scalar fields of an object. For Secrets only the names of the keys, never their values.
 pub(super) fn flatten(object: Object<'_>, kind: &Kind) -> Map<String, Seen<String>> {
@@ -33,7 +33,7 @@ pub(super) fn flatten_at(value: Value<'_>, places: &dyn Places, skip: &[&str]) -
 }
 
 fn walk(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool, fields: &mut Vec<(String, Seen<String>)>) {
-    if fields.len() >= MOST {
+    if fields.len() >= MAX_FIELDS {
         return;
     }
     let length = path.len();
@@ -53,7 +53,7 @@ fn below(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool,
             }
         }
         Sort::List => {
-            for (at, child) in value.children().enumerate().take(MOST.saturating_sub(fields.len())) {
+            for (at, child) in value.children().enumerate().take(MAX_FIELDS.saturating_sub(fields.len())) {
                 let length = path.len();
                 path.push('.');
                 path.push_str(&at.to_string());
@@ -63,7 +63,7 @@ fn below(places: &dyn Places, value: Value<'_>, path: &mut String, hidden: bool,
         }
         Sort::Text | Sort::Plain => {
             let text = value.str().filter(|_| !hidden).unwrap_or_default();
-            let end = (0..=LONGEST.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
+            let end = (0..=MAX_VALUE_LEN.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
             fields.push((path.clone(), Seen::new(text.get(..end).unwrap_or_default().to_owned(), places.span(value.place()))));
         }
         Sort::Null | Sort::Skipped => {}

@@ -24,7 +24,7 @@ pub(super) fn hide(what: &mut Observation) {
         }
         Observation::Other(it) => fields(&mut it.fields),
         Observation::Event(it) => text("", &mut it.message),
-        Observation::Said(it) => text("", &mut it.text),
+        Observation::Message(it) => text("", &mut it.text),
         Observation::Log(it) => text("", &mut it.message),
         Observation::Endpoint(it) => text("", &mut it.value.url),
         Observation::Listing(_)

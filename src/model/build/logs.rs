@@ -11,9 +11,9 @@ use crate::model::provenance::Series;
 use crate::parse::record::{Level, LogLine, LogRead};
 
 /// Maximum number of facts in a text; further meanings are dropped.
-const MOST: usize = 5_000;
+const MAX_FACTS: usize = 5_000;
 /// How many recent facts are checked first, because logs repeat themselves.
-const RECENT: usize = 64;
+const RECENT_FACTS: usize = 64;
 
 /// Grouped log lines.
 #[derive(Default)]
@@ -88,12 +88,12 @@ impl Logs {
         let (clock, from_journal) = std::mem::take(&mut self.next_line);
         let pod = (!line.signature.is_empty() && line.of.program == Some("kubelet")).then(|| pod_in(line.message)).flatten();
         let pod = pod.or_else(|| reconciled_in(line.message));
-        let mut recent = self.facts.iter_mut().enumerate().rev().take(RECENT);
+        let mut recent = self.facts.iter_mut().enumerate().rev().take(RECENT_FACTS);
         if let Some((at, group)) = recent.find(|(_, group)| group.takes(&line, part, pod.as_ref())) {
             self.last = at;
             return group.add(&line, clock);
         }
-        if self.facts.len() >= MOST {
+        if self.facts.len() >= MAX_FACTS {
             return;
         }
         let own = |it: Option<&str>| it.map(str::to_owned);
@@ -122,7 +122,7 @@ impl Logs {
             group.series.lines_after = log.span.last.saturating_sub(group.last_line);
             group.series.silent_secs = end.zip(group.series.last).and_then(|(end, last)| end.since(last));
         }
-        if self.texts.len() < MOST {
+        if self.texts.len() < MAX_FACTS {
             let own = |it: Option<&str>| it.map(str::to_owned);
             self.texts.push((
                 part,
@@ -138,15 +138,15 @@ impl Logs {
 
     /// Adds the facts of a later text, whose parts are numbered from `first_part` on.
     pub fn append(&mut self, next: Self, first_part: u32) {
-        let facts = next.facts.into_iter().take(MOST.saturating_sub(self.facts.len()));
+        let facts = next.facts.into_iter().take(MAX_FACTS.saturating_sub(self.facts.len()));
         self.facts.extend(facts.map(|group| Group { part: group.part.saturating_add(first_part), ..group }));
-        let texts = next.texts.into_iter().take(MOST.saturating_sub(self.texts.len()));
+        let texts = next.texts.into_iter().take(MAX_FACTS.saturating_sub(self.texts.len()));
         self.texts.extend(texts.map(|(part, text)| (part.saturating_add(first_part), text)));
     }
 
     /// The maximum number of facts, if it is reached.
     pub fn reached_limit(&self) -> Option<usize> {
-        (self.facts.len() >= MOST).then_some(MOST)
+        (self.facts.len() >= MAX_FACTS).then_some(MAX_FACTS)
     }
 
     /// The previous line was repeated that many times.

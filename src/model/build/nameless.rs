@@ -86,7 +86,7 @@ pub(super) fn name(cluster: &mut Cluster) {
         let count = if first.object.is_some() { 1 } else { run(rest) };
         let events = rest.get(..count).unwrap_or_default();
         if first.object.is_none()
-            && let Some(id) = events.iter().find_map(|it| named(cluster, it)).or_else(|| fitting(cluster, sort_of(events)?, None))
+            && let Some(id) = events.iter().find_map(|it| named(cluster, it)).or_else(|| fitting(cluster, stage_of_events(events)?, None))
         {
             // A table of a single namespace does not print it.
             let same = |it: &&ObjectRef| it.kind == id.kind && it.name == id.name && (it.namespace.is_none() || id.namespace.is_none());
@@ -106,7 +106,7 @@ pub(super) fn name(cluster: &mut Cluster) {
     let owners: Vec<_> = cluster
         .logs
         .iter()
-        .map(|log| if log.name.is_none() { fitting(cluster, Sort::Running, log.program.as_deref()) } else { None })
+        .map(|log| if log.name.is_none() { fitting(cluster, Stage::Running, log.program.as_deref()) } else { None })
         .collect();
     for (log, owner) in cluster.logs.iter_mut().zip(owners) {
         if let Some(id) = owner.filter(|id| id.name != POD) {
@@ -115,8 +115,8 @@ pub(super) fn name(cluster: &mut Cluster) {
     }
     // A fragment of a description belongs to the events beside it, or to the pods that it fits.
     let Some(stand_in) = cluster.pods.keys().find(|id| id.name == POD).cloned() else { return };
-    let sort = cluster.pods.get(&stand_in).and_then(|pod| Some(sort(&pod.status.as_ref()?.value)));
-    let Some(id) = sort.and_then(|sort| fitting(cluster, sort, None)).filter(|id| id.name != POD) else { return };
+    let stage = cluster.pods.get(&stand_in).and_then(|pod| Some(stage(&pod.status.as_ref()?.value)));
+    let Some(id) = stage.and_then(|stage| fitting(cluster, stage, None)).filter(|id| id.name != POD) else { return };
     if let Some(part) = cluster.pods.remove(&stand_in)
         && let Some(pod) = cluster.pods.get_mut(&id)
     {
@@ -163,45 +163,45 @@ fn named(cluster: &Cluster, event: &Event) -> Option<ObjectRef> {
 
 /// The stage at which a pod is stuck, to compare its STATUS with its events.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Sort {
+enum Stage {
     Node,
     Setup,
     Image,
     Running,
 }
 
-fn sort(status: &str) -> Sort {
+fn stage(status: &str) -> Stage {
     match status {
-        "Pending" => Sort::Node,
-        "ContainerCreating" | "PodInitializing" => Sort::Setup,
-        it if it.contains("Image") => Sort::Image,
-        _ => Sort::Running,
+        "Pending" => Stage::Node,
+        "ContainerCreating" | "PodInitializing" => Stage::Setup,
+        it if it.contains("Image") => Stage::Image,
+        _ => Stage::Running,
     }
 }
 
 /// The same from the warnings of a pod; `None` if there are none, or they are not about a pod.
-fn sort_of(events: &[Event]) -> Option<Sort> {
+fn stage_of_events(events: &[Event]) -> Option<Stage> {
     events.iter().rev().filter(|it| it.kind == "Warning").find_map(|it| match it.reason.as_str() {
-        "FailedScheduling" => Some(Sort::Node),
-        "FailedMount" | "FailedAttachVolume" | "FailedCreatePodSandBox" => Some(Sort::Setup),
-        "Failed" | "BackOff" if it.message.contains("image") || it.message.contains("Image") => Some(Sort::Image),
-        "Failed" | "BackOff" | "Unhealthy" | "Evicted" => Some(Sort::Running),
+        "FailedScheduling" => Some(Stage::Node),
+        "FailedMount" | "FailedAttachVolume" | "FailedCreatePodSandBox" => Some(Stage::Setup),
+        "Failed" | "BackOff" if it.message.contains("image") || it.message.contains("Image") => Some(Stage::Image),
+        "Failed" | "BackOff" | "Unhealthy" | "Evicted" => Some(Stage::Running),
         _ => None,
     })
 }
 
 /// The first pod of the only workload with that problem, and of that program if it is known; the placeholder if the text shows
 /// no pod at all.
-fn fitting(cluster: &Cluster, wanted: Sort, program: Option<&str>) -> Option<ObjectRef> {
+fn fitting(cluster: &Cluster, wanted: Stage, program: Option<&str>) -> Option<ObjectRef> {
     let mut shown = cluster.pods.values().filter(|pod| pod.id.name != POD && pod.status.is_some()).peekable();
     if shown.peek().is_none() {
         return Some(ObjectRef::pod(None, POD));
     }
     let runs = |pod: &&Pod| program.is_none_or(|it| pod.id.name.contains(it));
-    let waits = |pod: &&Pod| pod.is_well() == Some(false) && pod.status.as_ref().is_some_and(|it| sort(&it.value) == wanted);
-    let mut ill = shown.filter(waits).filter(runs);
-    let Some(first) = ill.next() else { return Some(ObjectRef::pod(None, POD)) };
-    ill.all(|it| workload(it) == workload(first)).then(|| first.id.clone())
+    let waits = |pod: &&Pod| pod.is_well() == Some(false) && pod.status.as_ref().is_some_and(|it| stage(&it.value) == wanted);
+    let mut unhealthy = shown.filter(waits).filter(runs);
+    let Some(first) = unhealthy.next() else { return Some(ObjectRef::pod(None, POD)) };
+    unhealthy.all(|it| workload(it) == workload(first)).then(|| first.id.clone())
 }
 
 /// The name without the suffixes added by a ReplicaSet and its Deployment.

@@ -37,7 +37,7 @@ pub(super) enum Observation {
     Event(Box<Event>),
     Listing(Box<Listing>),
     Endpoint(Box<Seen<Endpoint>>),
-    Said(Box<KubectlMessage>),
+    Message(Box<KubectlMessage>),
     Check(Box<Check>),
     /// The version of kubectl.
     ClientVersion(Box<Seen<String>>),
@@ -117,9 +117,9 @@ impl Observation {
 }
 
 /// A sort key that distinguishes most objects: kind, namespace and the beginning of the name. 0 if it is not an object.
-type Near = (usize, u128, u128);
+type SortKey = (usize, u128, u128);
 
-fn near(seen: &[Observed]) -> Vec<Near> {
+fn sort_keys(seen: &[Observed]) -> Vec<SortKey> {
     let spaces = order::set(seen.iter().filter_map(|it| it.what.id()).map(|id| (&id.kind, id.namespace.as_deref())));
     let place = |id: &ObjectRef| spaces.place(&(&id.kind, id.namespace.as_deref())).map_or(0, |at| at + 1);
     let key = |id: &ObjectRef| {
@@ -133,7 +133,7 @@ fn name(it: &Observed) -> Option<&str> {
 }
 
 /// Whether both are about the same object.
-fn same(a: &(Near, Observed), b: &(Near, Observed)) -> bool {
+fn same(a: &(SortKey, Observed), b: &(SortKey, Observed)) -> bool {
     a.0 == b.0 && name(&a.1).is_some() && name(&a.1) == name(&b.1)
 }
 
@@ -141,9 +141,9 @@ fn same(a: &(Near, Observed), b: &(Near, Observed)) -> bool {
 /// source and position. Within a source, the later observation wins. Between sources, the one with the later timestamp wins, else the
 /// greater age, else that of the same command pasted later, else an arbitrary but fixed one.
 pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change>) -> Vec<Observation> {
-    let mut seen: Vec<(Near, Observed)> = near(&seen).into_iter().zip(seen).collect();
+    let mut seen: Vec<(SortKey, Observed)> = sort_keys(&seen).into_iter().zip(seen).collect();
     let place = |it: &Observed| (parts.source(it.part), it.at);
-    seen.sort_by(|(near, a), (other, b)| near.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b))));
+    seen.sort_by(|(key, a), (other, b)| key.cmp(other).then_with(|| name(a).cmp(&name(b))).then_with(|| place(a).cmp(&place(b))));
     let later = later(&seen, parts);
     let mut merged = Vec::with_capacity(seen.len());
     let mut rest = seen.into_iter().peekable();
@@ -172,15 +172,15 @@ pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change
 type Later = Map<(u64, u64), i64>;
 
 /// How many sources of an object are compared to order them.
-const SOURCES: usize = 8;
+const MAX_SOURCES: usize = 8;
 
 /// Compares the ages of all objects in two outputs, and the restarts of pods where ages are printed in days. Pods recreated by a
 /// StatefulSet are younger in the later output, so names that end in a number count less.
-fn later(seen: &[(Near, Observed)], parts: &Parts) -> Later {
+fn later(seen: &[(SortKey, Observed)], parts: &Parts) -> Later {
     let mut later = Later::default();
     for same in seen.chunk_by(same).filter(|same| same.len() > 1) {
         let ages = same.iter().filter_map(|(_, it)| Some((parts.source(it.part), it.what.age()?, it.what.restarts())));
-        let mut ages: Vec<(u64, i64, (u64, Option<i64>))> = ages.take(SOURCES).collect();
+        let mut ages: Vec<(u64, i64, (u64, Option<i64>))> = ages.take(MAX_SOURCES).collect();
         ages.sort();
         let name = same.first().and_then(|(_, it)| name(it)).unwrap_or_default();
         let numbered = name.rsplit_once('-').is_some_and(|(_, end)| end.bytes().all(|byte| byte.is_ascii_digit()));
@@ -211,7 +211,7 @@ fn by_time(same: &mut Vec<Observed>, parts: &Parts, later: &Later) {
     let instant = |it: &Observed| {
         let by_age = created.zip(it.what.age()).map(|(created, age)| Stamp(created.0 + age));
         let (count, ago) = it.what.restarts();
-        let by_end = ended.iter().find(|it| it.0 == count).zip(ago).map(|((_, end), ago)| Stamp(end.0 + ago));
+        let by_end = ended.iter().find(|(restarts, _)| *restarts == count).zip(ago).map(|((_, end), ago)| Stamp(end.0 + ago));
         by_age.max(by_end).max(parts.printed(it.part))
     };
     let mut groups: Vec<(Age, Vec<Observed>)> = Vec::new();
@@ -227,9 +227,9 @@ fn by_time(same: &mut Vec<Observed>, parts: &Parts, later: &Later) {
     }
     let part = |group: &[Observed]| group.first().map_or(0, |it| it.part);
     order::sort_by(&mut groups, |(a, before), (b, after)| {
-        let told = later.get(&(a.2, b.2)).copied().or_else(|| later.get(&(b.2, a.2)).map(|it| -it)).filter(|it| *it != 0);
+        let votes = later.get(&(a.2, b.2)).copied().or_else(|| later.get(&(b.2, a.2)).map(|it| -it)).filter(|it| *it != 0);
         // Without timestamps, the ages of all objects decide, not only those of this one.
-        match told.filter(|_| a.0.is_none() || b.0.is_none()) {
+        match votes.filter(|_| a.0.is_none() || b.0.is_none()) {
             Some(later) => 0.cmp(&later),
             // The output of a rerun command is pasted later.
             None if (a.0, a.1) == (b.0, b.1) => parts.repeated(part(before), part(after)).unwrap_or_else(|| a.cmp(b)),

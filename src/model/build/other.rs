@@ -19,10 +19,10 @@ pub(super) const CUSTOM: &str = "custom resource";
 
 /// Whether a row of an unknown table shows its object's state, as columns of custom resources do.
 pub(super) fn has_state_column(row: Row<'_>) -> bool {
-    let said = ["MESSAGE", "REASON", "STATUS", "AGE"].iter().any(|it| row.has(it));
+    let has_detail = ["MESSAGE", "REASON", "STATUS", "AGE"].iter().any(|it| row.has(it));
     let has_version = row.has("VERSION") && row.has("STATUS");
     has_version
-        || said && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
+        || has_detail && ["READY", "SYNCED", "SUCCEEDED", "PROGRAMMED", "READYTOUSE", "STATE", "PHASE", "HEALTH"].iter().any(|it| row.has(it))
 }
 
 /// A row of a table.
@@ -58,9 +58,9 @@ pub(super) fn described_object(id: ObjectRef, it: &Described) -> Option<Other> {
     }
     let mut fields = Map::default();
     // The events themselves are read elsewhere. That there are none is worth recording.
-    let told =
+    let is_kept =
         |field: &&Field| !matches!(field.key.as_str(), "" | "Name" | "Namespace") && (field.key != "Events" || field.value == "<none>");
-    for field in it.fields.iter().filter(told) {
+    for field in it.fields.iter().filter(is_kept) {
         if matches!(id.kind, Kind::Secret | Kind::ConfigMap) && field.key == "Data" {
             continue;
         }

@@ -32,7 +32,7 @@ pub(super) struct Part<C = Context> {
 }
 
 /// How many node names are enough to identify a cluster.
-const NAMES: usize = 5_000;
+const MAX_NODE_NAMES: usize = 5_000;
 
 #[cfg(not(target_arch = "wasm32"))]
 impl<C> Part<C> {
@@ -80,7 +80,7 @@ impl Part {
     }
 
     pub fn node(&mut self, name: &str) {
-        if self.nodes.len() < NAMES && self.nodes.last().is_none_or(|last| last != name) {
+        if self.nodes.len() < MAX_NODE_NAMES && self.nodes.last().is_none_or(|last| last != name) {
             self.nodes.push(name.to_owned());
         }
     }
@@ -110,7 +110,7 @@ impl Parts {
     /// When it was printed, if known.
     pub fn printed(&self, part: u32) -> Option<Stamp> {
         let part = self.get(part)?;
-        part.context.told.as_ref().and_then(|told| told.at).or(part.newest.as_ref().map(|it| it.value))
+        part.context.told.as_ref().and_then(|correction| correction.at).or(part.newest.as_ref().map(|it| it.value))
     }
 
     /// Which part comes first, if the same command printed both.

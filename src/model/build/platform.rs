@@ -12,8 +12,8 @@ use crate::phrase;
 
 pub(super) fn platform(cluster: &mut Cluster) {
     // The server's answer to `kubectl version` is the best evidence. Otherwise use images and kubelets.
-    let told = cluster.version.take().and_then(|it| Some(Seen::new(plain_version(&it.value)?, it.span)));
-    cluster.version = told.or_else(|| version(cluster));
+    let reported = cluster.version.take().and_then(|it| Some(Seen::new(plain_version(&it.value)?, it.span)));
+    cluster.version = reported.or_else(|| version(cluster));
     cluster.cni = cni(cluster);
     cluster.runtime = runtime(cluster);
     cluster.distribution = distribution(cluster);

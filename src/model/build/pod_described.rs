@@ -27,8 +27,8 @@ pub(super) fn read(pod: &mut Pod, it: &Described, part: &mut Part) {
     let evicted = || {
         seen("Message").filter(|it| ["The node was low on resource", "The node had condition"].iter().any(|words| it.value.contains(words)))
     };
-    let told = seen("Reason").or_else(|| evicted().map(|it| Seen::new("Evicted".to_owned(), it.span)));
-    pod.status = told.or(seen("Status")).or(pod.status.take());
+    let reason = seen("Reason").or_else(|| evicted().map(|it| Seen::new("Evicted".to_owned(), it.span)));
+    pod.status = reason.or(seen("Status")).or(pod.status.take());
     pod.started = seen("Start Time").and_then(|it| Some(Seen::new(Stamp::parse(&it.value)?, it.span)));
     if let Some(started) = &pod.started {
         part.observed(Some(started.value), started.span);
@@ -112,20 +112,20 @@ fn derive(pod: &mut Pod, phase: &str) {
         let state = it.state.as_ref().map_or("", |it| it.value.as_str());
         it.sidecar = matches!(state, "Running" | "Waiting") && (begun || it.ready.as_ref().is_some_and(|it| it.value));
     }
-    let told = pod.containers.iter().any(|it| it.state.is_some() || it.ready.is_some());
+    let has_states = pod.containers.iter().any(|it| it.state.is_some() || it.ready.is_some());
     // A pod that was never assigned to a node, or was rejected, has no container states.
-    if !told && !(matches!(phase, "Pending" | "Failed") && !pod.containers.is_empty()) {
+    if !has_states && !(matches!(phase, "Pending" | "Failed") && !pod.containers.is_empty()) {
         return;
     }
     let own = pod.status.clone().filter(|_| phase.starts_with("Terminating"));
     pod_printed::derive_columns(pod, matches!(phase, "Succeeded" | "Failed"), None);
     pod.status = own.or(pod.status.take());
     // Sidecars count for READY, but among init containers that never started they cannot be identified.
-    let unsure = pod.containers.iter().any(|it| it.init) && !told;
-    if !pod.containers.iter().any(|it| it.ready.is_some()) && told || unsure {
+    let unsure = pod.containers.iter().any(|it| it.init) && !has_states;
+    if !pod.containers.iter().any(|it| it.ready.is_some()) && has_states || unsure {
         pod.ready = None;
     }
-    if !pod.containers.iter().any(|it| it.restarts.is_some()) && told {
+    if !pod.containers.iter().any(|it| it.restarts.is_some()) && has_states {
         pod.restarts = None;
     }
 }

@@ -69,13 +69,13 @@ pub(super) fn read(pod: &mut Pod, it: Object<'_>, part: &mut Part) {
     }
     for condition in below(status, "conditions") {
         let text = |key: &str| condition.get(key).and_then(Value::str);
-        let told = condition.get("status");
-        if let (Some(kind), Some(status)) = (text("type"), told.and_then(Value::str)) {
+        let status_field = condition.get("status");
+        if let (Some(kind), Some(status)) = (text("type"), status_field.and_then(Value::str)) {
             let since = part.observed_in(it, condition, "lastTransitionTime");
             let own = |key: &str| text(key).map(str::to_owned);
             let value = Condition { status: status.to_owned(), reason: own("reason"), message: own("message"), since };
             // The scheduler's reason is the line worth quoting.
-            let line = condition.get("message").filter(|_| kind == "PodScheduled").or(told).unwrap_or(condition);
+            let line = condition.get("message").filter(|_| kind == "PodScheduled").or(status_field).unwrap_or(condition);
             pod.conditions.insert(kind.to_owned(), Seen::new(value, it.span(line)));
         }
     }

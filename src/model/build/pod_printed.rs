@@ -20,7 +20,7 @@ fn is(pod: &Pod, condition: &str) -> bool {
 /// Whether the main containers have started. Init containers that are still running are then sidecars.
 pub(super) fn has_begun(pod: &Pod) -> bool {
     let begun = |it: &Container| match state(it) {
-        "Waiting" => it.reason.as_ref().is_some_and(|it| !matches!(it.value.as_str(), "PodInitializing" | "ContainerCreating")),
+        "Waiting" => it.reason.as_ref().is_some_and(|reason| !matches!(reason.value.as_str(), "PodInitializing" | "ContainerCreating")),
         state => !state.is_empty(),
     };
     pod.containers.iter().any(|it| !it.init && begun(it))
@@ -43,9 +43,9 @@ fn failed(it: &Container) -> bool {
 
 /// A restart count, and the time of the latest termination.
 #[derive(Clone, Copy, Default)]
-struct Again(u64, Option<Stamp>);
+struct RestartTally(u64, Option<Stamp>);
 
-impl Again {
+impl RestartTally {
     fn add(&mut self, it: &Container) {
         self.0 += it.restarts.as_ref().map_or(0, |it| it.value);
         self.1 = self.1.max(it.last_finished.as_ref().map(|it| it.value));
@@ -53,7 +53,7 @@ impl Again {
 }
 
 /// The STATUS of a pod whose init containers have not finished. Also counts ready sidecars and restarts.
-fn initialising(pod: &Pod, ready: &mut usize, all: &mut Again, sidecars: &mut Again) -> Option<Seen<String>> {
+fn initialising(pod: &Pod, ready: &mut usize, all: &mut RestartTally, sidecars: &mut RestartTally) -> Option<Seen<String>> {
     let inits: Vec<&Container> = pod.containers.iter().filter(|it| it.init).collect();
     for (at, init) in inits.iter().enumerate() {
         all.add(init);
@@ -68,9 +68,9 @@ fn initialising(pod: &Pod, ready: &mut usize, all: &mut Again, sidecars: &mut Ag
             *ready += usize::from(is_ready(init));
             continue;
         }
-        let told = reason(init).filter(|it| state(init) != "Running" && it.value != "PodInitializing");
+        let init_reason = reason(init).filter(|it| state(init) != "Running" && it.value != "PodInitializing");
         let count = || Seen::new(format!("{at}/{}", inits.len()), init.state.as_ref().map_or_else(Span::default, |it| it.span));
-        let Seen { value, span } = told.unwrap_or_else(count);
+        let Seen { value, span } = init_reason.unwrap_or_else(count);
         return Some(Seen::new(format!("Init:{value}"), span));
     }
     None
@@ -83,16 +83,16 @@ pub(super) fn derive_columns(pod: &mut Pod, ended: bool, now: Option<Stamp>) {
     let lost = own.as_ref().is_some_and(|it| it.value == "NodeLost");
     let gated = pod.conditions.get("PodScheduled").filter(|it| it.value.reason.as_deref() == Some("SchedulingGated"));
     let mut status = gated.map(|it| Seen::new("SchedulingGated".to_owned(), it.span)).or(own);
-    let (mut ready, mut all, mut again) = (0, Again::default(), Again::default());
-    let before = initialising(pod, &mut ready, &mut all, &mut again);
+    let (mut ready, mut all, mut tally) = (0, RestartTally::default(), RestartTally::default());
+    let before = initialising(pod, &mut ready, &mut all, &mut tally);
     let waits = before.is_some();
     status = before.or(status);
     if waits && !is(pod, "Initialized") {
-        again = all;
+        tally = all;
     } else {
         let (mut runs, mut error) = (false, None);
         for main in pod.containers.iter().rev().filter(|it| !it.init) {
-            again.add(main);
+            tally.add(main);
             match (state(main), reason(main)) {
                 ("Waiting" | "Terminated", Some(reason)) => {
                     if state(main) == "Terminated" && failed(main) {
@@ -126,6 +126,6 @@ pub(super) fn derive_columns(pod: &mut Pod, ended: bool, now: Option<Stamp>) {
     let at = counted.iter().filter(|it| !it.init).find_map(|it| it.ready.as_ref()).map_or(whole, |it| it.span);
     pod.ready = Some(Seen::new(Ratio { ready: count(ready), total: count(counted.len()) }, at));
     let at = pod.containers.iter().filter_map(|it| it.restarts.as_ref()).max_by_key(|it| it.value).map_or(whole, |it| it.span);
-    let last_ago_secs = now.zip(again.1).filter(|_| again.0 > 0).map(|(now, last)| (now.0 - last.0).max(0));
-    pod.restarts = Some(Seen::new(Restarts { count: again.0, last_ago_secs }, at));
+    let last_ago_secs = now.zip(tally.1).filter(|_| tally.0 > 0).map(|(now, last)| (now.0 - last.0).max(0));
+    pod.restarts = Some(Seen::new(Restarts { count: tally.0, last_ago_secs }, at));
 }

@@ -8,27 +8,27 @@ use crate::parse::record::{Listed, Message, MessageClass};
 /// A printed list. If its namespace is unknown here, its rows may reveal it later.
 pub(super) fn listing_of(listed: Listed<'_>, context: &Context) -> Listing {
     let kind = Kind::parse(listed.resource);
-    let asked = &context.asked;
+    let command = &context.asked;
     let own = listed.namespace.or(context.namespace());
-    let reach = if kind.namespaced() == Some(false) || listed.has_namespaces || asked.all_namespaces && !asked.dump {
+    let reach = if kind.namespaced() == Some(false) || listed.has_namespaces || command.all_namespaces && !command.dump {
         Reach::All
     } else {
         own.map_or(Reach::Unknown, |it| Reach::Namespace(it.to_owned()))
     };
-    let got = asked.verb.is_empty() || asked.verb == "get" || asked.verb == "cluster-info";
-    let complete = got && listed.whole && !asked.filtered && asked.names.is_empty() && !listed.resource.is_empty();
-    let by = asked.by.clone().filter(|_| listed.whole && asked.names.is_empty());
+    let got = command.verb.is_empty() || command.verb == "get" || command.verb == "cluster-info";
+    let complete = got && listed.whole && !command.filtered && command.names.is_empty() && !listed.resource.is_empty();
+    let by = command.by.clone().filter(|_| listed.whole && command.names.is_empty());
     Listing { kind, reach, complete, command_seen: context.command_seen, by, objects: listed.rows, span: listed.span }
 }
 
 /// Kinds of which a dump contains every object in its namespaces.
-const OF_DUMP: [Kind; 5] = [Kind::Pod, Kind::Service, Kind::Deployment, Kind::DaemonSet, Kind::ReplicaSet];
+const DUMPED_KINDS: [Kind; 5] = [Kind::Pod, Kind::Service, Kind::Deployment, Kind::DaemonSet, Kind::ReplicaSet];
 
 /// A dump with one file per namespace covers all namespaces if it includes one that users do not work in.
 pub(super) fn whole_dump(scope: &mut Scope) {
     let Some(first) = scope.dumps.first().copied() else { return };
     let public = Reach::Namespace("kube-public".to_owned());
-    for kind in OF_DUMP {
+    for kind in DUMPED_KINDS {
         let lists: Vec<&Listing> = scope.listings.iter().filter(|it| it.kind == kind).collect();
         if lists.iter().any(|it| it.reach == public) && lists.iter().all(|it| it.complete) {
             let objects = lists.iter().map(|it| it.objects).sum();
@@ -43,14 +43,14 @@ pub(super) fn message(message: Message<'_>, context: &Context) -> Option<Listing
     if message.class != MessageClass::Empty {
         return None;
     }
-    let asked = &context.asked;
+    let command = &context.asked;
     let kind = Kind::parse(context.resource()?);
-    let reach = match (message.namespace, asked.all_namespaces) {
+    let reach = match (message.namespace, command.all_namespaces) {
         (Some(namespace), _) => Reach::Namespace(namespace.to_owned()),
         (None, true) => Reach::All,
         (None, false) if kind.namespaced() == Some(false) => Reach::All,
         (None, false) => context.namespace().map_or(Reach::Unknown, |it| Reach::Namespace(it.to_owned())),
     };
-    let complete = !asked.filtered && asked.names.is_empty();
+    let complete = !command.filtered && command.names.is_empty();
     Some(Listing { kind, reach, complete, command_seen: context.command_seen, by: None, objects: 0, span: message.span })
 }

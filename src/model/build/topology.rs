@@ -70,8 +70,8 @@ fn control_plane_nodes(cluster: &Cluster) -> Vec<String> {
 }
 
 /// Whether a part of a name was generated. Source: k8s.io/apimachinery `rand.String` uses only these letters.
-fn generated(part: &str, least: usize, most: usize) -> bool {
-    (least..=most).contains(&part.len()) && part.chars().all(|c| "bcdfghjklmnpqrstvwxz2456789".contains(c))
+fn generated(part: &str, min_len: usize, max_len: usize) -> bool {
+    (min_len..=max_len).contains(&part.len()) && part.chars().all(|c| "bcdfghjklmnpqrstvwxz2456789".contains(c))
 }
 
 fn is_static(pod: &Pod) -> bool {

@@ -33,7 +33,7 @@ impl<'a> Address<'a> {
 
     /// A bare host name or IPv4 address.
     pub(crate) fn host(word: &'a str) -> Option<Self> {
-        let is_label = |it: &str| !it.is_empty() && !it.starts_with('-') && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-');
+        let is_label = |it: &str| !it.is_empty() && !it.starts_with('-') && it.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-');
         let is_number = word.bytes().all(|it| it.is_ascii_digit());
         let is_self = word == "localhost" || word == "0.0.0.0" || word.starts_with("127.");
         (word.split('.').all(is_label) && !is_number && !is_self).then_some(Self { host: word, port: None, scheme: "" })

@@ -6,9 +6,9 @@ use crate::model::moment::{Gathered, Grade, Moment, MomentKind};
 use crate::model::object_ref::ObjectRef;
 
 /// Two outputs taken shortly after each other show the same event with ages that differ by up to this many seconds.
-const NEAR: i64 = 90;
+const MAX_SKEW_SECS: i64 = 90;
 /// How many neighbours are checked for duplicates.
-const BACK: usize = 8;
+const MAX_LOOKBACK: usize = 8;
 
 /// Event reasons that mean something was killed, failed or stopped responding. Source: the kubelet's and the controllers' own.
 const FAILURES: &str = " NodeNotReady OOMKilling SystemOOM Evicted Evicting Killing Preempted TaintManagerEviction BackoffLimitExceeded DeadlineExceeded Rebooted ";
@@ -51,9 +51,9 @@ fn grade(event: &Event) -> Grade {
 /// Adds an entry unless it is a duplicate: a list and a description may show the same event.
 pub(super) fn add_moment(moments: &mut Vec<Moment>, moment: Moment) {
     let near =
-        |it: &Moment| (it.to.0 - moment.to.0).abs() <= NEAR && (it.from.0 - moment.from.0).abs() <= NEAR.max(moment.to.0 - moment.from.0);
+        |it: &Moment| (it.to.0 - moment.to.0).abs() <= MAX_SKEW_SECS && (it.from.0 - moment.from.0).abs() <= MAX_SKEW_SECS.max(moment.to.0 - moment.from.0);
     let same = |it: &Moment| it.what == moment.what && it.message == moment.message && near(it);
-    match moments.iter_mut().rev().take(BACK).find(|it| same(it)) {
+    match moments.iter_mut().rev().take(MAX_LOOKBACK).find(|it| same(it)) {
         Some(have) => {
             have.count = have.count.max(moment.count);
             have.to = have.to.max(moment.to);

@@ -8,7 +8,7 @@ use crate::model::object_ref::ObjectRef;
 
 /// Leases are renewed every ten seconds. After this long without a renewal, the node is lost. Source: twice the node controller's grace
 /// period.
-const LOST: i64 = 100;
+const LOST_SECS: i64 = 100;
 
 pub(super) fn nodes(gathered: &mut Gathered<'_>) {
     let cluster = gathered.cluster;
@@ -22,7 +22,7 @@ pub(super) fn nodes(gathered: &mut Gathered<'_>) {
         let renewed = lease.fields.get("spec.renewTime").and_then(|it| Some((Stamp::parse(&it.value)?, it.span)));
         let of_node = lease.id.namespace.as_deref() == Some("kube-node-lease");
         if let (Some((at, span)), true) = (renewed, of_node && gathered.wants(&id)) {
-            let lost = newest_time(cluster).0 - at.0 > LOST;
+            let lost = newest_time(cluster).0 - at.0 > LOST_SECS;
             let grade = if lost { Grade::Failure } else { Grade::Normal };
             gathered.add(&id, Moment { still: !lost, ..Moment::at(at, MomentKind::Renewed, grade, span) });
         }

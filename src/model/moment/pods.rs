@@ -26,8 +26,8 @@ fn of_pod(gathered: &mut Gathered<'_>, pod: &Pod) {
     }
     conditions(gathered, pod);
     // When all pods are collected, those to which nothing happened are left out.
-    let telling = gathered.found.get(before..).is_some_and(|own| own.iter().any(|(_, it)| !it.still));
-    if !telling && gathered.only.is_none() {
+    let has_history = gathered.found.get(before..).is_some_and(|own| own.iter().any(|(_, it)| !it.still));
+    if !has_history && gathered.only.is_none() {
         return gathered.found.truncate(before);
     }
     let created = pod.created.as_ref().map(|it| (it.value, it.span));
@@ -40,8 +40,8 @@ fn of_pod(gathered: &mut Gathered<'_>, pod: &Pod) {
 /// Lists only show the time of the last restart; objects and descriptions show more.
 fn restarts(gathered: &mut Gathered<'_>, pod: &Pod) {
     let Some(restarts) = &pod.restarts else { return };
-    let told = pod.containers.iter().any(|it| it.last_finished.is_some());
-    if let (Some(ago), false) = (restarts.value.last_ago_secs, told) {
+    let has_termination = pod.containers.iter().any(|it| it.last_finished.is_some());
+    if let (Some(ago), false) = (restarts.value.last_ago_secs, has_termination) {
         let moment = Moment::at(gathered.ago(ago), MomentKind::Restarted, Grade::Warning, restarts.span);
         gathered.add(&pod.id, Moment { count: restarts.value.count, ..moment });
     }

@@ -115,7 +115,7 @@ pub fn request(pod: &Pod, resource: &str) -> Option<i64> {
     }
     let of = |it: &Container| {
         let field = |section: &str| it.fields.get(format!("resources.{section}.{resource}").as_str());
-        field("requests").or_else(|| field("limits")).and_then(|it| milli(&it.value)).unwrap_or(0)
+        field("requests").or_else(|| field("limits")).and_then(|amount| milli(&amount.value)).unwrap_or(0)
     };
     let together: i64 = pod.containers.iter().filter(|it| !it.init || it.sidecar).map(of).sum();
     let first = pod.containers.iter().filter(|it| it.init).map(of).max().unwrap_or(0);

@@ -102,9 +102,9 @@ pub fn claims_of(cluster: &Cluster, pod: &Pod) -> Vec<String> {
     let named = |(path, seen): (&String, &Seen<String>)| {
         (path.starts_with("volumes.") && path.ends_with(".persistentVolumeClaim.claimName")).then(|| seen.value.clone())
     };
-    let told: Vec<String> = pod.fields.iter().filter_map(named).collect();
-    if !told.is_empty() {
-        return told;
+    let declared: Vec<String> = pod.fields.iter().filter_map(named).collect();
+    if !declared.is_empty() {
+        return declared;
     }
     // A StatefulSet calls the claims of its pod `<template>-<pod>`.
     let ending = format!("-{}", pod.id.name);

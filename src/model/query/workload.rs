@@ -126,7 +126,7 @@ pub fn replica_set(pod: &Pod) -> Option<&str> {
 
 /// The youngest pod of the same ReplicaSet, if it is younger than this one. It shows when this one was replaced.
 pub fn youngest_sibling<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Pod> {
-    let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
+    let age = |it: &Pod| it.age_secs.as_ref().map(|age| age.value);
     let set = replica_set(pod)?;
     let siblings = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(|it| replica_set(it) == Some(set));
     // A pod that is itself being deleted replaces nothing.

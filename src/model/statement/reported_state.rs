@@ -14,7 +14,7 @@ const STATES: &[&str] = &["PHASE", "STATUS", "STATE", "HEALTH", "HEALTH STATUS",
 /// Columns and fields with the reason.
 const REASONS: &[&str] = &["MESSAGE", "ERROR", "REASON", "STATUS", "status.message", "status.reason", "status.error"];
 /// Substrings of states that report a problem.
-const WRONG: &[&str] = &[
+const PROBLEM_WORDS: &[&str] = &[
     "fail",
     "error",
     "_err",
@@ -101,9 +101,9 @@ fn of_condition<'a>(it: &'a Other, path: &'a str, field: &'a Seen<String>) -> Op
 /// The column or field that reports a problem, else one that may say what the object waits for.
 fn of_columns(it: &Other) -> Option<Statement<'_>> {
     let cell = |names: &[&'static str]| names.iter().find_map(|name| Some((*name, it.fields.get(*name)?)));
-    let wrong = |value: &str| {
-        let small = value.to_ascii_lowercase();
-        !small.contains("no error") && WRONG.iter().any(|word| small.contains(word))
+    let is_problem = |value: &str| {
+        let lower = value.to_ascii_lowercase();
+        !lower.contains("no error") && PROBLEM_WORDS.iter().any(|word| lower.contains(word))
     };
     let custom = matches!(it.id.kind, Kind::Other(_));
     // In `kubectl get cs`, only the check of etcd is real.
@@ -112,7 +112,7 @@ fn of_columns(it: &Other) -> Option<Statement<'_>> {
     let undecided = |it: &Seen<String>| custom && it.value == "Unknown";
     let bad = cell(CHECKS).filter(|(_, it)| it.value.eq_ignore_ascii_case("false") || undecided(it)).or_else(|| {
         let mut all = STATES.iter().filter_map(|name| Some((*name, it.fields.get(*name)?)));
-        all.find(|(_, it)| custom && wrong(&it.value) || checked && it.value == "Unhealthy")
+        all.find(|(_, it)| custom && is_problem(&it.value) || checked && it.value == "Unhealthy")
     });
     let why = REASONS.iter().filter_map(|name| it.fields.get(*name)).find(|it| it.value.contains(' '));
     let Some((name, state)) = bad else {

@@ -199,7 +199,7 @@ pub const SECOND: &[&str] = &[
 ];
 
 /// Fields that identify a kind without a command, the clearest first.
-const TELLING: &[(&str, &[&str])] = &[
+const IDENTIFYING_KEYS: &[(&str, &[&str])] = &[
     ("nodes", &["Roles", "Conditions"]),
     ("nodes", &["Roles", "Taints"]),
     ("nodes", &["System Info"]),
@@ -258,8 +258,8 @@ pub fn resource_from_fields(fields: &[Field]) -> Option<String> {
         return Some(Kind::from_api(kind, version.known()).plural().to_owned());
     }
     let has = |key: &&str| find(fields, key).is_some();
-    let telling = TELLING.iter().find(|(_, keys)| keys.iter().all(has)).map(|(resource, _)| (*resource).to_owned());
-    telling.or_else(|| {
+    let by_keys = IDENTIFYING_KEYS.iter().find(|(_, keys)| keys.iter().all(has)).map(|(resource, _)| (*resource).to_owned());
+    by_keys.or_else(|| {
         // Tables at the left edge: quotas and limits have no keys for them.
         let rows = |head: &str| fields.iter().any(|field| field.raw.split_whitespace().collect::<Vec<_>>().join(" ").starts_with(head));
         // Only nodes send heartbeats.

@@ -21,10 +21,10 @@ use crate::parse::table::header::{header, words_apart};
 use crate::phrase;
 
 /// Longer blocks are not treated as objects.
-const MOST_LINES: usize = 200_000;
+const MAX_LINES: usize = 200_000;
 
 /// How many lines back to look for the event that the output of a failed mount continues.
-const MOUNT_LINES: usize = 12;
+const MAX_MOUNT_LINES: usize = 12;
 
 pub struct DescribeReading {
     context: Context,
@@ -61,7 +61,7 @@ impl Data {
     }
 
     /// Whether the first line ahead is still data. The values of a ConfigMap end at its events.
-    fn goes_on(self, look: Lookahead<'_>) -> bool {
+    fn continues(self, look: Lookahead<'_>) -> bool {
         let text = look.text(0).trim_end();
         match self {
             Self::Values => !text.strip_prefix("Events:").is_some_and(|rest| rest.is_empty() || rest.trim_start() == "<none>"),
@@ -107,7 +107,7 @@ impl DescribeReading {
     fn belongs(&self, look: Lookahead<'_>, at: usize) -> bool {
         let text = look.text(at);
         let depth = indent(text);
-        let near = self.lines.get((self.lines.len() + 1).saturating_sub(MOUNT_LINES)..).unwrap_or_default();
+        let near = self.lines.get((self.lines.len() + 1).saturating_sub(MAX_MOUNT_LINES)..).unwrap_or_default();
         let event = near.iter().rposition(|it| it.trim_start().starts_with("Warning ")).and_then(|at| near.get(at..));
         if event.is_some_and(|lines| of_mount(&lines.concat(), text)) {
             return true;
@@ -124,10 +124,10 @@ impl DescribeReading {
         row || (at + 1..look.len())
             .map(ahead)
             .take_while(|text| !text.trim().is_empty() && prompted(text).is_none())
-            .any(|text| self.obvious(text))
+            .any(|text| self.clearly_belongs(text))
     }
 
-    fn obvious(&self, text: &str) -> bool {
+    fn clearly_belongs(&self, text: &str) -> bool {
         indent(text) > self.base && !text.trim().is_empty()
             || split_key(text.trim_start()).is_some_and(|(name, _)| TOP.contains(&name) || CONTAINER.contains(&name))
     }
@@ -147,8 +147,8 @@ impl DescribeReading {
         let stray = remove_stray_lines(&mut lines, &spans, self.base);
         let fields = outline(lines.iter().map(String::as_str).zip(spans.iter().copied()));
         let fragment = std::mem::take(&mut self.fragment);
-        let told = self.context.told.as_ref().and_then(|told| told.resource.clone());
-        let resource = told.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
+        let corrected = self.context.told.as_ref().and_then(|it| it.resource.clone());
+        let resource = corrected.or_else(|| resource_from_fields(&fields)).or_else(|| self.context.resource().map(plural)).unwrap_or_default();
         let misplaced = || if resource == "pods" && !fragment { misplaced_failure(&fields) } else { None };
         // The nesting of a custom resource cannot be restored from known keys.
         let is_guessed = was_flat && find(&fields, "API Version").is_some();
@@ -157,7 +157,7 @@ impl DescribeReading {
         let value = |key: &str| find(&fields, key).and_then(Field::known).map(str::to_owned);
         // A node's lease is held in its name.
         let holder = || find(&fields, "Lease").and_then(|lease| lease.child("HolderIdentity")).and_then(Field::known).map(str::to_owned);
-        let name = value("Name").filter(|_| !fragment).or_else(|| holder().filter(|_| resource == "nodes")).or_else(|| self.asked_name());
+        let name = value("Name").filter(|_| !fragment).or_else(|| holder().filter(|_| resource == "nodes")).or_else(|| self.name_from_command());
         let namespace = value("Namespace").filter(|it| is_name(it)).or_else(|| self.context.namespace().map(str::to_owned));
         let span = spans.first().zip(spans.last()).map(|(first, last)| first.to(*last)).unwrap_or_default();
         let described = Described { resource, namespace, name: name.unwrap_or_default(), fields, span };
@@ -165,7 +165,7 @@ impl DescribeReading {
         sink.record(Record::Described(&described));
         // Pods and nodes can be identified by other output; for other objects only the text counts.
         if described.name.is_empty() && !matches!(described.resource.as_str(), "pods" | "nodes") {
-            tell_fields(&described.fields, sink);
+            emit_fields(&described.fields, sink);
         }
         for quota in quotas(&described) {
             sink.record(Record::Described(&quota));
@@ -173,7 +173,7 @@ impl DescribeReading {
     }
 
     /// The one object that the command names.
-    fn asked_name(&self) -> Option<String> {
+    fn name_from_command(&self) -> Option<String> {
         match self.context.asked.names.as_slice() {
             [one] if self.context.asked.verb == "describe" && self.count == 0 => Some(one.clone()),
             _ => None,
@@ -192,7 +192,7 @@ impl DescribeReading {
 impl Reading for DescribeReading {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let text = look.text(0);
-        if self.data.is_some_and(|data| data.goes_on(look)) {
+        if self.data.is_some_and(|data| data.continues(look)) {
             return 1;
         }
         // A Secret without keys shows no sizes, but its type is above them.
@@ -211,12 +211,12 @@ impl Reading for DescribeReading {
             let sure = section
                 || indent(look.text(next)) > self.base
                 || begins_object(look.from(next), self.base)
-                || self.obvious(look.text(next));
+                || self.clearly_belongs(look.text(next));
             return if sure && next < 4 { self.push(look) } else { 0 };
         }
         if begins_object(look, self.base) && !self.lines.is_empty() {
             self.finish_object(sink);
-        } else if !self.lines.is_empty() && !self.belongs(look, 0) || self.lines.len() > MOST_LINES {
+        } else if !self.lines.is_empty() && !self.belongs(look, 0) || self.lines.len() > MAX_LINES {
             return 0;
         }
         self.push(look)
@@ -271,12 +271,12 @@ impl DescribeReading {
 }
 
 /// Emits the fields of a nameless object that match the catalogue. Events are emitted separately.
-fn tell_fields(fields: &[Field], sink: &mut dyn Sink) {
+fn emit_fields(fields: &[Field], sink: &mut dyn Sink) {
     for field in fields.iter().filter(|it| it.key != "Events") {
         if field.value.contains(' ') {
             emit_sentence(&field.value, field.span, sink);
         }
-        tell_fields(&field.children, sink);
+        emit_fields(&field.children, sink);
     }
 }
 

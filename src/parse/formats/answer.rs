@@ -17,7 +17,7 @@ pub const FORMAT: Answer = Answer;
 pub struct Answer;
 
 /// Whether the answer is yes; `None` if the line is not an answer.
-fn said(line: &str) -> Option<bool> {
+fn parse_answer(line: &str) -> Option<bool> {
     match line.trim().strip_prefix("Porthole: ")? {
         "yes" => Some(true),
         "no" => Some(false),
@@ -27,11 +27,11 @@ fn said(line: &str) -> Option<bool> {
 
 impl Format for Answer {
     fn matches(&self, look: Lookahead<'_>, _context: &Context) -> bool {
-        said(look.text(0)).is_some()
+        parse_answer(look.text(0)).is_some()
     }
 
     fn open(&self, look: Lookahead<'_>, _context: &Context) -> Opened {
-        Opened::Lines(Box::new(Word { yes: said(look.text(0)) == Some(true), read: false }))
+        Opened::Lines(Box::new(Word { yes: parse_answer(look.text(0)) == Some(true), read: false }))
     }
 }
 

@@ -167,11 +167,11 @@ impl Format for Shapes {
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
         let shape = self.find(look, context);
         let is_quoted = history(look) || shape.is_some_and(|it| it.format != "table");
-        Opened::Lines(Box::new(Told { shape, context: context.clone(), rows: 0, begun: false, is_quoted }))
+        Opened::Lines(Box::new(CountedLines { shape, context: context.clone(), rows: 0, begun: false, is_quoted }))
     }
 }
 
-struct Told {
+struct CountedLines {
     shape: Option<&'static Shape>,
     context: Context,
     rows: u32,
@@ -180,7 +180,7 @@ struct Told {
     is_quoted: bool,
 }
 
-impl Reading for Told {
+impl Reading for CountedLines {
     fn read_lines(&mut self, look: Lookahead<'_>, sink: &mut dyn Sink) -> usize {
         let text = look.text(0).trim_end();
         let Some(shape) = self.shape else { return 0 };
@@ -210,11 +210,11 @@ impl Reading for Told {
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {
         let Some(shape) = self.shape else { return Part::new("table", 0, Phrase::default()) };
         let part = Part::new(shape.format, self.rows, (shape.words)(self.rows));
-        let asked = &self.context.asked;
-        if asked.verb != "get" {
+        let command = &self.context.asked;
+        if command.verb != "get" {
             return part;
         }
-        let all = asked.all_namespaces.then_some("*");
-        Part { resource: asked.resource().map(str::to_owned), namespace: all.or(self.context.namespace()).map(str::to_owned), ..part }
+        let all = command.all_namespaces.then_some("*");
+        Part { resource: command.resource().map(str::to_owned), namespace: all.or(self.context.namespace()).map(str::to_owned), ..part }
     }
 }

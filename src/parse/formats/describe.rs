@@ -26,8 +26,8 @@ pub const FORMAT: Describe = Describe;
 pub struct Describe;
 
 /// How many of the lines ahead must be keys of a description before text without `Name:` is taken for one.
-const LOOK: usize = 8;
-const MOST_OTHERS: usize = 3;
+const LOOKAHEAD: usize = 8;
+const MAX_OTHER_LINES: usize = 3;
 
 impl Format for Describe {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
@@ -44,8 +44,8 @@ impl Format for Describe {
 fn with_resource_of_command(context: &Context) -> Context {
     let resource =
         context.asked.resource().filter(|it| context.asked.verb == "describe" && matches!(*it, "roles" | "replicationcontrollers"));
-    let asked = || Some(Rc::new(CorrectedFields { resource: Some(resource?.to_owned()), ..CorrectedFields::default() }));
-    Context { told: context.told.clone().or_else(asked), ..context.clone() }
+    let from_command = || Some(Rc::new(CorrectedFields { resource: Some(resource?.to_owned()), ..CorrectedFields::default() }));
+    Context { told: context.told.clone().or_else(from_command), ..context.clone() }
 }
 
 /// Whether the state of a container or a failed pod starts here. People often copy just these two or three lines.
@@ -65,7 +65,7 @@ fn is_state(look: Lookahead<'_>) -> bool {
 fn is_condition(look: Lookahead<'_>) -> bool {
     let line = |at: usize| split_key(look.text(at).trim_start()).unwrap_or_default();
     let begins = matches!(line(0).0, "Conditions" | "Last Transition Time" | "Last Update Time" | "Message" | "Reason" | "Status");
-    begins && (1..look.len().min(LOOK)).any(|at| line(at).0 == "Type" && matches!(line(at - 1), ("Status", "True" | "False" | "Unknown")))
+    begins && (1..look.len().min(LOOKAHEAD)).any(|at| line(at).0 == "Type" && matches!(line(at - 1), ("Status", "True" | "False" | "Unknown")))
 }
 
 /// Whether the lines ahead come from the middle of a description.
@@ -86,7 +86,7 @@ fn is_fragment(look: Lookahead<'_>, context: &Context) -> bool {
     if is_state(look) {
         return true;
     }
-    let ahead = look.len().min(LOOK);
+    let ahead = look.len().min(LOOKAHEAD);
     let lines = || (0..ahead).filter(|at| !look.text(*at).trim().is_empty());
     let keys = lines().filter(|at| known(*at).is_some()).count();
     // Indented lines below a key without a value are its content.
@@ -99,5 +99,5 @@ fn is_fragment(look: Lookahead<'_>, context: &Context) -> bool {
     };
     section
         || keys + inner >= 4 && keys > 0 && others == 0 && (keys > 1 || inner > 1 && split_key(look.text(1).trim_start()).is_some())
-        || keys >= 4 && others <= MOST_OTHERS
+        || keys >= 4 && others <= MAX_OTHER_LINES
 }

@@ -62,10 +62,10 @@ const REASONS: &[&str] = &[
 ];
 
 /// Type, reason, age, source and message.
-const SORTS: [CellKind; 5] = [CellKind::EventType, CellKind::Word, CellKind::Age, CellKind::Words, CellKind::Text];
+const COLUMNS: [CellKind; 5] = [CellKind::EventType, CellKind::Word, CellKind::Age, CellKind::Words, CellKind::Text];
 
 /// The header, the rule below it, the first row.
-const HEAD: usize = 3;
+const HEAD_LINES: usize = 3;
 
 /// Whether a line is the header of such a table, or the rule below the header.
 fn is_head(line: &str) -> bool {
@@ -76,7 +76,7 @@ fn is_head(line: &str) -> bool {
 
 impl Format for EventRows {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
-        let headed = || is_head(look.text(0)) && (1..HEAD).any(|at| row(look.text(at)).is_some());
+        let headed = || is_head(look.text(0)) && (1..HEAD_LINES).any(|at| row(look.text(at)).is_some());
         context.asked.may_show_kubectl() && (row(look.text(0)).is_some() || headed())
     }
 
@@ -108,7 +108,7 @@ impl Reading for Events {
                 continue;
             }
             let is_framed = inside_frame(look.as_it_stands(lines)).is_some();
-            let more = goes_on(&whole, look.text(lines));
+            let more = continues(&whole, look.text(lines));
             // A window wraps lines in mid-word, so all but the last have its full width.
             wide = !is_framed && length(lines - 1) == length(0) && (wide || more && length(lines) == length(0));
             match (wide, more) {
@@ -149,7 +149,7 @@ fn cut_by_frame(above: &str, line: &str) -> Option<&'static str> {
     }
 }
 
-fn goes_on(message: &str, next: &str) -> bool {
+fn continues(message: &str, next: &str) -> bool {
     let unpaired = message.matches('"').count() % 2 == 1 || message.matches('(').count() > message.matches(')').count();
     // Text copied from a narrow window breaks in mid-sentence.
     let broken = message.trim_end().ends_with([':', ','])
@@ -158,7 +158,7 @@ fn goes_on(message: &str, next: &str) -> bool {
 }
 
 /// A message without its event.
-fn alone(text: &str) -> Option<[&str; 5]> {
+fn bare_message(text: &str) -> Option<[&str; 5]> {
     let text = text.trim_matches(['"', '\'', '`', '-', '*', ' ']);
     // The message may come after other words: `11s Warning FailedScheduling pod/web 0/3 nodes are available: …`.
     if let Some((before, _)) = text.split_once(" nodes are available: ") {
@@ -215,15 +215,15 @@ fn console(text: &str) -> Option<[&str; 5]> {
     // First and last seen: use the last.
     let age = cells().filter_map(|it| Some((ago(it)?, it))).min().map(|(_, it)| it);
     let message = cells().filter(|it| it.contains(' ') && ago(it).is_none()).max_by_key(|it| it.len())?;
-    let told = cells().find(|it| CellKind::EventType.proves(it));
+    let event_type = cells().find(|it| CellKind::EventType.proves(it));
     // Some consoles show the type only as a colour.
     let kind =
-        told.unwrap_or(if ["Fail", "BackOff", "Unhealthy", "Evicted"].iter().any(|it| reason.contains(it)) { "Warning" } else { "Normal" });
-    (told.is_some() || age.is_some()).then_some([kind, reason, age.unwrap_or_default(), "", message])
+        event_type.unwrap_or(if ["Fail", "BackOff", "Unhealthy", "Evicted"].iter().any(|it| reason.contains(it)) { "Warning" } else { "Normal" });
+    (event_type.is_some() || age.is_some()).then_some([kind, reason, age.unwrap_or_default(), "", message])
 }
 
 /// `32m  2m  19  {kubelet node-1}  Warning  FailedMount  Unable …`: a row as `describe` printed it up to 1.7, without its header.
-fn old(text: &str) -> Option<[&str; 5]> {
+fn legacy_row(text: &str) -> Option<[&str; 5]> {
     let mut words = text.split_whitespace();
     let seen = [words.next()?, words.next()?];
     let counted = words.next()?.bytes().all(|byte| byte.is_ascii_digit()) && seen.iter().all(|it| parse_age(it).is_some());
@@ -243,13 +243,13 @@ fn row(line: &str) -> Option<[&str; 5]> {
         return Some(cells);
     }
     if !text.starts_with("Normal ") && !text.starts_with("Warning ") {
-        return alone(text).or_else(|| old(text));
+        return bare_message(text).or_else(|| legacy_row(text));
     }
     if let Some(cells) = cut(text).or_else(|| collapsed(text)) {
         return Some(cells);
     }
     let mut cells = Vec::new();
-    if !align(text, &SORTS, false, &mut cells) {
+    if !align(text, &COLUMNS, false, &mut cells) {
         return None;
     }
     let cell = |at: usize| cells.get(at).and_then(|(from, to)| text.get(*from..*to)).unwrap_or_default();

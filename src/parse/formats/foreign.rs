@@ -86,7 +86,7 @@ impl Format for Foreign {
             release: Release::new(sign.is_some_and(|it| it.program == "helm") && helm::is_dry_run(look, context)),
             units: UnitReader::default(),
             states: States::default(),
-            told: 0,
+            emitted: 0,
         }))
     }
 }
@@ -94,15 +94,15 @@ impl Format for Foreign {
 /// The signature of another program at the first line ahead. None if the user or the command says that this is kubectl's output.
 fn sign(look: Lookahead<'_>, context: &Context) -> Option<Sign> {
     let sign = sign::find_sign(look)?;
-    let asked = &context.asked;
-    let told = context.told.as_ref().is_some_and(|told| told.resource.is_some());
-    let below = context.command_seen && matches!(asked.verb.as_str(), "get" | "describe" | "logs" | "events" | "top");
+    let command = &context.asked;
+    let is_corrected = context.told.as_ref().is_some_and(|correction| correction.resource.is_some());
+    let below = context.command_seen && matches!(command.verb.as_str(), "get" | "describe" | "logs" | "events" | "top");
     // `helm list` starts with NAME like a kubectl table. Tables with known columns, and those of custom resources, are kubectl's.
     let table = header(look.text(0)).is_some_and(|it| {
         let columns: Vec<&str> = it.columns.iter().map(|column| column.name.as_str()).collect();
-        !identify(&columns).is_empty() || asked.resource().is_some_and(|asked| printed().all(|it| it.resource != asked))
+        !identify(&columns).is_empty() || command.resource().is_some_and(|name| printed().all(|table| table.resource != name))
     });
-    (!told && !table && (sign.certain() || !below)).then_some(sign)
+    (!is_corrected && !table && (sign.certain() || !below)).then_some(sign)
 }
 
 /// Whether a tool without a signature prints a table with a state.
@@ -124,7 +124,7 @@ struct Output {
     units: UnitReader,
     states: States,
     /// The number of records emitted.
-    told: u32,
+    emitted: u32,
 }
 
 impl Output {
@@ -135,10 +135,10 @@ impl Output {
     }
 
     /// Emits the meaning of a line, if it has one.
-    fn tell(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
+    fn emit_line(&mut self, text: &str, span: Span, sink: &mut dyn Sink) {
         let program = self.sign.map_or("", |sign| sign.program);
         // etcdctl's last line only sums up the lines above, which name the member.
-        if program == "helm" && self.release.is_inert(text) || self.told > 0 && text.trim() == "Error: unhealthy cluster" {
+        if program == "helm" && self.release.is_inert(text) || self.emitted > 0 && text.trim() == "Error: unhealthy cluster" {
             return;
         }
         let in_words = if program == "etcdctl" { self.members.row(text, span) } else { None };
@@ -146,17 +146,17 @@ impl Output {
         if program == "ls" && text.contains("kube-apiserver.yaml") {
             self.manifest = Some(span);
         }
-        if let Some(wrong) = self.machine.line(program, text) {
-            return self.complain(&wrong, span, sink);
+        if let Some(fault) = self.machine.line(program, text) {
+            return self.emit_fault(&fault, span, sink);
         }
-        let told = match program.split(' ').next().unwrap_or_default() {
+        let signal = match program.split(' ').next().unwrap_or_default() {
             "systemctl" => {
                 self.units.status_line(text, span);
                 None
             }
             "crictl" | "docker" => {
                 if let Some(message) = crictl::failing_container(text) {
-                    return self.complain(&message, span, sink);
+                    return self.emit_fault(&message, span, sink);
                 }
                 self.containers.note(text, span);
                 self.containers.exits(text).map(|name| (name, "controlplane-container-exits"))
@@ -171,21 +171,21 @@ impl Output {
         let of = LogOf { program: Some(program).filter(|it| !it.is_empty()), ..LogOf::default() };
         let bad_state = self.states.line(program, text);
         if let Some(message) = bad_state.filter(|_| find(text, Circumstances::default()).is_none_or(|it| it.entry.general)) {
-            return self.complain(&message, span, sink);
+            return self.emit_fault(&message, span, sink);
         }
         // An error of the cluster means the same whichever program prints it.
         let meaning = || find(text, Circumstances::default()).map(|it| it.entry.id).or_else(|| reports_failure(text).then_some(""));
-        let Some((of, signature)) = told.map(|(name, it)| (LogOf { program: Some(name), ..of }, it)).or_else(|| Some((of, meaning()?)))
+        let Some((of, signature)) = signal.map(|(name, it)| (LogOf { program: Some(name), ..of }, it)).or_else(|| Some((of, meaning()?)))
         else {
             return;
         };
-        self.told += 1;
+        self.emitted += 1;
         sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(text.trim()), span }));
     }
 
     /// Emits a fault that the output shows only as a value, in words that the catalogue knows.
-    fn complain(&mut self, message: &str, span: Span, sink: &mut dyn Sink) {
-        self.told += 1;
+    fn emit_fault(&mut self, message: &str, span: Span, sink: &mut dyn Sink) {
+        self.emitted += 1;
         let of = LogOf { program: self.sign.map_or_else(|| self.program(), |sign| sign.program).split(' ').next(), ..LogOf::default() };
         // Within one part, lines with the same signature become one fact. Each row is about another object.
         sink.begin(span, &self.context);
@@ -197,8 +197,8 @@ impl Output {
         let Some(next) = (1..look.len()).find(|at| !look.text(*at).trim().is_empty()) else { return 0 };
         let more = look.from(next);
         let through_blanks = |sign: Sign| sign.through_blanks() || self.release.is_dry_run();
-        let goes_on = self.sign.is_some_and(|sign| sign.continues(more) || through_blanks(sign) && !any_matches(more, &self.context));
-        if goes_on && helm::helm_table_kind(more).is_none() { next } else { 0 }
+        let continues = self.sign.is_some_and(|sign| sign.continues(more) || through_blanks(sign) && !any_matches(more, &self.context));
+        if continues && helm::helm_table_kind(more).is_none() { next } else { 0 }
     }
 
     fn ends(&self, look: Lookahead<'_>) -> bool {
@@ -219,7 +219,7 @@ impl Reading for Output {
             // The program itself, without its subcommand.
             let program = self.program().split(' ').next().unwrap_or_default();
             sink.record(Record::Program(program, look.span(0)));
-            self.tell(look.text(0), look.span(0), sink);
+            self.emit_line(look.text(0), look.span(0), sink);
             return 1;
         }
         if look.text(0).trim().is_empty() {
@@ -228,23 +228,23 @@ impl Reading for Output {
         if self.ends(look) {
             return 0;
         }
-        self.tell(look.text(0), look.span(0), sink);
+        self.emit_line(look.text(0), look.span(0), sink);
         1
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        if let Some((wrong, line)) = self.machine.end().zip(self.manifest) {
-            self.complain(wrong, line, sink);
+        if let Some((fault, line)) = self.machine.end().zip(self.manifest) {
+            self.emit_fault(fault, line, sink);
         }
         // Releases before 3.4 have no column for errors.
-        if let Some(row) = self.members.without_leader().filter(|_| self.told == 0 && self.context.typed.text.contains(" --cluster")) {
-            self.complain(etcdctl::NO_LEADER, row, sink);
+        if let Some(row) = self.members.without_leader().filter(|_| self.emitted == 0 && self.context.typed.text.contains(" --cluster")) {
+            self.emit_fault(etcdctl::NO_LEADER, row, sink);
         }
-        if self.release.is_dry_run() && self.told == 0 {
+        if self.release.is_dry_run() && self.emitted == 0 {
             return Part::new("objects", 0, phrase!("a dry run of Helm", "Helm 的试运行"));
         }
         for (name, row, span) in self.containers.restarting() {
-            self.told += 1;
+            self.emitted += 1;
             let (of, signature) = (LogOf { program: Some(name), ..LogOf::default() }, "controlplane-container-exits");
             sink.record(Record::Log(LogLine { of, signature, level: Level::Error, at: None, message: truncate(row.trim()), span }));
         }
@@ -257,8 +257,8 @@ impl Reading for Output {
         );
         let taken_for = phrase!("output from `{tool}`, not kubectl", "`{tool}` 的输出，不是 kubectl 的输出", tool = program);
         let sure = if self.sign.is_some_and(Sign::certain) { MatchCertainty::Certain } else { MatchCertainty::Likely };
-        if self.told > 0 || self.sign.is_some_and(|sign| machine::is_read(sign.program)) {
-            return Part { sure, ..Part::new("health", self.told, taken_for) };
+        if self.emitted > 0 || self.sign.is_some_and(|sign| machine::is_read(sign.program)) {
+            return Part { sure, ..Part::new("health", self.emitted, taken_for) };
         }
         let issues = self.first.map(|span| Issue { span, message }).into_iter().collect();
         Part { sure, issues, ..Part::new("unknown", 0, taken_for) }

@@ -33,8 +33,8 @@ fn bare(line: &str) -> &str {
 fn check(piece: &str) -> Option<(&str, bool)> {
     let passed = piece.starts_with("[+]");
     let rest = piece.strip_prefix(if passed { "[+]" } else { "[-]" })?;
-    let (name, said) = rest.split_once(' ')?;
-    let known = ["ok", "failed", "not ok", "excluded"].iter().any(|word| said.starts_with(word));
+    let (name, result) = rest.split_once(' ')?;
+    let known = ["ok", "failed", "not ok", "excluded"].iter().any(|word| result.starts_with(word));
     (known && !name.is_empty()).then_some((name, passed))
 }
 
@@ -44,9 +44,9 @@ fn is_end(piece: &str) -> bool {
 
 /// The one-word answer of a request without `?verbose`.
 fn is_ok(line: &str, context: &Context) -> bool {
-    let asked = &context.asked;
+    let command = &context.asked;
     let raw =
-        asked.verb == "get" && (asked.resources.is_empty() || asked.names.iter().any(|name| ENDS.iter().any(|end| name.starts_with(end))));
+        command.verb == "get" && (command.resources.is_empty() || command.names.iter().any(|name| ENDS.iter().any(|end| name.starts_with(end))));
     line.trim() == "ok" && raw
 }
 
@@ -85,8 +85,8 @@ impl Reading for Checks {
         }
         if self.short {
             self.ended = true;
-            let asked = self.context.asked.clone();
-            let name = ENDS.iter().find(|end| asked.names.iter().any(|name| name.starts_with(**end)));
+            let command = self.context.asked.clone();
+            let name = ENDS.iter().find(|end| command.names.iter().any(|name| name.starts_with(**end)));
             self.record(name.copied().unwrap_or("healthz"), true, look.span(0), sink);
             return 1;
         }

@@ -105,14 +105,14 @@ struct Skipped {
 impl Reading for Skipped {
     fn read_lines(&mut self, look: Lookahead<'_>, _sink: &mut dyn Sink) -> usize {
         let text = look.text(0);
-        let goes_on = match self.output {
+        let continues = match self.output {
             Output::Metrics => is_metric_comment(text) || sample(text).is_some(),
             Output::Help => !self.has_ended,
             Output::DebugPage => !text.trim().is_empty(),
             Output::DryRunStatus => false,
         };
         self.has_ended |= text.starts_with("Use \"kubectl options\"");
-        usize::from(goes_on)
+        usize::from(continues)
     }
 
     fn close(self: Box<Self>, _sink: &mut dyn Sink) -> Part {

@@ -17,7 +17,7 @@ pub const FORMAT: Json = Json;
 pub struct Json;
 
 /// How many lines ahead are checked for quoting and colours.
-const LOOK: usize = 16;
+const LOOKAHEAD: usize = 16;
 
 impl Format for Json {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
@@ -30,7 +30,7 @@ impl Format for Json {
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
-        if look.cleaned(LOOK) {
+        if look.cleaned(LOOKAHEAD) {
             return Opened::Lines(Box::new(JsonLines::new(context)));
         }
         Opened::Text(Box::new(JsonText::new(context)))

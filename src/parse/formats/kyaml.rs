@@ -130,8 +130,8 @@ impl Reading for KyamlLines {
         let text = look.text(0).trim();
         let before = self.depth;
         // Each list is a separate part.
-        let goes_on = if before == 0 { !self.objects.list && begins_object(look) } else { self.belongs(text) };
-        if !goes_on {
+        let continues = if before == 0 { !self.objects.list && begins_object(look) } else { self.belongs(text) };
+        if !continues {
             return 0;
         }
         self.last_line = look.span(0);

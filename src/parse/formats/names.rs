@@ -26,9 +26,9 @@ fn begins(look: Lookahead<'_>, context: &Context) -> bool {
         object(look.text(at)).is_some_and(|(kind, name)| {
             let resource = plural(kind);
             // Custom resources are accepted if the command names them: `certificate.cert-manager.io` for `get certificates`.
-            let asked = || context.resource().zip(kind.split('.').next()).is_some_and(|(asked, bare)| asked.starts_with(bare));
+            let requested = || context.resource().zip(kind.split('.').next()).is_some_and(|(plural, bare)| plural.starts_with(bare));
             // Paths such as `service/main.go` are not services.
-            resource != kind && (resource != "services" || !name.contains('.')) || asked()
+            resource != kind && (resource != "services" || !name.contains('.')) || requested()
         })
     };
     // Without the command, one such line is not enough.

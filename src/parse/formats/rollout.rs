@@ -37,7 +37,7 @@ pub const FORMAT: Shapes = Shapes(&[
     },
     Shape {
         begins: |look, _| is_done(look.text(0)) || is_progress(look.text(0)),
-        goes_on: |line| is_done(line) || is_progress(line) || is_notice(line) || is_left(line) || is_reconciliation(line),
+        goes_on: |line| is_done(line) || is_progress(line) || is_notice(line) || is_pending_object(line) || is_reconciliation(line),
         counts: is_done,
         format: "table",
         words: |_| phrase!("results of kubectl changes", "kubectl 变更操作的结果"),
@@ -94,17 +94,17 @@ fn object(line: &str) -> Option<&str> {
 /// Kind and name of the object that a line reports as deleted.
 pub fn deleted(line: &str) -> Option<(&str, &str)> {
     let line = line.trim();
-    let said = object(line)?;
-    let (kind, name) = line.strip_suffix(said)?.trim_end().split_once([' ', '/'])?;
-    said.split(" from ").next()?.ends_with("deleted").then_some((kind, name.trim_matches('"')))
+    let outcome = object(line)?;
+    let (kind, name) = line.strip_suffix(outcome)?.trim_end().split_once([' ', '/'])?;
+    outcome.split(" from ").next()?.ends_with("deleted").then_some((kind, name.trim_matches('"')))
 }
 
 /// Signature, kind and name of a success that a drain reports: `pod/web-1 evicted`, `node/node-a drained`.
 pub(super) fn drain_success(line: &str) -> Option<(&'static str, &str, &str)> {
     let line = line.trim();
-    let said = object(line)?;
-    let (kind, name) = line.strip_suffix(said)?.trim_end().split_once([' ', '/'])?;
-    let signature = match (kind, said) {
+    let outcome = object(line)?;
+    let (kind, name) = line.strip_suffix(outcome)?.trim_end().split_once([' ', '/'])?;
+    let signature = match (kind, outcome) {
         ("pod", "evicted") => "eviction-done",
         // Some releases report the node as evicted.
         ("node", "drained" | "evicted") => "drain-done",
@@ -115,14 +115,14 @@ pub(super) fn drain_success(line: &str) -> Option<(&'static str, &str, &str)> {
 
 /// Whether a line reports that something was done to an object.
 fn is_done(line: &str) -> bool {
-    let Some(said) = object(line.trim()) else { return false };
+    let Some(outcome) = object(line.trim()) else { return false };
     let fits =
-        |word: &str| said.strip_prefix(word).is_some_and(|rest| rest.is_empty() || AFTER.iter().any(|after| rest.starts_with(after)));
+        |word: &str| outcome.strip_prefix(word).is_some_and(|rest| rest.is_empty() || AFTER.iter().any(|after| rest.starts_with(after)));
     DONE.split('|').any(fits)
 }
 
 /// Whether a line only names an object that is still to be handled.
-fn is_left(line: &str) -> bool {
+fn is_pending_object(line: &str) -> bool {
     let name = line.trim();
     !name.is_empty() && !name.contains(' ') && (name.contains('/') || line.starts_with(' '))
 }

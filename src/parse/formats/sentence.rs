@@ -27,7 +27,7 @@ pub const FORMAT: Sentence = Sentence;
 pub struct Sentence;
 
 /// How many lines a wrapped sentence may span.
-const MOST_LINES: usize = 3;
+const MAX_LINES: usize = 3;
 
 /// The meaning of one line, or of several together.
 struct Found {
@@ -36,39 +36,39 @@ struct Found {
     id: &'static str,
     lines: usize,
     /// Whether these are the author's own words, not a program's.
-    of_people: bool,
+    is_by_person: bool,
 }
 
 /// The meaning of a line, if it has one.
-fn said(look: Lookahead<'_>) -> Option<Found> {
+fn recognise(look: Lookahead<'_>) -> Option<Found> {
     if let Some((text, lines)) = error_field(look) {
-        return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines, of_people: false });
+        return Some(Found { id: sentence_meaning(&text).unwrap_or_default(), text, lines, is_by_person: false });
     }
     let shortened = without_rejected_value(look.text(0));
     let first = shortened.as_deref().unwrap_or(look.text(0)).trim();
     if let Some(id) = sentence_meaning(first) {
-        return Some(Found { text: first.to_owned(), id, lines: 1, of_people: false });
+        return Some(Found { text: first.to_owned(), id, lines: 1, is_by_person: false });
     }
     if let Some((text, id, lines)) = join_wrapped_sentence(look) {
-        return Some(Found { text, id, lines, of_people: false });
+        return Some(Found { text, id, lines, is_by_person: false });
     }
-    let of_people = is_of_people(first);
+    let is_by_person = is_of_people(first);
     let states = find(first, Circumstances { program: Some(PEOPLE), ..Circumstances::default() });
     if let Some(id) =
-        states.map(|it| it.entry.id).filter(|_| of_people || is_talk(first) && line(first).is_none_or(|it| it.time.is_empty()))
+        states.map(|it| it.entry.id).filter(|_| is_by_person || is_talk(first) && line(first).is_none_or(|it| it.time.is_empty()))
     {
-        return Some(Found { text: first.to_owned(), id, lines: 1, of_people: true });
+        return Some(Found { text: first.to_owned(), id, lines: 1, is_by_person: true });
     }
     // A timestamp in front is not part of the sentence.
     let first = line(first).filter(|it| !it.time.is_empty()).map_or(first, |it| it.rest);
-    if let Some(said) = reported(first) {
-        return Some(Found { text: said.to_owned(), id: "", lines: 1, of_people: false });
+    if let Some(quote) = reported(first) {
+        return Some(Found { text: quote.to_owned(), id: "", lines: 1, is_by_person: false });
     }
     if is_setting(first) {
         return None;
     }
-    let text = if of_people && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
-    (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, of_people: false })
+    let text = if is_by_person && !reports_failure(first) { quoted(first).filter(|it| reports_failure(it) || complains(it))? } else { first };
+    (reports_failure(text) || complains(text)).then(|| Found { text: text.to_owned(), id: "", lines: 1, is_by_person: false })
 }
 
 /// A validation error without the object that it quotes. The reason follows the object, and would be lost when the message is cut.
@@ -123,8 +123,8 @@ pub fn sentence_meaning(text: &str) -> Option<&'static str> {
 /// A sentence wrapped over lines that mean nothing by themselves, with the number of lines.
 pub fn join_wrapped_sentence(look: Lookahead<'_>) -> Option<(String, &'static str, usize)> {
     let mut text = look.text(0).trim().to_owned();
-    let most = (0..MOST_LINES.min(look.len())).take_while(|at| !look.is_data(*at)).count();
-    for lines in 2..=most {
+    let max_lines = (0..MAX_LINES.min(look.len())).take_while(|at| !look.is_data(*at)).count();
+    for lines in 2..=max_lines {
         let next = look.text(lines - 1).trim();
         // A line that has a meaning of its own starts another sentence.
         if next.is_empty() || sentence_meaning(next).is_some() {
@@ -164,29 +164,29 @@ pub fn trouble(look: Lookahead<'_>, sink: &mut dyn Sink) {
 
 impl Format for Sentence {
     fn matches(&self, look: Lookahead<'_>, _context: &Context) -> bool {
-        said(look).is_some()
+        recognise(look).is_some()
     }
 
     fn open(&self, _look: Lookahead<'_>, context: &Context) -> Opened {
-        Opened::Lines(Box::new(Sentences { rows: 0, asked: Rc::clone(&context.asked) }))
+        Opened::Lines(Box::new(Sentences { rows: 0, command: Rc::clone(&context.asked) }))
     }
 }
 
 /// The object of a line taken from its description: `kubectl describe node a | grep Ready`.
-fn of(asked: &KubectlCommand) -> LogOf<'_> {
-    let [name] = asked.names.as_slice() else { return LogOf::default() };
-    let cut = asked.verb == "describe" && asked.filtered;
-    match asked.resource().filter(|_| cut) {
+fn described_object(command: &KubectlCommand) -> LogOf<'_> {
+    let [name] = command.names.as_slice() else { return LogOf::default() };
+    let cut = command.verb == "describe" && command.filtered;
+    match command.resource().filter(|_| cut) {
         // A node's conditions are reported by its kubelet.
         Some("nodes") => LogOf { name: Some(name), program: Some("kubelet"), namespace: None },
-        Some("pods") => LogOf { name: Some(name), program: None, namespace: asked.namespace.as_deref() },
+        Some("pods") => LogOf { name: Some(name), program: None, namespace: command.namespace.as_deref() },
         _ => LogOf::default(),
     }
 }
 
 struct Sentences {
     rows: u32,
-    asked: Rc<KubectlCommand>,
+    command: Rc<KubectlCommand>,
 }
 
 impl Reading for Sentences {
@@ -195,11 +195,11 @@ impl Reading for Sentences {
         if self.rows > 0 {
             return 0;
         }
-        let Some(Found { text, id: signature, lines, of_people }) = said(look) else { return 0 };
+        let Some(Found { text, id: signature, lines, is_by_person }) = recognise(look) else { return 0 };
         self.rows += 1;
-        let level = if !of_people && (reports_failure(&text) || signature.is_empty()) { Level::Error } else { Level::Unknown };
+        let level = if !is_by_person && (reports_failure(&text) || signature.is_empty()) { Level::Error } else { Level::Unknown };
         let span = look.span(0).to(look.span(lines - 1));
-        let of = if of_people { LogOf { program: Some(PEOPLE), ..LogOf::default() } } else { of(&self.asked) };
+        let of = if is_by_person { LogOf { program: Some(PEOPLE), ..LogOf::default() } } else { described_object(&self.command) };
         sink.record(Record::Log(LogLine { of, signature, level, at: None, message: truncate(&text), span }));
         lines
     }

@@ -95,11 +95,11 @@ impl Reading for Messages {
         let Some(class) = self.class else {
             return Part::new("server-error", 0, phrase!("a notice from kubectl", "kubectl 的提示"));
         };
-        let asked = &self.context.asked;
+        let command = &self.context.asked;
         let namespace = self
             .namespace
             .clone()
-            .or_else(|| if asked.all_namespaces { Some("*".to_owned()) } else { self.context.namespace().map(str::to_owned) });
+            .or_else(|| if command.all_namespaces { Some("*".to_owned()) } else { self.context.namespace().map(str::to_owned) });
         let format = if class == MessageClass::Empty { "table" } else { "server-error" };
         Part {
             resource: self.context.resource().map(str::to_owned),

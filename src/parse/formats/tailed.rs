@@ -27,7 +27,7 @@ pub(crate) const FORMAT: Tailed = Tailed;
 pub(crate) struct Tailed;
 
 /// How many lines ahead are searched for a line with a prefix.
-const LOOK: usize = 4;
+const LOOKAHEAD: usize = 4;
 
 impl Format for Tailed {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
@@ -41,7 +41,7 @@ impl Format for Tailed {
             return true;
         }
         // Two words before a sentence may be anything, unless a log line follows them.
-        let mut lines = (0..LOOK).map_while(|at| split(look.text(at), &known));
+        let mut lines = (0..LOOKAHEAD).map_while(|at| split(look.text(at), &known));
         context.asked.verb.is_empty() && lines.any(|it| line(&it.message).is_some())
     }
 
@@ -64,14 +64,14 @@ struct Logs {
 impl Logs {
     fn add(&mut self, of: Container, message: &str, look: Lookahead<'_>, sink: &mut dyn Sink) {
         let log = self.by_container.entry(of.clone()).or_insert_with(|| {
-            let asked = KubectlCommand {
+            let command = KubectlCommand {
                 verb: "logs".to_owned(),
                 names: vec![of.pod.clone()],
                 container: of.name.clone(),
                 namespace: of.namespace.clone().or_else(|| self.context.namespace().map(str::to_owned)),
                 ..KubectlCommand::default()
             };
-            LogReading::new(LogEvidence::Asked, look.until(0), &Context { asked: Rc::new(asked), ..self.context.clone() })
+            LogReading::new(LogEvidence::Asked, look.until(0), &Context { asked: Rc::new(command), ..self.context.clone() })
         });
         log.read_message(message, look.span(0), sink);
         self.last = Some(of);
@@ -95,8 +95,8 @@ impl Reading for Logs {
             return 1;
         }
         // A terminal wrapped the line above, or the tool printed a message of its own.
-        let goes_on = (1..LOOK).any(|at| announced(look.text(at)).is_some() || split(look.text(at), &self.known).is_some());
-        let Some(last) = self.last.take().filter(|_| goes_on) else { return 0 };
+        let continues = (1..LOOKAHEAD).any(|at| announced(look.text(at)).is_some() || split(look.text(at), &self.known).is_some());
+        let Some(last) = self.last.take().filter(|_| continues) else { return 0 };
         self.add(last, text, look, sink);
         1
     }

@@ -21,7 +21,7 @@ pub const FORMAT: Yaml = Yaml;
 pub struct Yaml;
 
 /// Keys with which an object or a fragment begins.
-const BEGIN: &[&str] = &[
+const FIRST_KEYS: &[&str] = &[
     "apiVersion",
     "kind",
     "items",
@@ -36,7 +36,7 @@ const BEGIN: &[&str] = &[
     "serverVersion",
 ];
 /// How many lines ahead are searched for a second key of an object.
-const LOOK: usize = 8;
+const LOOKAHEAD: usize = 8;
 
 impl Format for Yaml {
     fn matches(&self, look: Lookahead<'_>, context: &Context) -> bool {
@@ -51,13 +51,13 @@ impl Format for Yaml {
         }
         let first = first.strip_prefix("- ").unwrap_or(first);
         let Some((name, value)) = split_yaml_key(first) else { return false };
-        if !BEGIN.contains(&name) {
+        if !FIRST_KEYS.contains(&name) {
             return !mark && is_status_fragment(look, name, value);
         }
         let follows = |at: usize| split_yaml_key(look.text(at).trim_start().trim_start_matches("- ")).is_some();
         // `status: ok` occurs in any text; an object has more fields below.
-        let goes_on = (1..look.len().min(LOOK)).filter(|at| follows(*at)).count() >= 2;
-        matches!(name, "apiVersion" | "kind") && !value.trim().is_empty() && goes_on || value.trim().is_empty() && goes_on
+        let has_more_keys = (1..look.len().min(LOOKAHEAD)).filter(|at| follows(*at)).count() >= 2;
+        matches!(name, "apiVersion" | "kind") && !value.trim().is_empty() && has_more_keys || value.trim().is_empty() && has_more_keys
     }
 
     fn open(&self, look: Lookahead<'_>, context: &Context) -> Opened {
@@ -73,7 +73,7 @@ fn is_status_fragment(look: Lookahead<'_>, name: &str, value: &str) -> bool {
     }
     let depth = indent(look.text(0));
     let is_inside = |line: &&str| indent(line) > depth || indent(line) == depth && line.trim_start().starts_with("- ");
-    let lines = (1..look.len().min(LOOK)).map(|at| look.text(at)).take_while(is_inside);
+    let lines = (1..look.len().min(LOOKAHEAD)).map(|at| look.text(at)).take_while(is_inside);
     lines.filter_map(|line| split_yaml_key(line.trim_start().trim_start_matches("- "))).any(|(key, value)| {
         let is_condition = key == "status" && matches!(value.trim().trim_matches(['"', '\'']), "True" | "False" | "Unknown");
         is_condition || holds_error(key) && value.trim().contains(' ')

@@ -29,15 +29,15 @@ pub enum LogEvidence {
 }
 
 /// Total weight at which lines are taken for a log.
-const ENOUGH: u8 = 2;
+const MIN_WEIGHT: u8 = 2;
 /// How many lines are weighed.
-const AHEAD: usize = 6;
+const LOOKAHEAD: usize = 6;
 /// How many unformatted lines a program may print before its log begins.
-const LEAD: usize = 8;
+const MAX_PREAMBLE_LINES: usize = 8;
 /// Tools that can show logs. The output of any other foreign tool is not a log.
 const VIEWERS: &[&str] = &["journalctl", "systemctl", "crictl", "docker", "nerdctl", "podman"];
 /// Source files of kubectl whose klog lines appear in the middle of its output.
-const OF_KUBECTL: &[&str] = &[
+const KUBECTL_SOURCES: &[&str] = &[
     "memcache.go",
     "cached_discovery.go",
     "request.go",
@@ -62,8 +62,8 @@ pub fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEvidence>
     if headed(text).is_some() {
         return Some(LogEvidence::Named);
     }
-    let asked = &context.asked;
-    let viewer = asked.foreign.as_deref();
+    let command = &context.asked;
+    let viewer = command.foreign.as_deref();
     if viewer.is_some_and(|tool| !VIEWERS.contains(&tool)) {
         return None;
     }
@@ -71,7 +71,7 @@ pub fn detect_log(look: Lookahead<'_>, context: &Context) -> Option<LogEvidence>
         return Some(LogEvidence::Status);
     }
     // `minikube logs` also prints sections that are not logs.
-    if matches!(asked.verb.as_str(), "logs" | "log") && asked.program != "minikube" || viewer == Some("journalctl") {
+    if matches!(command.verb.as_str(), "logs" | "log") && command.program != "minikube" || viewer == Some("journalctl") {
         return (!is_answer(text) && !is_prose(text) && !begins_object(look, 0)).then_some(LogEvidence::Asked);
     }
     if is_by_shape(look) {
@@ -87,17 +87,17 @@ fn is_by_shape(look: Lookahead<'_>) -> bool {
     // People leave out lines when they quote a log.
     let look = look.from(usize::from(matches!(look.text(0).trim(), "..." | "[...]" | "…" | "[…]")));
     let Some(first) = line(look.text(0)) else { return false };
-    if first.body == Body::Klog && first.host.is_empty() && is_kubectls(first.rest) || classify(look.text(0).trim()).is_some() {
+    if first.body == Body::Klog && first.host.is_empty() && is_from_kubectl(first.rest) || classify(look.text(0).trim()).is_some() {
         return false;
     }
     // One line with a time and an error is often all that people quote.
-    let mut weight = if !first.time.is_empty() && first.level >= Level::Error { ENOUGH } else { first.weight };
+    let mut weight = if !first.time.is_empty() && first.level >= Level::Error { MIN_WEIGHT } else { first.weight };
     let mut lines = 1;
-    while weight < ENOUGH && lines < AHEAD.min(look.len()) {
+    while weight < MIN_WEIGHT && lines < LOOKAHEAD.min(look.len()) {
         weight += line(look.text(lines)).map_or(0, |it| it.weight);
         lines += 1;
     }
-    weight >= ENOUGH
+    weight >= MIN_WEIGHT
 }
 
 /// Whether an unrecognised first line is what a program prints before its first log line with a timestamp.
@@ -107,15 +107,15 @@ pub fn is_log_preamble(look: Lookahead<'_>, context: &Context) -> bool {
     if look.is_data(0) || is_prose(text) || text.trim_end().ends_with([':', '.', '?', '!']) {
         return false;
     }
-    let ahead = || (1..LEAD.min(look.len())).take_while(|at| !look.text(*at).trim().is_empty());
+    let ahead = || (1..MAX_PREAMBLE_LINES.min(look.len())).take_while(|at| !look.text(*at).trim().is_empty());
     // Trying every format on every line ahead is slow, so it is done only where a log follows at all.
     ahead().any(|at| is_by_shape(look.from(at)))
         && ahead().find(|at| formats::any_matches(look.from(*at), context)).is_some_and(|at| is_by_shape(look.from(at)))
 }
 
 /// Whether kubectl itself wrote a klog line.
-fn is_kubectls(text: &str) -> bool {
-    klog::split_klog(text).and_then(|(caller, _)| caller.split(':').next()).is_some_and(|file| OF_KUBECTL.contains(&file))
+fn is_from_kubectl(text: &str) -> bool {
+    klog::split_klog(text).and_then(|(caller, _)| caller.split(':').next()).is_some_and(|file| KUBECTL_SOURCES.contains(&file))
 }
 
 /// Whether kubectl printed an error of its own instead of the log.

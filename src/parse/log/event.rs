@@ -32,19 +32,19 @@ pub fn warning<'a>(line: &Line<'a>) -> Option<Logged<'a>> {
     if line.body != Body::Klog || !line.rest.get(CALLER..)?.starts_with("event.go:") {
         return None;
     }
-    let (_, said) = klog::split_klog(line.rest)?;
-    if let Some(fields) = said.strip_prefix("\"Event occurred\" ") {
+    let (_, body) = klog::split_klog(line.rest)?;
+    if let Some(fields) = body.strip_prefix("\"Event occurred\" ") {
         let field = |name| value(Fields(fields), name);
         field("type").filter(|it| *it == "Warning")?;
         let mut message = format!("{}/{} ", field("kind")?, field("object")?);
         unescape(field("message").or(field("note"))?, &mut message);
         return Some(Logged { reason: field("reason")?, message });
     }
-    let (object, rest) = said.strip_prefix("Event(v1.ObjectReference{")?.split_once("}): type: 'Warning' reason: '")?;
+    let (object, rest) = body.strip_prefix("Event(v1.ObjectReference{")?.split_once("}): type: 'Warning' reason: '")?;
     let part = |name: &str| object.split(", ").find_map(|it| it.strip_prefix(name)?.strip_prefix(":\"")?.strip_suffix('"'));
-    let (reason, said) = rest.split_once("' ")?;
+    let (reason, body) = rest.split_once("' ")?;
     let namespace = part("Namespace").filter(|it| !it.is_empty()).map_or(String::new(), |it| format!("{it}/"));
-    Some(Logged { reason, message: format!("{}/{namespace}{} {said}", part("Kind")?, part("Name")?) })
+    Some(Logged { reason, message: format!("{}/{namespace}{} {body}", part("Kind")?, part("Name")?) })
 }
 
 /// An event in a controller-runtime log: `{"logger":"…events","msg":"Warning","object":{"kind":"Pod", …},"reason":"…","message":"…"}`.
@@ -75,11 +75,11 @@ mod tests {
 
     #[test]
     fn warnings_of_controller_runtime() {
-        let said = r#""object":{"kind":"Pod","namespace":"shop","name":"web-1"},"reason":"Failed""#;
+        let body = r#""object":{"kind":"Pod","namespace":"shop","name":"web-1"},"reason":"Failed""#;
         for (text, event) in [
-            (format!(r#"{{"level":"debug","ts":1.5,"msg":"Warning",{said},"message":"it's gone"}}"#), true),
-            (format!(r#"{{"level":"debug","ts":1.5,"msg":"it's gone","type":"Warning",{said}}}"#), true),
-            (format!(r#"{{"level":"debug","ts":1.5,"msg":"made","type":"Normal",{said}}}"#), false),
+            (format!(r#"{{"level":"debug","ts":1.5,"msg":"Warning",{body},"message":"it's gone"}}"#), true),
+            (format!(r#"{{"level":"debug","ts":1.5,"msg":"it's gone","type":"Warning",{body}}}"#), true),
+            (format!(r#"{{"level":"debug","ts":1.5,"msg":"made","type":"Normal",{body}}}"#), false),
         ] {
             let found = line(&text).and_then(|it| warning(&it)).map(|it| it.message);
             assert_eq!(found.as_deref(), event.then_some("Pod/shop/web-1 it's gone"), "{text}");
@@ -89,7 +89,7 @@ mod tests {
     #[test]
     fn warnings_of_either_form() {
         let head = "I0906 09:12:11.000001       1 event.go:307] ";
-        for (said, event) in [
+        for (body, event) in [
             (
                 r#"Event(v1.ObjectReference{Kind:"Pod", Namespace:"shop", Name:"web-1", UID:"a", FieldPath:""}): type: 'Warning' reason: 'Failed' it's gone"#,
                 Some(("Failed", "Pod/shop/web-1 it's gone")),
@@ -101,9 +101,9 @@ mod tests {
             (r#""Event occurred" object="shop/web-1" kind="Pod" apiVersion="v1" type="Normal" reason="Created" message="made""#, None),
             ("Started", None),
         ] {
-            let text = [head, said].concat();
+            let text = [head, body].concat();
             let found = line(&text).and_then(|it| warning(&it)).map(|it| (it.reason.to_owned(), it.message));
-            assert_eq!(found, event.map(|(reason, message)| (reason.to_owned(), message.to_owned())), "{said}");
+            assert_eq!(found, event.map(|(reason, message)| (reason.to_owned(), message.to_owned())), "{body}");
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::parse::record::Level;
 
 /// Length of the longest level name.
-const LONGEST: usize = 9;
+const MAX_LEVEL_LEN: usize = 9;
 
 /// Names of each level, in lower case.
 const WORDS: &[(&str, Level)] = &[
@@ -37,7 +37,7 @@ const WORDS: &[(&str, Level)] = &[
 
 /// The level with that name, in any case; `None` if there is none.
 pub fn level_of_word(text: &str) -> Option<Level> {
-    if text.is_empty() || text.len() > LONGEST {
+    if text.is_empty() || text.len() > MAX_LEVEL_LEN {
         return None;
     }
     WORDS.iter().find(|(word, _)| word.eq_ignore_ascii_case(text)).map(|(_, level)| *level)

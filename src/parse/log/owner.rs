@@ -12,7 +12,7 @@ use crate::parse::log::section::{headed, section_start, unit};
 use crate::parse::record::LogOf;
 
 /// How many lines are searched for the owner.
-const TELLING: usize = 24;
+const LOOKAHEAD: usize = 24;
 
 /// Pod and container, or host and program.
 pub struct Owner {
@@ -38,18 +38,18 @@ impl Owner {
             LogEvidence::Path => (path().namespace, path().name, path().program),
             LogEvidence::Named if headed(text).is_some() => (None, None, headed(text).filter(|it| !it.contains('/'))),
             LogEvidence::Status => (None, None, unit(look)),
-            LogEvidence::Asked => (context.namespace(), asked_pod(context), context.asked.container.as_deref()),
+            LogEvidence::Asked => (context.namespace(), pod_of_command(context), context.asked.container.as_deref()),
             LogEvidence::Named | LogEvidence::Shape => (None, path().name, None),
         };
-        let own = |it: Option<&str>| it.filter(|it| !it.is_empty()).map(Rc::from);
-        let program = own(program).or_else(|| own(name.and_then(program_of_pod))).or_else(|| told_ahead(how, look));
+        let own = |value: Option<&str>| value.filter(|it| !it.is_empty()).map(Rc::from);
+        let program = own(program).or_else(|| own(name.and_then(program_of_pod))).or_else(|| program_ahead(how, look));
         Self { namespace: own(namespace), name: own(name), program, named: false, mixed: false }
     }
 
     /// The owner of one line.
     pub fn owner_of<'a>(&'a self, line: &Line<'a>) -> LogOf<'a> {
         let of = LogOf { namespace: self.namespace.as_deref(), name: self.name.as_deref(), program: self.program.as_deref() };
-        match told(line) {
+        match named_owner(line) {
             Some((name, program)) if line.host.is_empty() => LogOf { name: Some(name), program: Some(program), ..of },
             Some((name, program)) => LogOf { namespace: None, name: Some(name), program: Some(program) },
             None => of,
@@ -58,8 +58,8 @@ impl Owner {
 
     /// Notes the owner that a line names. If all lines agree, it is the owner of the log.
     pub fn note(&mut self, line: &Line<'_>) {
-        let Some((name, program)) = told(line).filter(|_| !self.mixed) else { return };
-        let same = |have: &Option<Rc<str>>, told: &str| have.as_deref() == Some(told);
+        let Some((name, program)) = named_owner(line).filter(|_| !self.mixed) else { return };
+        let same = |have: &Option<Rc<str>>, value: &str| have.as_deref() == Some(value);
         if same(&self.name, name) && same(&self.program, program) {
             return;
         }
@@ -75,23 +75,23 @@ impl Owner {
 }
 
 /// The pod that the command names.
-fn asked_pod(context: &Context) -> Option<&str> {
-    let asked = &context.asked;
-    let of_pods = asked.resources.is_empty() || asked.resource() == Some("pods");
-    asked.names.first().filter(|_| of_pods).map(String::as_str)
+fn pod_of_command(context: &Context) -> Option<&str> {
+    let command = &context.asked;
+    let of_pods = command.resources.is_empty() || command.resource() == Some("pods");
+    command.names.first().filter(|_| of_pods).map(String::as_str)
 }
 
 /// Pod and program that a line names.
-fn told<'a>(line: &Line<'a>) -> Option<(&'a str, &'a str)> {
+fn named_owner<'a>(line: &Line<'a>) -> Option<(&'a str, &'a str)> {
     line.pod.split_once('/').or_else(|| (!line.host.is_empty()).then_some((line.host, line.program)))
 }
 
 /// The program named by the lines ahead, if they agree.
-fn told_ahead(how: LogEvidence, look: Lookahead<'_>) -> Option<Rc<str>> {
-    for at in 0..TELLING.min(look.len()) {
+fn program_ahead(how: LogEvidence, look: Lookahead<'_>) -> Option<Rc<str>> {
+    for at in 0..LOOKAHEAD.min(look.len()) {
         match line(look.text(at)) {
             // These name the program on each line.
-            Some(it) if told(&it).is_some() => return None,
+            Some(it) if named_owner(&it).is_some() => return None,
             Some(it) => {
                 let program = Some(it.program).filter(|it| !it.is_empty()).or_else(|| program_of_line(&it));
                 if let Some(program) = program {

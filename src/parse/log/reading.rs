@@ -18,17 +18,17 @@ use crate::parse::log::said::{message_of_line, time_of_line};
 use crate::parse::log::section::{heading, is_section_end, section_start};
 use crate::parse::log::timing::{Run, clock_of, clock_of_text};
 use crate::parse::log::words::describe_log;
-use crate::parse::log::wrapped::{Edge, GOES_ON, unwrapped, with_output};
+use crate::parse::log::wrapped::{Edge, CONTINUATIONS, unwrapped, with_output};
 use crate::parse::record::{Check, EventLine, Level, LogLine, LogOf, LogRead, Record};
 use crate::parse::unit::UnitReader;
 
 /// Unformatted lines are part of a log if a formatted one follows within this many lines.
-const AHEAD: usize = 8;
+const LOOKAHEAD: usize = 8;
 
 /// In a log of at most this many lines, every line was pasted on purpose, whatever its level.
-const FEW: u32 = 12;
+const MAX_SHORT_LOG_LINES: u32 = 12;
 /// The same limit if the pod or program is known, because then the log was requested.
-const FEW_ASKED: u32 = 60;
+const MAX_REQUESTED_LOG_LINES: u32 = 60;
 
 /// Longer logs are not searched for a message that repeats at their end.
 const MAX_LINES_FOR_RUNS: u32 = 500;
@@ -43,9 +43,9 @@ enum Last {
     /// A blank line.
     Blank,
     /// A line that produced no record.
-    Said,
+    Skipped,
     /// A line that produced a record.
-    Told,
+    Emitted,
 }
 
 pub struct LogReading {
@@ -64,9 +64,9 @@ pub struct LogReading {
     times: (String, String),
     span: Option<Span>,
     /// Whether any line produced a record.
-    told: bool,
+    has_emitted: bool,
     /// The last line that reports a failure below level warning.
-    quiet: Option<(String, Span)>,
+    unmarked_failure: Option<(String, Span)>,
     /// The trailing lines without a record, as long as they repeat one message.
     run: Run,
     /// The last line that has a log format.
@@ -90,8 +90,8 @@ impl LogReading {
             buffer: String::new(),
             times: Default::default(),
             span: None,
-            told: false,
-            quiet: None,
+            has_emitted: false,
+            unmarked_failure: None,
             run: Run::default(),
             last_line: String::new(),
             units: UnitReader::default(),
@@ -107,17 +107,17 @@ impl LogReading {
         let Some(line) = line(text) else {
             let is_harmless = text.starts_with([' ', '\t']) && matches!(self.level, Level::Info | Level::Debug);
             let level = if is_harmless { self.level } else { Level::Unknown };
-            return self.tell(text, &Line { rest: text.trim(), level, ..Line::default() }, span, sink);
+            return self.emit_line(text, &Line { rest: text.trim(), level, ..Line::default() }, span, sink);
         };
         self.level = line.level;
         text.clone_into(&mut self.last_line);
         // The prefix has named the pod, so the host of a syslog line must not replace it.
-        self.tell(text, &Line { host: "", ..line }, span, sink);
+        self.emit_line(text, &Line { host: "", ..line }, span, sink);
     }
 
     /// The maximum length of a log in which every line counts as pasted on purpose.
-    fn few(&self) -> u32 {
-        if self.how == LogEvidence::Asked { FEW_ASKED } else { FEW }
+    fn short_limit(&self) -> u32 {
+        if self.how == LogEvidence::Asked { MAX_REQUESTED_LOG_LINES } else { MAX_SHORT_LOG_LINES }
     }
 
     /// Whether the first line ahead, which has no log format, belongs to the log.
@@ -145,7 +145,7 @@ impl LogReading {
         }
         self.how == LogEvidence::Named
             || text.starts_with([' ', '\t'])
-            || GOES_ON.iter().any(|begin| text.starts_with(begin))
+            || CONTINUATIONS.iter().any(|begin| text.starts_with(begin))
             || self.last != Last::Blank && (reports_failure(text) || signature(text, Level::Unknown, &LogOf::default()).is_some())
             || shape_follows(look)
     }
@@ -172,32 +172,32 @@ impl LogReading {
             // In `systemctl status`, the log follows the state of the unit.
             self.how = LogEvidence::Shape;
         }
-        let goes_on = self.how != LogEvidence::Shape || line(text).is_some_and(|it| it.weight > 0) || self.belongs(look.from(next));
-        if goes_on { next } else { 0 }
+        let continues = self.how != LogEvidence::Shape || line(text).is_some_and(|it| it.weight > 0) || self.belongs(look.from(next));
+        if continues { next } else { 0 }
     }
 
     /// Emits the meaning of a line, if it has one.
-    fn tell(&mut self, text: &str, line: &Line<'_>, span: Span, sink: &mut dyn Sink) {
+    fn emit_line(&mut self, text: &str, line: &Line<'_>, span: Span, sink: &mut dyn Sink) {
         if let Some(times) = repeated(line.rest) {
             self.rows = self.rows.saturating_add(u32::try_from(times).unwrap_or(u32::MAX));
-            if self.last == Last::Told {
+            if self.last == Last::Emitted {
                 sink.record(Record::LogAgain(times));
             }
             return;
         }
         self.rows += 1;
-        self.last = Last::Said;
+        self.last = Last::Skipped;
         // Programs that wait for an API server, such as minikube, log a failure until it answers.
         if text.ends_with(':')
             && let Some((before, _)) = text.split_once("z returned 200")
         {
-            let asked = before.rsplit('/').next().unwrap_or_default();
-            if let Some(name) = ENDS.iter().find(|end| end.strip_suffix('z') == Some(asked)) {
+            let endpoint = before.rsplit('/').next().unwrap_or_default();
+            if let Some(name) = ENDS.iter().find(|end| end.strip_suffix('z') == Some(endpoint)) {
                 sink.record(Record::Check(Check { name, passed: true, span }));
             }
         }
         if let Some(event) = warning(line) {
-            (self.last, self.told) = (Last::Told, true);
+            (self.last, self.has_emitted) = (Last::Emitted, true);
             let from = self.owner.owner_of(line).program.unwrap_or_default();
             let (reason, message) = (event.reason, event.message.as_str());
             sink.record(Record::Event(EventLine { kind: "Warning", reason, age: "", from, message, span }));
@@ -210,20 +210,20 @@ impl LogReading {
         let of = self.owner.owner_of(line);
         let signature = signature(text, level, &of);
         if signature.is_none() && level < Level::Warning {
-            if !self.told && self.rows <= MAX_LINES_FOR_RUNS && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
+            if !self.has_emitted && self.rows <= MAX_LINES_FOR_RUNS && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked) {
                 self.run.push(message_of_line(line, &mut self.buffer), span, clock_of(text, line));
             }
-            if !self.told
-                && self.rows <= self.few()
+            if !self.has_emitted
+                && self.rows <= self.short_limit()
                 && matches!(self.how, LogEvidence::Shape | LogEvidence::Asked)
                 && tells_of_failure(line.rest)
             {
-                self.quiet = Some((message_of_line(line, &mut self.buffer).to_owned(), span));
+                self.unmarked_failure = Some((message_of_line(line, &mut self.buffer).to_owned(), span));
             }
             return;
         }
-        self.last = Last::Told;
-        self.told = true;
+        self.last = Last::Emitted;
+        self.has_emitted = true;
         let at = time_of_line(line);
         sink.log_time(clock_of(text, line), !line.host.is_empty());
         let message = message_of_line(line, &mut self.buffer);
@@ -239,7 +239,7 @@ impl Reading for LogReading {
         }
         let first = self.last == Last::None;
         if first && (self.how == LogEvidence::Block || self.how == LogEvidence::Named && heading(text).is_some()) {
-            self.last = Last::Said;
+            self.last = Last::Skipped;
             return 1;
         }
         if text.trim_start().is_empty() {
@@ -281,7 +281,7 @@ impl Reading for LogReading {
                 self.units.journal_line(&line, look.span(0));
             }
             self.level = line.level;
-            self.tell(text, &line, look.span(0).to(look.span(lines - 1)), sink);
+            self.emit_line(text, &line, look.span(0).to(look.span(lines - 1)), sink);
         } else if first || self.belongs(look) {
             // Lines indented below a harmless line belong to it.
             let harmless =
@@ -291,7 +291,7 @@ impl Reading for LogReading {
                 false if reports_failure(text) => Level::Error,
                 false => Level::Unknown,
             };
-            self.tell(text, &Line { rest: text.trim(), level, ..Line::default() }, look.span(0), sink);
+            self.emit_line(text, &Line { rest: text.trim(), level, ..Line::default() }, look.span(0), sink);
         } else {
             return 0;
         }
@@ -300,17 +300,17 @@ impl Reading for LogReading {
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
         std::mem::take(&mut self.units).emit(&self.context, sink);
-        let (quiet, few) = (self.quiet.take(), self.few());
+        let (unmarked_failure, short_limit) = (self.unmarked_failure.take(), self.short_limit());
         let Owner { namespace, name, program, .. } = self.owner;
         let Run { message, count, first, last } = &self.run;
-        if !self.told && self.rows <= MAX_LINES_FOR_RUNS && *count >= MIN_REPEATS && tells_of_failure(message) {
+        if !self.has_emitted && self.rows <= MAX_LINES_FOR_RUNS && *count >= MIN_REPEATS && tells_of_failure(message) {
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
             for (span, clock) in [*first, *last] {
                 sink.log_time(clock, false);
                 sink.record(Record::Log(LogLine { of, signature: "", level: Level::Warning, at: None, message, span }));
             }
             sink.record(Record::LogAgain(count - 2));
-        } else if let Some((message, span)) = quiet.filter(|_| !self.told && self.rows <= few) {
+        } else if let Some((message, span)) = unmarked_failure.filter(|_| !self.has_emitted && self.rows <= short_limit) {
             let of = LogOf { namespace: namespace.as_deref(), name: name.as_deref(), program: program.as_deref() };
             let signature = signature(&message, Level::Unknown, &of);
             let level = if signature.is_some() { Level::Unknown } else { Level::Warning };
@@ -345,7 +345,7 @@ fn repeated(text: &str) -> Option<u64> {
 
 /// Whether a formatted line follows soon, without a blank line between.
 fn shape_follows(look: Lookahead<'_>) -> bool {
-    let mut ahead = (1..AHEAD.min(look.len())).map(|at| look.text(at)).take_while(|text| !text.trim_start().is_empty());
+    let mut ahead = (1..LOOKAHEAD.min(look.len())).map(|at| look.text(at)).take_while(|text| !text.trim_start().is_empty());
     ahead.any(|text| line(text).is_some_and(|it| it.weight > 0))
 }
 

@@ -13,7 +13,7 @@ pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asct
 /// Keys that hold the kind of the object that a controller works on.
 const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];
 /// Longer messages are cut, because they may contain a whole object.
-const LONGEST: usize = 1_000;
+const MAX_MESSAGE_LEN: usize = 1_000;
 
 /// The message of a line. `buffer` holds it if it had to be assembled.
 pub fn message_of_line<'a>(line: &Line<'a>, buffer: &'a mut String) -> &'a str {
@@ -21,8 +21,8 @@ pub fn message_of_line<'a>(line: &Line<'a>, buffer: &'a mut String) -> &'a str {
     let text = match line.body {
         Body::Plain => Some(line.rest),
         Body::Klog => Some(klog::split_klog(line.rest).map_or(line.rest, |(_, message)| message)),
-        Body::Json => together(line.rest, &mut Pairs::new(line.rest), buffer),
-        Body::Logfmt => together(line.rest, &mut Fields(line.rest), buffer),
+        Body::Json => join_fields(line.rest, &mut Pairs::new(line.rest), buffer),
+        Body::Logfmt => join_fields(line.rest, &mut Fields(line.rest), buffer),
     };
     if let Some(object) = Some(line.rest).filter(|_| line.level >= Level::Warning).and_then(object_in_fields) {
         buffer.push_str(text.unwrap_or_default());
@@ -67,7 +67,7 @@ pub fn time_of_line(line: &Line<'_>) -> Option<Stamp> {
 }
 
 /// Writes message and error from the fields of a line, including nested ones, to the buffer. Returns the whole line if there is neither.
-fn together<'a>(line: &'a str, fields: &mut dyn Iterator<Item = (&'a str, &'a str)>, buffer: &mut String) -> Option<&'a str> {
+fn join_fields<'a>(line: &'a str, fields: &mut dyn Iterator<Item = (&'a str, &'a str)>, buffer: &mut String) -> Option<&'a str> {
     let mut parts = Parts::default();
     parts.read(fields, 0);
     if !parts.message.is_empty() {
@@ -143,10 +143,10 @@ pub fn unescape(text: &str, out: &mut String) {
 
 /// The beginning of a message that is too long to keep.
 pub fn truncate(text: &str) -> &str {
-    if text.len() <= LONGEST {
+    if text.len() <= MAX_MESSAGE_LEN {
         return text;
     }
-    let end = (0..=LONGEST).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
+    let end = (0..=MAX_MESSAGE_LEN).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0);
     text.get(..end).unwrap_or_default()
 }
 
@@ -156,7 +156,7 @@ mod tests {
     use crate::parse::log::line::line;
 
     #[test]
-    fn messages_without_what_stands_around_them() {
+    fn messages_lose_their_prefixes() {
         for (text, message) in [
             (r#"E1123 20:54:37.003297   10174 server.go:351] "leaderelection lost""#, r#""leaderelection lost""#),
             (
@@ -187,6 +187,6 @@ mod tests {
         let text = format!("panic: {}", "错".repeat(500));
         let mut buffer = String::new();
         let message = message_of_line(&line(&text).unwrap(), &mut buffer);
-        assert!(message.len() <= LONGEST && message.starts_with("panic: 错"));
+        assert!(message.len() <= MAX_MESSAGE_LEN && message.starts_with("panic: 错"));
     }
 }

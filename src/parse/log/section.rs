@@ -57,8 +57,8 @@ pub fn unit(look: Lookahead<'_>) -> Option<&str> {
         return None;
     }
     let ahead = || (1..look.len()).map(|at| look.text(at).trim_start());
-    let told = ahead().take(3).any(|text| text.starts_with("Loaded:"));
+    let has_loaded_field = ahead().take(3).any(|text| text.starts_with("Loaded:"));
     let down = UNITS.contains(&name) && ahead().take(12).any(|text| text.starts_with("Active: ") && !text.starts_with("Active: active"));
     let logged = || ahead().any(|text| line(text).is_some_and(|it| !it.host.is_empty()));
-    (told && (down || logged())).then_some(name)
+    (has_loaded_field && (down || logged())).then_some(name)
 }

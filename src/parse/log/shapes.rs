@@ -13,11 +13,11 @@ pub mod plain;
 pub mod syslog;
 
 /// How deeply formats may be nested: the container runtime, syslog and the program may each add a prefix.
-const DEEPEST: u8 = 4;
+const MAX_DEPTH: u8 = 4;
 
 /// Parses a line or the rest of one; returns whether a format matched.
 pub fn shape<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
-    if depth > DEEPEST {
+    if depth > MAX_DEPTH {
         return false;
     }
     match text.as_bytes() {

@@ -5,12 +5,12 @@ use crate::parse::log::line::line;
 use crate::parse::outline::of_mount;
 
 /// How many lines one line may be wrapped into.
-const BROKEN_OVER: usize = 6;
+const MAX_WRAPPED_LINES: usize = 6;
 /// No terminal is narrower.
-const NARROWEST: usize = 70;
+const MIN_WIDTH: usize = 70;
 
 /// Beginnings of unindented lines that continue the message above.
-pub(super) const GOES_ON: &[&str] = &[
+pub(super) const CONTINUATIONS: &[&str] = &[
     "at ",
     "... ",
     "...",
@@ -58,11 +58,11 @@ impl Edge {
         let full = |at: usize| (width.saturating_sub(1)..=width).contains(&look.text(at).len());
         // A complete JSON record was not cut, whatever its length.
         let complete = look.text(0).starts_with('{') && look.text(0).ends_with('}');
-        if width < NARROWEST || look.is_data(0) || complete || !full(0) {
+        if width < MIN_WIDTH || look.is_data(0) || complete || !full(0) {
             return None;
         }
-        let cut = |at: usize| full(at) && goes_on(look, at + 1);
-        let lines = 1 + (0..BROKEN_OVER).take_while(|at| cut(*at)).count();
+        let cut = |at: usize| full(at) && is_continuation(look, at + 1);
+        let lines = 1 + (0..MAX_WRAPPED_LINES).take_while(|at| cut(*at)).count();
         // One line may be that long by chance.
         if lines == 1 || self.0.is_none() && lines == 2 && !(2..look.len()).any(|at| cut(at) && line(look.text(at)).is_some()) {
             return None;
@@ -80,7 +80,7 @@ impl Edge {
 }
 
 /// Whether a line can be the rest of the one above.
-fn goes_on(look: Lookahead<'_>, at: usize) -> bool {
+fn is_continuation(look: Lookahead<'_>, at: usize) -> bool {
     !look.text(at).trim().is_empty() && line(look.text(at)).is_none()
 }
 
@@ -90,7 +90,7 @@ pub fn unwrapped(look: Lookahead<'_>) -> Option<(String, usize)> {
     let field = |text: &str| text.split_once('=').is_some_and(|(key, _)| !key.is_empty() && key.bytes().all(|it| it.is_ascii_alphabetic()));
     let mut whole = look.text(0).to_owned();
     let mut lines = 1;
-    while lines < BROKEN_OVER.min(look.len()) {
+    while lines < MAX_WRAPPED_LINES.min(look.len()) {
         let next = look.text(lines);
         let open = whole.replace("\\\"", "").matches('"').count() % 2 == 1;
         if next.trim().is_empty() || line(next).is_some() || !open && !field(next) {

@@ -12,7 +12,7 @@ use crate::parse::outline::Field;
 use crate::parse::record::{Described, Level, LogLine, LogOf, Message, Places, Record};
 
 /// Maximum depth of nested values.
-const DEEPEST: usize = 12;
+const MAX_DEPTH: usize = 12;
 
 /// Emits the records for such a value and returns their number.
 pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) -> u32 {
@@ -20,26 +20,26 @@ pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sin
     if text("kind") == Some("Status") {
         let Some(message) = text("message").filter(|_| text("status") == Some("Failure")) else { return 0 };
         // As kubectl prints it. Source: kubectl, `StandardErrorMessage`.
-        let mut said =
+        let mut error =
             text("reason").filter(|it| !it.is_empty()).map_or("Error from server".to_owned(), |it| format!("Error from server ({it})"));
-        said.push_str(": ");
-        unescape(message, &mut said);
+        error.push_str(": ");
+        unescape(message, &mut error);
         // The request came from a program, not from kubectl.
-        if said.contains("\"system:serviceaccount:") {
-            return found(places).sentence(&said, value, sink);
+        if error.contains("\"system:serviceaccount:") {
+            return found(places).sentence(&error, value, sink);
         }
-        let Some((class, namespace)) = classify(&said) else { return 0 };
-        sink.record(Record::Message(Message { class, text: &said, namespace, span: places.span(value.place()) }));
+        let Some((class, namespace)) = classify(&error) else { return 0 };
+        sink.record(Record::Message(Message { class, text: &error, namespace, span: places.span(value.place()) }));
         return 1;
     }
-    if let Some((level, said)) = record(value) {
-        let signature = find(&said, Circumstances::default()).map_or("", |it| it.entry.id);
+    if let Some((level, error)) = record(value) {
+        let signature = find(&error, Circumstances::default()).map_or("", |it| it.entry.id);
         let span = places.span(value.place());
-        sink.record(Record::Log(LogLine { of: LogOf::default(), signature, level, at: None, message: truncate(&said), span }));
+        sink.record(Record::Log(LogLine { of: LogOf::default(), signature, level, at: None, message: truncate(&error), span }));
         return 1;
     }
     let mut found = found(places);
-    found.look(value, DEEPEST, sink);
+    found.visit(value, MAX_DEPTH, sink);
     found.close(value, context, sink)
 }
 
@@ -47,12 +47,12 @@ pub fn emit_answer(value: Value<'_>, places: &dyn Places, context: &Context, sin
 fn record(value: Value<'_>) -> Option<(Level, String)> {
     let text = |keys: &[&str]| keys.iter().find_map(|key| value.get(key)?.str()).filter(|it| !it.is_empty());
     let level = text(&["level", "severity", "lvl", "levelname"]).and_then(level_of_field).filter(|it| *it >= Level::Warning)?;
-    let mut said = String::new();
+    let mut message = String::new();
     for part in [text(&["msg", "message"]), text(&["error", "err", "exception"])].into_iter().flatten() {
-        said.push_str(if said.is_empty() { "" } else { ": " });
-        unescape(part, &mut said);
+        message.push_str(if message.is_empty() { "" } else { ": " });
+        unescape(part, &mut message);
     }
-    (!said.is_empty()).then_some((level, said))
+    (!message.is_empty()).then_some((level, message))
 }
 
 /// Whether the name of a status field shows that it holds an error.
@@ -76,23 +76,23 @@ struct Found<'a> {
     state: Vec<Field>,
     /// Fields of conditions, as in the description of a custom resource.
     conditions: Vec<Field>,
-    told: u32,
+    emitted: u32,
     places: &'a dyn Places,
 }
 
 fn found(places: &dyn Places) -> Found<'_> {
-    Found { containers: Vec::new(), inits: Vec::new(), state: Vec::new(), conditions: Vec::new(), told: 0, places }
+    Found { containers: Vec::new(), inits: Vec::new(), state: Vec::new(), conditions: Vec::new(), emitted: 0, places }
 }
 
 impl Found<'_> {
-    fn look(&mut self, value: Value<'_>, deepest: usize, sink: &mut dyn Sink) {
-        if let Some(said) = value.str().filter(|it| it.contains(' ') || it.ends_with("xception")) {
+    fn visit(&mut self, value: Value<'_>, depth_left: usize, sink: &mut dyn Sink) {
+        if let Some(raw) = value.str().filter(|it| it.contains(' ') || it.ends_with("xception")) {
             let mut text = String::new();
-            unescape(said, &mut text);
-            self.told += self.sentence(&text, value, sink);
+            unescape(raw, &mut text);
+            self.emitted += self.sentence(&text, value, sink);
             return;
         }
-        if deepest == 0 {
+        if depth_left == 0 {
             return;
         }
         if is_state(value) || ["lastState", "state"].iter().any(|key| value.get(key).is_some_and(is_state)) {
@@ -116,7 +116,7 @@ impl Found<'_> {
         }
         for child in value.children().filter(|it| !failed || it.key() != "message") {
             let before = self.containers.len();
-            self.look(child, deepest - 1, sink);
+            self.visit(child, depth_left - 1, sink);
             if child.key() == "initContainerStatuses" {
                 self.inits.extend(self.containers.drain(before..));
             }
@@ -153,21 +153,21 @@ impl Found<'_> {
         let alone = value.get("state").is_none() && value.get("lastState").is_none();
         for (name, state) in [("State", value.get("state")), ("Last State", value.get("lastState").or(Some(value).filter(|_| alone)))] {
             let Some(state) = state else { continue };
-            let sorts = [("Waiting", "waiting"), ("Terminated", "terminated"), ("Running", "running")];
-            let (sort, inner) = sorts.iter().find_map(|(name, key)| Some((*name, state.get(key)?))).unwrap_or(("Terminated", state));
+            let states = [("Waiting", "waiting"), ("Terminated", "terminated"), ("Running", "running")];
+            let (state_name, inner) = states.iter().find_map(|(name, key)| Some((*name, state.get(key)?))).unwrap_or(("Terminated", state));
             let mut of_state = Vec::new();
             for (key, name) in [("reason", "Reason"), ("message", "Message"), ("exitCode", "Exit Code"), ("signal", "Signal")] {
                 of_state.extend(inner.get(key).and_then(|it| self.field(name, it)));
             }
             let span = self.places.span(inner.place());
-            children.push(Field { key: name.to_owned(), value: sort.to_owned(), span, children: of_state, ..Field::default() });
+            children.push(Field { key: name.to_owned(), value: state_name.to_owned(), span, children: of_state, ..Field::default() });
         }
         let name = value.get("name").and_then(Value::str).unwrap_or("CONTAINER");
         Field { key: name.to_owned(), span: self.places.span(value.place()), children, ..Field::default() }
     }
 
     fn close(self, value: Value<'_>, context: &Context, sink: &mut dyn Sink) -> u32 {
-        let Self { containers, inits, mut state, conditions, told, places } = self;
+        let Self { containers, inits, mut state, conditions, emitted, places } = self;
         let count = u32::try_from(containers.len() + inits.len()).unwrap_or(u32::MAX);
         let span = places.span(value.place());
         for (key, children) in [("Init Containers", inits), ("Containers", containers)] {
@@ -180,13 +180,13 @@ impl Found<'_> {
         let resource = if state.is_empty() { "" } else { "pods" };
         if state.is_empty() {
             if conditions.is_empty() || conditions.iter().any(is_built_in) {
-                return told;
+                return emitted;
             }
             state = conditions;
         }
         let name = if let [one] = context.asked.names.as_slice() { one.clone() } else { String::new() };
         let namespace = context.namespace().map(str::to_owned);
         sink.record(Record::Described(&Described { resource: resource.to_owned(), namespace, name, fields: state, span }));
-        told.saturating_add(count.max(1))
+        emitted.saturating_add(count.max(1))
     }
 }

@@ -17,7 +17,7 @@ use crate::parse::table::counted::count_phrase;
 use crate::phrase;
 
 /// Maximum depth of nested lists.
-const DEEPEST: usize = 4;
+const MAX_DEPTH: usize = 4;
 /// How many objects without a kind or name are reported.
 const MAX_ISSUES: usize = 5;
 
@@ -40,7 +40,7 @@ pub struct Objects {
     pub list: bool,
     versions: u32,
     /// The number of records from values that are not objects.
-    told: u32,
+    other_records: u32,
     /// The number of contexts, if the input is a kubeconfig.
     contexts: Option<u32>,
     /// The kind of a list without items.
@@ -50,7 +50,7 @@ pub struct Objects {
 impl Objects {
     /// Emits an object or a list of objects. `list_kind` is the kind of the enclosing list.
     pub fn take(&mut self, value: Value<'_>, list_kind: Option<&str>, places: &dyn Places, context: &Context, sink: &mut dyn Sink) {
-        self.take_at(value, list_kind, places, context, sink, DEEPEST);
+        self.take_at(value, list_kind, places, context, sink, MAX_DEPTH);
     }
 
     fn take_at(
@@ -60,21 +60,21 @@ impl Objects {
         places: &dyn Places,
         context: &Context,
         sink: &mut dyn Sink,
-        deepest: usize,
+        depth_left: usize,
     ) {
         let kind = value.get("kind").and_then(Value::str);
-        if let Some(items) = value.get("items").filter(|items| items.sort() == Sort::List && deepest > 0) {
+        if let Some(items) = value.get("items").filter(|items| items.sort() == Sort::List && depth_left > 0) {
             self.list = true;
             self.goes_on_elsewhere(value);
             for item in items.children() {
-                self.take_at(item, kind, places, context, sink, deepest - 1);
+                self.take_at(item, kind, places, context, sink, depth_left - 1);
             }
             return;
         }
-        if let Some(inner) = wrapped(value).filter(|_| kind.is_none() && deepest > 0) {
+        if let Some(inner) = wrapped(value).filter(|_| kind.is_none() && depth_left > 0) {
             let objects: Vec<Value<'_>> = if inner.sort() == Sort::List { inner.children().collect() } else { vec![inner] };
             for object in objects {
-                self.take_at(object, None, places, context, sink, deepest - 1);
+                self.take_at(object, None, places, context, sink, depth_left - 1);
             }
             return;
         }
@@ -93,16 +93,16 @@ impl Objects {
         let of_list = list_kind.and_then(|kind| kind.strip_suffix("List")).filter(|kind| !kind.is_empty());
         let metadata = value.get("metadata").filter(|it| it.sort() == Sort::Map).unwrap_or(value);
         let text = |key: &str| metadata.get(key).and_then(Value::str);
-        let told = context.told.as_ref().and_then(|told| told.resource.as_deref());
-        let kind = kind.or(of_list).or(told).or_else(|| kind_by_shape(value, &context.path));
+        let corrected = context.told.as_ref().and_then(|correction| correction.resource.as_deref());
+        let kind = kind.or(of_list).or(corrected).or_else(|| kind_by_shape(value, &context.path));
         // The command identifies a fragment of an object.
-        let asked = &context.asked;
-        let left_of =
-            asked.names.first().filter(|_| !asked.values && asked.verb == "get" && asked.names.len() == 1 && value.get("status").is_some());
-        let left_of = left_of.and_then(|name| Some((asked.resource()?, name.as_str())));
-        match (kind.or(left_of.map(|it| it.0)), name_field(metadata).and_then(Value::str).or(left_of.map(|it| it.1))) {
+        let command = &context.asked;
+        let from_command =
+            command.names.first().filter(|_| !command.values && command.verb == "get" && command.names.len() == 1 && value.get("status").is_some());
+        let from_command = from_command.and_then(|name| Some((command.resource()?, name.as_str())));
+        match (kind.or(from_command.map(|it| it.0)), name_field(metadata).and_then(Value::str).or(from_command.map(|it| it.1))) {
             (Some(kind), Some(name)) => {
-                let namespace = text("namespace").or_else(|| left_of.and_then(|_| context.namespace()));
+                let namespace = text("namespace").or_else(|| from_command.and_then(|_| context.namespace()));
                 let own = Kind::from_api(kind, value.get("apiVersion").and_then(Value::str));
                 let kind = if matches!(own, Kind::Other(_)) { own.name() } else { kind };
                 self.note(kind, namespace);
@@ -114,8 +114,8 @@ impl Objects {
 
     /// Whether a list item has a name but no recognisable kind. It must then wait for the kind of the list, which may follow the items.
     pub fn awaits(value: Value<'_>, context: &Context) -> bool {
-        let told = context.told.as_ref().is_some_and(|told| told.resource.is_some());
-        !told && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
+        let corrected = context.told.as_ref().is_some_and(|correction| correction.resource.is_some());
+        !corrected && value.get("kind").is_none() && value.at("metadata.name").is_some() && kind_by_shape(value, &context.path).is_none()
     }
 
     /// Whether no value has been read.
@@ -139,7 +139,7 @@ impl Objects {
             return;
         }
         if etcdctl::emit(value, places, sink) {
-            self.told = self.told.saturating_add(1);
+            self.other_records = self.other_records.saturating_add(1);
             return;
         }
         let of_server = value.get("serverVersion").or_else(|| is_raw(context).then_some(value));
@@ -156,7 +156,7 @@ impl Objects {
             // The API's documentation describes errors without reporting any.
             let is_schema = value.get("openapi").or(value.get("swagger")).is_some();
             let records = if is_schema { 0 } else { answer::emit_answer(value, places, context, sink) };
-            self.told = self.told.saturating_add(records);
+            self.other_records = self.other_records.saturating_add(records);
             // Configuration files, such as a Kustomization, have a kind too, but neither of these keys.
             let is_manifest = value.get("apiVersion").is_some() && ["metadata", "spec"].iter().any(|key| value.get(key).is_some());
             if records == 0 && is_manifest && self.left_out.len() < MAX_ISSUES {
@@ -199,10 +199,10 @@ impl Objects {
         if self.list && self.resources == Common::Several {
             self.kinds.emit(!self.incomplete, span, context, sink);
         }
-        if self.told > 0 && self.count == 0 {
+        if self.other_records > 0 && self.count == 0 {
             return Part {
                 sure: MatchCertainty::Likely,
-                ..Part::new("objects", self.told, phrase!("a response, or part of an object", "程序的响应，或对象的一部分"))
+                ..Part::new("objects", self.other_records, phrase!("a response, or part of an object", "程序的响应，或对象的一部分"))
             };
         }
         if self.other > 0 && self.count == 0 && (context.asked.values || is_raw(context)) {

@@ -16,12 +16,12 @@ use crate::phrase;
 /// Fields that no rule reads: schemas, and metadata of the API server, which is half of `-o json`.
 pub const FILTER: Filter = Filter { skip: &["managedFields", "kubectl.kubernetes.io/last-applied-configuration", "openAPIV3Schema"] };
 /// The text is released in steps of this size.
-const STEP: usize = 128 * 1024;
+const RELEASE_STEP: usize = 128 * 1024;
 /// etcd rejects objects above 1.5 MB, so anything larger is not an API object.
-const LARGEST: usize = 64 * 1024 * 1024;
+const MAX_OBJECT_LEN: usize = 64 * 1024 * 1024;
 
 /// Longer invalid JSON is not searched for known messages.
-const LONGEST_ANSWER: usize = 4_000;
+const MAX_ANSWER_LEN: usize = 4_000;
 
 /// JSON that begins at the first line ahead.
 pub struct JsonText {
@@ -69,7 +69,7 @@ impl JsonText {
                             .push(Issue { span: places.span(Place { start: at, end, line: line + inside }), message: self::broken() });
                         // Invalid JSON may still have a meaning, such as the answer of a database shell.
                         let raw = text.get(start..end).unwrap_or_default();
-                        if !item && raw.len() < LONGEST_ANSWER {
+                        if !item && raw.len() < MAX_ANSWER_LEN {
                             emit_sentence(raw, places.span(Place { start, end, line }), sink);
                         }
                     }
@@ -80,8 +80,8 @@ impl JsonText {
                         self.take(text, &places, sink);
                     }
                     self.span = self.span.to(places.span(Place { start: end, end, line }));
-                    if self.documents.needed().0 >= STEP {
-                        self.let_go(window);
+                    if self.documents.needed().0 >= RELEASE_STEP {
+                        self.release(window);
                         return false;
                     }
                 }
@@ -94,20 +94,20 @@ impl JsonText {
                     self.objects.incomplete |= self.documents.head().goes_on;
                     let rest = text.get(self.documents.at()..).unwrap_or_default().split('\n').next().unwrap_or_default();
                     let same_line = rest.trim_start().starts_with(['{', '[']);
-                    self.let_go(window);
+                    self.release(window);
                     return !same_line;
                 }
                 Step::More => {
                     let waiting = text.len() - self.documents.needed().0;
-                    self.let_go(window);
-                    if waiting > LARGEST || !window.read_more() {
+                    self.release(window);
+                    if waiting > MAX_OBJECT_LEN || !window.read_more() {
                         self.cut(window, sink);
                         return true;
                     }
                     return false;
                 }
                 Step::Done => {
-                    self.let_go(window);
+                    self.release(window);
                     return true;
                 }
                 Step::Bad => {
@@ -115,7 +115,7 @@ impl JsonText {
                     let place = Place { start: at, end: at, line: self.documents.line() };
                     self.objects.issues.push(Issue { span: places.span(place), message: broken() });
                     self.objects.incomplete = true;
-                    self.let_go(window);
+                    self.release(window);
                     self.end(sink);
                     return true;
                 }
@@ -162,7 +162,7 @@ impl JsonText {
         self.end(sink);
     }
 
-    fn let_go(&mut self, window: &mut Window<'_>) {
+    fn release(&mut self, window: &mut Window<'_>) {
         let (at, line) = self.documents.needed();
         window.skip(at, line);
         self.documents.shift(at, line);

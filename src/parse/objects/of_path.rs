@@ -4,7 +4,7 @@
 //! `cluster-resources/pods/<namespace>.json`; must-gather `namespaces/<namespace>/core/pods.yaml`.
 
 /// The files of a dump, one of each in every namespace. Source: kubectl's `clusterinfo_dump.go`.
-const OF_DUMP: &[&str] = &[
+const DUMP_FILES: &[&str] = &[
     "events.json",
     "replication-controllers.json",
     "services.json",
@@ -19,7 +19,7 @@ pub fn is_of_dump(path: &str) -> bool {
     let mut parts = path.rsplit('/');
     let file = parts.next().unwrap_or_default();
     let folder = parts.next().unwrap_or_default();
-    !folder.is_empty() && OF_DUMP.contains(&file) && !matches!(folder, "core" | "apps" | "cluster-resources")
+    !folder.is_empty() && DUMP_FILES.contains(&file) && !matches!(folder, "core" | "apps" | "cluster-resources")
 }
 
 /// The namespace that the path names.
@@ -40,8 +40,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_tell_namespaces() {
-        for (path, told) in [
+    fn namespaces_come_from_paths() {
+        for (path, expected) in [
             ("dump/kube-system/pods.json", Some("kube-system")),
             ("dump/nodes.json", None),
             ("bundle/cluster-resources/pods/default.json", Some("default")),
@@ -49,7 +49,7 @@ mod tests {
             ("must-gather/namespaces/openshift-etcd/core/pods.yaml", Some("openshift-etcd")),
             ("pods.json", None),
         ] {
-            assert_eq!(namespace(path), told, "{path}");
+            assert_eq!(namespace(path), expected, "{path}");
         }
         assert!(is_of_dump("dump/default/replicasets.json") && !is_of_dump("pods.json"));
     }

@@ -16,7 +16,7 @@ use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission
 use crate::phrase;
 
 /// How many invalid lines are reported one by one.
-const MOST_ISSUES: usize = 5;
+const MAX_ISSUES: usize = 5;
 
 pub struct YamlLines {
     context: Context,
@@ -68,7 +68,7 @@ impl YamlLines {
             return true;
         }
         let dash = inner.starts_with("- ") || inner == "-";
-        (depth == self.base && (split_yaml_key(inner).is_some_and(is_of_object) || dash || inner.starts_with('#'))) || is_mark(text)
+        (depth == self.base && (split_yaml_key(inner).is_some_and(is_object_key) || dash || inner.starts_with('#'))) || is_mark(text)
     }
 
     /// Like `belongs`, but also accepts a mistyped key.
@@ -84,8 +84,8 @@ impl YamlLines {
             sink.template(look.span(0));
         }
         let is_field = |(key, _): (&str, &str)| key.starts_with(char::is_lowercase) && !matches!(key, "apiVersion" | "kind");
-        let goes_on = indent(next) > self.base && split_yaml_key(next.trim_start().trim_start_matches("- ")).is_some_and(is_field);
-        self.is_interrupted = goes_on || is_omission(text);
+        let has_more_fields = indent(next) > self.base && split_yaml_key(next.trim_start().trim_start_matches("- ")).is_some_and(is_field);
+        self.is_interrupted = has_more_fields || is_omission(text);
         let is_live = || ["status:\n", " resourceVersion: "].iter().any(|it| self.lines.text.contains(it));
         if indent(next) > self.base + 1 && !is_omission(text) && !is_fence(text) && is_live() {
             self.objects.issues.push(Issue { span: look.span(0), message: stray_line() });
@@ -117,7 +117,7 @@ impl YamlLines {
         let inner = below.trim_start();
         // At the left edge, `panic: boom` is more likely the output of the command than a field.
         let is_field = |(key, value): (&str, &str)| {
-            is_of_object((key, value)) && (indent(below) > self.base || value.trim().is_empty() || matches!(key, "apiVersion" | "kind"))
+            is_object_key((key, value)) && (indent(below) > self.base || value.trim().is_empty() || matches!(key, "apiVersion" | "kind"))
         };
         split_yaml_key(inner.strip_prefix("- ").unwrap_or(inner)).is_some_and(is_field)
     }
@@ -127,7 +127,7 @@ impl YamlLines {
             return;
         }
         let outcome = yaml::read(&self.lines.text, 0, &mut self.tree);
-        for at in outcome.unread.iter().take(MOST_ISSUES) {
+        for at in outcome.unread.iter().take(MAX_ISSUES) {
             let line = self.lines.text.get(..*at).unwrap_or_default().matches('\n').count();
             let span = crate::parse::record::Places::span(&self.lines, Place { line, ..Place::default() });
             self.objects.issues.push(Issue { span, message: not_yaml() });
@@ -285,12 +285,12 @@ pub fn split_yaml_key(inner: &str) -> Option<(&str, &str)> {
 
 /// Whether an unindented key belongs to an object. Such keys start in lower case, and only a few have a sentence as their value. `Error: …`
 /// and `curl: (6) …` are the output of another program.
-fn is_of_object((key, value): (&str, &str)) -> bool {
+fn is_object_key((key, value): (&str, &str)) -> bool {
     let value = value.trim();
     let sentence = value.contains(' ') && !value.starts_with(['"', '\'', '[', '{', '|', '>', '#', '&', '*', '!']);
-    let told = matches!(key, "message" | "note" | "description" | "reason" | "value");
+    let holds_text = matches!(key, "message" | "note" | "description" | "reason" | "value");
     !key.starts_with(|it: char| it.is_ascii_uppercase())
-        && (!sentence || told || value.split_once(" #").is_some_and(|(it, _)| !it.contains(' ')))
+        && (!sentence || holds_text || value.split_once(" #").is_some_and(|(it, _)| !it.contains(' ')))
 }
 
 fn is_mark(text: &str) -> bool {

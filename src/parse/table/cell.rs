@@ -196,7 +196,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_stands_in_columns() {
+    fn columns_accept_their_values() {
         for (column, resource, cell, fits) in [
             ("READY", "pods", "1/2", true),
             ("READY", "pods", "Running", false),

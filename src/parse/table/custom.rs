@@ -77,7 +77,7 @@ impl Layout {
         let words: Vec<&str> = rows.flatten().flat_map(|cell| cell.split(',')).collect();
         let any = |test: &dyn Fn(&str) -> bool| words.iter().any(|word| test(word));
         let is_default =
-            header(text).is_some_and(|it| !identify(&it.columns.iter().map(|it| it.name.as_str()).collect::<Vec<_>>()).is_empty());
+            header(text).is_some_and(|it| !identify(&it.columns.iter().map(|col| col.name.as_str()).collect::<Vec<_>>()).is_empty());
         if is_default
             && (has(&["AGE"])
                 || !any(&|word| {
@@ -99,7 +99,7 @@ impl Layout {
         let of_nodes = any(&|word| word.starts_with("Kubelet") && node_readiness(word).is_some() || word == "NodeStatusUnknown")
             || is_chosen && any(&is_kubelet_version) && any(&|word| node_readiness(word).is_some()) && !has(&["NAMESPACE", "NS"]);
         let resource = match context.resource() {
-            Some(asked @ ("pods" | "nodes")) if context.asked.values => asked,
+            Some(requested @ ("pods" | "nodes")) if context.asked.values => requested,
             None if of_pods => "pods",
             None if of_nodes => "nodes",
             _ => return None,

@@ -20,8 +20,8 @@ pub struct Cutter {
 impl Cutter {
     /// For the tables of a resource.
     pub fn new(header: Header, resource: &str) -> Self {
-        let sort = if header.apart == Apart::Gaps { CellKind::of_headless_column } else { CellKind::of_column };
-        let sorts = header.columns.iter().map(|column| sort(&column.name, resource)).collect();
+        let kind = if header.apart == Apart::Gaps { CellKind::of_headless_column } else { CellKind::of_column };
+        let sorts = header.columns.iter().map(|column| kind(&column.name, resource)).collect();
         Self { columns: header.columns, sorts, apart: header.apart }
     }
 
@@ -54,9 +54,9 @@ impl Cutter {
         let is_row = self.apart == Apart::Place
             && self.by_place(line, &mut cells)
             && self.at("AGE", line, &cells).is_some_and(|age| CellKind::Age.proves(age));
-        for (sort, (from, to)) in self.sorts.iter_mut().zip(cells).filter(|_| is_row) {
-            if *sort != CellKind::Name && !sort.accepts(line.get(from..to).unwrap_or_default()) {
-                *sort = CellKind::Words;
+        for (kind, (from, to)) in self.sorts.iter_mut().zip(cells).filter(|_| is_row) {
+            if *kind != CellKind::Name && !kind.accepts(line.get(from..to).unwrap_or_default()) {
+                *kind = CellKind::Words;
             }
         }
     }
@@ -75,7 +75,7 @@ impl Cutter {
     }
 
     fn fits(&self, line: &str, cells: &[Cell]) -> bool {
-        self.sorts.iter().zip(cells).all(|(sort, (from, to))| sort.accepts(line.get(*from..*to).unwrap_or_default()))
+        self.sorts.iter().zip(cells).all(|(kind, (from, to))| kind.accepts(line.get(*from..*to).unwrap_or_default()))
     }
 
     /// By position: each cell begins below its header, after a space. Empty cells are spaces.

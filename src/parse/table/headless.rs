@@ -14,7 +14,7 @@ use crate::parse::table::resource::Resource;
 use crate::parse::table::signature::{kind_prefix, signed_resource, usage_columns};
 
 /// Kinds whose rows cannot be confused with others.
-const TELLING: &[&str] = &[
+const DISTINCTIVE_RESOURCES: &[&str] = &[
     "pods",
     "nodes",
     "events",
@@ -28,15 +28,15 @@ const TELLING: &[&str] = &[
     "persistentvolumes",
 ];
 /// How many lines must be rows of the same table, if there are that many.
-const LOOK: usize = 3;
+const LOOKAHEAD: usize = 3;
 /// Maximum columns that `-L` is assumed to have added.
 const MAX_LABEL_COLUMNS: usize = 6;
 
 /// Whether rows without a header begin at the first line ahead.
 pub fn is_headless_table(look: Lookahead<'_>, context: &Context) -> bool {
     // If the user says that these are rows, only their first words must be names.
-    let told = || context.told.as_ref().is_some_and(|told| told.resource.is_some() && !told.ignored);
-    told() && !look.text(0).trim().is_empty() || table(look, context).is_some()
+    let corrected = || context.told.as_ref().is_some_and(|it| it.resource.is_some() && !it.ignored);
+    corrected() && !look.text(0).trim().is_empty() || table(look, context).is_some()
 }
 
 fn columns(names: &[&str]) -> Header {
@@ -45,9 +45,9 @@ fn columns(names: &[&str]) -> Header {
 
 /// Starts reading them.
 pub fn open_headless(look: Lookahead<'_>, context: &Context) -> Opened {
-    let told = context.told.as_ref().and_then(|told| told.resource.as_deref());
+    let corrected = context.told.as_ref().and_then(|it| it.resource.as_deref());
     let (header, name) = table(look, context).unwrap_or_else(|| (Header { apart: Apart::First, ..columns(&["NAME", "MESSAGE"]) }, ""));
-    let name = told.unwrap_or(name).to_owned();
+    let name = corrected.unwrap_or(name).to_owned();
     let usage = header.columns.iter().any(|column| column.name == "CPU(cores)");
     let resource = Resource { name, sure: MatchCertainty::Likely, doubt: None, usage };
     Opened::Lines(Box::new(TableReading::without_header(header, resource, context, look)))
@@ -65,7 +65,7 @@ fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str
     }
     let prefix = kind_prefix(line);
     let more =
-        (1..look.len().min(LOOK)).map(|at| look.text(at)).take_while(|text| may_be_row(text, context) && kind_prefix(text) == prefix);
+        (1..look.len().min(LOOKAHEAD)).map(|at| look.text(at)).take_while(|text| may_be_row(text, context) && kind_prefix(text) == prefix);
     let lines: Vec<&str> = std::iter::once(line).chain(more).collect();
     let of_prefix = prefix.map(plural);
     let shown = of_prefix.as_deref().or_else(|| lines.iter().find_map(|text| signed_resource(text)));
@@ -78,8 +78,8 @@ fn table(look: Lookahead<'_>, context: &Context) -> Option<(Header, &'static str
 fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: &Context) -> Option<(Header, &'static str)> {
     let cells = lines.iter().map(|line| words_apart(line, 2).len()).max().unwrap_or_default();
     let has_pairs = lines.iter().any(|line| line.split_whitespace().next_back().is_some_and(|word| word.contains('=')));
-    let known = |it: &Printed| resource.map_or_else(|| TELLING.contains(&it.resource), |asked| asked == it.resource);
-    let is_asked = context.resource().is_some();
+    let known = |it: &Printed| resource.map_or_else(|| DISTINCTIVE_RESOURCES.contains(&it.resource), |requested| requested == it.resource);
+    let is_requested = context.resource().is_some();
     let mut best: Option<(u32, Vec<&str>, &'static str)> = None;
     for it in printed().filter(|it| !it.is_screen()).filter(known) {
         let always: Vec<&'static str> = it.always().collect();
@@ -89,8 +89,8 @@ fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: 
         for set in [always.as_slice(), wide.as_slice(), wide.get(..some).unwrap_or_default()] {
             // The command determines whether there is a namespace column.
             let namespaced = Kind::parse(it.resource).namespaced() != Some(false);
-            let told = is_asked && context.asked.verb == "get";
-            let with: &[bool] = if told { &[context.asked.all_namespaces && namespaced] } else { &[false, true] };
+            let has_get_command = is_requested && context.asked.verb == "get";
+            let with: &[bool] = if has_get_command { &[context.asked.all_namespaces && namespaced] } else { &[false, true] };
             for with_namespace in with {
                 let mut names: Vec<&str> = with_namespace.then_some("NAMESPACE").into_iter().chain(set.iter().copied()).collect();
                 let extra = cells.saturating_sub(names.len());
@@ -103,10 +103,10 @@ fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: 
                 if has_pairs && (with_labels || extra == 1) && it.resource != "events" {
                     names.push("LABELS");
                 }
-                let sorts: Vec<CellKind> = names.iter().map(|name| CellKind::of_headless_column(name, it.resource)).collect();
-                let Some(price) = lines.iter().map(|text| price(text, &sorts, resource.is_some())).sum::<Option<u32>>() else { continue };
-                let needs_names = !is_asked && it.resource != "events";
-                if best.as_ref().is_none_or(|(least, ..)| price < *least) && is_plausible(lines.first()?, &names, &sorts, needs_names) {
+                let kinds: Vec<CellKind> = names.iter().map(|name| CellKind::of_headless_column(name, it.resource)).collect();
+                let Some(price) = lines.iter().map(|text| price(text, &kinds, resource.is_some())).sum::<Option<u32>>() else { continue };
+                let needs_names = !is_requested && it.resource != "events";
+                if best.as_ref().is_none_or(|(lowest, ..)| price < *lowest) && is_plausible(lines.first()?, &names, &kinds, needs_names) {
                     best = Some((price, names, it.resource));
                 }
             }
@@ -116,9 +116,9 @@ fn best_fit(lines: &[&str], resource: Option<&str>, with_labels: bool, context: 
 }
 
 /// Whether names and addresses are in their columns. A timestamp or other mark before the name means that this is not a row.
-fn is_plausible(line: &str, columns: &[&str], sorts: &[CellKind], needs_names: bool) -> bool {
+fn is_plausible(line: &str, columns: &[&str], kinds: &[CellKind], needs_names: bool) -> bool {
     let mut cells = Vec::new();
-    align(line, sorts, false, &mut cells);
+    align(line, kinds, false, &mut cells);
     columns.iter().zip(cells).all(|(column, (from, to))| {
         let cell = line.get(from..to).unwrap_or_default();
         match *column {
@@ -140,16 +140,16 @@ fn names(cell: &str) -> bool {
 
 /// The cost per column of assigning a line to columns; `None` if it does not fit, or no value confirms it. Less confirmation is needed
 /// if the command names the kind.
-fn price(line: &str, sorts: &[CellKind], asked: bool) -> Option<u32> {
-    let (cost, proofs) = cost(line, sorts)?;
-    let needed = if (sorts.len() >= 5 || sorts.contains(&CellKind::Phase)) && !asked { 2 } else { 1 };
-    (proofs >= needed).then(|| cost * 10 / u32::try_from(sorts.len()).unwrap_or(1))
+fn price(line: &str, kinds: &[CellKind], is_requested: bool) -> Option<u32> {
+    let (cost, proofs) = cost(line, kinds)?;
+    let needed = if (kinds.len() >= 5 || kinds.contains(&CellKind::Phase)) && !is_requested { 2 } else { 1 };
+    (proofs >= needed).then(|| cost * 10 / u32::try_from(kinds.len()).unwrap_or(1))
 }
 
 /// Rules out most other lines quickly: a row has a readiness, a version, an event type or an age as a word of its own.
 fn may_be_row(line: &str, context: &Context) -> bool {
     let words = line.split_whitespace();
-    let telling = |word: &str| {
+    let is_distinctive = |word: &str| {
         CellKind::Ready.proves(word)
             || CellKind::EventType.proves(word)
             || CellKind::Version.proves(word)
@@ -157,9 +157,9 @@ fn may_be_row(line: &str, context: &Context) -> bool {
             || matches!(word, "NodePort" | "LoadBalancer")
             || is_phase(word)
     };
-    let asked = context.asked.verb == "get" && context.resource().is_some();
+    let is_requested = context.asked.verb == "get" && context.resource().is_some();
     let has_age = || words.clone().any(|word| CellKind::Age.proves(word));
     // An age alone proves nothing: `timeout server  5m` has one, too.
     let shows_kind = || line.trim_start().contains("  ") && has_age() && (kind_prefix(line).is_some() || signed_resource(line).is_some());
-    line.len() < 4_000 && words.clone().nth(1).is_some() && (words.clone().any(telling) || if asked { has_age() } else { shows_kind() })
+    line.len() < 4_000 && words.clone().nth(1).is_some() && (words.clone().any(is_distinctive) || if is_requested { has_age() } else { shows_kind() })
 }

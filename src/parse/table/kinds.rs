@@ -99,12 +99,12 @@ pub fn identify(header: &[&str]) -> Vec<&'static str> {
 mod tests {
     use super::*;
 
-    fn told(header: &str) -> Vec<&'static str> {
+    fn resources(header: &str) -> Vec<&'static str> {
         identify(&header.split(',').collect::<Vec<_>>())
     }
 
     #[test]
-    fn kinds_are_told_by_their_columns() {
+    fn columns_identify_kinds() {
         for (header, resource) in [
             ("NAMESPACE,NAME,READY,STATUS,RESTARTS,AGE,IP,NODE,NOMINATED NODE,READINESS GATES", "pods"),
             ("NAME,READY,STATUS,RESTARTS,AGE,APP,LABELS", "pods"),
@@ -118,17 +118,17 @@ mod tests {
             ("NAME,CPU(cores),CPU(%),MEMORY(bytes),MEMORY(%)", "nodes"),
             ("LASTSEEN,FIRSTSEEN,COUNT,NAME,KIND,SUBOBJECT,TYPE,REASON,SOURCE,MESSAGE", "events"),
         ] {
-            assert_eq!(told(header), [resource], "{header}");
+            assert_eq!(resources(header), [resource], "{header}");
         }
     }
 
     #[test]
-    fn where_columns_do_not_tell_all_are_named() {
-        assert!(told("NAME,DESIRED,CURRENT,READY,AGE").starts_with(&["replicasets", "replicationcontrollers"]));
-        assert!(told("NAME,AGE").len() > 2);
-        assert_eq!(told("NAME,STATUS,AGE"), ["namespaces", "nodes"]);
+    fn ambiguous_columns_give_all_candidates() {
+        assert!(resources("NAME,DESIRED,CURRENT,READY,AGE").starts_with(&["replicasets", "replicationcontrollers"]));
+        assert!(resources("NAME,AGE").len() > 2);
+        assert_eq!(resources("NAME,STATUS,AGE"), ["namespaces", "nodes"]);
         for other in ["CONTAINER ID,IMAGE,COMMAND", "NAME,READY,URL,AGE", "NAME,TYPE,CAPACITY,ZONE,NODE,READY,AGE"] {
-            assert!(told(other).is_empty(), "{other}");
+            assert!(resources(other).is_empty(), "{other}");
         }
     }
 

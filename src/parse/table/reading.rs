@@ -16,7 +16,7 @@ use crate::parse::table::cut::{Cell, Cutter};
 use crate::parse::table::header::{Header, header, is_rule};
 use crate::parse::table::resource::{Resource, is_custom, resource};
 use crate::parse::table::signature::kind_prefix;
-use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_go_on, unwrap_lines, with_output};
+use crate::parse::table::wrap::{Join, NARROWEST, Wrap, labels_continue, unwrap_lines, with_output};
 use crate::{phrase, text};
 
 /// Columns that name the object; `top pods --containers` has NAME for the container.
@@ -26,9 +26,9 @@ const DEFAULT: &str = " (default)";
 /// The table continues after a line that does not fit if a row follows within this many lines.
 const MISFITS_AHEAD: usize = 2;
 /// Maximum lines of a row.
-const MOST_LINES: usize = 14;
+const MAX_ROW_LINES: usize = 14;
 /// Maximum issues that are listed one by one.
-const MOST_ISSUES: usize = 50;
+const MAX_ISSUES: usize = 50;
 
 /// The issue for a table without its header.
 pub const NO_HEADER: Text = text!(
@@ -119,8 +119,8 @@ impl TableReading {
             }
             return self.exactly(text).then_some((text.into(), 1));
         }
-        let most = self.lines_of_row(look);
-        for lines in (2..=most).rev() {
+        let max_lines = self.lines_of_row(look);
+        for lines in (2..=max_lines).rev() {
             for join in [Join::Hard(self.wrap.width), Join::Soft] {
                 let whole = unwrap_lines(look, lines, join);
                 if self.exactly(&whole) && self.complete(&whole) {
@@ -138,7 +138,7 @@ impl TableReading {
             return 1;
         }
         let mut lines = 1;
-        while lines < look.len().min(MOST_LINES) {
+        while lines < look.len().min(MAX_ROW_LINES) {
             let next = look.text(lines);
             let ended = next.trim().is_empty() || header(next).is_some();
             let full = lines < self.wrap.pieces || self.wrap.continues(look.from(lines - 1)) || self.wrap.width.is_none() && lines == 1;
@@ -165,7 +165,7 @@ impl TableReading {
     /// of the table were wrapped too.
     fn wraps(&mut self, look: Lookahead<'_>) -> bool {
         let last = self.cells.last().is_some_and(|(from, to)| from < to);
-        if !last || self.cutter.sorts.last() == Some(&CellKind::Text) || labels_go_on(&self.cutter.columns, look) {
+        if !last || self.cutter.sorts.last() == Some(&CellKind::Text) || labels_continue(&self.cutter.columns, look) {
             return true;
         }
         (2..look.len().saturating_sub(1)).any(|at| {
@@ -198,14 +198,14 @@ impl TableReading {
 
     /// Without a header, require at least one cell with a recognisable value.
     fn proves(&self, text: &str, cells: &[Cell]) -> bool {
-        let sorts = &self.cutter.sorts;
-        let proven = sorts.iter().zip(cells).filter(|(sort, (from, to))| sort.proves(text.get(*from..*to).unwrap_or_default())).count();
+        let kinds = &self.cutter.sorts;
+        let proven = kinds.iter().zip(cells).filter(|(kind, (from, to))| kind.proves(text.get(*from..*to).unwrap_or_default())).count();
         // In some kinds, only the age is recognisable.
-        let most = sorts.iter().filter(|sort| sort.may_prove()).count();
-        if most == 0 {
+        let provable = kinds.iter().filter(|kind| kind.may_prove()).count();
+        if provable == 0 {
             return self.context.command_seen;
         }
-        proven > 0 && proven * 3 >= sorts.len().min(6).min(3 * most)
+        proven > 0 && proven * 3 >= kinds.len().min(6).min(3 * provable)
     }
 
     fn complete(&self, text: &str) -> bool {
@@ -278,15 +278,15 @@ impl TableReading {
 
     fn issue(&mut self, span: Span, message: Phrase) {
         self.whole = false;
-        if self.issues.len() < MOST_ISSUES {
+        if self.issues.len() < MAX_ISSUES {
             self.issues.push(Issue { span, message });
         }
     }
 
     /// Handles a line that is not a row: 1 if the table continues after it, 0 if it has ended.
     fn misfit(&mut self, look: Lookahead<'_>) -> usize {
-        let goes_on = (1..=MISFITS_AHEAD.min(look.len().saturating_sub(1))).any(|at| self.row(look.from(at)).is_some());
-        if !goes_on || crate::parse::formats::any_matches(look, &self.context) {
+        let continues = (1..=MISFITS_AHEAD.min(look.len().saturating_sub(1))).any(|at| self.row(look.from(at)).is_some());
+        if !continues || crate::parse::formats::any_matches(look, &self.context) {
             return 0;
         }
         self.issue(
@@ -334,9 +334,9 @@ impl Reading for TableReading {
     }
 
     fn close(mut self: Box<Self>, sink: &mut dyn Sink) -> Part {
-        let told = self.of_rows.take().map(|kind| plural(&kind));
-        let doubt = self.resource.doubt.take().filter(|_| told.is_none());
-        let resource = told.unwrap_or_else(|| self.resource.name.clone());
+        let from_rows = self.of_rows.take().map(|kind| plural(&kind));
+        let doubt = self.resource.doubt.take().filter(|_| from_rows.is_none());
+        let resource = from_rows.unwrap_or_else(|| self.resource.name.clone());
         if self.rows == 0 && self.issues.is_empty() {
             self.issues.push(Issue { span: self.span, message: headless() });
         }
@@ -352,8 +352,8 @@ impl Reading for TableReading {
         };
         if !self.resource.usage {
             // Without a header, rows may be missing above, unless `grep` removed the header.
-            let asked = &self.context.asked;
-            let whole = self.whole && (self.header.is_some() || asked.no_headers || asked.by.as_ref().is_some_and(|word| !word.is_empty()));
+            let command = &self.context.asked;
+            let whole = self.whole && (self.header.is_some() || command.no_headers || command.by.as_ref().is_some_and(|word| !word.is_empty()));
             sink.record(Record::Listed(Listed {
                 resource: &resource,
                 has_namespaces,
@@ -385,12 +385,12 @@ impl Reading for TableReading {
 /// Whether a wrapped row's first line has enough cells: all recognisable ones, or every one.
 fn is_beginning(first: &Cutter, text: &str, cells: &[Cell]) -> bool {
     let cell = |at: usize| cells.get(at).and_then(|(from, to)| text.get(*from..*to)).unwrap_or_default();
-    let shows = |sort: &CellKind| matches!(sort, CellKind::Ready | CellKind::Age | CellKind::EventType | CellKind::Version);
-    let telling = || first.sorts.iter().enumerate().filter(|(_, sort)| shows(sort));
-    if telling().next().is_none() {
+    let shows = |kind: &CellKind| matches!(kind, CellKind::Ready | CellKind::Age | CellKind::EventType | CellKind::Version);
+    let distinctive = || first.sorts.iter().enumerate().filter(|(_, kind)| shows(kind));
+    if distinctive().next().is_none() {
         return (0..cells.len()).all(|at| !cell(at).is_empty());
     }
-    telling().all(|(at, _)| !cell(at).is_empty())
+    distinctive().all(|(at, _)| !cell(at).is_empty())
 }
 
 fn headless() -> Phrase {

@@ -25,7 +25,7 @@ const WORDS: &[(&str, &[&str])] =
     &[("namespaces", &["Active", "Terminating"]), ("nodes", &["Ready", "NotReady", "Ready,SchedulingDisabled"])];
 
 /// Whether the columns alone identify the kind. Common columns, and those of custom resources with many columns, do not.
-fn is_telling(resource: &str) -> bool {
+fn is_distinctive(resource: &str) -> bool {
     matches!(resource, "pods" | "nodes" | "events")
         || matches!(Kind::parse(resource), Kind::Other(_)) && printed().any(|it| it.resource == resource && it.always().count() > 3)
 }
@@ -50,30 +50,30 @@ pub fn resource(header: &Header, row: &str, context: &Context) -> Resource {
     let columns: Vec<&str> = header.columns.iter().map(|column| column.name.as_str()).collect();
     let usage = columns.iter().any(|column| column.starts_with("CPU(cores)"));
     let certain = |name: &str| Resource { name: name.to_owned(), sure: MatchCertainty::Certain, doubt: None, usage };
-    if let Some(told) = context.told.as_ref().and_then(|told| told.resource.as_deref()) {
-        return certain(told);
+    if let Some(corrected) = context.told.as_ref().and_then(|it| it.resource.as_deref()) {
+        return certain(corrected);
     }
     let mut fitting = identify(&columns);
     fitting.retain(|it| *it != "nodes" || usage || may_be_nodes(&columns, row, context));
-    if let Some(asked) = fitting.iter().find(|it| context.asked.resources.iter().any(|asked| asked == **it)) {
-        return certain(asked);
+    if let Some(requested) = fitting.iter().find(|it| context.asked.resources.iter().any(|requested| requested == **it)) {
+        return certain(requested);
     }
     match (fitting.as_slice(), context.asked.resource()) {
         // Columns are better evidence than the command, except for custom resources, whose columns may match any kind.
-        ([one], Some(asked)) if !is_custom(asked) || is_telling(one) => certain(one),
+        ([one], Some(requested)) if !is_custom(requested) || is_distinctive(one) => certain(one),
         ([one], None) => certain(one),
-        ([] | [_], Some(asked)) => certain(asked),
+        ([] | [_], Some(requested)) => certain(requested),
         ([], None) => Resource { sure: MatchCertainty::Guessed, ..certain("") },
-        (several, asked) => {
-            let says = |words: &&[&str]| row.split_whitespace().any(|word| words.contains(&word));
-            let by_word = WORDS.iter().find(|(name, words)| several.contains(name) && says(words));
+        (several, requested) => {
+            let in_row = |words: &&[&str]| row.split_whitespace().any(|word| words.contains(&word));
+            let by_word = WORDS.iter().find(|(name, words)| several.contains(name) && in_row(words));
             // A row without any of these words belongs to another kind.
             let possible: Vec<&'static str> =
                 several.iter().copied().filter(|it| row.trim().is_empty() || WORDS.iter().all(|(name, _)| name != it)).collect();
-            match (by_word, asked) {
-                (_, Some(asked)) if is_custom(asked) => certain(asked),
+            match (by_word, requested) {
+                (_, Some(requested)) if is_custom(requested) => certain(requested),
                 (Some((name, _)), _) => certain(name),
-                (None, Some(asked)) => certain(asked),
+                (None, Some(requested)) => certain(requested),
                 (None, None) if possible.is_empty() => Resource { sure: MatchCertainty::Guessed, ..certain("") },
                 (None, None) => doubtful(&possible, &context.path, usage),
             }

@@ -11,7 +11,7 @@ use crate::parse::table::kinds::is_column;
 pub const NARROWEST: usize = 40;
 
 /// Maximum lines of a wrapped header.
-const MOST_LINES: usize = 6;
+const MAX_HEADER_LINES: usize = 6;
 
 /// How a table was wrapped.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl Wrap {
         if whole.apart != Apart::Place {
             return (whole, wrap);
         }
-        let like = (1..look.len().min(MOST_LINES)).take_while(|at| is_header_like(look.text(*at))).count();
+        let like = (1..look.len().min(MAX_HEADER_LINES)).take_while(|at| is_header_like(look.text(*at))).count();
         // A terminal wraps at a fixed width, even inside a word.
         let width = wrap.longest;
         let hard = |lines: usize| {
@@ -80,9 +80,9 @@ impl Wrap {
         let text = look.text(0);
         // A space at the edge is lost when a line is copied. Then the only sign of a wrap is that the next line starts in mid-sentence.
         let is_mid_sentence = |word: &str| word.starts_with(|c: char| c.is_ascii_lowercase()) && !word.ends_with(':');
-        let goes_on = || !look.text(1).contains("  ") && look.text(1).split(' ').next().is_some_and(is_mid_sentence);
+        let continues_sentence = || !look.text(1).contains("  ") && look.text(1).split(' ').next().is_some_and(is_mid_sentence);
         let width = self.width.unwrap_or(self.longest);
-        let full = text.len() >= NARROWEST && (length(text) >= width || length(text) + 1 == width && goes_on());
+        let full = text.len() >= NARROWEST && (length(text) >= width || length(text) + 1 == width && continues_sentence());
         full && look.len() > 1 && !look.text(1).trim().is_empty()
     }
 }
@@ -111,7 +111,7 @@ pub fn with_output<'l>(
 
 /// Whether the second line ahead is the rest of the labels that end the first. A plain word might be prose, so it counts only if the
 /// labels are incomplete without it or the row has a usual terminal width.
-pub(super) fn labels_go_on(columns: &[Column], look: Lookahead<'_>) -> bool {
+pub(super) fn labels_continue(columns: &[Column], look: Lookahead<'_>) -> bool {
     let (row, rest) = (look.text(0), look.text(1).trim_end());
     let has_labels = columns.last().is_some_and(|it| it.name.ends_with("SELECTOR") || it.name == "LABELS");
     let is_piece = rest.contains(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())

@@ -11,7 +11,7 @@
 use crate::base::span::Span;
 
 /// The static pods of the control plane.
-const PARTS: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+const COMPONENTS: [&str; 4] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
 /// Reboots and upgrades explain fewer attempts than this.
 const MANY_ATTEMPTS: u32 = 10;
 /// A container that crashes is younger than twice the longest back-off.
@@ -61,7 +61,7 @@ impl<'a> Row<'a> {
     }
 
     fn component(&self) -> Option<&'static str> {
-        PARTS.iter().copied().find(|part| *part == self.name)
+        COMPONENTS.iter().copied().find(|part| *part == self.name)
     }
 
     fn keeps_restarting(&self) -> bool {
@@ -113,7 +113,7 @@ impl Containers {
     /// The components that run, but have just started for yet another attempt. If all four started together, the host has rebooted.
     pub(super) fn restarting(&self) -> Vec<(&'static str, String, Span)> {
         let rows = || self.newest.iter().filter_map(|it| Some((Row::parse(&it.1)?, it))).filter(|(row, _)| !row.has_exited);
-        let has_rebooted = rows().filter(|(row, _)| row.age_secs <= RECENT_SECS).count() == PARTS.len();
+        let has_rebooted = rows().filter(|(row, _)| row.age_secs <= RECENT_SECS).count() == COMPONENTS.len();
         let was_reported = |name: &'static str| self.reported.contains(&name);
         rows().filter(|(row, it)| row.keeps_restarting() && !has_rebooted && !was_reported(it.0)).map(|(_, it)| it.clone()).collect()
     }
@@ -124,9 +124,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_does_not_stay_up_is_told() {
+    fn only_containers_that_keep_exiting_are_reported() {
         let mut rows = Containers::default();
-        for (row, told) in [
+        for (row, expected) in [
             ("a1  f6  1 second ago  Running  etcd  13  0f  etcd-cp-1", None),
             ("a2  f6  3 minutes ago  Exited  etcd  12  0f  etcd-cp-1", Some("etcd")),
             ("a3  f6  9 minutes ago  Exited  etcd  11  0f  etcd-cp-1", None),
@@ -139,14 +139,14 @@ mod tests {
             ("a6  f8  9 minutes ago  Exited  kube-controller-manager  2  2f  kube-controller-manager-cp-1", None),
             ("a7  f9  2 minutes ago  Exited  web  2  3f  web-1", None),
         ] {
-            assert_eq!(rows.exits(row), told, "{row}");
+            assert_eq!(rows.exits(row), expected, "{row}");
         }
     }
 
     #[test]
     fn docker_prints_other_columns() {
         let mut rows = Containers::default();
-        for (row, told) in [
+        for (row, expected) in [
             (
                 "a1  f6  \"kube-apiserver --ad…\"  9 seconds ago  Up 8 seconds  k8s_kube-apiserver_kube-apiserver-cp-1_kube-system_0f_13",
                 None,
@@ -158,7 +158,7 @@ mod tests {
             ("a3  f8  \"/pause\"  9 minutes ago  Exited (0) 8 minutes ago  k8s_POD_etcd-cp-1_kube-system_1f_2", None),
             ("a4  f9  \"/opt/rke-tools/entry…\"  2 hours ago  Up 2 hours  kube-scheduler", None),
         ] {
-            assert_eq!(rows.exits(row), told, "{row}");
+            assert_eq!(rows.exits(row), expected, "{row}");
         }
     }
 }

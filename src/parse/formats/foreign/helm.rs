@@ -95,8 +95,8 @@ impl Related {
 
     /// Starts reading another program's list.
     pub fn list(kind: &str, program: &'static str, look: Lookahead<'_>, context: &Context) -> Self {
-        let asked = KubectlCommand { verb: "get".to_owned(), resources: vec![plural(kind)], filtered: true, ..KubectlCommand::default() };
-        let context = Context { asked: Rc::new(asked), ..context.clone() };
+        let command = KubectlCommand { verb: "get".to_owned(), resources: vec![plural(kind)], filtered: true, ..KubectlCommand::default() };
+        let context = Context { asked: Rc::new(command), ..context.clone() };
         Self { table: Box::new(TableReading::with_header(look, &context)), above: 0, program }
     }
 }

@@ -1,14 +1,14 @@
 //! Finds faults of a machine in the output of `df` and `ls`, and words them as messages that the catalogue knows.
 
 /// The disk usage in percent at which the kubelet evicts pods by default (`nodefs.available<10%`).
-const FULL: u32 = 90;
+const FULL_PERCENT: u32 = 90;
 
 /// Programs whose output is read in full.
-const READ: &[&str] = &["df", "ls", "systemctl status", "systemctl", "etcdctl"];
+const FULLY_READ: &[&str] = &["df", "ls", "systemctl status", "systemctl", "etcdctl"];
 
 /// Whether a program's output is read in full.
 pub fn is_read(program: &str) -> bool {
-    READ.contains(&program)
+    FULLY_READ.contains(&program)
 }
 
 /// The state from the lines read so far.
@@ -52,7 +52,7 @@ impl Machine {
         let mut cells = line.split_whitespace().skip_while(|it| !it.ends_with('%'));
         let (used, path) = (cells.next()?, cells.next()?);
         // The boot partition is small, and the cluster does not write to it.
-        let full = used.trim_end_matches('%').parse::<u32>().ok()? >= FULL && !path.starts_with("/boot");
+        let full = used.trim_end_matches('%').parse::<u32>().ok()? >= FULL_PERCENT && !path.starts_with("/boot");
         full.then(|| format!("df: {path} has used {used} of its {}", if self.inodes { "inodes" } else { "space" }))
     }
 }
@@ -62,9 +62,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_wrong_is_told() {
+    fn only_faults_are_reported() {
         let mut it = Machine::default();
-        for (program, line, told) in [
+        for (program, line, expected) in [
             ("df", "Filesystem      Size  Used Avail Use% Mounted on", None),
             ("df", "/dev/sda1        20G   19G     0 100% /", Some("df: / has used 100% of its space")),
             ("df", "/dev/sdb1        20G    9G   11G  45% /var/lib/etcd", None),
@@ -74,7 +74,7 @@ mod tests {
             ("df", "/dev/sda1      1310720 1297612 13108   99% /", Some("df: / has used 99% of its inodes")),
             ("ls", "-rw------- 1 root root 3896 Oct 12 20:35 kube-apiserver.yaml", None),
         ] {
-            assert_eq!(it.line(program, line).as_deref(), told, "{line}");
+            assert_eq!(it.line(program, line).as_deref(), expected, "{line}");
         }
         assert!(it.end().is_some());
         it.line("ls", "-rw------- 1 root root 2412 Oct 12 20:35 etcd.yaml");

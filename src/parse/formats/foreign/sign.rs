@@ -42,8 +42,8 @@ fn signs() -> &'static [Sign] {
 pub fn find_sign(look: Lookahead<'_>) -> Option<Sign> {
     let first = bare(look.text(0)).chars().next()?;
     // The first character rules out nearly every signature.
-    let may = |sign: &Sign| sign.first == first || matches!(sign.first, '…' | '~') || sign.first == '#' && first.is_ascii_digit();
-    signs().iter().find(|sign| may(sign) && !sign.marks.contains('+') && sign.stands(look)).copied()
+    let may_match = |sign: &Sign| sign.first == first || matches!(sign.first, '…' | '~') || sign.first == '#' && first.is_ascii_digit();
+    signs().iter().find(|sign| may_match(sign) && !sign.marks.contains('+') && sign.matches_at(look)).copied()
 }
 
 impl Sign {
@@ -59,10 +59,10 @@ impl Sign {
 
     /// Whether another signature of the same program matches at the first line ahead.
     pub fn continues(self, look: Lookahead<'_>) -> bool {
-        signs().iter().any(|sign| sign.program == self.program && sign.stands(look))
+        signs().iter().any(|sign| sign.program == self.program && sign.matches_at(look))
     }
 
-    fn stands(self, look: Lookahead<'_>) -> bool {
+    fn matches_at(self, look: Lookahead<'_>) -> bool {
         // The last line first: on the first line, some signatures match anything.
         self.text.rsplit('↵').zip((0..self.lines).rev()).all(|(sign, at)| matches_sign(sign, look.text(at)))
     }

@@ -13,9 +13,9 @@ use crate::parse::record::Level;
 struct Seen<'a> {
     level: Option<Level>,
     time: bool,
-    said: bool,
+    has_message: bool,
     /// Whether there is an error field.
-    fails: bool,
+    has_error: bool,
     /// A container's line, wrapped by Docker.
     wrapped: &'a str,
     like: Like,
@@ -53,7 +53,7 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
         }
         return true;
     }
-    let level = if seen.fails { Level::Error } else { Level::Unknown };
+    let level = if seen.has_error { Level::Error } else { Level::Unknown };
     note(line, weight, seen.level.unwrap_or(level), text);
     line.body = Body::Json;
     true
@@ -65,33 +65,33 @@ impl Seen<'_> {
         match self.like {
             Like::Audit => 2,
             Like::Object => 0,
-            Like::Kind if !(level && self.said) => 0,
-            Like::Kind | Like::Nothing if !level && !self.said => 0,
-            Like::Kind | Like::Nothing => 1 + u8::from(level && (self.time || self.said) || self.said && self.time),
+            Like::Kind if !(level && self.has_message) => 0,
+            Like::Kind | Like::Nothing if !level && !self.has_message => 0,
+            Like::Kind | Like::Nothing => 1 + u8::from(level && (self.time || self.has_message) || self.has_message && self.time),
         }
     }
 }
 
 /// Checks the keys. With `stop_early`, stops as soon as they identify a log.
-fn seen(text: &str, enough: bool) -> Seen<'_> {
+fn seen(text: &str, stop_early: bool) -> Seen<'_> {
     let mut seen = Seen::default();
     for (key, value) in Pairs::new(text) {
         match key {
             "level" | "lvl" | "severity" | "loglevel" | "log.level" | "levelname" | "s" => {
                 seen.level = seen.level.or_else(|| level_of_field(value));
             }
-            "error" | "err" if seen.said && !matches!(value, "" | "null" | "false" | "0" | "{}") => seen.fails = true,
+            "error" | "err" if seen.has_message && !matches!(value, "" | "null" | "false" | "0" | "{}") => seen.has_error = true,
             key if TIMES.contains(&key) => seen.time = true,
-            "msg" | "message" => seen.said = true,
+            "msg" | "message" => seen.has_message = true,
             // Envoy's access log has no message.
-            "response_code_details" => (seen.said, seen.time) = (true, true),
-            "log" => (seen.said, seen.wrapped) = (true, value),
+            "response_code_details" => (seen.has_message, seen.time) = (true, true),
+            "log" => (seen.has_message, seen.wrapped) = (true, value),
             "kind" => seen.like = seen.like.max(Like::Kind),
             "apiVersion" if value.starts_with("audit.k8s.io/") => seen.like = Like::Audit,
             "apiVersion" | "metadata" | "items" => seen.like = seen.like.max(Like::Object),
             _ => {}
         }
-        if enough && seen.level.is_some() && (seen.said || seen.time) {
+        if stop_early && seen.level.is_some() && (seen.has_message || seen.time) {
             break;
         }
     }

@@ -11,7 +11,7 @@ use crate::parse::record::Level;
 /// Date, time and the dot before the fraction, without the letter in front.
 const HEAD: &str = "9999 99:99:99.";
 /// Maximum length of the header.
-const LONGEST: usize = 160;
+const MAX_HEADER_LEN: usize = 160;
 
 /// Parses such a line.
 pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
@@ -36,7 +36,7 @@ pub fn read_headless<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 
 /// The source file with its line, and the message.
 pub fn split_klog(text: &str) -> Option<(&str, &str)> {
-    let near = text.as_bytes().get(..text.len().min(LONGEST))?;
+    let near = text.as_bytes().get(..text.len().min(MAX_HEADER_LEN))?;
     let end = memmem::find(near, b"] ")?;
     let caller = text.get(..end)?.rsplit(' ').next()?;
     Some((caller, text.get(end + 2..)?))

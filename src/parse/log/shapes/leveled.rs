@@ -7,9 +7,9 @@ use crate::parse::log::shapes::{klog, note};
 use crate::parse::record::Level;
 
 /// How many words may come between the time and the level: a zone, a thread, a process, a logger.
-const WORDS_BEFORE: usize = 5;
+const MAX_WORDS_BEFORE_LEVEL: usize = 5;
 /// Longer text in brackets belongs to the message.
-const LONGEST_GROUP: usize = 80;
+const MAX_GROUP_LEN: usize = 80;
 
 /// Parses a line that begins with its level.
 pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
@@ -44,7 +44,7 @@ fn ruby<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
 /// The level in the text after a time, and the message after the level.
 pub fn leading_level(text: &str) -> Option<(Level, &str)> {
     let mut rest = text;
-    for at in 0..WORDS_BEFORE {
+    for at in 0..MAX_WORDS_BEFORE_LEVEL {
         let tab = rest.starts_with('\t');
         rest = rest.trim_start_matches([' ', '\t', '|']);
         rest = rest.strip_prefix("- ").unwrap_or(rest).trim_start();
@@ -63,8 +63,8 @@ pub fn leading_level(text: &str) -> Option<(Level, &str)> {
             return level_of_letter(*one).map(|level| (level, message(after)));
         }
         let bare = first.trim_end_matches([':', ',']);
-        let small = tab && after.starts_with('\t') || at == 0 && first.ends_with(':');
-        if let Some(level) = capitals(bare).or_else(|| level_of_word(bare).filter(|_| small)) {
+        let allows_lower_case = tab && after.starts_with('\t') || at == 0 && first.ends_with(':');
+        if let Some(level) = capitals(bare).or_else(|| level_of_word(bare).filter(|_| allows_lower_case)) {
             return Some((level, message(after)));
         }
         // Spring writes a process id after the level: `INFO 1 --- [main]`; others write a bracket: `ERROR[main]`.
@@ -85,7 +85,7 @@ fn group(text: &str) -> Option<(&str, &str)> {
         _ => return None,
     };
     let (inside, after) = text.get(1..)?.split_once(close)?;
-    (inside.len() <= LONGEST_GROUP).then_some((inside, after))
+    (inside.len() <= MAX_GROUP_LEN).then_some((inside, after))
 }
 
 fn message(text: &str) -> &str {

@@ -16,23 +16,23 @@ pub fn read<'a>(text: &'a str, line: &mut Line<'a>) -> bool {
     if !FIRST.contains(&first) {
         return false;
     }
-    let (mut level, mut said, mut dated) = (None, false, false);
+    let (mut level, mut has_message, mut dated) = (None, false, false);
     for (key, value) in Fields(text) {
         match key {
             "level" | "lvl" | "severity" => level = level.or_else(|| level_of_field(value)),
             key if TIMES.contains(&key) => dated = true,
-            "msg" | "message" | "caller" => said = true,
+            "msg" | "message" | "caller" => has_message = true,
             _ => {}
         }
         // The remaining fields are not needed to classify the line.
-        if level.is_some() && said {
+        if level.is_some() && has_message {
             break;
         }
     }
-    if level.is_none() && !(said && dated) {
+    if level.is_none() && !(has_message && dated) {
         return false;
     }
-    note(line, 1 + u8::from(said && (dated || level.is_some())), level.unwrap_or_default(), text);
+    note(line, 1 + u8::from(has_message && (dated || level.is_some())), level.unwrap_or_default(), text);
     line.body = Body::Logfmt;
     true
 }

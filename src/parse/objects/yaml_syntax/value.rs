@@ -28,10 +28,10 @@ impl Checker<'_> {
             return Err(Stop::Unclear);
         }
         // Unless the header has a number, the first line sets the indentation.
-        let mut least = options.contains(|c: char| c.is_ascii_digit()).then_some(parent + 1);
+        let mut min_indent = options.contains(|c: char| c.is_ascii_digit()).then_some(parent + 1);
         while let Some(line) = self.lines.get(self.at + 1) {
             let column = line.len() - line.trim_start_matches(' ').len();
-            if !line.trim().is_empty() && column < *least.get_or_insert(column.max(parent + 1)) {
+            if !line.trim().is_empty() && column < *min_indent.get_or_insert(column.max(parent + 1)) {
                 break;
             }
             self.at += 1;

@@ -65,7 +65,7 @@ fn volume(field: &Field) -> Node {
         "HostPath" => group("hostPath", [copied(inner, "Path", "path")]),
         "EmptyDir" => Some(map("emptyDir", it.span, [copied(inner, "Medium", "medium")])),
         "Projected" => {
-            group("projected", [series("sources", inner.iter().zip(inner.iter().skip(1)).map(|(it, next)| projection(it, next)))])
+            group("projected", [series("sources", inner.iter().zip(inner.iter().skip(1)).map(|(name, next)| projection(name, next)))])
         }
         _ => None,
     });

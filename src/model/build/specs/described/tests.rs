@@ -101,7 +101,7 @@ fn a_policy_has_its_peers() {
 }
 
 #[test]
-fn the_items_of_a_custom_resource_are_told_apart() {
+fn the_items_of_a_custom_resource_are_separated() {
     let tree = read(
         "HTTPRoute",
         "Spec:

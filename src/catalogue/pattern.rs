@@ -19,7 +19,7 @@ enum Gap {
 
 /// A parsed pattern.
 #[derive(Clone, Debug)]
-pub struct Wording {
+pub struct Pattern {
     /// Folded with [`folded`].
     literals: Vec<String>,
     /// The gap before each literal, and one after the last.
@@ -43,9 +43,9 @@ const MIN_CUT_LITERAL: usize = 24;
 const BRACES: [&str; 2] = ["\u{1}", "\u{2}"];
 const QUOTES: [char; 3] = ['"', '\'', '`'];
 /// Punctuation that is trimmed from a captured word.
-const AROUND: &[char] = &['"', '\'', '`', ',', ';', '(', ')', '[', ']', '<', '>', '“', '”', '‘', '’', '。', '，'];
+const PUNCTUATION: &[char] = &['"', '\'', '`', ',', ';', '(', ')', '[', ']', '<', '>', '“', '”', '‘', '’', '。', '，'];
 
-impl Wording {
+impl Pattern {
     pub fn new(text: &'static str) -> Self {
         // `{{` is a literal brace.
         let text = if text.contains("{{") {
@@ -104,14 +104,14 @@ impl Wording {
     }
 
     /// Matches a text. `lower` is the folded `text`, of the same length. A trailing slot is empty if the text was truncated before it.
-    pub fn read(&self, text: &str, small: &str) -> Option<Matched> {
+    pub fn read(&self, text: &str, lower: &str) -> Option<Matched> {
         let first = self.literals.first()?;
         if self.alone {
-            return is_alone(small, first).then(|| Matched { slots: Vec::new(), literals: vec![(0, small.len())] });
+            return is_alone(lower, first).then(|| Matched { slots: Vec::new(), literals: vec![(0, lower.len())] });
         }
-        for at in memmem::find_iter(small.as_bytes(), first) {
+        for at in memmem::find_iter(lower.as_bytes(), first) {
             let mut places = vec![(at, at + first.len())];
-            if self.rest(small, 1, &mut places) {
+            if self.match_rest(lower, 1, &mut places) {
                 return Some(Matched { slots: self.slots(text, &places)?, literals: places });
             }
         }
@@ -119,22 +119,22 @@ impl Wording {
     }
 
     /// The rest of the last literal, if the text ends in the middle of it. `lower` is folded.
-    pub fn completion(&self, small: &str) -> Option<&str> {
+    pub fn completion(&self, lower: &str) -> Option<&str> {
         let last = self.literals.last()?;
         (MIN_CUT_LITERAL..last.len())
             .rev()
             .filter_map(|at| last.split_at_checked(at))
-            .find(|(kept, _)| small.ends_with(kept))
+            .find(|(kept, _)| lower.ends_with(kept))
             .map(|it| it.1)
     }
 
     /// Matches the literals from index `next` on, after those already in `places`. Backtracks on failure.
-    fn rest(&self, small: &str, next: usize, places: &mut Vec<(usize, usize)>) -> bool {
+    fn match_rest(&self, lower: &str, next: usize, places: &mut Vec<(usize, usize)>) -> bool {
         let (Some(literal), Some((_, from))) = (self.literals.get(next), places.last().copied()) else { return true };
-        let Some(behind) = small.get(from..) else { return false };
-        for at in memmem::find_iter(behind.as_bytes(), literal) {
+        let Some(remaining) = lower.get(from..) else { return false };
+        for at in memmem::find_iter(remaining.as_bytes(), literal) {
             if let Some(Some(Gap::Word(_))) = self.gaps.get(next) {
-                let word = behind.get(..at).unwrap_or_default();
+                let word = remaining.get(..at).unwrap_or_default();
                 if word.contains(char::is_whitespace) {
                     return false;
                 }
@@ -143,7 +143,7 @@ impl Wording {
                 }
             }
             places.push((from + at, from + at + literal.len()));
-            if self.rest(small, next + 1, places) {
+            if self.match_rest(lower, next + 1, places) {
                 return true;
             }
             places.pop();
@@ -162,7 +162,7 @@ impl Wording {
                 Gap::Any(None) => continue,
                 Gap::Any(Some(name)) => {
                     let quoted = text.get(..places.first()?.0)?.matches(QUOTES).count() % 2 == 1;
-                    let words = if quoted && places.get(at).is_none() { unquoted(between) } else { between };
+                    let words = if quoted && places.get(at).is_none() { until_closing_quote(between) } else { between };
                     (name, words.trim().trim_end_matches(['.', ':']))
                 }
                 Gap::First(name) => (name, word(between.trim_start().split(is_edge).next())),
@@ -170,7 +170,7 @@ impl Wording {
                 Gap::Word(name) => {
                     let word = match (at, places.get(at)) {
                         (0, _) => between.rsplit(is_edge).next(),
-                        (_, None) => between.trim_start_matches(AROUND).split(|c: char| is_edge(c) || AROUND.contains(&c)).next(),
+                        (_, None) => between.trim_start_matches(PUNCTUATION).split(|c: char| is_edge(c) || PUNCTUATION.contains(&c)).next(),
                         _ => Some(between),
                     };
                     (name, self::word(word))
@@ -215,7 +215,7 @@ pub fn is_chinese(c: char) -> bool {
 }
 
 /// The text before the quote that closes the enclosing quotation. Nested quotes come in pairs.
-fn unquoted(text: &str) -> &str {
+fn until_closing_quote(text: &str) -> &str {
     let closes = |at: usize| text.get(at + 1..).is_none_or(|rest| !rest.starts_with(char::is_alphanumeric));
     let end = text.match_indices(QUOTES).enumerate().find(|(count, (at, _))| count % 2 == 0 && closes(*at));
     end.and_then(|(_, (at, _))| text.get(..at)).unwrap_or(text)
@@ -223,7 +223,7 @@ fn unquoted(text: &str) -> &str {
 
 /// Trims punctuation from a word. A closing bracket stays if the word contains the opening one.
 fn word(text: Option<&str>) -> &str {
-    let mut word = text.unwrap_or_default().trim_start_matches(AROUND);
+    let mut word = text.unwrap_or_default().trim_start_matches(PUNCTUATION);
     // `error:db.shop`, but not `::1`.
     word = word.strip_prefix(':').filter(|rest| !rest.starts_with(':')).unwrap_or(word);
     while let Some((rest, last)) = word.char_indices().last().and_then(|(at, last)| Some((word.get(..at)?, last))) {
@@ -234,7 +234,7 @@ fn word(text: Option<&str>) -> &str {
             _ => last,
         };
         let paired = opening != last && rest.contains(opening);
-        if paired || !(AROUND.contains(&last) || matches!(last, '.' | ':')) {
+        if paired || !(PUNCTUATION.contains(&last) || matches!(last, '.' | ':')) {
             break;
         }
         word = rest;
@@ -246,12 +246,12 @@ fn word(text: Option<&str>) -> &str {
 mod tests {
     use super::*;
 
-    fn read(wording: &'static str, text: &str) -> Option<Vec<(&'static str, String)>> {
-        Wording::new(wording).read(text, &folded(text)).map(|it| it.slots)
+    fn read(pattern: &'static str, text: &str) -> Option<Vec<(&'static str, String)>> {
+        Pattern::new(pattern).read(text, &folded(text)).map(|it| it.slots)
     }
 
     #[test]
-    fn slots_are_what_stands_between_the_fixed_words() {
+    fn slots_capture_the_text_between_literals() {
         /// A pattern, a text, and the expected slots.
         type Case = (&'static str, &'static str, Option<&'static [(&'static str, &'static str)]>);
         let cases: &[Case] = &[
@@ -285,10 +285,10 @@ mod tests {
             ("get {url}: {reason...}", "get https://a/b: ", Some(&[("url", "https://a/b"), ("reason", "")])),
             ("drops {field}: no", "it drops status.versions[0]: no", Some(&[("field", "status.versions[0]")])),
         ];
-        for (wording, text, slots) in cases {
-            let found = read(wording, text);
+        for (pattern, text, slots) in cases {
+            let found = read(pattern, text);
             let found = found.as_ref().map(|it| it.iter().map(|(name, value)| (*name, value.as_str())).collect::<Vec<_>>());
-            assert_eq!(found.as_deref(), *slots, "{wording} in {text}");
+            assert_eq!(found.as_deref(), *slots, "{pattern} in {text}");
         }
     }
 }
