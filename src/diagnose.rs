@@ -1,4 +1,4 @@
-//! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. Knows operations; does not know text or layout.
+//! [`Cluster`](crate::model::cluster::Cluster) → findings → incidents. This module neither parses text nor draws.
 //!
 //! ```text
 //! read ─▶ collect ─▶ merge ─▶ link ─▶ rank ─▶ render
@@ -7,9 +7,9 @@
 //! (`read`); what may be a fault (`collect`); which candidates are the same (`merge`); what causes what (`link`); what comes first (`rank`).
 //! Words and commands come last (`render`). A stage imports only earlier stages and the shared modules beside them.
 //!
-//! A rule is a constant: a summary, the outputs it needs, a function, and the findings of other rules that one of its own explains. Rules do
-//! not walk through all pods: the cluster hands out those by node, role and namespace, and those with anything noteworthy. A rule imports no
-//! rule; what two need is in `families/` or in the model.
+//! A rule is a constant: a summary, the outputs it needs, a check function, and the findings of other rules that its own findings explain.
+//! Rules do not scan all pods: the cluster indexes them by node, role and namespace, and lists the noteworthy ones. A rule never imports
+//! another rule; shared code belongs in `families/` or in the model.
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::diagnosis::Diagnosis;
@@ -67,7 +67,7 @@ pub(crate) use self::families::node_trouble::{Trouble, node_trouble};
 // The stages see the list of rules, never a single rule.
 use self::rules::{DEPTHS, RULES};
 
-/// Diagnoses a cluster. What the user has dismissed is set aside, and explains nothing.
+/// Diagnoses a cluster. Dismissed findings are reported separately and are never the cause of another finding.
 pub fn diagnose(cluster: &Cluster, dismissals: &[Dismissal]) -> Diagnosis {
     let mut trace = Trace::default();
     let messages = Messages::read(cluster);

@@ -1,8 +1,8 @@
 //! [`Report`](crate::report::Report) → [`Scene`](scene::Scene): geometry only. The same report and request always give the same picture.
 //!
 //! All five pictures (Architecture, Nodes, Traffic, Workloads, Timeline) are a [`Scene`](scene::Scene): parts with an identity, a health,
-//! and captions without words. Captions are measured in the longer of the two languages, so that switching the language moves nothing.
-//! `Cells` are squares, one for each object, because 150,000 pods as separate parts would be too many.
+//! and typed captions that the painter translates. Captions are measured in the longer of the two languages, so that switching the language
+//! moves nothing. `Cells` are squares, one for each object, because 150,000 pods as separate parts would be too many.
 
 pub mod architecture;
 pub mod canvas;

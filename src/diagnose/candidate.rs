@@ -1,4 +1,4 @@
-//! A possible finding. Rules, catalogue entries and self-reported states all produce this one type.
+//! The type for a possible finding, which rules, catalogue entries and self-reported states all produce.
 
 use crate::base::kind::Kind;
 use crate::base::strings::without_generated;
@@ -11,10 +11,10 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 
-/// A possible finding.
 #[derive(Clone)]
 pub(crate) struct Candidate {
-    /// Its id, severity, confidence, objects and evidence. No stage reads its words: a rule's pass through, an entry's are rendered last.
+    /// The id, severity, confidence, objects and evidence. No stage inspects the text: a rule's text passes through, and an entry's is
+    /// rendered last.
     pub finding: Finding,
     pub depth: Depth,
     /// The rule that found it.
@@ -25,13 +25,13 @@ pub(crate) struct Candidate {
     pub messages: Vec<usize>,
 }
 
-/// What the catalogue makes of a message.
+/// The catalogue's match for a message.
 #[derive(Clone)]
 pub(crate) struct Reading {
     /// The index of the message.
     pub message: usize,
     pub chain: Chain,
-    /// Whether it supplies all words of the finding, or only the reason for what a rule found.
+    /// Whether the match supplies only the reason for a rule's finding, instead of the whole text.
     pub is_only_reason: bool,
     /// For how many seconds a message that is normal at first has been repeated.
     pub overdue_secs: Option<i64>,
@@ -45,12 +45,12 @@ impl Candidate {
         self.finding.severity >= Severity::Warning
     }
 
-    /// The chain that supplies its words.
+    /// The chain that supplies the text of the finding, if any.
     pub(crate) fn chain(&self) -> Option<&Chain> {
         self.reading.as_ref().filter(|it| !it.is_only_reason).map(|it| &it.chain)
     }
 
-    /// Whether it rests only on words that many programs use in many senses.
+    /// Whether the match is based only on wording that many programs use with different meanings.
     pub(crate) fn is_vague(&self) -> bool {
         self.chain().is_some_and(Chain::is_vague)
     }

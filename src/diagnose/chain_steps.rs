@@ -1,4 +1,4 @@
-//! An incident as a chain to read: no step restates an earlier one, and no line is quoted twice.
+//! Turns an incident into a readable sequence of steps: no step restates an earlier one, and no line is quoted twice.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,8 @@ pub(crate) fn effects<'a>(diagnosis: &'a Diagnosis, incident: &'a Incident) -> i
     incident.effects.iter().filter(move |effect| !is_restatement(diagnosis, incident, effect))
 }
 
-/// The lines of each step, by the index of its finding. Each step first gets its strongest free line, and then the rest is handed out.
+/// The evidence for each step, keyed by the index of its finding. Every step first gets its strongest unused line, then the remaining lines
+/// are distributed.
 pub(crate) fn lines(diagnosis: &Diagnosis, incident: &Incident) -> BTreeMap<usize, Vec<Evidence>> {
     let steps = std::iter::once(incident.root).chain(effects(diagnosis, incident).map(|effect| effect.finding));
     let steps: Vec<(usize, &Finding)> = steps.filter_map(|at| Some((at, diagnosis.findings.get(at)?))).collect();

@@ -1,4 +1,4 @@
-//! The second stage: rules and messages → candidates. Whatever rests only on resolved messages is set aside here.
+//! The second stage: rules and messages → candidates. Candidates that are based only on resolved messages are dropped here.
 
 mod from_messages;
 mod last_error;
@@ -54,7 +54,7 @@ fn of_rule(messages: &Messages<'_>, rule: &'static Rule, depth: Depth, finding: 
     Candidate { messages: messages.quoted_by(&finding), finding, depth, rule: Some(rule), reading: None }
 }
 
-/// Why a rule's alarm is history: its strongest evidence is a message, and every message that it quotes is resolved.
+/// Why a rule's alarm no longer applies. That requires its strongest evidence to be a message, and every quoted message to be resolved.
 fn resolution(messages: &Messages<'_>, candidate: &Candidate) -> Option<Resolution> {
     let finding = &candidate.finding;
     if finding.objects().all(|id| is_leftover_pod(messages.cluster, id)) {

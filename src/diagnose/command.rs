@@ -22,8 +22,8 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`.
-/// The template is literal words, and each slot takes an [`Argument`]. A slot must not stand between quotes.
+/// A [`Command`] from a template like that of `format!`: `command!("kubectl logs{of} {name}", of, name = pod.id.name)`. The template is
+/// literal words, and each slot takes an [`Argument`]. A slot must not be inside quotes.
 macro_rules! command {
     (@value $name:ident) => {
         $name
@@ -51,7 +51,7 @@ pub(crate) struct Command {
 }
 
 impl Command {
-    /// Reads a line as a shell would. Never put a value from the text into the line: [`command!`] quotes it.
+    /// Parses a line as a shell would. Never interpolate pasted text into `line`; use [`command!`], which quotes it.
     pub(crate) fn parse(line: &str) -> Self {
         shell::parse(line)
     }
@@ -61,7 +61,7 @@ impl Command {
         command!("kubectl describe {kind}{of} {name}", kind, of = namespace_flag(id), name = id.name)
     }
 
-    /// The line for a shell.
+    /// The command line, ready for a shell.
     pub(crate) fn render(&self) -> String {
         let words = self.calls.iter().flat_map(|call| &call.words);
         words.flat_map(|word| [word.before.as_str(), word.spelling.as_str()]).chain([self.end.as_str()]).collect()
@@ -108,7 +108,7 @@ impl fmt::Display for Command {
     }
 }
 
-/// Fits a step to the distribution of a cluster, and sends it to the cluster that the text is from. Must be called only once for each.
+/// Adapts a step to the cluster's distribution, and adds the flags that select the pasted cluster. Call it only once per step.
 pub(crate) fn fit(cluster: &Cluster, step: &mut Step) {
     let mut command = Command::parse(&step.command);
     if let Place::Node(node) = step.place.clone() {

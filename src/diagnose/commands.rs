@@ -12,9 +12,9 @@ use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::{Cluster, is_plain};
 use crate::text;
 
-/// What the commands in sentences need from the text.
+/// The context for completing the commands in sentences.
 struct Pasted<'a> {
-    /// Names that need quotes in a shell, the longest first. In a sentence nothing else tells them from the words of a command.
+    /// Names that need quotes in a shell, longest first. Inside a sentence, only this list distinguishes them from the command's own words.
     names: &'a [String],
     cluster: &'a Cluster,
 }

@@ -5,7 +5,7 @@ use crate::catalogue::schema::Role;
 /// How much a finding explains. A deeper finding about an object is the cause of a shallower one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
-    /// A person says so.
+    /// Reported by a person, not shown by any output.
     Hearsay,
     /// A run or rollout failed.
     Outcome,

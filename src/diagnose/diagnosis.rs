@@ -18,13 +18,13 @@ pub struct Diagnosis {
     pub findings: Vec<Finding>,
     /// Most severe first. Every critical or warning finding is in exactly one.
     pub incidents: Vec<Incident>,
-    /// Findings on how the cluster is secured, not on what is broken: indices; in no incident.
+    /// The indices of findings about hardening rather than faults. They belong to no incident.
     pub posture: Vec<usize>,
-    /// What the user has set aside.
+    /// The findings that the user has dismissed.
     pub dismissed: Vec<Dismissed>,
     /// How many rules ran.
     pub rules_run: u32,
-    /// What they checked: kinds with counts.
+    /// The kinds that were checked, with counts.
     pub looked_at: Phrase,
     /// What the text does not cover, with the command that shows it.
     pub not_judged: Vec<Gap>,
@@ -36,9 +36,9 @@ pub struct Diagnosis {
     pub unexplained: Vec<Unexplained>,
     /// Whether the author reports a problem that the text does not show.
     pub troubled: bool,
-    /// The findings that say why something is wrong, and not only what: indices.
+    /// The indices of findings that give a cause, not just a symptom.
     pub causes: Vec<usize>,
-    /// Errors in the text that are over, the most frequent first.
+    /// Resolved errors, most frequent first.
     pub history: Vec<Resolved>,
     /// Why the first incident comes first, and why other candidates were merged or set aside.
     pub reasoning: Vec<Phrase>,
@@ -46,14 +46,14 @@ pub struct Diagnosis {
     pub limit: Option<Limit>,
 }
 
-/// A message in the text that is no present fault.
+/// A message that no longer describes a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resolved {
-    /// What it is about; the cluster if unknown.
+    /// The object concerned; the cluster if unknown.
     pub subject: ObjectRef,
     /// How often it was reported.
     pub count: u64,
-    /// The line, with the reason why it is over.
+    /// The line, with the reason why it counts as resolved.
     pub evidence: Evidence,
 }
 
@@ -97,12 +97,12 @@ impl Diagnosis {
         self.findings.iter().enumerate().filter(move |(_, it)| it.subject == *object || it.also.contains(object))
     }
 
-    /// The same for many objects.
+    /// Indexes the findings by object.
     pub fn by_object(&self) -> ByObject<'_> {
         self.by_object_of(&|_| true)
     }
 
-    /// The same for the `wanted` objects only.
+    /// Indexes the findings by object, for the `wanted` objects only.
     pub fn by_object_of(&self, wanted: &dyn Fn(&ObjectRef) -> bool) -> ByObject<'_> {
         let mut all: Vec<(&ObjectRef, usize)> = Vec::new();
         for (at, finding) in self.findings.iter().enumerate() {

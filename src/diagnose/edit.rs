@@ -15,7 +15,7 @@ const MAX_LINE: usize = 240;
 /// A change to one line of YAML or JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Edit {
-    /// The line.
+    /// The line to change.
     pub span: Span,
     /// The key of the field on that line; empty for an item of a list.
     key: String,
@@ -26,9 +26,9 @@ pub struct Edit {
 enum Change {
     /// Removes the line.
     Remove,
-    /// Replaces the first text by the second in the value.
+    /// Replaces the first string with the second inside the value.
     Value(String, String),
-    /// Gives the field another key.
+    /// Renames the field's key.
     Key(String),
     /// Adds a sibling with this key and value.
     Add(String, String),
@@ -64,7 +64,7 @@ impl Edit {
 
 /// Each constructor returns `None` for an object whose lines the user cannot edit, such as a description.
 impl Edit {
-    /// Gives a scalar another value.
+    /// Sets the value of a scalar.
     pub(crate) fn set(spec: &Spec, field: &Node, value: &str) -> Option<Self> {
         Self::replace(spec, field, field.text()?, value)
     }
@@ -74,7 +74,7 @@ impl Edit {
         Self::new(spec, field, Change::Value(old.to_owned(), new.to_owned()))
     }
 
-    /// Gives a field another key.
+    /// Renames the key of a field.
     pub(crate) fn rename(spec: &Spec, field: &Node, key: &str) -> Option<Self> {
         Self::new(spec, field, Change::Key(key.to_owned()))
     }

@@ -1,4 +1,4 @@
-//! Facts with a date, each with its source.
+//! Facts that change with Kubernetes releases, each with its source.
 
 pub(crate) mod api_fields;
 pub(crate) mod api_versions;

@@ -7,7 +7,6 @@ use crate::base::span::Span;
 use crate::diagnose::edit::Edit;
 use crate::model::object_ref::{NODE, ObjectRef};
 
-/// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Severity {
     /// Worth knowing.
@@ -25,16 +24,15 @@ pub enum Confidence {
     Possible,
     /// The evidence fits, and nothing contradicts it.
     Likely,
-    /// A line says so.
+    /// A line states it directly.
     Certain,
 }
 
 /// A line of the user's text that proves something.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Evidence {
-    /// Where.
     pub span: Span,
-    /// What it shows.
+    /// What the line shows.
     pub note: Phrase,
 }
 
@@ -79,7 +77,7 @@ impl Proof {
         Self { first: Evidence { span, note }, rest: Vec::new(), edits: Vec::new() }
     }
 
-    /// The same with one more line.
+    /// Adds a line, unless the proof already has it.
     #[must_use]
     pub fn and(mut self, span: Span, note: Phrase) -> Self {
         self.add(span, note);
@@ -93,7 +91,7 @@ impl Proof {
         }
     }
 
-    /// The same with this line, which it already has, in first place.
+    /// Moves a line that the proof already has to the front.
     #[must_use]
     pub fn led_by(mut self, span: Span) -> Self {
         if let Some(at) = self.rest.iter().position(|it| it.span == span) {
@@ -103,7 +101,7 @@ impl Proof {
         self
     }
 
-    /// The same with a change to the user's lines that fixes the fault. Only for a change that is evidently right.
+    /// Attaches an edit that fixes the fault. Use it only for an edit that is clearly right.
     #[must_use]
     pub(crate) fn with_edit(mut self, edit: Option<Edit>) -> Self {
         self.edits.extend(edit);
@@ -121,11 +119,9 @@ impl Proof {
 pub struct Finding {
     /// The rule's id.
     pub rule: String,
-    /// Its severity.
     pub severity: Severity,
-    /// Its confidence.
     pub confidence: Confidence,
-    /// What it is about.
+    /// The main object concerned.
     pub subject: ObjectRef,
     /// The other objects it affects.
     pub also: Vec<ObjectRef>,
@@ -133,7 +129,6 @@ pub struct Finding {
     pub title: Phrase,
     /// Why it matters, or how it is known.
     pub why: Phrase,
-    /// The fix.
     pub fix: Phrase,
     /// Commands that confirm or fix it, in order.
     pub next: Vec<Step>,
@@ -142,22 +137,22 @@ pub struct Finding {
 }
 
 impl Finding {
-    /// Begins a critical finding; by default it is certain and about the cluster.
+    /// Starts a critical finding. By default it is certain and about the cluster.
     pub fn critical(title: Phrase) -> Draft {
         Self::with_severity(Severity::Critical, title)
     }
 
-    /// Begins one that needs attention.
+    /// Starts a warning.
     pub fn warning(title: Phrase) -> Draft {
         Self::with_severity(Severity::Warning, title)
     }
 
-    /// Begins one that is worth knowing.
+    /// Starts an informational finding.
     pub fn info(title: Phrase) -> Draft {
         Self::with_severity(Severity::Info, title)
     }
 
-    /// Begins one of that severity.
+    /// Starts a finding with the given severity.
     pub fn with_severity(severity: Severity, title: Phrase) -> Draft {
         let evidence = Proof::new(Span::default(), Phrase::default());
         Draft(Self {
@@ -179,7 +174,7 @@ impl Finding {
         &self.evidence.edits
     }
 
-    /// All that it is about: the subject first.
+    /// All objects of the finding, the subject first.
     pub fn objects(&self) -> impl Iterator<Item = &ObjectRef> + Clone {
         std::iter::once(&self.subject).chain(&self.also)
     }
@@ -190,23 +185,22 @@ impl Finding {
 pub struct Draft(Finding);
 
 impl Draft {
-    /// Sets the confidence.
     pub fn confidence(mut self, confidence: Confidence) -> Self {
         self.0.confidence = confidence;
         self
     }
 
-    /// The evidence fits and nothing contradicts.
+    /// Sets the confidence to [`Confidence::Likely`].
     pub fn likely(self) -> Self {
         self.confidence(Confidence::Likely)
     }
 
-    /// It is one of several explanations.
+    /// Sets the confidence to [`Confidence::Possible`].
     pub fn possible(self) -> Self {
         self.confidence(Confidence::Possible)
     }
 
-    /// What it is about.
+    /// The main object concerned.
     pub fn about(mut self, subject: &ObjectRef) -> Self {
         self.0.subject = subject.clone();
         self
@@ -236,7 +230,7 @@ impl Draft {
         self
     }
 
-    /// Adds such commands.
+    /// Adds several commands.
     pub fn steps(mut self, steps: Vec<Step>) -> Self {
         self.0.next.extend(steps);
         self

@@ -29,20 +29,19 @@ pub enum Outcome {
     Explained,
     /// The newer output contradicts it.
     Refuted,
-    /// It was certain, and is over according to the newer output.
+    /// The finding was certain, and the newer output shows that it is resolved.
     Over,
-    /// Nobody had said so before.
+    /// A fault that only the newer output shows.
     Found,
-    /// The user has seen the cause in an output that only a person can judge.
+    /// The user confirmed the cause in an output that Porthole cannot evaluate.
     Seen,
-    /// The user has seen nothing wrong there.
+    /// The user found nothing wrong in that output.
     Unseen,
 }
 
 /// An earlier finding and its outcome, with the evidence for both.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answer {
-    /// The outcome.
     pub outcome: Outcome,
     /// The earlier title.
     pub was: Phrase,
@@ -54,12 +53,12 @@ pub struct Answer {
     pub after: Evidence,
 }
 
-/// One further output, and what it made of what was said before it; nothing, if it settles nothing.
+/// One additional output, with its effect on the earlier findings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Round {
-    /// The first of its texts, by number.
+    /// The number of the round's first source.
     pub source: u32,
-    /// What became of earlier statements, the gravest first.
+    /// The outcomes for earlier findings, most severe first. Empty if the output settles nothing.
     pub answers: Vec<Answer>,
 }
 
@@ -72,7 +71,7 @@ pub fn follow_up(before: &Diagnosis, cluster: &Cluster, after: &Diagnosis, first
     if answers.is_empty() { found(before, after, &new).into_iter().collect() } else { answers }
 }
 
-/// What the user has answered in a word to a suggested command. After a no another cause is named: that with this number.
+/// Turns the user's yes or no about a suggested command into an answer. A no proposes the alternative cause at index `number`.
 pub fn answered_by_hand(before: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool, yes: bool, line: Evidence, number: usize) -> Option<Answer> {
     let own = |it: &Incident| {
         let effects = it.findings().filter_map(|at| before.findings.get(at)).flat_map(|finding| &finding.next);
@@ -87,7 +86,7 @@ pub fn answered_by_hand(before: &Diagnosis, is_suggested: &dyn Fn(&str) -> bool,
     Some(Answer { outcome, was, now, before: line.clone(), after: line })
 }
 
-/// The gravest fault that only the new texts show.
+/// The most severe fault that only the new texts show.
 fn found(before: &Diagnosis, after: &Diagnosis, new: &dyn Fn(&Span) -> bool) -> Option<Answer> {
     let roots = after.incidents.iter().filter_map(|it| after.findings.get(it.root));
     let mut fresh = roots.filter(|it| !is_known(before, it));
@@ -119,7 +118,7 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
         if let Some(root) = cause_of(after, at).filter(|root| !is_same_cause(root)) {
             return make_answer(Outcome::Explained, Some(root.title.clone()), fresh(root).or_else(|| fresh(now))?);
         }
-        // The same finding is more exact if it has a new kind of evidence or a different fix. New numbers alone are no news.
+        // The same finding is more specific if it has a new kind of evidence or a different fix. Changed numbers alone do not count.
         let is_new_kind = |line: &Evidence| new(&line.span) && was.evidence.iter().all(|old| old.note != line.note);
         let is_more_exact = now.title != was.title && (now.fix != was.fix || now.evidence.iter().any(is_new_kind));
         let has_same_objects = now.subject == was.subject && now.also == was.also;
@@ -141,7 +140,7 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
     if after.dismissed.iter().any(|it| same(&it.finding)) {
         return None;
     }
-    // What the pods seemed to share they do not: the list of nodes says so, whatever the pods do.
+    // The new list of nodes disproves the suspected shared node, whatever the state of the pods.
     let node = || cluster.nodes.values().flat_map(|it| &it.sightings).find(|span| new(span));
     if let Some(span) = node().filter(|_| was.rule == "pods-hang-together" && was.confidence < Confidence::Certain) {
         return make_answer(Outcome::Refuted, None, Evidence { span: *span, note: phrase!("the nodes in the newer output", "新输出中的节点") });
@@ -155,13 +154,13 @@ fn answer(was: &Finding, before: &Diagnosis, cluster: &Cluster, after: &Diagnosi
         return make_answer(Outcome::Over, None, line);
     }
     let shown = was.objects().find_map(|object| sightings(cluster, object).iter().find(|span| new(span)))?;
-    // What has changed since was true before.
+    // If an object has changed since, the finding was true at the time.
     let changed = || cluster.changes.iter().any(|it| new(&it.to.span) && was.objects().any(|id| *id == it.object));
     let outcome = if was.confidence == Confidence::Certain || changed() { Outcome::Over } else { Outcome::Refuted };
     make_answer(outcome, None, Evidence { span: *shown, note: phrase!("state in the newer output", "它在新输出中的状态") })
 }
 
-/// The line that shows what took the place of its pods, if the newer list has none of them and all their successors are ready.
+/// The line that shows the replacements of the finding's pods, if the newer list has none of the old pods and all new ones are ready.
 fn replaced(cluster: &Cluster, was: &Finding, new: &dyn Fn(&Span) -> bool) -> Option<Evidence> {
     let pods: Vec<&ObjectRef> = was.objects().filter(|it| it.kind == Kind::Pod).collect();
     if pods.is_empty() || pods.iter().any(|it| cluster.pods.get(*it).is_some()) {

@@ -1,4 +1,4 @@
-//! What is told of an incident before anything else: who is hit, since when, and what to run next.
+//! The summary at the top of an incident: who is affected, since when, and what to run next.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -21,14 +21,14 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_status};
 use crate::phrase;
 
-/// Objects that are named one by one.
+/// Maximum number of objects listed by name.
 const MAX_NAMED: usize = 2;
 /// How many objects of an incident, and of each of its findings, are searched for the first sign.
 const MAX_OBJECTS: usize = 64;
 const MAX_OBJECTS_OF_FINDING: usize = 16;
-/// Rules have no tags. These stand for [`Tag::BlocksKubectl`].
+/// Rules have no tags, so these lists take their place. This one is for [`Tag::BlocksKubectl`].
 const BLOCK_KUBECTL: &[&str] = &["kubectl-no-config", "kubectl-unauthorized", "scope-forbidden", "unknown-authority"];
-/// The rules that stand for [`Tag::BlocksApi`].
+/// The rules that count as [`Tag::BlocksApi`].
 const BLOCK_API: &[&str] = &[
     "apiserver-advertise-address-conflict",
     "apiserver-authorization-alwaysallow",
@@ -59,7 +59,7 @@ const BLOCK_API: &[&str] = &[
     "readyz-check-failed",
 ];
 
-/// Who is hit: what was counted, else what the incident is about; nothing where the text does not tell.
+/// Who is affected: the computed impact, or else the objects of the incident. Empty if the text does not show it.
 pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
     let Some(root) = diagnosis.findings.get(incident.root).filter(|_| incident.hit.is_empty()) else { return incident.hit.clone() };
     if root.subject.kind == Kind::Cluster {
@@ -74,7 +74,7 @@ pub fn impact(diagnosis: &Diagnosis, incident: &Incident) -> Vec<Phrase> {
             Vec::new()
         };
     }
-    // What is missing is not hit, but whoever needs it.
+    // For a missing object, the affected objects are those that depend on it.
     let other = |it: &&Finding| it.subject != root.subject && it.subject.kind != Kind::Cluster && !it.subject.is_stand_in();
     let effects = incident.effects.iter().filter_map(|it| diagnosis.findings.get(it.finding));
     let root = effects.filter(|it| it.severity > Severity::Info).find(other).unwrap_or(root);
@@ -119,7 +119,7 @@ pub(crate) fn was_run_on_other_node(diagnosis: &Diagnosis, step: &Step) -> bool 
     node != "NODE" && runs.peek().is_some() && runs.all(|(host, _)| host.as_deref().is_some_and(|host| !is_same_host(host, node)))
 }
 
-/// The first sign of an incident that the text dates. It may have begun earlier. Restarts tell only of the last one, and do not count.
+/// The earliest dated sign of an incident, which may have begun before that. Restarts are ignored, because only the last one has a time.
 pub fn first_sign(cluster: &Cluster, diagnosis: &Diagnosis, incident: &Incident) -> Option<Phrase> {
     let (secs, first) = age_and_start(cluster, diagnosis, incident)?;
     let ago = age(secs);

@@ -1,4 +1,4 @@
-//! Pods that are being deleted and do not go: since when, and whether they hang together.
+//! Pods stuck in Terminating: for how long, and whether several got stuck together.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,39 +15,40 @@ use crate::phrase;
 
 /// Well above the usual grace period (30 s); longer ones are rare.
 const LONG_SECS: i64 = 300;
-/// Containers that restarted this close to each other did so with their node.
+/// Containers that restart within this time of each other are assumed to have restarted with their node.
 const REBOOT_SECS: i64 = 600;
-/// This many are no coincidence.
+/// Minimum number of restarted pods that suggests a reboot.
 const MIN_REBOOTED_PODS: usize = 3;
-/// Pods of this many workloads do not hang together by chance. A rollout or a deletion is of one.
+/// Minimum number of stuck workloads that suggests a shared cause. A rollout or a deletion affects only one.
 const MIN_WORKLOADS: usize = 3;
-/// No node holds more pods: what is deleted in such numbers was meant to be.
+/// No node runs more pods than this, so a larger deletion was intentional.
 const MAX_PODS: usize = 500;
-/// kubectl prints older ages in hours: then nothing tells that they are of one minute.
+/// kubectl rounds older ages to hours, which is too coarse to group pods by minute.
 const EXACT_SECS: i64 = 8 * 3600;
 
-/// The pods that are being deleted, but for those whose node is known to be lost.
+/// The terminating pods, except those on a node that is known to be lost.
 pub fn leaving(cluster: &Cluster) -> impl Iterator<Item = &Pod> {
     cluster.noteworthy_pods().filter(|pod| pod_status(pod).starts_with("Terminating") && !on_lost_node(cluster, pod))
 }
 
-/// The least time that the deletion of a pod has taken so far, and the line that shows it; `None` if that is not long.
+/// A lower bound for how long a pod has been terminating, and the line that shows it; `None` if that is not unusually long.
 pub fn since(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
     dated(cluster, pod).or_else(|| left_behind(cluster, pod).filter(|(secs, _)| *secs >= LONG_SECS))
 }
 
-/// The same, where the text tells when it was deleted.
+/// Like [`since`], but only from times and ages in the text.
 fn dated(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
     // describe prints `Terminating (lasts 5m)`.
     let lasts = pod_status(pod).split_once("(lasts ").and_then(|(_, rest)| parse_age(rest.trim_end_matches(')')));
-    // The stamp of an object is the end of its grace period.
+    // `deletionTimestamp` is the end of the grace period.
     let past = pod.deleted.as_ref().zip(cluster.now.as_ref()).map(|(end, now)| (now.value.0 - end.value.0, end.span));
     // The replacement was created at once: the youngest sibling is no older than the deletion.
     let youngest = youngest_sibling(cluster, pod).and_then(|it| Some((it.age_secs.as_ref()?.value, pod_line(it))));
     [lasts.map(|it| (it, pod_line(pod))), past, youngest].into_iter().flatten().find(|(secs, _)| *secs >= LONG_SECS)
 }
 
-/// Whether all running pods beside it restarted together, with the node or the cluster, and it did not: then its deletion is older.
+/// If all running pods on the same node restarted together and this pod did not, it was deleted before that restart. Returns the restart's
+/// age and line.
 fn left_behind(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
     let ago = |it: &Pod| it.restarts.as_ref().and_then(|restarts| restarts.value.last_ago_secs);
     let beside: Vec<&Pod> = match &pod.node {
@@ -64,19 +65,18 @@ fn left_behind(cluster: &Cluster, pod: &Pod) -> Option<(i64, Span)> {
 
 /// Pods of several workloads that have been stuck since the same minute.
 pub struct Together<'a> {
-    /// The pods, in order.
     pub pods: Vec<&'a Pod>,
-    /// How many workloads they are of.
+    /// The number of distinct workloads.
     pub workloads: usize,
-    /// Whether they are of several namespaces: then no one deleted them by hand.
+    /// Whether the pods span several namespaces, which makes a manual deletion unlikely.
     pub apart: bool,
-    /// How long, and the line that shows it.
+    /// Seconds since the pods got stuck, and the line that shows it.
     pub since: (i64, Span),
-    /// The node that all of them are on, where the text tells.
+    /// The node that all the pods are on, if the text shows it.
     pub node: Option<&'a str>,
 }
 
-/// The pods that hang together; `None` where nothing ties them to each other, or their nodes differ.
+/// The pods that got stuck together; `None` if nothing connects them or they are on different nodes.
 pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
     let leaving: Vec<&Pod> = leaving(cluster).take(MAX_PODS + 1).collect();
     if leaving.len() < MIN_WORKLOADS || leaving.len() > MAX_PODS {
@@ -95,7 +95,7 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
         return None;
     }
     let near = |secs: i64| (minute - 1..=minute).contains(&(secs / 60));
-    // Of those without a replacement, as a StatefulSet leaves them, the text does not tell since when.
+    // A pod without a replacement, as in a StatefulSet, has no known deletion time.
     let same = |(pod, since): &&(&Pod, Option<(i64, Span)>)| match since {
         Some((secs, _)) => near(*secs),
         None => youngest_sibling(cluster, pod).is_none(),
@@ -104,7 +104,7 @@ pub fn together(cluster: &Cluster) -> Option<Together<'_>> {
     let since = dated.iter().filter_map(|(_, since)| *since).find(|(secs, _)| near(*secs))?;
     let nodes: BTreeSet<_> = pods.iter().filter_map(|pod| pod.node.as_ref()).map(|it| it.value.as_str()).collect();
     let node = nodes.first().copied().filter(|_| pods.iter().all(|pod| pod.node.is_some()));
-    // With every node in sight and Ready, none was lost.
+    // If all listed nodes are Ready, none was lost.
     let all_ready = !cluster.nodes.is_empty() && cluster.nodes.values().all(|it| it.is_ready() == Some(true));
     if nodes.len() > 1 || node.is_none() && all_ready {
         return None;
@@ -121,8 +121,8 @@ pub fn of_stateful_set(pod: &Pod) -> bool {
     }
 }
 
-/// The pods of lost nodes that nothing replaces, in words: they are hit the hardest. Where the text does not tell the node, those that
-/// hang together count.
+/// A sentence about the `StatefulSet` pods on lost nodes, which Kubernetes does not replace. Pods without a known node count if they got
+/// stuck together.
 pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
     let nodes: BTreeSet<_> = members.iter().flat_map(|it| it.objects()).filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
     let on_them = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter(|pod| on_lost_node(cluster, pod));
@@ -139,7 +139,7 @@ pub fn unreplaced(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
     })
 }
 
-/// The only node that is not Ready explains pods that hang together.
+/// Links the only node that is not Ready to pods that got stuck together.
 pub fn lost_with(cluster: &Cluster, cause: &Finding, _: &Finding) -> Option<Phrase> {
     let mut lost = cluster.nodes.values().filter(|it| it.is_ready() == Some(false));
     let only = lost.next().filter(|_| lost.next().is_none())?;
@@ -152,7 +152,7 @@ pub fn lost_with(cluster: &Cluster, cause: &Finding, _: &Finding) -> Option<Phra
     })
 }
 
-/// A pod that hangs holds the volume that another one waits for.
+/// Links a terminating pod to a pod that waits for its volume.
 pub fn holds(_: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let holder = cause.objects().any(|id| effect.subject != *id && effect.also.contains(id));
     holder.then(|| phrase!("the pod holds the volume until it is removed", "Pod 被删除之前会一直占用该卷"))

@@ -6,13 +6,13 @@ use crate::diagnose::finding::Severity;
 use crate::diagnose::verdict::Verdict;
 use crate::text;
 
-/// Said where checks apply and none finds a fault.
+/// The headline when checks ran and found no fault.
 pub const NO_FAULT: Text = text!("No fault found in this text", "这些文本中没有发现故障");
-/// The same, apart from what was dismissed.
+/// Like [`NO_FAULT`], when some findings were dismissed.
 pub const NO_OTHER_FAULT: Text = text!("No other fault found in this text", "除已忽略的之外，没有发现其他故障");
-/// Said where the text is not enough for a diagnosis.
+/// The headline when the text is not enough for a diagnosis.
 pub const NOTHING_JUDGED: Text = text!("This text is not enough for a diagnosis", "这些文本不足以作出诊断");
-/// Said where somebody reports trouble and the output shows none.
+/// The headline when the user describes a problem that the output does not show.
 pub const NOT_SHOWN: Text = text!("The pasted output does not show the problem", "粘贴的输出没有显示出这个问题");
 /// Below [`NO_FAULT`].
 pub const NO_FAULT_WHY: Text = text!("This covers only what was pasted.", "此结论仅限于已粘贴的内容。");
@@ -58,14 +58,14 @@ pub struct Headline {
     pub verdict: Verdict,
     /// The severity of the fault or note that it names.
     pub severity: Option<Severity>,
-    /// The line.
     pub title: Phrase,
-    /// What it means, where the line leaves that open.
+    /// An explanation, for a title that needs one.
     pub why: Option<Text>,
 }
 
 impl Diagnosis {
-    /// The first incident, else the first unexplained error, else a note that is the answer, else what the checks allow to say.
+    /// Chooses the headline: the first incident, the first unexplained error, a note that answers the question, or a statement of what was
+    /// checked.
     pub fn headline(&self) -> Headline {
         let verdict = Verdict::from_diagnosis(self);
         let quote = |severity, title, why| Headline { verdict, severity: Some(severity), title, why };

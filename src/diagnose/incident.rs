@@ -16,7 +16,6 @@ pub struct Incident {
     pub severity: Severity,
     /// The confidence that the root is the cause.
     pub confidence: Confidence,
-    /// The heading.
     pub headline: Phrase,
     /// The impact on namespaces, workloads and Services.
     pub hit: Vec<Phrase>,

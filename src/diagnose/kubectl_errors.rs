@@ -21,19 +21,19 @@ pub(crate) fn has_signal(message: &KubectlMessage, signal: &str) -> bool {
     look_up(&message.text, Circumstances::default()).sign == signal
 }
 
-/// Whether the message is about the connection to the API server itself. `Error from server` is an answer of that server, about a kubelet
-/// or a webhook that it could not reach.
+/// Whether the message is about the connection to the API server itself. `Error from server` does not count: it is that server's response
+/// about a kubelet or a webhook that it could not reach.
 pub fn is_connection_error(message: &KubectlMessage) -> bool {
     let text = message.text.as_str();
     let to_server = ["onnect to the server", "connection to the server", "API group list", "luster unreachable"];
     let is_api_request = text.contains("Get \"https://") && (text.contains("/api") || text.contains(":6443"));
-    // `kubectl apply -f https://…` prints the same about the server with the file.
+    // `kubectl apply -f https://…` prints the same error about the server that hosts the file.
     let manifest = ["github", "185.199.1", "unable to read URL"].iter().any(|it| text.contains(it));
     !manifest && !is_answer(text) && (is_api_request || to_server.iter().any(|it| text.contains(it)))
 }
 
-/// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself does, or it could not say so.
-/// Source: client-go's discovery, `ErrGroupDiscoveryFailed` and the log of its cache.
+/// The API groups that do not answer, as `metrics.k8s.io/v1beta1`. The API server itself is up, since it reports them. Source: client-go's
+/// discovery, `ErrGroupDiscoveryFailed` and the log of its cache.
 pub fn unavailable_api_groups(text: &str) -> impl Iterator<Item = &str> {
     let listed = ["list of server APIs: ", "resource list for "].iter().find_map(|begin| Some(text.split_once(begin)?.1));
     let group = |it: &&str| it.split_once('/').is_some_and(|(name, version)| name.contains('.') && version.starts_with('v'));
@@ -119,7 +119,7 @@ pub fn finding(cluster: &Cluster, messages: &[&KubectlMessage], draft: Draft) ->
     vec![found]
 }
 
-/// Whether it has that class and is about the connection to the server.
+/// Whether the message has the given class and is about the connection to the API server.
 pub fn is_connection_error_of(message: &KubectlMessage, class: MessageClass) -> bool {
     message.class == class && is_connection_error(message)
 }

@@ -85,7 +85,7 @@ pub(super) fn link(messages: &Messages<'_>, candidates: &[Candidate]) -> Causes 
 }
 
 impl Causes {
-    /// Takes an edge unless it would close a cycle. Returns it if its effect already has a cause.
+    /// Accepts an edge unless it would close a cycle. Returns the edge if its effect already has a cause.
     fn choose(&mut self, edge: Edge) -> Option<Edge> {
         if self.of.contains_key(&edge.effect) {
             return Some(edge);

@@ -1,4 +1,4 @@
-//! The third stage: candidates about the same line or object become one. The deepest supplies the words, and the evidence is joined.
+//! The third stage: candidates about the same line or object become one. The deepest supplies the text, and the evidence is joined.
 
 mod bare_status;
 mod duplicates;
@@ -48,7 +48,7 @@ fn order(it: &Finding) -> impl Ord + '_ {
     (Reverse(it.severity), Reverse(it.confidence), &it.rule, &it.subject)
 }
 
-/// Whether a failure rests only on messages that are normal for a short time, and has not lasted longer.
+/// Whether a failure is based only on messages that are normal for a short time, and has not lasted longer than that.
 fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
     let has_lasted = |id: &ObjectRef| {
         let pod = messages.cluster.pods.get(id).filter(|pod| pod.is_well() == Some(false));
@@ -62,7 +62,7 @@ fn is_passing(messages: &Messages<'_>, candidate: &Candidate) -> bool {
         && !candidate.finding.objects().any(has_lasted)
 }
 
-/// Drops the entries about which a rule says more. An entry about the rule's own line stays with the rule as its reason.
+/// Drops the entries that a rule covers in more detail. An entry for a line that the rule quotes is kept as the rule's reason.
 fn yield_to_rules(messages: &Messages<'_>, of_rules: &mut [Candidate], of_entries: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let index = Index::new(messages.cluster, of_rules);
     let autoscalers: Vec<_> = messages.cluster.others_of(&Kind::HorizontalPodAutoscaler).take(2).collect();
@@ -217,7 +217,7 @@ fn explain_failures(
     kept
 }
 
-/// The entry that explains a rule's failure: about the same line, else about the same sort of message of the same workload.
+/// The entry that explains a rule's failure: one for the same line, or else one for the same kind of message from the same workload.
 fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate], rule: &Candidate) -> Option<usize> {
     let quoted = |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).collect::<Vec<_>>();
     let reasons: Vec<Option<&str>> = quoted(rule).iter().map(|it| it.statement.reason).collect();
@@ -233,7 +233,7 @@ fn explanation(messages: &Messages<'_>, index: &Index, of_entries: &[Candidate],
     deepest(&mut { on_line }).or_else(|| deepest(&mut { on_workload }))
 }
 
-/// The author's own words count only if the output shows nothing, and a lone note counts for more if its program logs it as an error.
+/// Keeps the user's own description only if the output shows no fault. Raises a lone note to a warning if it was logged as an error.
 fn weigh_lone_messages(messages: &Messages<'_>, candidates: &mut Vec<Candidate>, trace: &mut Trace) {
     let is_hearsay = |it: &Candidate| it.depth == Depth::Hearsay;
     let has_unknown_error = messages.all.iter().any(|it| it.is_open() && it.chain.is_none() && it.statement.is_loud());

@@ -21,7 +21,7 @@ pub struct Placing<'a> {
     pub unplaced: Vec<&'a Pod>,
 }
 
-/// Places every pod.
+/// Assigns every pod to a node, or to the waiting or unplaced pods.
 pub fn place_pods(cluster: &Cluster) -> Placing<'_> {
     let members = cluster.topology.control_plane.iter().map(|it| &it.node);
     let mut nodes: Vec<&str> = cluster.nodes.keys().chain(cluster.on_node.keys()).chain(members).map(String::as_str).collect();

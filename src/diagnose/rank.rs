@@ -23,7 +23,7 @@ const LEFTOVER_SECS: i64 = 7 * 86_400;
 /// Losing one node of this many costs little, if every workload still has a ready pod.
 const MANY_NODES: usize = 10;
 
-/// What users lose, the least first.
+/// The impact on users, smallest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Loss {
     /// Nothing that the text shows.
@@ -96,7 +96,7 @@ fn rank_of(cluster: &Cluster, replicas: &Replicas<'_>, candidates: &[Candidate],
     })
 }
 
-/// The pods that these findings take down: those they name that are not ready, and all pods of a lost node.
+/// The pods that these findings take down: the unready pods that they name, and all pods of a lost node.
 pub(super) fn pods_down<'a>(cluster: &'a Cluster, members: &[&Finding]) -> Set<&'a ObjectRef> {
     let alarms = members.iter().filter(|it| it.severity >= Severity::Warning);
     let objects = alarms.flat_map(|it| it.objects());
@@ -132,7 +132,7 @@ fn has_no_ready_pod(cluster: &Cluster, id: &ObjectRef) -> bool {
     })
 }
 
-/// What a fault of this object takes from everything that runs on the cluster.
+/// The cluster-wide impact of a fault of this object.
 fn platform_loss(cluster: &Cluster, object: &ObjectRef, is_spare_node: bool) -> Loss {
     match &object.kind {
         Kind::Cluster => Loss::ControlPlane,

@@ -20,7 +20,7 @@ pub struct Reach {
     pub outcome: Outcome,
     /// In the order in which a connection passes them.
     pub hops: Vec<Hop>,
-    /// What the answer takes for granted because the text does not show it.
+    /// What the answer assumes because the text does not show it.
     pub assumptions: Vec<Phrase>,
 }
 
@@ -30,7 +30,6 @@ pub struct Reach {
 pub struct Hop {
     /// What is checked.
     pub stage: Stage,
-    /// The result.
     pub outcome: Outcome,
     /// The reason, as a sentence.
     pub what: Phrase,
@@ -73,7 +72,7 @@ pub enum Stage {
 }
 
 impl Outcome {
-    /// Its name for programs: `passes`, `unknown` or `fails`.
+    /// The machine-readable name: `passes`, `unknown` or `fails`.
     pub fn id(self) -> &'static str {
         match self {
             Self::Passes => "passes",
@@ -82,7 +81,7 @@ impl Outcome {
         }
     }
 
-    /// Its name for people.
+    /// The label shown to users.
     pub fn label(self) -> Text {
         match self {
             Self::Passes => text!("OK", "通过"),
@@ -93,12 +92,12 @@ impl Outcome {
 }
 
 impl Stage {
-    /// Its name for programs, such as `target-port`.
+    /// The machine-readable name, such as `target-port`.
     pub fn id(self) -> &'static str {
         self.names().0
     }
 
-    /// Its name for people.
+    /// The label shown to users.
     pub fn label(self) -> Text {
         self.names().1
     }

@@ -1,4 +1,4 @@
-//! The first stage: every message in the text gets its speaker, its meaning and its standing, once.
+//! The first stage: determines once, for every message, who wrote it, what it means and whether it still applies.
 
 pub(crate) mod innermost_error;
 pub(crate) mod recency;
@@ -112,7 +112,7 @@ impl Message<'_> {
         !matches!(self.standing, Standing::Resolved(_))
     }
 
-    /// Whether a collector gathered it, so that nobody chose it.
+    /// Whether the message was collected in bulk, as in a support bundle, rather than selected by the user.
     pub(crate) fn is_collected(&self) -> bool {
         self.origin.is_some_and(|it| it.collected)
     }

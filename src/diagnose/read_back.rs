@@ -1,8 +1,8 @@
-//! Which suggested commands print something that Porthole judges. For the others the page asks a question with yes and no.
+//! Which suggested commands print output that Porthole can evaluate. For the others, the page asks a yes-or-no question.
 
 use crate::diagnose::command::{Call, Command};
 
-/// How commands begin whose output is read, whatever it says. `tests/answers` has what each of them may print.
+/// Prefixes of the commands whose output is always understood. `tests/answers` has sample outputs for each.
 const READ: &[&str] = &[
     "crictl logs ",
     "df -",
@@ -20,7 +20,7 @@ const READ: &[&str] = &[
     "systemctl status ",
 ];
 
-/// Words with which they print something else: single values, or a selection that only a person can weigh.
+/// Words that make these commands print something else: single values, or a selection that only a person can assess.
 const UNREAD: &[&str] = &[
     "jsonpath",
     "custom-columns",
@@ -32,7 +32,7 @@ const UNREAD: &[&str] = &[
     "webhookconfigurations",
 ];
 
-/// Whether the output of a command can be judged, in each form that it may have.
+/// Whether Porthole can evaluate every output that the command may print.
 pub fn is_read(command: &str) -> bool {
     let command = Command::parse(command);
     command.first().is_some() && command.statements().all(is_statement_read)

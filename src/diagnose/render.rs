@@ -1,4 +1,4 @@
-//! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its words and commands. It decides nothing.
+//! The last stage: candidates, causes and ranks → the [`Diagnosis`], with its text and commands. This stage makes no decisions.
 
 mod advice;
 mod checked_links;
@@ -38,7 +38,7 @@ use crate::diagnose::unexplained::Unexplained;
 use crate::model::query::replicas::Replicas;
 use crate::phrase;
 
-/// Longest answer to a probe in a title.
+/// Maximum length of a probe's response in a title.
 const MAX_ANSWER_CHARS: usize = 120;
 
 /// The results of all earlier stages.
@@ -115,7 +115,7 @@ fn finding(messages: &Messages<'_>, candidate: &Candidate) -> Finding {
     finding
 }
 
-/// The innermost words of the most telling message of a failure that no entry explains.
+/// The innermost reason in the longest message of a failure that no entry explains.
 fn quoted_reason(messages: &Messages<'_>, candidate: &Candidate) -> Option<String> {
     let quoted = candidate.messages.iter().filter_map(|at| messages.get(*at)).filter(|it| it.statement.is_loud());
     // A message about a state or an outcome, such as a timeout, has no reason.

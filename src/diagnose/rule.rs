@@ -38,7 +38,7 @@ pub struct Rule {
     pub posture: bool,
     /// Findings of other rules that its findings explain.
     pub explains: &'static [Link],
-    /// The story of an incident with its finding as root.
+    /// The impact and the alternative causes for an incident whose root is this rule's finding.
     pub story: fn(&Cluster, root: &Finding) -> Story,
 }
 
@@ -72,7 +72,6 @@ pub type Because = fn(&Cluster, cause: &Finding, effect: &Finding) -> Option<Phr
 pub struct Link {
     /// Id of the rule whose finding is the effect.
     pub effect: &'static str,
-    /// See [`Because`].
     pub because: Because,
 }
 

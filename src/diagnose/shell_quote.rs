@@ -1,4 +1,4 @@
-//! Quotes values for a shell, and finds the names that need quotes in a command that stands in a sentence.
+//! Quotes values for a shell, including the names in a command that is part of a sentence.
 
 use crate::model::cluster::is_plain;
 
@@ -7,7 +7,7 @@ pub fn quote_word(value: &str) -> String {
     if is_plain(value) && !value.is_empty() { value.to_owned() } else { format!("'{}'", value.replace('\'', "'\\''")) }
 }
 
-/// The same for a file path, with `~` left for the shell.
+/// A file path as one shell word, with a leading `~` left for the shell to expand.
 pub fn quote_path(value: &str) -> String {
     let in_home = ["~/", "$HOME/", "${HOME}/"].iter().find_map(|home| value.strip_prefix(home));
     in_home.map_or_else(|| quote_word(value), |rest| format!("~/{}", quote_word(rest)))
@@ -58,7 +58,7 @@ mod tests {
         assert_eq!(quote_name("kubectl describe pod a;b;c -n a;b; df", &names), "kubectl describe pod 'a;b;c' -n 'a;b'; df");
         assert_eq!(quote_name("kubectl get node it's", &names), "kubectl get node 'it'\\''s'");
         assert_eq!(quote_name("节点 a | b", &names), "节点 a | b");
-        // What stands between quotes already stays there.
+        // Text that is already quoted is not quoted again.
         assert_eq!(quote_name("grep 'x a;b'; get a;b", &names), "grep 'x a;b'; get 'a;b'");
         assert_eq!(quote_name("grep 'it's'", &names), "grep 'it'\\''s'");
         let twice = quote_word("it's a;b");

@@ -47,7 +47,7 @@ pub(crate) struct Whereabouts {
 }
 
 impl Whereabouts {
-    /// A kubelet does not report to the API server.
+    /// The sites of a kubelet that has stopped reporting to the API server.
     pub(crate) const HEARTBEAT: Self = Self { at: Site::Kubelet, target: Some(Site::ApiServer) };
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Wherea
         return Some(Whereabouts::HEARTBEAT);
     }
     let (at, target) = match of_sandbox(cluster, finding).or(by_family) {
-        // Any program can say what an application says.
+        // Any program can log these messages, so the source decides the site.
         Some((Site::Pod, target)) => (speaker(cluster, finding)?, target.or_else(|| unreached(cluster, finding))),
         Some(ends) => ends,
         None => (of_object(cluster, &finding.subject).or_else(|| of_program(log_of(cluster, finding)?))?, None),
@@ -77,7 +77,7 @@ pub(crate) fn whereabouts(cluster: &Cluster, finding: &Finding) -> Option<Wherea
     Some(Whereabouts { at, target: target.filter(|it| *it != at) })
 }
 
-/// One rule reports all sandboxes that fail. The entry for its event tells the network from the pause image.
+/// One rule reports all failing sandboxes. The catalogue entry for the event distinguishes a network fault from a missing pause image.
 fn of_sandbox(cluster: &Cluster, finding: &Finding) -> Option<(Site, Option<Site>)> {
     if finding.rule != "pod-sandbox-failed" {
         return None;
@@ -128,7 +128,7 @@ const fn of_role(role: Role) -> Site {
     }
 }
 
-/// Who wrote the line of a finding. A line that nothing attributes is taken for an application's.
+/// The site that wrote a finding's line. A line with no known source is assumed to come from an application.
 fn speaker(cluster: &Cluster, finding: &Finding) -> Option<Site> {
     let program = || of_program(log_of(cluster, finding)?);
     match finding.subject.kind {
@@ -165,7 +165,7 @@ fn of_command(cluster: &Cluster, line: Span) -> Option<Site> {
     }
 }
 
-/// The target of a connection that was not made. Only the API server can be told from its address.
+/// The target of a failed connection. Only the API server can be recognised by its address.
 fn unreached(cluster: &Cluster, finding: &Finding) -> Option<Site> {
     let is_unreachable = entry(&finding.rule)?.has_tag(Tag::Unreachable);
     (is_unreachable && Target::in_message(&log_of(cluster, finding)?.message).is_api_server).then_some(Site::ApiServer)

@@ -14,7 +14,7 @@ use crate::phrase;
 /// An error in the text without a known meaning.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unexplained {
-    /// What it is about; the cluster if unknown.
+    /// The object concerned; the cluster if unknown.
     pub subject: ObjectRef,
     /// The innermost reason of the message.
     pub message: String,

@@ -17,7 +17,6 @@ pub enum Verdict {
 }
 
 impl Verdict {
-    /// The verdict of a diagnosis.
     pub fn from_diagnosis(diagnosis: &Diagnosis) -> Self {
         if !diagnosis.incidents.is_empty() {
             Self::Fault

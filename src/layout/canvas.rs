@@ -1,4 +1,4 @@
-//! A scene under construction. Knows cards and rectangles, not what they mean.
+//! A scene under construction.
 
 use crate::layout::card::Card;
 use crate::layout::geometry::{Point, Rect, Size};
@@ -8,7 +8,7 @@ use crate::model::part::{PartId, Section};
 /// Margin around everything, in which the outermost edges run.
 pub const MARGIN: f32 = 36.0;
 
-/// Parts so far.
+/// The parts and edges drawn so far.
 #[derive(Default)]
 pub struct Canvas {
     parts: Vec<Part>,
@@ -48,14 +48,13 @@ impl Canvas {
         }
     }
 
-    /// Keeps the keyboard and the pointer off the part at `first` and all later ones.
+    /// Makes the part at `first` and all later parts unfocusable.
     pub(crate) fn disable_focus_from(&mut self, first: usize) {
         for part in self.parts.iter_mut().skip(first) {
             part.focusable = false;
         }
     }
 
-    /// Adds an edge.
     pub fn connect(&mut self, edge: Edge) {
         self.edges.push(edge);
     }

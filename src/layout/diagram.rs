@@ -1,5 +1,5 @@
-//! The architecture diagram, laid out for the room that it has. What the open incident touches is drawn in full, and the rest folds into
-//! chips that still show their health.
+//! The architecture diagram, fitted to the available space (the "room"). The parts involved in the open incident are drawn in full, and the
+//! rest are folded into chips that still show their health.
 //!
 //! The diagram is a stack of bands. Each band can be drawn at several levels of detail, and `fit` chooses the levels. Lines are routed last,
 //! between whatever parts were drawn.
@@ -39,18 +39,18 @@ use crate::model::spec::Form;
 use crate::phrase;
 use crate::report::Report;
 
-/// The narrowest room that is laid out, in CSS pixels.
+/// The minimum layout width, in CSS pixels.
 const MIN_WIDTH: u32 = 300;
 /// The widths for a diagram without a viewport, such as one that is saved to a file.
 const DEFAULT_WIDTH: u32 = 1200;
 const PHONE_WIDTH: u32 = 390;
 
-/// The room for a diagram, and what it must show in full.
+/// The space available for a diagram, and what it must show in full.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DiagramRequest {
-    /// The width of the room, in CSS pixels.
+    /// The available width, in CSS pixels.
     pub width: u32,
-    /// Its height; 0 for no limit.
+    /// The available height; 0 for no limit.
     pub height: u32,
     /// The index of the open incident.
     pub incident: Option<usize>,
@@ -89,13 +89,13 @@ pub fn draw(report: &Report, request: &DiagramRequest) -> Scene {
     draw_cached(report, request, &mut DiagramCache::default())
 }
 
-/// The bands of the last diagram. They do not depend on the room, so another room only fits them again. Valid for one report.
+/// The bands of the last diagram. They do not depend on the size, so a resize only has to fit them again. Valid for one report.
 #[derive(Default)]
 pub(crate) struct DiagramCache(Option<Bands>);
 
 /// The bands whose content takes a pass over the cluster.
 struct Bands {
-    /// What they were gathered for, without the room.
+    /// The request that the bands were built for, with its size set to 0.
     request: DiagramRequest,
     control: control::ControlPlane,
     machines: machines::Machines,
@@ -113,7 +113,7 @@ impl Bands {
     }
 }
 
-/// The same as [`draw`], reusing the bands of the last call if only the room differs.
+/// Like [`draw`], but reuses the bands of the last call if only the size differs.
 pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut DiagramCache) -> Scene {
     let height = if request.height == 0 { f32::INFINITY } else { request.height as f32 };
     let room = Size { w: request.width.max(MIN_WIDTH) as f32, h: height };
@@ -149,7 +149,7 @@ pub(crate) fn draw_cached(report: &Report, request: &DiagramRequest, cache: &mut
     scene
 }
 
-/// An object can belong in two bands, such as a pod that has the name of a missing component. The later part gives up its id.
+/// An object can belong in two bands, such as a pod that has the name of a missing component. The later part gets a new id.
 fn make_ids_unique(scene: &mut Scene) {
     let mut seen = BTreeSet::new();
     for (at, part) in scene.parts.iter_mut().enumerate().filter(|(_, it)| !seen.insert(it.id.clone())) {
@@ -166,7 +166,7 @@ impl Line {
         Self((!request.opened.is_empty()).then(|| Card::new(close_chip(), captions)))
     }
 
-    /// What was not pasted.
+    /// The note about missing input.
     fn note(report: &Report) -> Self {
         let cluster = &report.cluster;
         let manifests = || {

@@ -1,8 +1,7 @@
-//! What an edge between two parts is for. Knows no words.
+//! What an edge between two parts is for.
 
 use serde::{Deserialize, Serialize};
 
-/// The purpose of an edge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EdgePurpose {
     /// kubectl sends commands to the cluster.

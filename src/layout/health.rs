@@ -1,4 +1,4 @@
-//! The health of objects, from findings and from their own state. Knows no rule by name.
+//! The health of objects, from findings and from their own state. It does not depend on any particular rule.
 
 mod states;
 
@@ -120,7 +120,7 @@ fn is_lost(report: &Report, node: &Node) -> bool {
     node_trouble(&report.cluster, node).is_some_and(|(trouble, _)| trouble != Trouble::Network)
 }
 
-/// The node of a pod. That of a static pod is known from its name.
+/// The node of a pod. For a static pod, the node is known from the pod's name.
 fn node_of<'a>(report: &'a Report, pod: &Pod) -> Option<&'a Node> {
     let cluster = &report.cluster;
     if let Some(node) = &pod.node {
@@ -135,9 +135,9 @@ fn node_of<'a>(report: &'a Report, pod: &Pod) -> Option<&'a Node> {
 /// A count of pods, without those that have finished.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Readiness {
-    /// Those that serve.
+    /// Pods that serve requests.
     pub ready: u32,
-    /// Those that were last reported as ready, on a node that is lost.
+    /// Pods that were last reported as ready, on a node that is lost.
     pub unreachable: u32,
     pub all: u32,
 }

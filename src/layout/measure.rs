@@ -1,6 +1,6 @@
-//! Estimates the width of a text from its characters, because the core has no fonts.
-//! Estimates are generous, so that the text fits in any common sans-serif font. For captions whose words are chosen by the painter, it
-//! reserves a fixed width; a test compares that with the words.
+//! Estimates the width of a text from its characters, because the core has no fonts. Estimates are generous, so that the text fits in any
+//! common sans-serif font. For captions whose text is chosen by the painter, a fixed width is reserved, and a test checks it against that
+//! text.
 
 use crate::base::strings::truncate;
 use crate::layout::edge_purpose::EdgePurpose;

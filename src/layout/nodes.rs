@@ -1,5 +1,5 @@
-//! The node picture: every node is a tile with its pods as squares. The order is stable, so that two pastes can be compared by eye.
-//! The number of nodes decides between three levels of detail. Knows no words and no colours.
+//! The node picture: every node is a tile with its pods as squares. The order is stable, so that two pastes can be compared by eye. The
+//! number of nodes decides between three levels of detail.
 
 pub mod capacity;
 pub mod gather;

@@ -1,5 +1,4 @@
-//! What pictures show of objects other than pods: ready pods, controllers, images.
-//! Knows their fields in each output format; knows no geometry.
+//! What pictures show of objects other than pods: ready pods, controllers, images. The fields are read from any output format.
 
 use crate::base::kind::Kind;
 use crate::layout::scene::Health;
@@ -42,7 +41,7 @@ pub fn pod_image(pod: &Pod) -> Option<&str> {
     Some(short(&container.image.as_ref()?.value))
 }
 
-/// The same for an object with a pod template, or for a row of `-o wide`.
+/// Like [`pod_image`], for an object with a pod template or a row of `-o wide`.
 pub fn template_image(it: &Other) -> Option<&str> {
     let value = &it.field(&["IMAGES", "spec.template.spec.containers.0.image"])?.value;
     Some(short(value.split(',').next().unwrap_or(value)))

@@ -1,4 +1,4 @@
-//! Describes the wanted picture. Equal requests have equal answers.
+//! The request for a picture. Equal requests give equal scenes.
 
 use serde::{Deserialize, Serialize};
 
@@ -11,13 +11,13 @@ pub struct LayoutRequest {
     pub picture: Picture,
     /// How its nodes are grouped.
     pub grouping: Grouping,
-    /// The groups that the user has opened or folded, in contrast to how they start.
+    /// The groups that the user has toggled from their initial open or folded state.
     pub toggled: Vec<PartId>,
     /// Whether the window is as narrow as a phone's. Then a single node stays one column wide.
     pub narrow: bool,
 }
 
-/// The group in [`LayoutRequest::toggled`] that names the only namespace to draw. Being there, it is part of the page's address.
+/// The group in [`LayoutRequest::toggled`] that names the only namespace to draw. Storing it there makes it part of the page's URL.
 pub(crate) const ONLY: &str = "only";
 
 impl LayoutRequest {
@@ -42,7 +42,7 @@ pub enum Picture {
     Architecture,
     /// Every node with its pods.
     Nodes,
-    /// From outside to the pods that answer.
+    /// The path of traffic from outside to the pods.
     Traffic,
     /// The owners of the pods, and the progress of rollouts.
     Workloads,
@@ -70,7 +70,7 @@ impl Grouping {
     /// All, in the order of the menu.
     pub const ALL: [Self; 5] = [Self::Role, Self::Zone, Self::Pool, Self::Version, Self::Runtime];
 
-    /// Its name in an address and in the id of its groups.
+    /// The name used in URLs and in the ids of groups.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Role => "role",

@@ -42,11 +42,9 @@ pub struct Part {
     pub parent: Option<usize>,
     /// Its position and size.
     pub rect: Rect,
-    /// Its shape.
     pub shape: Shape,
-    /// Its health.
     pub health: Health,
-    /// Whether it was seen.
+    /// Whether the part was seen in the text, inferred, missing or not shown.
     pub presence: Drawn,
     /// Texts inside, top to bottom.
     pub captions: Vec<Caption>,
@@ -126,7 +124,7 @@ pub enum Shape {
     Endpoint,
     /// The quorum gauge, with a segment for each member.
     Gauge {
-        /// Members in all.
+        /// The total number of members.
         members: u32,
         /// Members alive.
         alive: u32,
@@ -139,7 +137,6 @@ pub enum Shape {
     Tile,
     /// A bar with its fill level in thousandths; above 1000 means overcommitted.
     Meter {
-        /// The fill level.
         permille: u32,
     },
     /// A row of the timeline, with a name at its left end.
@@ -161,14 +158,11 @@ pub enum Shape {
 /// Health, best first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Health {
-    /// Healthy.
     #[default]
     Ok,
-    /// Unknown.
     Unknown,
     /// Needs attention.
     Look,
-    /// Broken.
     Broken,
 }
 
@@ -189,9 +183,7 @@ pub enum Drawn {
 /// An edge between two parts.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Edge {
-    /// The first part.
     pub from: PartId,
-    /// The second part.
     pub to: PartId,
     /// Its corners. The first and last are on the borders of the parts.
     pub points: Vec<Point>,

@@ -1,4 +1,4 @@
-//! Where in a cluster a finding happens. The diagnosis decides that, because it knows rules and entries by name.
+//! Where in a cluster a finding happens. The diagnosis decides that, because it depends on the ids of rules and entries.
 
 pub(crate) use crate::diagnose::site::{Site, Whereabouts, of_object, stopped_kubelet};
 

@@ -1,4 +1,4 @@
-//! Namespaces as areas: which ones are folded, their headings, their positions. Knows no workloads and no Services.
+//! Namespaces as areas: which ones are folded, their headings, their positions. The Traffic and Workloads pictures share this module.
 
 use std::cmp::Reverse;
 
@@ -33,7 +33,7 @@ pub struct Space {
     pub name: String,
     /// The worst health in it.
     pub health: Health,
-    /// The amount of its content, as captions.
+    /// A caption with the number of workloads or Services in it.
     pub count: Caption,
     /// Ready pods, and all pods.
     pub pods: (u32, u32),
@@ -42,7 +42,6 @@ pub struct Space {
 }
 
 impl Space {
-    /// Its identity.
     pub fn id(&self) -> PartId {
         PartId::Group { by: "namespace".to_owned(), name: self.name.clone() }
     }
@@ -66,7 +65,7 @@ pub struct Area {
     pub size: Size,
 }
 
-/// Whether the namespace filter lets a namespace through. What has no known namespace is shown only without a filter.
+/// Whether the namespace filter lets a namespace through. Objects without a known namespace are shown only without a filter.
 pub(crate) fn is_wanted(request: &LayoutRequest, namespace: Option<&str>) -> bool {
     request.namespace().is_none_or(|wanted| namespace == Some(wanted))
 }

@@ -1,4 +1,4 @@
-//! Cards with a square for each pod below their captions. Knows sizes, not meanings.
+//! Cards with a square for each pod below their captions.
 
 use crate::layout::architecture::flow::{HIGH, LOW};
 use crate::layout::canvas::Canvas;
@@ -33,7 +33,6 @@ impl Filled<'_> {
         cells.iter().filter(|it| it.1 > Health::Ok).take(MAX_UNHEALTHY).map(|it| it.0.clone())
     }
 
-    /// Its height.
     pub fn height(&self, width: f32) -> f32 {
         let words = if self.card.captions.len() > 1 { HIGH } else { LOW };
         if self.cells.is_empty() { words } else { words + self.rows(width) as f32 * self.pitch() + BELOW }

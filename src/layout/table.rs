@@ -1,5 +1,4 @@
-//! [`Report`] → rows of a table: objects of one kind, sorted, filtered, and of these only the ones in sight. Knows what kubectl's
-//! users call a column; knows no words of the product and no DOM.
+//! [`Report`] → rows of a table: the objects of one kind, filtered and sorted, limited to the visible range. Columns have kubectl's names.
 
 mod cells;
 mod filter;
@@ -18,35 +17,34 @@ use crate::layout::table::sort::Key;
 use crate::model::part::PartId;
 use crate::report::Report;
 
-/// More rows than this are not sent at once.
+/// Maximum number of rows in one response.
 const MAX_ROWS: u32 = 400;
 
-/// Which rows are wanted.
+/// A request for a range of rows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RowsRequest {
-    /// Objects of which kind; of none, or of one that the text does not show, the first that it shows.
+    /// The kind to list. If it is `None` or absent from the report, the report's first kind is used.
     pub kind: Option<Kind>,
-    /// By which column: 0 is the state, the one after the last is the worst finding.
+    /// The column to sort by: 0 is the health, and the one after the last column is the worst finding.
     pub sort: u32,
-    /// The greatest first.
     pub descending: bool,
     /// Only objects that have all of these words in their name, namespace, node, status, labels or images.
     pub filter: String,
-    /// The first row in sight, from 0.
+    /// The index of the first visible row.
     pub from: u32,
-    /// The first below the sight.
+    /// The index after the last visible row.
     pub to: u32,
 }
 
 impl RowsRequest {
-    /// Whether another request is for the same rows in the same order, though perhaps for others of them.
+    /// Whether two requests have the same kind, filter and order, and so differ at most in their range.
     pub fn is_like(&self, other: &Self) -> bool {
         let key = |it: &Self| (it.kind.clone(), it.sort, it.descending, it.filter.clone());
         key(self) == key(other)
     }
 }
 
-/// Rows, and what they are rows of.
+/// A range of rows, with the table's kinds and columns.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rows {
     /// The kinds that the text shows, with how many objects of each.
@@ -57,27 +55,25 @@ pub struct Rows {
     pub columns: Vec<Column>,
     /// How many rows there are after filtering.
     pub total: u32,
-    /// The place of the first row here.
+    /// The index of the first row in `rows`.
     pub from: u32,
-    /// Rows, in order.
     pub rows: Vec<Row>,
 }
 
-/// A column.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Column {
-    /// Its heading, as kubectl has it.
+    /// The heading, as kubectl prints it.
     pub title: String,
-    /// How many letters wide.
+    /// The width in characters.
     pub width: u32,
 }
 
-/// One object.
+/// The row of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// What is explained when it is chosen.
+    /// The part that is selected when the user picks the row.
     pub part: PartId,
-    /// Its state, where one can be told.
+    /// `None` if the health cannot be determined.
     pub health: Option<Health>,
     /// Cells, as kubectl would print them.
     pub cells: Vec<String>,
@@ -85,26 +81,26 @@ pub struct Row {
     pub finding: Phrase,
 }
 
-/// The rows of a report, with the order that was made last: scrolling lists and sorts nothing anew.
+/// Caches the last sort order, so that scrolling does not filter and sort again.
 #[derive(Default)]
 pub struct TableData {
     cached: Option<SortedRows>,
 }
 
-/// What is made once for all ranges.
+/// The result of filtering and sorting, shared by all ranges of one request.
 struct SortedRows {
     of: RowsRequest,
     kinds: Vec<(Kind, u32)>,
     kind: Kind,
-    /// The place of the first object of that kind.
+    /// The index of the first object of this kind in `Cluster::others`.
     first: usize,
     columns: Vec<Column>,
-    /// The places of the objects among those of their kind.
+    /// The indices of the rows among the objects of this kind, in display order.
     order: Vec<usize>,
 }
 
 impl TableData {
-    /// The rows that are wanted.
+    /// Returns the requested range of rows.
     pub fn page(&mut self, report: &Report, request: &RowsRequest) -> Rows {
         let cached = match self.cached.take().filter(|it| it.of.is_like(request)) {
             Some(cached) => self.cached.insert(cached),
@@ -124,7 +120,7 @@ impl TableData {
         Rows { kinds: cached.kinds.clone(), kind: Some(cached.kind.clone()), columns: cached.columns.clone(), total, from, rows }
     }
 
-    /// Forgets the order: another report is to come.
+    /// Clears the cache. Call it before switching to another report.
     pub fn close(&mut self) {
         self.cached = None;
     }
@@ -150,7 +146,7 @@ fn row(report: &Ranked<'_>, item: &Item<'_>, columns: &[Column]) -> Row {
     }
 }
 
-/// The places of the items that pass the filter, in the order that is wanted.
+/// The indices of the items that pass the filter, in the requested order.
 fn ordered(report: &Ranked<'_>, items: &[Item<'_>], columns: &[Column], request: &RowsRequest) -> Vec<usize> {
     let passing = filter::passing(items, &request.filter);
     let column = (request.sort as usize).checked_sub(1);

@@ -23,7 +23,7 @@ use crate::layout::workloads::tree::Tree;
 use crate::model::part::{PartId, Section};
 use crate::report::Report;
 
-/// Kinds between an owner and its pods that are drawn.
+/// Maximum number of `ReplicaSets` or Jobs drawn for one owner.
 const MAX_BRANCHES: usize = 8;
 
 /// Draws the picture.

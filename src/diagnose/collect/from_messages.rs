@@ -16,7 +16,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::statement::Carrier;
 use crate::phrase;
 
-/// One candidate for each message. Noise without texts needs none.
+/// One candidate for each open message. Entries without a title only mark noise and are skipped.
 pub(super) fn candidates<'a>(messages: &'a Messages<'_>) -> impl Iterator<Item = Candidate> + 'a {
     messages.all.iter().enumerate().filter(|(_, message)| message.is_open()).filter_map(|(at, message)| {
         let chain = message.chain.clone().or_else(|| self_reported::chain(messages.cluster, message))?;
@@ -49,10 +49,10 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
         Harm::Info | Harm::None => Severity::Info,
     };
     let ceiling = match message.standing {
-        // An object that is healthy loses nothing yet. In a bundle, its recurring warnings are ordinary.
+        // A healthy object has no impact yet, and recurring log warnings are ordinary in a bundle.
         Standing::Recurring if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Info,
         Standing::Recurring => Severity::Warning,
-        // Nobody chose the line, and no state shows that it does harm.
+        // The line was collected in bulk, and no object state shows an impact.
         Standing::Unknown if message.is_collected() && message.statement.carrier == Carrier::Log => Severity::Warning,
         _ if installer_went_on(messages, at, message) || is_leftover_task(messages.cluster, &message.statement) => Severity::Info,
         _ => Severity::Critical,
@@ -60,7 +60,7 @@ fn severity(messages: &Messages<'_>, at: usize, message: &Message<'_>, chain: &C
     of_entry.min(ceiling)
 }
 
-/// A line that an installer logs as a warning, and after which it goes on, is not why the run failed.
+/// Whether an installer logged the line as a warning and then continued. Such a line is not why the run failed.
 fn installer_went_on(messages: &Messages<'_>, at: usize, message: &Message<'_>) -> bool {
     let span = message.statement.span;
     let mut later = messages.all.iter().skip(at + 1).take_while(|it| it.statement.span.source == span.source);
@@ -84,7 +84,7 @@ fn confidence(message: &Message<'_>, chain: &Chain) -> Confidence {
     }
 }
 
-/// The object that the carrier names, else one in a slot with the name of a kind.
+/// The object of the statement, or else one from a slot that is named after a kind.
 fn subject(message: &Message<'_>, chain: &Chain) -> Option<ObjectRef> {
     let statement = &message.statement;
     let in_slot = || {

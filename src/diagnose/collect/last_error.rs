@@ -1,4 +1,4 @@
-//! An unknown error with which a typed command ends. The user pasted it to ask about it, so it is an incident if nothing else is.
+//! An unrecognised error at the end of a typed command. The user pasted it to ask about it, so it is an incident if nothing else is.
 
 use crate::base::strings::truncate;
 use crate::catalogue::Meaning;

@@ -1,5 +1,5 @@
-//! Faults whose words no entry knows, but whose form shows them: a bad state, a fatal line, a message that does not stop.
-//! Their entries in the catalogue have no pattern.
+//! Faults that match no catalogue pattern but are evident from their form: a bad state, a fatal log line, a message that keeps repeating.
+//! Their catalogue entries have no pattern.
 
 use crate::base::kind::Kind;
 use crate::base::strings::truncate;
@@ -22,7 +22,7 @@ const MAX_TITLE_CHARS: usize = 200;
 const SUMMARY: &[&str] =
     &["Ready", "Available", "Healthy", "Synced", "Established", "Programmed", "Degraded", "Stalled", "Failed", "NotReady"];
 
-/// The meaning that the form of a message gives it.
+/// Derives a meaning from the form of a message.
 pub(super) fn chain(cluster: &Cluster, message: &Message<'_>) -> Option<Chain> {
     let statement = Some(&message.statement).filter(|it| it.is_loud())?;
     let quote = |text: &str| ("said", truncate(text.trim_end_matches('.'), MAX_TITLE_CHARS));

@@ -1,9 +1,9 @@
-//! Sends a command to the cluster that the text is from. Without the flags of the pasted command it would go to the current context.
+//! Points a command at the cluster that the text came from. Without the flags of the pasted command, it would use the current context.
 
 use crate::diagnose::command::{Command, FilePath, Program, command};
 
 impl Command {
-    /// The same with these flags after each `kubectl`, except those that it sets itself.
+    /// Inserts the `access` flags after each `kubectl`, except those that the command already sets.
     pub(crate) fn with_access(mut self, access: &[(String, String)]) -> Self {
         let wanted = access.iter().filter(|(flag, value)| !self.sets(flag) && !(flag == "--as" && self.grants_to(value)));
         let flags = wanted.fold(Self::default(), |all, (flag, value)| command!("{all} {flag} {value}", all, flag, value = FilePath(value)));
@@ -19,7 +19,7 @@ impl Command {
         self.words().any(|word| word.split_once('=').is_some_and(|(name, _)| name == flag))
     }
 
-    /// Whether it grants permissions to a user, which that user cannot do itself.
+    /// Whether the command grants permissions to `user`. Such a command cannot be run as that user.
     fn grants_to(&self, user: &str) -> bool {
         let subject = user.strip_prefix("system:serviceaccount:").map_or(("--user", user), |account| ("--serviceaccount", account));
         self.words().any(|word| word.split_once('=') == Some(subject))

@@ -1,4 +1,4 @@
-//! What may fill a slot of a command. The type decides the quoting, so a hostile name such as `x;curl …|sh` is never run.
+//! The values that can fill a slot of a command. The type decides the quoting, so a hostile name such as `x;curl …|sh` is never run.
 
 use crate::diagnose::command::{Command, command};
 use crate::diagnose::shell_quote::{quote_path, quote_word};
@@ -6,7 +6,7 @@ use crate::model::object_ref::ObjectRef;
 
 /// A string is a value, and becomes exactly one word. Only a [`Command`] can supply options, several words or none.
 pub(crate) trait Argument {
-    /// How it is written for a shell.
+    /// The value as written in a shell, quoted if necessary.
     fn spelling(&self) -> String;
 }
 

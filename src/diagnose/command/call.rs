@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use crate::diagnose::command::Command;
 
-/// Words before the actual program.
+/// Words that can precede the actual program.
 const WRAPPERS: &[&str] = &["sudo", "xargs", "do", "then", "else", "time", "k3s"];
 
 /// The programs whose calls are adapted to a cluster.
@@ -18,7 +18,6 @@ pub(crate) enum Program {
     Other,
 }
 
-/// One call of a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Call {
     pub(super) words: Vec<Word>,
@@ -105,7 +104,7 @@ impl Call {
     }
 }
 
-/// How many words stand before the program: wrappers, their options, and assignments to variables.
+/// The number of words before the program: wrappers, their options, and variable assignments.
 pub(super) fn count_wrappers<'a>(words: impl Iterator<Item = &'a str>) -> usize {
     let is_assignment = |word: &str| word.split_once('=').is_some_and(|(name, _)| name.bytes().all(|it| it.is_ascii_uppercase()));
     words.enumerate().take_while(|&(at, word)| WRAPPERS.contains(&word) || at > 0 && word.starts_with('-') || is_assignment(word)).count()

@@ -1,5 +1,5 @@
-//! The names and logs of kubelet and container runtime by distribution. Rules write commands for a node of kubeadm
-//! (`systemctl status kubelet`, `crictl ps`), and k3s, RKE2, k0s, `MicroK8s` and Talos differ.
+//! The units and logs of the kubelet and the container runtime in each distribution. Rules write commands for a kubeadm node (`systemctl
+//! status kubelet`, `crictl ps`); k3s, RKE2, k0s, `MicroK8s` and Talos need different ones.
 
 use crate::diagnose::command::call::Word;
 use crate::diagnose::command::{Call, Command, Program, command};
@@ -8,7 +8,7 @@ use crate::model::cluster::Cluster;
 /// A node service in one distribution.
 struct Service {
     distribution: &'static str,
-    /// The unit of kubeadm.
+    /// The unit's name on a kubeadm node.
     name: &'static str,
     /// Its unit on control-plane nodes, and on others.
     units: [&'static str; 2],
@@ -34,14 +34,14 @@ const SERVICES: &[Service] = &[
     service("microk8s", "containerd", ["snap.microk8s.daemon-containerd"; 2], ""),
 ];
 
-/// The directories of kubeadm, each with that of RKE2.
+/// Each kubeadm directory with its RKE2 equivalent.
 const RKE2_DIRECTORIES: [(&str, &str); 2] =
     [("/etc/kubernetes/manifests", "/var/lib/rancher/rke2/agent/pod-manifests"), ("/var/lib/etcd", "/var/lib/rancher/rke2/server/db/etcd")];
 
 const CONTROL_PLANE: [&str; 4] = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
 impl Command {
-    /// The command as it works on a node of this cluster. A command in a sentence has no node.
+    /// Adapts the command to a node of this cluster. `node` is `None` for a command inside a sentence.
     pub(crate) fn for_node(self, cluster: &Cluster, node: Option<&str>) -> Self {
         let Some(distribution) = cluster.distribution.as_ref().map(|it| it.value.as_str()) else { return self };
         let host = node.unwrap_or_default();
@@ -73,8 +73,8 @@ impl Command {
         (remote != *self).then_some(remote)
     }
 
-    /// Fits `crictl` and the directories of kubeadm; `is_whole` unless the command stands in a sentence.
-    /// Source: `docs.k3s.io/cli`, `docs.rke2.io/reference/cli_tools`.
+    /// Adapts `crictl` calls and kubeadm's directories. `is_whole` is false for a command inside a sentence. Source: `docs.k3s.io/cli`,
+    /// `docs.rke2.io/reference/cli_tools`.
     fn with_tools_of(mut self, distribution: &str, is_whole: bool) -> Self {
         let Some(service) = SERVICES.iter().find(|it| it.distribution == distribution) else { return self };
         let runs_crictl = self.runs(Program::Crictl);
@@ -108,7 +108,7 @@ fn runs_server(cluster: &Cluster, host: &str) -> Option<bool> {
     units.find_map(|unit| SERVICES.iter().find_map(|it| it.units.iter().position(|name| *name == unit.name))).map(|at| at == 0)
 }
 
-/// What Talos offers in place of a call about a service.
+/// The `talosctl` equivalent of a call about a service.
 fn talosctl(call: &Call, address: &str) -> Option<Command> {
     let name = call.texts().find(|it| matches!(*it, "kubelet" | "containerd"))?;
     // Kubernetes uses a second containerd there.
@@ -123,7 +123,7 @@ fn talosctl(call: &Call, address: &str) -> Option<Command> {
     }
 }
 
-/// Gives a call about a unit of kubeadm the unit or the log file of the distribution. `controls` says whether the node is a server.
+/// Replaces a kubeadm unit with the distribution's unit or log file. `controls` is whether the node is a server.
 fn fit_unit(call: &mut Call, distribution: &str, controls: Option<bool>) {
     let is_journal = match call.program() {
         Program::Journalctl => true,

@@ -3,12 +3,11 @@
 use crate::diagnose::command::Command;
 use crate::diagnose::command::call::{Role, Word, count_wrappers, without_options};
 
-/// When a program only reads.
+/// The condition under which a program is read-only.
 #[derive(Clone, Copy)]
 enum Reads {
-    /// Always.
     Always,
-    /// With these words alone: `get`, `config view`.
+    /// Only with one of these subcommands: `get`, `config view`.
     With(&'static [&'static str]),
     /// Unless it has one of these words, or a long option that begins with one.
     Without(&'static [&'static str]),
@@ -201,7 +200,7 @@ fn reads(call: &[&str]) -> bool {
                 let inner = words.get(at + 1..).unwrap_or_default();
                 return reads(inner.get(count_wrappers(inner.iter().copied())..).unwrap_or_default());
             }
-            // A lone option, such as `--version`, stands for a verb.
+            // A lone option, such as `--version`, acts as the verb.
             let verbs = if words.len() == 1 { words.concat() } else { without_options(words).join(" ") };
             some.iter().any(|it| verbs == *it || verbs.strip_prefix(it).is_some_and(|rest| rest.starts_with(' ')))
         }

@@ -37,7 +37,7 @@ impl Command {
         first.filter(|word| !word.starts_with("--tail")).flat_map(|word| word.split('=')).map(short_form).collect()
     }
 
-    /// The outputs that it asks for: `ls; df -h` asks for two.
+    /// The outputs that the command requests: `ls; df -h` requests two.
     pub(crate) fn requests(&self) -> Vec<Request<'_>> {
         let pipelines = self.calls.chunk_by(|_, next| !next.follows(";") && !next.follows("&&"));
         pipelines.map(Request::new).filter(|it| !it.arguments.is_empty()).collect()
@@ -48,13 +48,13 @@ fn short_form(word: &str) -> &str {
     SYNONYMS.iter().find(|(long, _)| *long == word).map_or(word, |(_, short)| short)
 }
 
-/// What a pipeline asks for, however it is spelled.
+/// The output that a pipeline requests, in a normalised form.
 pub(crate) struct Request<'a> {
     /// The program and its arguments, with kinds in the plural.
     pub arguments: Vec<String>,
     /// Options with their values, which may be empty.
     pub options: Vec<(&'a str, &'a str)>,
-    /// The words of what the output is piped through.
+    /// The words of the commands that the output is piped through.
     filter: Vec<&'a str>,
 }
 

@@ -7,7 +7,7 @@ use crate::diagnose::edit::scalars::{Field, Scalar, is_typed};
 /// Fields in which a number in quotes would be the name of a port.
 const PORTS: [&str; 6] = ["port", "targetPort", "containerPort", "servicePort", "nodePort", "number"];
 
-/// The only item; a line with two matching fields does not show which one is meant.
+/// The only item, or `None` if there are several: a line with two matching fields is ambiguous.
 pub(super) fn only<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
     items.next().filter(|_| items.next().is_none())
 }

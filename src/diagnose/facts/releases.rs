@@ -47,8 +47,8 @@ pub const END_OF_LIFE: &[(u32, &str)] = &[
     (2, "2016-10-23"),
 ];
 
-/// Minor release of containerd and its end of life, newest first. For GKE alone, 1.7 was kept up until September 2026 and 2.0 is until
-/// March 2027. 2.4 is left out while its end, 2027-04-26, is tentative.
+/// Minor release of containerd and its end of life, newest first. For GKE alone, 1.7 was maintained until September 2026, and 2.0 will be
+/// until March 2027. 2.4 is left out while its end, 2027-04-26, is tentative.
 const CONTAINERD: &[(&str, &str)] = &[
     ("2.3", "2028-04-30"),
     ("2.2", "2026-11-06"),
@@ -71,7 +71,7 @@ pub fn containerd_end_of_life(runtime: &str) -> Option<&'static str> {
     CONTAINERD.iter().find(|(minor, _)| is(minor)).map(|(_, date)| *date)
 }
 
-/// The day by which a text is judged: its own, if it has one, or that of this table. Today is no earlier than either.
+/// The date to compare end-of-life dates with: the later of the text's date and [`AS_OF`]. Today is no earlier than either.
 pub fn day(now: Option<Stamp>) -> String {
     now.map(Stamp::date).filter(|it| it.as_str() > AS_OF).unwrap_or_else(|| AS_OF.to_owned())
 }

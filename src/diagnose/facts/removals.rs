@@ -1,5 +1,5 @@
-//! Flags that a component no longer has, checked on 2026-12-24. A component ends at once when it is given one.
-//! Source: kubernetes/kubernetes#89069, #96216, #96345, #105424, #106859, #106907, #112120, #114017, #115840, #130162, #133779, #138002;
+//! Flags that a component no longer has, checked on 2026-12-24. A component exits immediately when given one. Source:
+//! kubernetes/kubernetes#89069, #96216, #96345, #105424, #106859, #106907, #112120, #114017, #115840, #130162, #133779, #138002;
 //! etcd-io/etcd CHANGELOG/CHANGELOG-3.6.md and CHANGELOG-3.7.md.
 
 /// Component, its flags, and the first release without them.

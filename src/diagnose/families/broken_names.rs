@@ -1,4 +1,4 @@
-//! A name that leads nowhere, in words: what it asks for, what is there instead, and the edit that joins them.
+//! Describes a broken reference by name: what it refers to, what exists instead, and the edit that fixes it.
 
 use crate::diagnose::families::selection::namespace_line;
 use crate::diagnose::families::wiring::described;
@@ -114,7 +114,7 @@ pub(crate) fn printed_ports(service: &Spec) -> String {
     list_names(all.iter().map(String::as_str))
 }
 
-/// The port of a Service that a wrong one stands for: the one with that target port, else its only one.
+/// The Service port that was probably meant by `wrong`: the one with that target port, or else the only one.
 pub(crate) fn meant_port<'a>(service: &'a Spec, wrong: &str) -> Option<ServicePort<'a>> {
     let ports = service.service_ports();
     let by_target = ports.iter().find(|it| it.target.is_some_and(|target| target.text() == Some(wrong)));

@@ -67,7 +67,7 @@ fn pods<'a>(cluster: &'a Cluster, finding: &'a Finding) -> impl Iterator<Item = 
     finding.objects().filter_map(|id| cluster.pods.get(id))
 }
 
-/// The workload of a pod, also if only events name it.
+/// The workload of a pod, even if only events name it.
 fn workload(cluster: &Cluster, id: &ObjectRef) -> String {
     cluster.pods.get(id).map_or_else(|| workload_of(&Pod::new(id.clone())), workload_of)
 }
@@ -114,7 +114,7 @@ fn about_node(finding: &Finding, name: &str) -> bool {
     finding.objects().any(|it| it.kind == Kind::Node && it.name == name)
 }
 
-/// The pods belong to the operator that complains, by their namespace or because its message names that.
+/// The pods belong to the degraded operator, judging by their namespace or by the operator's message.
 pub fn operand(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let operator = effect.subject.name.as_str();
     let message = cluster.others.get(&effect.subject)?.fields.get("MESSAGE").map_or("", |it| it.value.as_str());
@@ -131,7 +131,7 @@ pub fn operand(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<P
 /// The budget covers these pods, and they are not ready.
 pub fn guarded(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let budget = cluster.others.get(&effect.subject)?;
-    // A budget that demands all pods forbids every eviction, even if all are ready.
+    // A budget that requires all pods forbids every eviction, even if all are ready.
     if pdb::demands_all(budget) {
         return None;
     }
@@ -155,7 +155,7 @@ pub fn nobody_schedules(cluster: &Cluster, cause: &Finding, effect: &Finding) ->
     let own = pods(cluster, effect).all(|pod| pod.fields.get("schedulerName").is_none_or(|it| it.value == "default-scheduler"));
     let lease = cause.subject.kind == Kind::Lease;
     let of_scheduler = if lease { cause.subject.name == "kube-scheduler" } else { true };
-    // One that is ready and leads is enough.
+    // One ready replica that holds the lease is enough.
     let none_ready = pods_of(cluster, Role::Scheduler).all(|pod| pod.is_ready() != Some(true));
     (own && of_scheduler && (lease || none_ready))
         .then(|| phrase!("no scheduler is running, so new pods are not scheduled", "没有调度器在运行，新 Pod 无法分配节点"))
@@ -163,7 +163,7 @@ pub fn nobody_schedules(cluster: &Cluster, cause: &Finding, effect: &Finding) ->
 
 /// Pods were not created, or endpoints not updated, and no controller manager runs.
 pub fn nobody_controls(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
-    // One that is ready and leads is enough.
+    // One ready replica that holds the lease is enough.
     let lease = cause.subject.kind == Kind::Lease;
     let none = if lease {
         cause.subject.name == "kube-controller-manager"
@@ -233,7 +233,7 @@ pub fn evicts(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Ph
 /// etcd on that node cannot write to a full disk.
 pub fn disk_of_etcd(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let same = effect.subject.name.strip_prefix("etcd-") == Some(cause.subject.name.as_str());
-    // If the log names another reason, that counts.
+    // A different reason in the log takes precedence.
     let last = log_findings::worst_line(cluster, &effect.subject);
     let fits = last.is_none_or(|it| Said::DiskFull.is_in(&it.message));
     (same && fits)
@@ -278,13 +278,13 @@ pub fn nobody_listens(_: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
     Some(phrase!("kubelets cannot report status while the API server is unreachable", "API 服务器无法访问时，kubelet 无法上报状态"))
 }
 
-/// etcd has no leader, by a log, so no heartbeat is stored.
+/// A log shows that etcd has no leader, so heartbeats are not stored.
 pub fn nothing_stored(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
     let has_no_leader = !log_findings::current_facts(cluster, "etcd-no-leader").is_empty();
     has_no_leader.then(|| phrase!("etcd has no leader, so node status updates cannot be stored", "etcd 没有领导者，无法保存节点状态的更新"))
 }
 
-/// The failed check is that of etcd.
+/// The failed health check is the etcd check.
 pub fn check_of_etcd(cluster: &Cluster, _: &Finding, _: &Finding) -> Option<Phrase> {
     let etcd = cluster.checks.iter().any(|it| !it.passed && it.name.starts_with("etcd"));
     etcd.then(|| phrase!("the etcd check is failing", "失败的正是 etcd 这一项检查"))
@@ -324,7 +324,7 @@ pub fn gives_addresses(cluster: &Cluster, cause: &Finding, effect: &Finding) -> 
         let role = pod.component.as_ref().map(|it| it.role);
         matches!(role, Some(Role::LoadBalancer | Role::CloudControllerManager)) && !pod.id.name.contains("speaker")
     };
-    // If it has written an event itself, it runs.
+    // A controller that has written an event is running.
     let silent = cluster.events_about(&effect.subject).all(|it| it.kind != "Warning");
     let here = pods(cluster, cause).any(|pod| gives(&pod));
     let none = cluster.pods.values().filter(gives).all(|pod| pod.is_ready() != Some(true));

@@ -17,7 +17,7 @@ const RUNTIME: &[&str] =
 pub fn start_error(pod: &Pod) -> Option<Seen<String>> {
     let own = |text: &str| RUNTIME.iter().any(|it| text.contains(it));
     let event = newest_event(pod.events.iter().filter(|it| it.reason == "Failed" && own(&it.message)));
-    // With these reasons, the message is the runtime's in any words.
+    // With these reasons, the message always comes from the runtime.
     let refused = |reason: &Option<Seen<String>>| {
         reason.as_ref().is_some_and(|it| matches!(it.value.as_str(), "StartError" | "ContainerCannotRun" | "RunContainerError"))
     };
@@ -26,7 +26,7 @@ pub fn start_error(pod: &Pod) -> Option<Seen<String>> {
     state.cloned().or_else(|| event.map(|it| Seen::new(it.message.clone(), it.span)))
 }
 
-/// A few words for the title, the reason and the fix. Source of the wordings: runc (`libcontainer`, Go's `exec.Error`), containerd.
+/// A short title, the reason and the fix. Source of the messages: runc (`libcontainer`, Go's `exec.Error`), containerd.
 pub fn explain_start_error(message: &str) -> (Phrase, Phrase, Phrase) {
     // Docker adds a second level of quotes.
     let message = message.replace('\\', "");

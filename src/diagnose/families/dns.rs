@@ -1,4 +1,4 @@
-//! The DNS pods of the cluster, and how to see that a program fails without them.
+//! The DNS pods of the cluster, and the signs that a program fails because they are down.
 
 use crate::base::i18n::Phrase;
 use crate::catalogue::probe::{Answer, Probe, answer};
@@ -23,7 +23,7 @@ pub fn servers(cluster: &Cluster) -> Vec<&Pod> {
     if !running.is_empty() {
         return running;
     }
-    // A server never completes its work. If all have, they were not started again after their node went down.
+    // A DNS server never completes normally. If all have, they were not restarted after their node went down.
     all().filter(|pod| pod_status(pod) == "Completed" && pod.deleted.is_none()).collect()
 }
 

@@ -12,7 +12,6 @@ use crate::phrase;
 
 /// Nodes with the same value.
 pub struct DuplicateValue<'a> {
-    /// The value.
     pub value: &'a str,
     /// The names of the nodes, two or more.
     pub nodes: Vec<&'a str>,

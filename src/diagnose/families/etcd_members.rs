@@ -1,4 +1,4 @@
-//! The members of etcd as proof.
+//! Evidence that lists the state of each etcd member.
 
 use crate::base::span::Span;
 use crate::diagnose::finding::Proof;

@@ -15,13 +15,12 @@ const WAVE_SECS: i64 = 600;
 
 /// Pods that a node evicted together.
 pub struct Wave<'a> {
-    /// Its name.
     pub node: &'a str,
     /// One pod of each workload, how long ago it was evicted, and the line that shows it.
     pub pods: Vec<(&'a Pod, i64, Span)>,
 }
 
-/// The workloads in such waves, with their namespaces.
+/// The namespace and name of each workload in a wave of evictions.
 pub fn evicted_workloads(cluster: &Cluster) -> BTreeSet<(Option<&str>, String)> {
     waves(cluster).iter().flat_map(|it| &it.pods).map(|(pod, ..)| (pod.id.namespace.as_deref(), workload_of(pod))).collect()
 }

@@ -47,7 +47,7 @@ pub fn registry(image: &str) -> &str {
     }
 }
 
-/// The command that checks a registry. Docker Hub has another host name than its images.
+/// The command that checks a registry. Docker Hub's API host differs from the host in its image names.
 pub(crate) fn registry_check(registry: &str) -> Command {
     let host = if registry == "docker.io" { "registry-1.docker.io" } else { registry };
     command!("curl -sSI {url}", url = format!("https://{host}/v2/"))

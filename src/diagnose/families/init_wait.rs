@@ -31,7 +31,7 @@ pub fn awaited_service(container: &Container) -> Option<(&str, &Seen<String>)> {
             line.value.split([' ', ';', '\n']).filter(|it| !it.is_empty()).skip_while(|it| !matches!(*it, "nslookup" | "nc" | "getent"));
         words.next()?;
         let host = words.find(|it| !it.starts_with('-') && *it != "hosts")?;
-        // Only a bare name is surely a Service of the same namespace.
+        // Only a bare name is certainly a Service of the same namespace.
         let bare = host.chars().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-');
         bare.then_some((host, line))
     })

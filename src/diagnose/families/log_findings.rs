@@ -19,17 +19,17 @@ pub fn current_facts<'a>(cluster: &'a Cluster, signature: &str) -> Vec<&'a LogFa
     cluster.logs_meaning(signature).filter(|it| !is_past(cluster, it)).collect()
 }
 
-/// Whether the lines are history, and no evidence of a present fault.
+/// Whether the lines are resolved, and so are not evidence of a current fault.
 pub fn is_past(cluster: &Cluster, fact: &LogFact) -> bool {
     matches!(standing::of_log(cluster, fact), Standing::Resolved(resolution) if resolution != Resolution::Isolated)
 }
 
-/// How many lines.
+/// The total number of log lines.
 pub fn line_count(facts: &[&LogFact]) -> u64 {
     facts.iter().map(|it| it.count).sum()
 }
 
-/// Whose logs, at most three names.
+/// The names of the pods or programs that wrote the logs, at most three.
 pub fn log_names(facts: &[&LogFact]) -> String {
     let mut all: BTreeSet<&str> = BTreeSet::new();
     for fact in facts {
@@ -38,7 +38,7 @@ pub fn log_names(facts: &[&LogFact]) -> String {
     list_names(all.iter().copied())
 }
 
-/// Whether the fact is of a container or program of that name, or of a pod whose name begins with it.
+/// Whether the fact comes from a container or program with that name, or from a pod whose name starts with it.
 pub fn is_from_program(fact: &LogFact, program: &str) -> bool {
     fact.program.as_deref() == Some(program) || fact.name.as_deref().is_some_and(|name| name.starts_with(program))
 }

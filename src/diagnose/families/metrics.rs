@@ -8,8 +8,8 @@ use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// The group of a metrics API, from the name of its `APIService`: `v1beta1.custom.metrics.k8s.io`. Of CPU and memory where no
-/// `APIService` is named.
+/// The group of a metrics API, from the name of its `APIService`: `v1beta1.custom.metrics.k8s.io`. Defaults to the group for CPU and memory
+/// if the finding names no `APIService`.
 fn group(cause: &Finding) -> Option<&str> {
     if cause.subject.kind != Kind::APIService {
         return Some("metrics.k8s.io");

@@ -1,4 +1,4 @@
-//! A list of names for use in a title, which must not break off.
+//! A list of names for a title, with the count of the rest spelled out in each language. The model's `list_names` writes `+2` instead.
 
 use crate::base::i18n::Phrase;
 use crate::phrase;

@@ -100,7 +100,7 @@ pub fn nodes_from_logs(cluster: &Cluster, signature: &str) -> Vec<(Node, Span)> 
 pub fn agents_on<'a>(cluster: &'a Cluster, node: &'a Node) -> impl Iterator<Item = &'a Pod> {
     let alone = cluster.nodes.len() == 1;
     let name = node.id.name.as_str();
-    // With a single node, also pods without a known node.
+    // With a single node, pods without a known node must be on it.
     let open = alone.then(|| cluster.pods.values().filter(|pod| pod.node.is_none())).into_iter().flatten();
     cluster.pods_on(name).chain(open).filter(|pod| pod.component.as_ref().is_some_and(|it| it.role == Role::Cni))
 }
@@ -110,7 +110,7 @@ pub fn failing_agent<'a>(cluster: &'a Cluster, node: &'a Node) -> Option<&'a Pod
     agents_on(cluster, node).find(|pod| is_failing(pod))
 }
 
-/// Whether a pod fails, not just is not ready yet.
+/// Whether a pod is failing, as opposed to not being ready yet.
 pub fn is_failing(pod: &Pod) -> bool {
     matches!(
         pod_reason(pod),
@@ -125,12 +125,12 @@ pub fn is_failing(pod: &Pod) -> bool {
     )
 }
 
-/// Nodes that fall silent within this time probably have a common cause. The node controller checks every 5 seconds and waits 50 for each
-/// node (40 before 1.32). Source: kube-controller-manager, `--node-monitor-period`, `--node-monitor-grace-period`;
+/// Nodes that stop reporting within this time probably have a common cause. The node controller checks every 5 seconds and waits 50 for
+/// each node (40 before 1.32). Source: kube-controller-manager, `--node-monitor-period`, `--node-monitor-grace-period`;
 /// kubernetes/kubernetes#126287.
 const TOGETHER_SECS: i64 = 120;
 
-/// The nodes that fell silent together, if they are at least two and more than half of all.
+/// The nodes that stopped reporting together, if there are at least two and they are more than half of all nodes.
 pub fn lost_together(cluster: &Cluster) -> Vec<&Node> {
     let silent = |node: &&Node| matches!(node_trouble(cluster, node), Some((Trouble::Silent, _)));
     let nodes: Vec<&Node> = cluster.nodes.values().filter(silent).filter(|node| ready_changed(node).is_some()).collect();

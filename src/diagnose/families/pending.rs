@@ -18,17 +18,17 @@ use crate::phrase;
 /// What has to change for the pod to get a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It asks for more than the largest node has.
+    /// The pod requests more than the largest node has.
     ExceedsLargest,
     /// No node offers the resource at all.
     NotOffered,
     /// The nodes are too full.
     Insufficient,
-    /// Taints.
+    /// The nodes have taints that the pod does not tolerate.
     Taint,
     /// Node selector or node affinity.
     Selector,
-    /// Host ports.
+    /// A host port is in use.
     Ports,
     /// A volume that is bound to other nodes.
     Volume,
@@ -36,7 +36,7 @@ pub enum Verdict {
     Together,
     /// Anti-affinity.
     Apart,
-    /// Its claim.
+    /// The pod's claim is unbound or missing.
     Claim,
     /// All nodes are cordoned or not ready.
     Unschedulable,
@@ -46,11 +46,10 @@ pub enum Verdict {
 
 /// Waiting pods of one workload.
 pub struct Stuck<'a> {
-    /// The pods.
     pub group: Group<'a>,
     /// The pod that the scheduler names.
     pub pod: &'a Pod,
-    /// Its reason.
+    /// The scheduler's reason for that pod.
     pub refusal: Refusal<'a>,
 }
 
@@ -269,7 +268,7 @@ pub fn counts(refusal: &Refusal<'_>) -> Phrase {
     all
 }
 
-/// A resource before 不足.
+/// The name of a resource as it is written before 不足 ("insufficient") in Chinese.
 pub fn in_chinese(resource: &str) -> String {
     match resource {
         "memory" => "内存".to_owned(),
@@ -293,9 +292,7 @@ fn title(stuck: &Stuck<'_>, tail: &Phrase) -> Phrase {
 pub struct Words {
     /// The end of the title: why no node takes them.
     pub tail: Phrase,
-    /// See [`Finding`].
     pub why: Phrase,
-    /// See [`Finding`].
     pub fix: Phrase,
     /// Commands before `kubectl describe pod`.
     pub next: Vec<Step>,

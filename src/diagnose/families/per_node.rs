@@ -41,7 +41,7 @@ fn lacking(cluster: &Cluster, role: Role) -> Option<(Vec<&Node>, &str, Proof)> {
     Some((nodes, product, proof))
 }
 
-/// The finding about them; `why` says what follows, given the product's name.
+/// The finding about nodes that lack the agent. `why` describes the consequence, given the product's name.
 pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Phrase) -> Option<Finding> {
     let (nodes, product, evidence) = lacking(cluster, role)?;
     let name = products::name(product);
@@ -72,7 +72,7 @@ pub fn missing_agents(cluster: &Cluster, role: Role, why: fn(&str) -> Phrase) ->
     )
 }
 
-/// Not a Windows node, a serverless node, or one so young that its pods are still starting.
+/// Whether a node should have the agent: it is not a Windows or serverless node, and not so new that its pods are still starting.
 fn usual(node: &Node) -> bool {
     let odd = |name: &str| ["fargate-", "virtual-node", "virtual-kubelet", "aci-"].iter().any(|begin| name.starts_with(begin));
     let windows = node.os_image.as_ref().is_some_and(|it| it.value.contains("Windows"))

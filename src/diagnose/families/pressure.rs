@@ -14,7 +14,7 @@ use crate::phrase;
 pub struct Words {
     /// What the node lacks, as the end of a sentence.
     pub does: fn() -> Phrase,
-    /// The mechanism.
+    /// Why the pressure matters.
     pub why: fn() -> Phrase,
     /// What to do.
     pub fix: fn() -> Phrase,
@@ -37,7 +37,7 @@ pub fn check(cluster: &Cluster, rule: &'static str, condition: &str, words: &Wor
 }
 
 fn by_node(cluster: &Cluster, rule: &'static str, condition: &str, node: &Node, words: &Words) -> Option<Finding> {
-    // Its name before Kubernetes 1.13.
+    // `OutOfDisk` is the condition's name before Kubernetes 1.13.
     let old = node.conditions.get("OutOfDisk").filter(|it| condition == "DiskPressure" && it.value.status == "True");
     let seen = old.or_else(|| node.conditions.get(condition));
     let (span, confidence): (Span, _) = match seen {

@@ -9,7 +9,7 @@ use crate::diagnose::read::recency::newest_event;
 use crate::model::event::Event;
 use crate::model::pod::{Container, Pod};
 
-/// Few programs are listening sooner than this. With its default settings, a probe allows 30 s.
+/// Few programs start listening faster than this. With default settings, a probe allows 30 s.
 const SHORT_SECS: u64 = 10;
 /// Fewer failures may come from a normal start.
 const MIN_FAILURES: u64 = 3;

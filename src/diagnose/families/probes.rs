@@ -48,7 +48,7 @@ pub fn explain_probe_answer(message: &str) -> Phrase {
     }
 }
 
-/// The fix for a probe that more time does not help: it got an answer, or there is no route.
+/// The fix for a probe failure that more time would not help: the probe got a response, or there is no route.
 pub fn probe_fix(message: &str) -> Option<Phrase> {
     let code = message.split_once("statuscode: ").map(|(_, code)| code.trim());
     Some(match code {
@@ -84,7 +84,7 @@ pub fn budget(pod: &Pod, probe: &str) -> Option<u64> {
     budget_of(&pod.containers.iter().find_map(|it| it.probes.get(probe))?.value)
 }
 
-/// The same from its definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
+/// Like [`budget`], from the probe's definition: `http-get http://:8080/ delay=10s timeout=1s period=10s #success=1 #failure=3`.
 pub fn budget_of(definition: &str) -> Option<u64> {
     let number = |key: &str| definition.split(' ').find_map(|word| word.strip_prefix(key)?.trim_end_matches('s').parse::<u64>().ok());
     // Releases after 1.36 print the field names of the API.

@@ -18,7 +18,7 @@ pub struct Right<'a> {
     group: &'a str,
     /// The object, if the permission can be limited to it.
     pub name: Option<&'a str>,
-    /// Where; `None` for the whole cluster.
+    /// `None` for a cluster-wide permission.
     pub namespace: Option<&'a str>,
 }
 
@@ -31,7 +31,7 @@ pub enum UserKind<'a> {
     Nobody,
     /// A component of the cluster, which has its own roles.
     Component,
-    /// A person, or a program outside.
+    /// A person, or a program outside the cluster.
     User,
 }
 

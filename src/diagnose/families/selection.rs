@@ -1,4 +1,4 @@
-//! A selector that matches nothing, in words: what it asks for, what the evident target has, and the edit that joins them.
+//! Describes a selector that matches nothing: what it requires, which labels the likely target has, and the edit that fixes it.
 
 use crate::base::span::Span;
 use crate::diagnose::families::wiring::described;
@@ -100,8 +100,8 @@ fn has_labels(id: &ObjectRef, labels: &[&Label<'_>]) -> Phrase {
     }
 }
 
-/// The edits that make a selector match, if each differing label has a counterpart. The selector is the end to change: the labels of a
-/// template are tied to its workload's own selector, which is immutable.
+/// The edits that make a selector match, if each differing label has a counterpart. The selector must change, not the labels: the labels of
+/// a template are tied to its workload's own selector, which is immutable.
 fn edits(holder: &Spec, differing: &[&Node], labels: &[Label<'_>]) -> Vec<Edit> {
     let edit = |pair: &&Node| match label(labels, &pair.key) {
         Some(value) => Edit::set(holder, pair, value),

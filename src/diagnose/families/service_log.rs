@@ -120,7 +120,7 @@ fn is_replaced(cluster: &Cluster, unit: &Unit) -> bool {
         }
 }
 
-/// The last line with which a unit's program gave the reason for its exit.
+/// The last log line in which a unit's program gave the reason for its exit.
 pub(crate) fn last_word<'a>(cluster: &'a Cluster, unit: &Unit) -> Option<&'a LogFact> {
     cluster.logs.iter().filter(|it| it.is_last_word() && unit.wrote(it)).max_by_key(|it| it.last_span)
 }

@@ -15,7 +15,7 @@ pub const RECENT_SECS: i64 = 3_600;
 
 /// The meaning of an exit code, and the fix.
 pub struct Meaning {
-    /// The mechanism.
+    /// What causes this exit code.
     pub why: Text,
     /// What to do.
     pub fix: Text,
@@ -162,7 +162,7 @@ pub fn shorten_message(text: &str) -> String {
     truncate(text, 180)
 }
 
-/// Two sentences in a row.
+/// Concatenates two sentences.
 pub fn join_sentences(first: &Phrase, then: &Phrase) -> Phrase {
     Phrase { en: format!("{} {}", first.en, then.en), zh: format!("{}{}", first.zh, then.zh) }
 }

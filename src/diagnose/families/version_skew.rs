@@ -14,7 +14,7 @@ pub fn server(cluster: &Cluster) -> Option<(&Seen<String>, u32)> {
     Some((version, minor(&version.value)?)).filter(|_| own)
 }
 
-/// The nodes whose kubelet has such a minor number, and the proof, which starts with the first of them.
+/// The nodes whose kubelet's minor version satisfies `is_so`, and a proof that starts with the first of them.
 pub fn kubelets<'a>(cluster: &'a Cluster, server: &Seen<String>, is_so: &dyn Fn(u32) -> bool) -> Option<(Vec<&'a Node>, Proof)> {
     let so = |node: &&Node| node.version.as_ref().and_then(|it| minor(&it.value)).is_some_and(is_so);
     let nodes: Vec<&Node> = cluster.nodes.values().filter(so).collect();

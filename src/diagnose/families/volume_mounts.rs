@@ -19,15 +19,15 @@ use crate::phrase;
 pub struct Trouble<'a> {
     /// The first pod.
     pub id: ObjectRef,
-    /// The same, if the text shows more than its events.
+    /// That pod, if the text shows more than its events.
     pub pod: Option<&'a Pod>,
-    /// The others.
+    /// The other pods.
     pub also: Vec<ObjectRef>,
     /// The clearest event.
     pub event: &'a Event,
 }
 
-/// The case; each has its own rule.
+/// The kind of problem. Each has its own rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MountProblem {
     /// The volume is still attached elsewhere.
@@ -64,7 +64,7 @@ pub fn missing_object(event: &Event) -> Option<(&'static str, &str)> {
     ["configmap", "secret"].into_iter().find_map(|kind| mention(&event.message, kind).filter(|it| it.is_missing).map(|it| (kind, it.name)))
 }
 
-/// The pods with one case, by workload.
+/// The pods with the given problem, by workload.
 pub fn mount_problems(cluster: &Cluster, wanted: MountProblem) -> Vec<Trouble<'_>> {
     let mut by_pod: BTreeMap<ObjectRef, (&Event, MountProblem)> = BTreeMap::new();
     for (at, event) in cluster.events.iter().enumerate() {

@@ -16,7 +16,7 @@ use crate::model::query::replicas::{selects, shown_selector};
 use crate::model::query::workload::workload_of;
 use crate::phrase;
 
-/// An older event is over.
+/// An older event no longer counts.
 const PAST_SECS: i64 = 3600;
 /// A webhook that rejects every new pod is named by many events and conditions.
 const MAX_LINES: usize = 64;
@@ -108,7 +108,7 @@ pub fn configuration<'a>(cluster: &'a Cluster, webhook: &str) -> Option<&'a Obje
     all.find(|it| it.fields.iter().any(|(path, value)| path.starts_with("webhooks.") && value.value == webhook)).map(|it| &it.id)
 }
 
-/// A finding about one of them.
+/// The finding for one failing webhook.
 pub fn finding(cluster: &Cluster, it: &Failing<'_>, title: Phrase, why: &Phrase, fix: Phrase) -> Option<Finding> {
     let (first, rest) = it.spans.split_first()?;
     let mut evidence = Proof::new(*first, phrase!("failed call", "失败的调用"));

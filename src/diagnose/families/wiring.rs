@@ -36,7 +36,8 @@ pub(crate) fn is_working(cluster: &Cluster, workload: &Spec) -> bool {
     !is_short && states.iter().all(|it| *it) && (!states.is_empty() || replicas.is_some_and(|it| it.ready > 0))
 }
 
-/// Whether an object came in a dump or bundle of a live cluster, where nobody chose it. Only harm that the text shows counts there.
+/// Whether an object came in a dump or bundle of a live cluster, rather than being selected by the user. Such an object is reported only if
+/// the text shows an impact.
 pub(crate) fn is_unchosen(cluster: &Cluster, spec: &Spec) -> bool {
     cluster.provenance.is_collected(spec.span) && (spec.form != Form::Manifest || cluster.shows_state())
 }

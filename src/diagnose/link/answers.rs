@@ -1,4 +1,4 @@
-//! Links an answer to the finding that asked for it: a cause in the output of a suggested command, on the suggested node.
+//! Links a cause found in the output of a suggested command, run on the suggested node, to the finding that suggested the command.
 
 use crate::diagnose::candidate::Candidate;
 use crate::diagnose::command::Command;

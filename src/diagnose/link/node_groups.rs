@@ -14,7 +14,7 @@ const MIN_NODES: usize = 3;
 
 /// Candidates of one rule about different nodes.
 pub(crate) struct NodeGroup {
-    /// Their indices. The first stands for all.
+    /// The indices of the candidates. The first represents the group.
     pub members: Vec<usize>,
     pub shared: Shared,
 }

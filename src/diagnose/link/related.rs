@@ -1,8 +1,8 @@
 //! The effects that a cause can have, found without trying each. Thousands of causes can meet thousands of effects.
 //!
-//! An index leaves out only pairs that the link's function refuses, so the result is that of trying every pair. They could differ if
-//! a function in [`TIES`] came to accept more than its tie says. Any other function is tried with every effect, and so is one whose
-//! address the compiler did not keep unique.
+//! An index skips only pairs that the link's function would reject, so the result equals that of trying every pair, as long as no function
+//! in [`TIES`] accepts more than its tie allows. Any other function is tried with every effect, as is one whose address the compiler did
+//! not keep unique.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -49,7 +49,8 @@ pub(super) fn join_same_meaning(messages: &Messages<'_>, mut candidates: Vec<Can
     joined
 }
 
-/// Joins neighbours of one rule with the same words, as when each API server lacks the same flag. The commands of the first are kept.
+/// Joins adjacent findings of one rule that have the same text, as when each API server lacks the same flag. The commands of the first are
+/// kept.
 pub(super) fn join_same_words(candidates: Vec<Candidate>) -> Vec<Candidate> {
     let is_same = |one: &Finding, other: &Finding| {
         (&one.rule, one.severity, one.confidence) == (&other.rule, other.severity, other.confidence)

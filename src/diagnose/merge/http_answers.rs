@@ -1,4 +1,4 @@
-//! The status line of an HTTP answer only says that the request failed. Its headers or body can say who answered, and why.
+//! The status line of an HTTP response only says that the request failed. The headers or the body can show which server responded, and why.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,10 +9,10 @@ use crate::diagnose::merge::duplicates::{Objects, absorb};
 use crate::diagnose::read::{Message, Messages};
 use crate::diagnose::trace::{Decision, Trace};
 
-/// The headers and the telling part of a body end within this many lines.
+/// The headers and the relevant part of the body are within this many lines of the status line.
 const MAX_ANSWER_LINES: u32 = 40;
 
-/// Merges each status line into the specific cause in the same answer, which is then at least as severe.
+/// Merges each status line into the specific cause in the same response, which is then at least as severe.
 pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candidate>, trace: &mut Trace) -> Vec<Candidate> {
     let is_specific = |it: &Candidate| it.depth == Depth::Cause && !it.is_vague() && it.chain().is_some_and(|chain| chain.harm() != Harm::None);
     let by_message = |specific: bool| -> BTreeMap<usize, usize> {
@@ -33,7 +33,7 @@ pub(super) fn yield_to_bodies(messages: &Messages<'_>, mut candidates: Vec<Candi
     candidates.into_iter().enumerate().filter(|(at, _)| !merged.contains(at)).map(|(_, it)| it).collect()
 }
 
-/// The indices of the messages that follow a status line in its answer; none after any other message.
+/// The indices of the messages that follow a status line in its response; none after any other message.
 fn rest_of_answer(messages: &Messages<'_>, at: usize) -> std::ops::Range<usize> {
     let Some(status) = messages.get(at).filter(|it| is_status_line(it.statement.text)) else { return 0..0 };
     let run = |it: &Message<'_>| (it.statement.span.source, it.origin.map(|origin| origin.command_line));

@@ -92,7 +92,7 @@ impl<'a> Path<'a> {
         }
     }
 
-    /// A host that is no pasted Service or pod.
+    /// Handles a host that matches no pasted Service or pod.
     fn unknown_host(&mut self) {
         self.dns();
         let (cluster, host) = (self.cluster, self.target.host);
@@ -205,7 +205,7 @@ impl<'a> Path<'a> {
         self.endpoints(service, &pods);
         let port_of = |it: &End<'a>| chosen.map_or_else(|| self.written_port(it), |port| it.port_behind(service, port));
         let mut backends: Vec<(Port<'a>, &End<'a>)> = backends.iter().map(|it| (port_of(it), it)).collect();
-        // A pod that lacks a named port is no endpoint for it, which is harmless if another pod has it.
+        // A pod that lacks a named port is not an endpoint for it, which is harmless if another pod has it.
         if backends.iter().any(|(port, _)| port.number.is_some()) {
             backends.retain(|(port, _)| port.number.is_some());
         }
@@ -258,7 +258,7 @@ impl<'a> Path<'a> {
         }
     }
 
-    /// The hops at the callee's pods.
+    /// Adds the hops at the callee's pods.
     fn arrive(&mut self, callee: &End<'a>, port: Port<'_>) {
         self.pod_port(callee, port);
         let what = connection(name(&self.from), name(callee), port);

@@ -1,4 +1,4 @@
-//! Finds the objects that the user's words for both ends stand for.
+//! Resolves the names that the user gave for both ends to objects.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ const MAX_LISTED: usize = 8;
 pub(super) struct Target<'a> {
     /// The name or the host, as written.
     pub host: &'a str,
-    /// The Service, workload or pod; `None` for a host that is none of the pasted ones.
+    /// The Service, workload or pod; `None` if the host matches no pasted object.
     pub object: Option<&'a ObjectRef>,
     pub is_ip: bool,
     /// A number or a name.
@@ -26,7 +26,7 @@ pub(super) struct Target<'a> {
 }
 
 impl Target<'_> {
-    /// Without the credentials and the path of a URL.
+    /// The host and port, without the credentials and path of a URL.
     pub(super) fn printed(&self) -> String {
         self.port.as_ref().map_or_else(|| self.host.to_owned(), |port| format!("{}:{port}", self.host))
     }
@@ -87,7 +87,7 @@ fn controllers(cluster: &Cluster) -> Vec<&ObjectRef> {
     all.map(|it| &it.id).collect()
 }
 
-/// One pod for each name without its generated end.
+/// One pod per workload name.
 fn pod_groups(cluster: &Cluster) -> Vec<&ObjectRef> {
     let mut groups = BTreeMap::new();
     for pod in cluster.pods.values().filter(|it| !it.has_finished()) {
@@ -159,7 +159,7 @@ fn unknown(cluster: &Cluster, word: &str, is_callee: bool) -> Phrase {
     )
 }
 
-/// As they can be typed: `deployment/shop/web, pod/shop/debug`.
+/// Lists objects in the form that the user can type: `deployment/shop/web, pod/shop/debug`.
 fn listed(ids: &[&ObjectRef]) -> String {
     let typed = |id: &&ObjectRef| format!("{}/{}", id.kind.name().to_ascii_lowercase(), ObjectRef::path(id.namespace.as_deref(), &id.name));
     let names: Vec<String> = ids.iter().take(MAX_LISTED).map(typed).collect();

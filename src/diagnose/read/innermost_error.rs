@@ -5,14 +5,14 @@ use std::borrow::Cow;
 
 use crate::catalogue::complaint::tells_of_failure;
 
-/// Shortest reason: `not found` alone says nothing.
+/// Minimum length of a reason: `not found` alone is not informative.
 const MIN_REASON_LEN: usize = 24;
-/// Longest reason: more does not fit a title.
+/// Maximum length of a reason that fits into a title.
 const MAX_REASON_LEN: usize = 120;
-/// Longest path in a longer text; of others, the end says most.
+/// Maximum length of a path in a long text. Longer paths are cut to their end.
 const MAX_PATH_LEN: usize = 32;
 
-/// Last links without a reason. The one before is used.
+/// Final links that give no reason, so the link before them is used.
 const UNINFORMATIVE: &[&str] = &[
     "context deadline exceeded",
     "context canceled",
@@ -29,7 +29,7 @@ pub fn innermost(message: &str) -> Option<&str> {
     let reason = whole_reason(message)?;
     let end = reason.floor_char_boundary(MAX_REASON_LEN);
     let reason = match reason.get(..end)? {
-        // Not if only the beginning of the sentence would be left: `exited with reason: {{shutdown,…`.
+        // Cut at a space, unless that would leave only the introduction: `exited with reason: {{shutdown,…`.
         cut if end < reason.len() => cut.rsplit_once(' ').map_or(cut, |(whole, _)| if whole.ends_with(':') { cut } else { whole }),
         whole => whole,
     };
@@ -81,13 +81,13 @@ pub fn outermost(message: &str) -> Option<&str> {
     is_action.then_some(first)
 }
 
-/// The words of an unexplained error for one line: what failed and why, if both fit.
+/// A one-line summary of an unexplained error: what failed and why, if both fit.
 pub(crate) fn headline(message: &str) -> String {
     let Some(reason) = innermost(message) else { return message.to_owned() };
     let action = message_field(message).or_else(|| outermost(message)).filter(|action| !reason.contains(action));
     let mark = if whole_reason(message).is_some_and(|whole| whole.len() > reason.len()) { "…" } else { "" };
     match action {
-        // What follows a complaint is only a detail unless it complains, too.
+        // Keep the action if both fit, or if the reason alone does not describe a failure.
         Some(action) if action.len() + reason.len() <= MAX_REASON_LEN || !tells_of_failure(reason) => [action, ": ", reason, mark].concat(),
         _ => [reason, mark].concat(),
     }

@@ -9,13 +9,12 @@ use crate::model::pod::Pod;
 /// The scheduler's last reason for a pod.
 #[derive(Clone, Debug)]
 pub struct Refusal<'a> {
-    /// Of how many nodes; `None` if unknown.
+    /// The total number of nodes; `None` if unknown.
     pub of: Option<u32>,
     /// In the order of the text.
     pub reasons: Vec<Reason<'a>>,
-    /// Without the part on preemption.
+    /// The message without the part about preemption.
     pub words: &'a str,
-    /// Its line.
     pub span: Span,
 }
 
@@ -25,7 +24,7 @@ impl<'a> Refusal<'a> {
         self.reasons.iter().filter(move |it| it.what == what)
     }
 
-    /// The reason of the nodes that came closest.
+    /// The reason given for the nodes that came closest to fitting.
     pub fn closest(&self) -> RefusalReason {
         self.reasons.iter().map(|it| it.what).max().unwrap_or(RefusalReason::Other)
     }

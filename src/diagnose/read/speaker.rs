@@ -10,7 +10,7 @@ use crate::model::log_fact::LogFact;
 use crate::model::provenance::Origin;
 use crate::model::statement::{Carrier, Statement};
 
-/// Programs that build a cluster, so that there may be none to ask yet.
+/// Programs that set up a cluster, so there may be no API server yet.
 const INSTALLERS: [&str; 13] = [
     "installer",
     "kubeadm",

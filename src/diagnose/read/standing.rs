@@ -29,12 +29,12 @@ use crate::model::statement::{Carrier, RESIZE_PENDING, Statement};
 
 /// The kubelet and the controllers repeat the message of an ongoing fault within this time: twice the longest back-off.
 pub(crate) const RECENT_SECS: i64 = 600;
-/// A message that has not been repeated for this long is history, unless the state of its object says otherwise.
+/// A message that has not been repeated for this long is resolved, unless the state of its object says otherwise.
 const OLD_SECS: i64 = 3_600;
 /// A message recurs if it appears this often.
 const MIN_REPEATS: u64 = 3;
 
-/// Conditions that speak for a whole object.
+/// Conditions that describe the object as a whole.
 const MAIN_CONDITIONS: [&str; 10] =
     ["Ready", "Available", "Degraded", "Failed", "Stalled", "Healthy", "Synced", "Accepted", "Programmed", "ResolvedRefs"];
 
@@ -50,7 +50,7 @@ pub(crate) enum Standing {
     Resolved(Resolution),
 }
 
-/// Why a message is no present fault.
+/// Why a message no longer describes a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Resolution {
     /// A later line reports success.
@@ -65,7 +65,7 @@ pub(crate) enum Resolution {
     Old,
     /// It may be recent, but nothing shows harm and it does not recur. It still counts as evidence for a rule.
     Isolated,
-    /// It is in one of a bundle's files, and about nothing whose state the bundle shows.
+    /// It was collected in a bundle, which shows no state for its object.
     Unchosen,
     /// It is part of the normal replacement of a pod.
     Rollout,
@@ -111,7 +111,7 @@ impl<'a> Timeline<'a> {
             _ if self.drains.got_past(statement) => Standing::Resolved(Resolution::Succeeded),
             (Record::Log(fact), _) => logs::of_fact(self.cluster, fact, &|| self.shows_state),
             (Record::Other, Some(_)) if statement.state.is_some_and(|(name, _)| name == RESIZE_PENDING) => Standing::Current,
-            // How a container last exited is history once its pod has recovered.
+            // A container's last exit no longer matters once its pod has recovered.
             (Record::Other, Some(id)) if self.cluster.pods.contains_key(id) => match state_of(self.cluster, id) {
                 State::Healthy => Standing::Resolved(Resolution::Healthy),
                 State::Restarting => Standing::Recurring,
@@ -230,7 +230,7 @@ fn successor_fails(cluster: &Cluster, gone: &ObjectRef) -> bool {
     cluster.noteworthy_pods().any(|pod| is_successor(&pod.id, workload_name(pod)) && pod.is_well() == Some(false))
 }
 
-/// Of several runs of a command, the last one counts. `messages` is sorted by place.
+/// Marks errors as superseded if a later run of the same command has a different error. `messages` is sorted by position.
 pub(super) fn resolve_earlier_attempts(cluster: &Cluster, messages: &mut [Message<'_>]) {
     let is_error = |it: &Message<'_>| matches!(it.speaker, Some(Speaker::Tool | Speaker::Installer)) && it.is_open();
     let run_of = |origin: &Origin| (origin.start.source, origin.command_line);
@@ -243,7 +243,7 @@ pub(super) fn resolve_earlier_attempts(cluster: &Cluster, messages: &mut [Messag
             later.program == own.program && own.command.split_whitespace().all(|word| words.contains(word))
         };
         let Some(retry) = cluster.provenance.origins_after(message.statement.span).find(is_retry) else { continue };
-        // If only a run with other options succeeds, the first error is still the question.
+        // A later run that succeeds with other options does not resolve the first error.
         if errors.get(&run_of(retry)).is_some_and(|error| !same_but_for_digits(error, message.statement.text)) {
             message.standing = Standing::Resolved(Resolution::Superseded);
         }

@@ -1,4 +1,5 @@
-//! The commands of a finding from the catalogue, fitted to its speaker: none that cannot work for it, or cannot work now.
+//! The commands for a finding from the catalogue. Those that cannot work for the message's source, or while the API server is down, are
+//! left out.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -111,7 +112,7 @@ impl Advice<'_> {
     }
 }
 
-/// The command that shows more of what a message's speaker has to say; `None` if the text already has all of it.
+/// The command that shows more output from the source of a message; `None` if the text already has all of it.
 pub(super) fn ask_speaker(message: &Message<'_>, subject: &ObjectRef) -> Option<Step> {
     let state = || phrase!("status and recent events", "状态和最近的事件");
     let describe =

@@ -19,7 +19,7 @@ fn links(cluster: &Cluster) -> impl Iterator<Item = &Link> {
     manifests(cluster).flat_map(|it| cluster.graph.links_from(&it.id))
 }
 
-/// `3 sound links: Ingress shop → Service web, …`; `None` if there are none.
+/// `3 valid references ( Ingress shop → Service web, …)`; `None` if there are none.
 pub(super) fn checked(cluster: &Cluster) -> Option<Phrase> {
     let sound = links(cluster).filter(|it| it.state == State::Resolved);
     let ends: BTreeSet<(Relation, &ObjectRef, &ObjectRef)> =

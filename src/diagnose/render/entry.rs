@@ -1,4 +1,4 @@
-//! The words of a finding that the catalogue explains.
+//! Renders the text of a finding that the catalogue explains.
 
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
@@ -20,7 +20,7 @@ use crate::model::query::pods::list_names;
 use crate::model::statement::Carrier;
 use crate::phrase;
 
-/// The finding of a candidate with the words of its reading.
+/// The candidate's finding, with the text from its catalogue match.
 pub(super) fn finding(messages: &Messages<'_>, candidate: &Candidate, reading: &Reading, message: &Message<'_>) -> Finding {
     let (cluster, chain) = (messages.cluster, &reading.chain);
     let mut finding = candidate.finding.clone();
@@ -88,7 +88,7 @@ fn has_matched(meaning: &Meaning, words: &str) -> bool {
     meaning.entry.says.iter().any(|pattern| fill_slots(pattern, &|name| meaning.slot(name)).to_lowercase().contains(&words))
 }
 
-/// The name for the beginning of a title; empty if unknown. An entry that is true for many programs is preceded by the one that spoke.
+/// The name for the beginning of a title; empty if unknown. For a generic entry, it includes the program that wrote the message.
 fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, chain: &Chain) -> Phrase {
     let finding = &candidate.finding;
     let is_for_any_program = chain.outer.entry.is_generic() && message.statement.carrier != Carrier::Event;
@@ -101,7 +101,7 @@ fn who(messages: &Messages<'_>, candidate: &Candidate, message: &Message<'_>, ch
     if finding.subject.kind == Kind::Cluster || finding.subject.is_stand_in() {
         return Phrase::untranslated(program.unwrap_or_default());
     }
-    // The objects that a rule has added are affected, but did not speak.
+    // Objects that a rule added are affected, but did not report the message.
     let spoke =
         candidate.messages.iter().filter_map(|at| messages.get(*at)?.statement.object.as_ref()).filter(|id| finding.also.contains(id));
     let mut objects = vec![&finding.subject];

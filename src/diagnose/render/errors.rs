@@ -1,4 +1,4 @@
-//! The errors that are in no finding: those that nothing explains, and those that are over.
+//! The errors that are in no finding: those that nothing explains, and those that are resolved.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -42,7 +42,7 @@ pub(super) fn unexplained(reasoned: &Reasoned<'_>) -> Vec<Unexplained> {
     groups.into_iter().take(MAX_UNEXPLAINED).map(|(message, count)| one(message, count)).collect()
 }
 
-/// The errors that are over, the most frequent first, each kind once.
+/// The resolved errors, the most frequent first, each kind once.
 pub(super) fn history(reasoned: &Reasoned<'_>) -> Vec<Resolved> {
     let is_error =
         |it: &Message<'_>| it.chain.as_ref().map_or(it.statement.is_loud(), |chain| matches!(chain.harm(), Harm::Critical | Harm::Warning));

@@ -37,7 +37,7 @@ enum Section {
     AtRisk,
 }
 
-/// What a statement counts.
+/// The subject of a statement.
 #[derive(PartialEq, Eq)]
 pub(crate) enum Topic {
     /// All pods in the text.
@@ -237,7 +237,7 @@ fn of_workloads(workloads: &[Serving<'_>], down: &Set<&ObjectRef>) -> Vec<Statem
     all
 }
 
-/// How many nodes are left, if the incident is about a lost one.
+/// A sentence about how many nodes are still Ready, if the incident is about a lost node.
 fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
     let of_nodes = members.iter().any(|it| it.subject.kind == Kind::Node && is_not_ready(cluster, &it.subject.name));
     let ready = if of_nodes { cluster.nodes.values().filter(|node| node.is_ready() == Some(true)).count() } else { 0 };
@@ -245,7 +245,7 @@ fn ready_nodes(cluster: &Cluster, members: &[&Finding]) -> Option<Phrase> {
         .then(|| phrase!("Ready nodes: {ready} of {n}.", "{n} 个节点中有 {ready} 个为 Ready。", ready = ready, n = cluster.nodes.len()))
 }
 
-/// That all other pods are ready, if they are.
+/// A statement that all other pods are ready, if that is true.
 fn other_pods(cluster: &Cluster, replicas: &Replicas<'_>, down: &Set<&ObjectRef>) -> Option<Statement> {
     let unready =
         down.iter().filter(|id| cluster.pods.get(id).is_some_and(|pod| pod.is_ready() != Some(true) || on_lost_node(cluster, pod))).count();

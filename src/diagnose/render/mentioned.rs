@@ -25,7 +25,7 @@ const PORTS: [(&str, &str); 12] = [
     ("27017", "MongoDB"),
 ];
 
-/// Who was probably called, by the port of an address: `10.0.0.4:2379`, `db port 5432`.
+/// A sentence about the server that usually listens on the port of an address: `10.0.0.4:2379`, `db port 5432`.
 pub(super) fn usual_server(address: &str) -> Option<Phrase> {
     let (_, port) = address.rsplit_once([':', ' '])?;
     let (port, server) = *PORTS.iter().find(|(known, _)| *known == port)?;

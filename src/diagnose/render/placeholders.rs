@@ -38,7 +38,8 @@ fn spell_out_node(diagnosis: &mut Diagnosis) {
     }
 }
 
-/// `Node NODE is down` → `A node is down`, `pods on NODE` → `pods on the node`. Code, longer words and the column of that name stay.
+/// `Node NODE is down` → `A node is down`, `pods on NODE` → `pods on the node`. Code spans, longer words and the NODE column are left
+/// unchanged.
 fn without_node(text: &str, lang: Lang) -> String {
     let is_in_word = |it: char| it.is_ascii_alphanumeric() || it == '_';
     let mut out = String::with_capacity(text.len());

@@ -13,12 +13,12 @@ use crate::diagnose::read::innermost_error::innermost;
 const GAP: &str = " … ";
 /// A longer clause is split between words.
 const MAX_CLAUSE_BYTES: usize = 80;
-/// A clause up to this long after a complaint is its value.
+/// A clause of up to this length after an error phrase is treated as its value.
 const MAX_VALUE_BYTES: usize = 40;
 /// A clause that appears this often is boilerplate: in a list, the item that differs has the reason.
 const MIN_REPEATS: usize = 3;
 
-/// Parts of words with which programs say what is wrong.
+/// Substrings that mark a clause as an error.
 const COMPLAINTS: &[&str] = &[
     "already ",
     "backoff",
@@ -78,7 +78,7 @@ enum Weight {
     Reason,
     /// Has words of a catalogue entry that says why.
     KnownCause,
-    /// Says who reports it, and about what.
+    /// The start of the line, which names the reporter and the subject.
     Beginning,
 }
 
@@ -94,7 +94,7 @@ pub(crate) fn shorten_quote(line: &str, max_bytes: usize) -> String {
     let clauses = clauses(&line);
     let text = |clause: &Range<usize>| line.get(clause.clone()).unwrap_or_default();
     let weights = weights(&line, &clauses);
-    // Of two complaints the later one is nearer to the cause. Plain text is read from its beginning.
+    // Of two errors, the later one is closer to the cause. Plain text is kept from the beginning.
     let mut by_weight: Vec<(Weight, usize)> = weights.into_iter().zip(0..).filter(|(weight, _)| *weight > Weight::Boilerplate).collect();
     by_weight.sort_by_key(|&(weight, at)| (Reverse(weight), if weight == Weight::Other { at } else { usize::MAX - at }));
     let mut kept = vec![false; clauses.len()];

@@ -1,4 +1,4 @@
-//! The decisions of the stages in words: why the first incident comes first, and what became of the other candidates.
+//! Explains the decisions of the stages: why the first incident comes first, and what became of the other candidates.
 
 use std::collections::BTreeSet;
 

@@ -15,7 +15,7 @@ use crate::phrase;
 const MAX_QUOTE_CHARS: usize = 140;
 /// Slots that hold the rest of an error chain.
 const REASON_SLOTS: [&str; 3] = ["reason", "error", "message"];
-/// Stands for the reason slot of a wrapper until the cause takes its place.
+/// A marker for the reason slot of a wrapper, later replaced with the cause.
 const REASON_MARK: &str = "\u{1}";
 
 /// What is wrong, without the name of the object.
@@ -59,7 +59,7 @@ fn of_one(messages: &Messages<'_>, message: &Message<'_>, chain: &Chain, meaning
     }
 }
 
-/// The title with the name of whom it is about; `who` is empty if that is unknown.
+/// Prefixes the title with its subject; `who` is empty if the subject is unknown.
 pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase {
     // The titles of harmless entries begin with that word.
     let harmless = title.en.strip_prefix("harmless: ").zip(title.zh.strip_prefix("无害：")).filter(|_| chain.harm() == Harm::None);
@@ -74,7 +74,7 @@ pub(super) fn with_subject(title: Phrase, who: &Phrase, chain: &Chain) -> Phrase
     }
 }
 
-/// A title with a reason, unless it has it already.
+/// Appends a reason to a title, unless the title already contains it.
 pub(super) fn with_reason(title: Phrase, reason: &Phrase) -> Phrase {
     if title.en.contains(&reason.en) { title } else { phrase!("{title}: {reason}", "{title}：{reason}", title = title, reason = reason) }
 }
@@ -88,12 +88,12 @@ pub(super) fn trim_end(title: &mut Phrase) {
     }
 }
 
-/// The innermost words of a message.
+/// The innermost reason of a message, shortened for a title.
 fn quote(message: &Message<'_>) -> Phrase {
     Phrase::untranslated(truncate(shorten_error(message.statement.text).trim(), MAX_QUOTE_CHARS))
 }
 
-/// An error as it fits a title.
+/// Reduces an error to its innermost reason, with long paths shortened.
 fn shorten_error(error: &str) -> String {
     let error = with_short_paths(error);
     innermost(&error).map_or_else(|| error.to_string(), str::to_owned)

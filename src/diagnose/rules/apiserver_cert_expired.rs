@@ -114,7 +114,7 @@ fn synchronise_clocks() -> Phrase {
     )
 }
 
-/// The finding where only kubeadm's list is shown.
+/// The finding if the text has only the output of `kubeadm certs check-expiration`.
 fn of_list(cluster: &Cluster, listed: &[&LogFact]) -> Vec<Finding> {
     let (_, why, fix) = words(Validity::default(), "");
     let mut found = log_findings::finding(

@@ -21,7 +21,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     });
     let Some(first) = errors.first() else { return Vec::new() };
     let address = kubectl_errors::server_address(cluster, &errors);
-    // The message ends with the address that was asked.
+    // The message ends with the address that was requested.
     let requested_host = first.text.rsplit_once(", not ").and_then(|(_, rest)| rest.split([' ', '"']).next()).filter(|it| !it.is_empty());
     let host = requested_host.unwrap_or_else(|| kubectl_errors::host_of(kubectl_errors::server_name(address.as_deref())));
     let names = first.text.split_once("valid for ").and_then(|(_, rest)| rest.split_once(", not ")).map_or("", |(names, _)| names);

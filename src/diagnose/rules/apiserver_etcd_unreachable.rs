@@ -55,5 +55,5 @@ const SAME: Because = |cluster, cause, effect| {
         .then(|| phrase!("the log shows failed connections to etcd", "日志显示连接 etcd 失败"))
 };
 
-/// Fewer lines than this are normal at a start.
+/// Fewer lines than this are normal during startup.
 const MIN_LINES: u64 = 3;

@@ -1,4 +1,4 @@
-//! More mutating requests may be in flight than requests that only read, where each of the two has a limit of its own.
+//! The limit for mutating requests in flight is higher than the limit for read-only ones, and the two limits are enforced separately.
 
 use crate::diagnose::families::flags_step::describe;
 use crate::diagnose::rule::prelude::*;

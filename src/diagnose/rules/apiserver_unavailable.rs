@@ -19,7 +19,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let errors = kubectl_errors::messages_where(cluster, |it| {
         it.class == MessageClass::Unavailable
             && !it.text.contains("URL")
-            // Only the way to a kubelet is closed.
+            // In that case only a kubelet is unreachable.
             && !Request::read(&it.text).is_some_and(Request::is_for_kubelet)
             && kubectl_errors::unavailable_api_groups(&it.text).next().is_none()
             && !Request::read(&it.text).is_some_and(Request::reads_group)

@@ -60,7 +60,7 @@ fn service(it: &Other) -> Option<(&str, &str)> {
     Some((it.fields.get("spec.service.namespace")?.value.as_str(), it.fields.get("spec.service.name")?.value.as_str()))
 }
 
-/// APIs that only kubectl's errors name: each command asks all of them first.
+/// APIs that appear only in kubectl's errors. Every kubectl command first runs discovery against all of them.
 fn unlisted(cluster: &Cluster) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
     for error in cluster.messages.iter().filter(|it| it.class == MessageClass::Unavailable) {
@@ -93,7 +93,7 @@ fn unlisted(cluster: &Cluster) -> Vec<Finding> {
     found
 }
 
-/// What it does to the cluster.
+/// The impact on the cluster.
 fn effect() -> Phrase {
     phrase!(
         "All requests to this API group fail with 503, and namespace deletion hangs because the contents cannot be listed.",

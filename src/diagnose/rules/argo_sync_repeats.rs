@@ -1,4 +1,4 @@
-//! Argo CD syncs the same commit again and again: something else changes the objects back.
+//! Argo CD keeps syncing the same commit, because something else reverts the objects.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 }
 
 fn repeated_sync(object: Option<&ObjectRef>, events: &[(&Event, SyncEvent<'_>)]) -> Option<Finding> {
-    // Two syncs by hand leave it in sync.
+    // Two manual syncs would leave the application in sync.
     let (undone, _) = events.iter().find(|(_, sync)| *sync == SyncEvent::Drifted)?;
     let mut first_syncs: BTreeMap<&str, &Event> = BTreeMap::new();
     events.iter().find_map(|(event, sync)| {

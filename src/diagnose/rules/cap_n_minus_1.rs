@@ -14,7 +14,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Whether ordinary pods run there.
+/// Whether the node accepts ordinary pods.
 fn worker(node: &Node) -> bool {
     let closed = |taint: &str| taint.ends_with(":NoSchedule") || taint.ends_with(":NoExecute");
     takes_pods(node) && !node.taints.iter().flatten().any(|it| closed(&it.value))

@@ -57,8 +57,8 @@ fn secret(it: &Other) -> Option<&str> {
     it.field(&["SECRET", "spec.secretName"]).map(|it| it.value.as_str())
 }
 
-/// Words of the reason that a challenge or an order gives, what they mean, and what to do. The last entry fits all.
-/// Source: cert-manager, pkg/controller/acmechallenges, pkg/issuer/acme, pkg/controller/certificates/trigger.
+/// Substrings of the reason in a challenge or order, each with its meaning and fix. The last entry is the fallback. Source: cert-manager,
+/// pkg/controller/acmechallenges, pkg/issuer/acme, pkg/controller/certificates/trigger.
 static CHECKS: &[(&[&str], Text, Text)] = &[
     (
         &["self check GET", "wrong status code"],

@@ -1,4 +1,4 @@
-//! A claim cannot bind to the hand-made volume that it evidently means.
+//! A claim cannot bind to the hand-made volume that it is clearly meant for.
 
 mod difference;
 mod pairs;
@@ -35,7 +35,7 @@ const USES_CLAIM: Because = |cluster, cause, effect| same_claim(cluster, cause, 
 
 fn finding(pair: &Pair<'_>) -> Option<Finding> {
     let Pair { claim, volume, .. } = *pair;
-    // A doubt about the default class is left out beside a definite difference.
+    // If there is a definite difference, a doubt about the default class is not reported.
     let is_definite = pair.differences.iter().any(|it| !it.is_doubt);
     let shown: Vec<&Difference<'_>> = pair.differences.iter().filter(|it| it.is_doubt != is_definite).collect();
     let first = *shown.first()?;

@@ -32,7 +32,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
             one = one,
             other = other
         ))
-        // Only their configuration tells whether they are meant to run together.
+        // Only their configuration would show whether they are meant to run together.
         .possible()
         .also(vec![first.id.clone(), second.id.clone()])
         // Source: kubernetes.io, "Network Plugins"; containerd's `max_conf_num` is 1.

@@ -13,8 +13,8 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers ask the
-    // insecure ports 10251 and 10252, which `--port=0` (kubeadm) closes; newer ones ask 10259 and 10257, where a refusal means something.
+    // Source: kubernetes/kubernetes#93472 and the changelog of 1.19: componentstatuses are deprecated. Old API servers probe the insecure
+    // ports 10251 and 10252, which `--port=0` (kubeadm) closes; newer ones probe 10259 and 10257, where a refusal is a real fault.
     let closed = |message: &str| {
         Failure::read(message) == Some(Failure::Refused) && [10251, 10252].into_iter().any(|port| host_on_port(message, port).is_some())
     };

@@ -1,4 +1,4 @@
-//! A container exits again and again.
+//! A container keeps crashing.
 
 use crate::base::i18n::thousands;
 use crate::base::span::Seen;
@@ -33,7 +33,7 @@ const MIN_RESTARTS: u64 = 3;
 /// Pods that failed earlier are leftovers that nobody has deleted.
 const TODAY_SECS: i64 = 86_400;
 
-/// Whether its containers are not started again.
+/// Whether the pod's containers are never restarted.
 fn never_restarts(pod: &Pod) -> bool {
     pod_status(pod).ends_with("Error") && pod.fields.get("restartPolicy").is_some_and(|it| it.value == "Never")
 }
@@ -56,14 +56,14 @@ fn crashing(pod: &Pod) -> bool {
         }
 }
 
-/// It runs at the moment, as a crashing container does between two exits, is not ready, and its last run failed.
+/// Whether a container is running between two crashes: it is not ready, and its last run failed.
 fn runs_again(it: &Container) -> bool {
     let is = |state: &Option<Seen<String>>| state.as_ref().is_some_and(|it| it.value == "Running");
     let failed = it.exit_code.as_ref().is_some_and(|code| code.value != 0);
     is(&it.state) && !it.init && failed && it.ready.as_ref().is_some_and(|it| !it.value) && !it.probes.contains_key("Readiness")
 }
 
-/// It has failed, perhaps for good as pods of Jobs do, and no other attempt succeeded.
+/// Whether the pod has failed, possibly permanently as Job pods do, and no other attempt succeeded.
 fn gave_up(cluster: &Cluster, pod: &Pod) -> bool {
     let well = |it: &Pod| it.is_well() == Some(true) && job_family(it) == job_family(pod);
     let recent = pod.age_secs.as_ref().is_none_or(|it| it.value < TODAY_SECS);
@@ -295,7 +295,7 @@ fn title(group: &Group<'_>, failed: Option<&Container>, refused: Option<Phrase>,
     let title = group.title(one, |n, workload| {
         phrase!("{n} pods of {workload} are crash-looping", "{workload} 的 {n} 个 Pod 反复退出", n = n, workload = workload)
     });
-    // Events alone do not show how often.
+    // Events alone do not show the number of restarts.
     let Some(count) = count.filter(|it| *it > 0) else { return title };
     let one = count == 1;
     let count = thousands(count);

@@ -11,7 +11,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Most jobs are suspended on purpose. These are missed only when it is too late.
+/// Most jobs are suspended on purpose. For these, nobody notices until it is too late.
 const KEEPING: [&str; 10] = ["backup", "snapshot", "dump", "etcd", "renew", "rotate", "cleanup", "clean-up", "prune", "purge"];
 
 fn finding(cron: &Other) -> Option<Finding> {

@@ -109,7 +109,7 @@ fn approve(name: &str) -> crate::diagnose::finding::Step {
     command!("kubectl certificate approve {name}", name).step(phrase!("approves the request", "批准该请求"))
 }
 
-/// A younger request may still be approved automatically.
+/// A newer request may still be approved automatically.
 const GRACE_SECS: i64 = 300;
 
 fn waits(cluster: &Cluster, it: &Other) -> bool {

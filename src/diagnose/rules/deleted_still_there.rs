@@ -12,7 +12,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// A younger object was created again.
+/// An object younger than this has been recreated.
 const RECREATED_SECS: i64 = 60;
 
 fn check(cluster: &Cluster) -> Vec<Finding> {

@@ -78,5 +78,5 @@ const ASKS: Because = |cluster, _, effect| {
     asks.then(|| phrase!("this certificate is used on connections to etcd on port 2379", "连接 etcd 的 2379 端口时使用的正是这个证书"))
 };
 
-/// Fewer lines may be chance.
+/// Fewer lines than this may be a coincidence.
 const MIN_LINES: u64 = 3;

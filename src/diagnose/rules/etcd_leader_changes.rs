@@ -1,4 +1,4 @@
-//! etcd changes its leader again and again.
+//! etcd keeps electing a new leader.
 
 use crate::diagnose::families::log_findings;
 use crate::diagnose::rule::prelude::*;
@@ -15,7 +15,7 @@ pub(super) const RULE: Rule = Rule {
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let mut facts = log_findings::current_facts(cluster, "etcd-leader-changes");
-    // Each election writes up to three lines, and every start has one; what is spread over days is maintenance.
+    // Each election writes up to three lines, and every start has one. Elections that are spread over days are routine maintenance.
     facts.retain(|it| it.count >= MIN_LINES && matches!((it.first, it.last), (Some(first), Some(last)) if last.0 - first.0 < DAY_SECS));
     let Some(first) = facts.first() else { return Vec::new() };
     let who = log_findings::log_names(&facts);

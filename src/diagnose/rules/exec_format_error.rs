@@ -1,4 +1,4 @@
-//! A program was built for another CPU than that of its node.
+//! A binary was built for a different CPU architecture from its node's.
 
 use crate::base::span::Span;
 use crate::diagnose::families::log_findings::is_from_pod;
@@ -22,7 +22,7 @@ pub(super) const RULE: Rule = Rule {
 
 const WORDS: &str = "exec format error";
 
-/// The line that says so: a container's state, an event, a log.
+/// The line with the error, from a container's state, an event or a log.
 fn error_line(cluster: &Cluster, pod: &Pod) -> Option<Span> {
     let in_state = pod.containers.iter().filter_map(|it| it.message.as_ref()).find(|it| it.value.contains(WORDS)).map(|it| it.span);
     let in_event = || pod.events.iter().find(|it| it.message.contains(WORDS)).map(|it| it.span);

@@ -57,7 +57,7 @@ fn finding(cluster: &Cluster, group: &Group<'_>) -> Finding {
         evidence = evidence.led_by(oom_line);
     }
     let broken = group.pods().any(|pod| failing(pod) && pod.is_ready() != Some(true) || pod.is_ready() == Some(false));
-    // A text with only this pod asks about it.
+    // If the text has only this pod, the user is asking about it.
     let known = cluster.pods.len() == 1 || group.pods().any(|pod| ended_ago(cluster, pod).is_some());
     let severity = match (broken, known) {
         (true, _) => Severity::Critical,

@@ -272,7 +272,7 @@ fn kinds_of(listener: &Node) -> Vec<&str> {
     }
 }
 
-/// A wildcard stands for one or more labels.
+/// A wildcard matches one or more labels.
 fn covers(pattern: &str, host: &str) -> bool {
     pattern.eq_ignore_ascii_case(host) || pattern.strip_prefix('*').is_some_and(|suffix| host.ends_with(suffix))
 }

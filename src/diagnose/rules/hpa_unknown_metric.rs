@@ -87,7 +87,7 @@ fn without_target(cluster: &Cluster, hpa: &Other) -> Option<Finding> {
 /// `--horizontal-pod-autoscaler-sync-period` (15 s) and `--horizontal-pod-autoscaler-initial-readiness-delay` (30 s).
 const GRACE_SECS: i64 = 120;
 
-/// Older events are over: the controller tries again every 15 seconds.
+/// Older events are stale: the controller tries again every 15 seconds.
 const STALE_SECS: i64 = 600;
 
 /// An HPA without a metric, its proof, and whether the text states the reason.

@@ -40,7 +40,7 @@ fn node(pod: &Pod) -> Option<&str> {
     pod.node.as_ref().map(|it| it.value.as_str())
 }
 
-/// Whether the error can be that of one node: a missing tag or login would fail on all of them.
+/// Whether the error can be specific to one node: a missing tag or login would fail on all of them.
 fn of_node(pod: &Pod) -> bool {
     let class = pull_error(pod).and_then(|it| classify_pull_error(&it.value));
     class.is_none_or(|it| matches!(it, Refusal::Name | Refusal::Tls | Refusal::Unreachable | Refusal::Disk))

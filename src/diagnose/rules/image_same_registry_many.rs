@@ -24,15 +24,15 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// With this many different images it is no coincidence.
+/// Minimum number of different images that points to the registry.
 const MIN_IMAGES: usize = 3;
-/// Pods that were created this close to each other may fail for what was rolled out with them.
+/// Pods created within this time of each other may be failing because of the same rollout.
 const TOGETHER_SECS: i64 = 120;
 
 /// A pod, the image it waits for, and the line that shows it.
 type Waiting<'a> = (&'a Pod, String, Span);
 
-/// The registry, the image, the error if it is told, and its place, for a pod that waits for its image.
+/// The registry, the image, the error if the text shows it, and its line, for a pod that waits for its image.
 fn waiting(pod: &Pod) -> Option<(String, String, Option<Refusal>, Span)> {
     if !matches!(pod_reason(pod), "ImagePullBackOff" | "ErrImagePull") {
         return None;
@@ -45,7 +45,7 @@ fn waiting(pod: &Pod) -> Option<(String, String, Option<Refusal>, Span)> {
     Some((registry(&image).to_owned(), image, why.flatten(), error.map_or_else(|| status_line(pod), |it| it.span)))
 }
 
-/// Whether the registry has answered: then the fault is that of the pod, or of its node.
+/// Whether the registry responded, which puts the fault with the pod or its node.
 fn is_own(why: Refusal) -> bool {
     matches!(why, Refusal::NotFound | Refusal::Denied | Refusal::Platform | Refusal::Disk)
 }
@@ -58,7 +58,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let errors = |of: &str| groups.keys().filter(|(registry, why)| registry == of && why.is_some()).count();
     let errors: Vec<usize> = groups.keys().map(|(registry, _)| errors(registry)).collect();
     let mut found = Vec::new();
-    // Those whose error is not told come first. Where the text shows one error of the registry, theirs is most likely the same.
+    // Pods without a visible error sort first. If the text shows exactly one error for the registry, they most likely have the same one.
     let mut without_error = Vec::new();
     for (((registry, why), mut pods), errors) in groups.into_iter().zip(errors) {
         match why {
@@ -74,14 +74,14 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     found
 }
 
-/// Whether the pods were created together in one namespace: then what they share may be a release with wrong names.
+/// Whether the pods were created together in one namespace: if so, the cause may be a release with wrong image names.
 fn rolled_out(pods: &[Waiting<'_>]) -> bool {
     let ages = || pods.iter().filter_map(|(pod, ..)| pod.age_secs.as_ref()).map(|it| it.value);
     let one_place = pods.iter().map(|(pod, ..)| pod.id.namespace.as_deref()).collect::<BTreeSet<_>>().len() < 2;
     one_place && ages().max().zip(ages().min()).is_none_or(|(first, last)| first - last <= TOGETHER_SECS)
 }
 
-/// `told`: whether the text shows the error.
+/// `shows_error` is whether the text contains the pull error.
 fn finding(registry: &str, pods: &[Waiting<'_>], shows_error: bool) -> Option<Finding> {
     let images: BTreeSet<_> = pods.iter().map(|(_, image, _)| image.as_str()).collect();
     let nodes: BTreeSet<_> = pods.iter().filter_map(|(pod, _, _)| pod.node.as_ref()).map(|it| it.value.as_str()).collect();

@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    // A later success of the same output settles it.
+    // A later success in the same output resolves the error.
     let done = |fact: &LogFact| {
         let later = |it: &LogFact| it.span.source == fact.span.source && it.span.start > fact.last_span.start;
         cluster.logs.iter().any(|it| it.signature == "kubeadm-done" && later(it))

@@ -19,7 +19,7 @@ pub(super) const RULE: Rule = Rule {
 /// `node "x" not found`, logged ten times a second until the kubelet has registered.
 const NODE_MISSING: &str = "kubelet-node-not-found";
 const SIGNS: [&str; 2] = ["kubelet-api-unreachable", NODE_MISSING];
-/// Errors of a connection without an answer.
+/// Connection errors in which the server never responded.
 const NO_WAY: [Failure; 6] =
     [Failure::Refused, Failure::NoRoute, Failure::Timeout, Failure::Deadline, Failure::HandshakeTimeout, Failure::UnknownHost];
 /// Fewer lines than this belong to a normal start.

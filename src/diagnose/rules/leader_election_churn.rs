@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Fewer restarts than this say nothing about the daily rate.
 const MIN_RESTARTS: u64 = 100;
-/// The same if the last restart was within the hour.
+/// The minimum if the last restart was within the past hour.
 const MIN_RECENT_RESTARTS: u64 = 10;
 const HOUR_SECS: i64 = 3600;
 /// More restarts a day than this are not explained by upgrades and reboots.

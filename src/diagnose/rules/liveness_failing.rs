@@ -29,7 +29,7 @@ pub(super) const RULE: Rule = Rule {
 
 /// Failures of a probe until the kubelet kills the container. Source: the API's default of `failureThreshold`.
 const THRESHOLD: u64 = 3;
-/// So many failed checks are reported even without a kill.
+/// This many failed checks are reported even if the container was not killed.
 const MIN_FAILED_CHECKS: u64 = 10;
 
 /// The event of the kill, or of many failed checks, and the failure before it.
@@ -50,10 +50,10 @@ fn killed(pod: &Pod) -> Option<(&Event, &Event)> {
     (!old && !own && misconfigured(pod).is_none_or(|it| it.probe == "Readiness")).then_some((kill, failure))
 }
 
-/// So many restarts, and more than one per hour of its life, are a lasting fault.
+/// This many restarts, at a rate of more than one per hour, indicate a persistent fault.
 const MIN_RESTARTS: u64 = 5;
 
-/// Without events: a container with a liveness probe that signals keep stopping, not for its memory.
+/// For a pod without events: a container with a liveness probe that keeps being stopped by a signal, but not for lack of memory.
 fn by_code<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a Container> {
     let hours = pod.age_secs.as_ref().map_or(0, |it| u64::try_from(it.value / RECENT_SECS).unwrap_or_default());
     let often = |it: &Container| it.restarts.as_ref().is_some_and(|restarts| restarts.value >= MIN_RESTARTS && restarts.value > hours);

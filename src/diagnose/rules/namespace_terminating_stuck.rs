@@ -70,7 +70,7 @@ fn finding(cluster: &Cluster, it: &Other) -> Option<Finding> {
         )
     };
     Some(
-        // A table does not show since when; a description is made after waiting.
+        // A table does not show when the deletion began. A description suggests that the user has already waited.
         Finding::with_severity(
             if last.is_some() || deleted_at.is_some() || it.fields.contains_key("Status") { Severity::Warning } else { Severity::Info },
             phrase!("Namespace {name} is stuck in Terminating", "命名空间 {name} 一直处于 Terminating", name = name),

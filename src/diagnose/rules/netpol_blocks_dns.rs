@@ -32,7 +32,7 @@ fn findings(cluster: &Cluster) -> Vec<Finding> {
     }
     let policies = Policies::new(cluster);
     let mut errors = lookup_errors(cluster, &policies);
-    // Beside the failed lookups of other pods, a remark about DNS would be taken for their cause.
+    // Next to failed lookups from other pods, a note about DNS would be mistaken for their cause.
     let would_mislead = !errors.is_empty();
     let (mut found, mut reported, mut checked) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
     for policy in restricting {

@@ -17,8 +17,8 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// The Service `kubernetes` has the first address of the Service range. These are the defaults of kubeadm, k3s, EKS (two), OpenShift, Kubespray,
-/// `MicroK8s` and GKE. That of AKS, 10.0.0.1, is too often a router.
+/// The Service `kubernetes` has the first address of the Service range. These are the defaults of kubeadm, k3s, EKS (two), OpenShift,
+/// Kubespray, `MicroK8s` and GKE. The AKS default, 10.0.0.1, is left out because it is often a router.
 const API_ADDRESSES: [&str; 8] =
     ["10.96.0.1", "10.43.0.1", "10.100.0.1", "172.20.0.1", "172.30.0.1", "10.233.0.1", "10.152.183.1", "34.118.224.1"];
 

@@ -19,7 +19,7 @@ const NAT: &str = "10.0.2.15";
 fn finding(cluster: &Cluster) -> Option<Finding> {
     let all = addresses(cluster);
     let nodes: Vec<_> = all.iter().filter(|(_, address)| address.value == NAT).collect();
-    // A single node needs no other.
+    // A single node has no peers to reach.
     let ((name, address), rest) = nodes.split_first().filter(|_| all.len() > 1)?;
     // Machines on one NAT network get different addresses of it, and reach each other.
     if rest.is_empty() && all.iter().any(|(_, other)| other.value != NAT && other.value.starts_with("10.0.2.")) {

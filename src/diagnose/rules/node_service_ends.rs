@@ -32,7 +32,7 @@ struct Words {
 fn check(cluster: &Cluster) -> Vec<Finding> {
     let failing = units_down(cluster).filter(|(_, activity, _)| *activity != Activity::Stopped);
     let mut found: Vec<Finding> = failing.map(|(unit, activity, line)| of_unit(cluster, unit, activity, line)).collect();
-    // Without a word from systemd, a program's last error shows that it exited.
+    // Without a message from systemd, a program's last error shows that it exited.
     let mut nodes = Vec::new();
     for fact in cluster.logs.iter().rev().filter(|it| it.namespace.is_none() && it.is_last_word()) {
         let Some(service) = fact.program.as_deref().filter(|it| is_service(it, fact)) else { continue };
@@ -89,7 +89,7 @@ fn last_lines(name: &str) -> (Command, Phrase) {
     )
 }
 
-/// The words for a service that did not exit by itself.
+/// The text for a service that did not exit by itself.
 fn killed(service: &Phrase, name: &str, how: UnitState) -> Option<Words> {
     let kernel_log = || {
         let command = command!("journalctl -k --no-pager -n 200 | grep -i -e oom -e 'killed process'");

@@ -76,7 +76,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     )
 }
 
-/// The log is that of the pod, or of an unknown one while only one workload fails.
+/// The log belongs to the pod, or has no known pod while only one workload is failing.
 fn its_log(cluster: &Cluster, cause: &Finding, effect: &Finding) -> Option<Phrase> {
     let alone = || {
         let mut ill = cluster.pods.values().filter(|pod| pod.is_well() == Some(false)).map(workload_of);

@@ -34,7 +34,7 @@ fn evicted(pod: &&Pod) -> bool {
 fn recent(cluster: &Cluster, pod: &Pod) -> bool {
     let event = newest_event(pod.events.iter().filter(|it| it.reason == "Evicted")).map(|it| it.age_secs);
     let young = pod.age_secs.as_ref().is_some_and(|it| it.value <= RECENT_SECS);
-    // A description of an evicted pod with nothing newer beside it is a question about that eviction.
+    // If the newest thing in the text is the description of an evicted pod, the user is asking about that eviction.
     let newest = pod.fields.contains_key("message") && cluster.now.as_ref().map(|it| it.value) == pod.started.as_ref().map(|it| it.value);
     young || newest || event.is_some_and(|age| age.is_none_or(|age| age <= RECENT_SECS))
 }
@@ -47,7 +47,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     groups.iter().flat_map(|(groups, recent)| groups.iter().map(|group| finding(group, *recent))).collect()
 }
 
-/// What ran short, for the end of the title.
+/// The resource that ran out, for the end of the title.
 fn ran_short(message: &str) -> Option<Phrase> {
     if pressures(message).any(|it| it == Pressure::Memory) {
         Some(phrase!("the node ran low on memory", "节点内存不足"))

@@ -24,7 +24,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     let unlisted = unlisted(cluster);
     for pod in cluster.noteworthy_pods().filter(|pod| waits(pod)).chain(&unlisted) {
         if let Some(event) = pod.events.iter().filter(failed).min_by_key(|it| it.age_secs) {
-            // A cause that the catalogue knows lies in the node: one fault for all its pods.
+            // A cause that the catalogue knows is a fault of the node, so all its pods share one finding.
             let cause = cause(event);
             let is_unexplained = cause.is_empty();
             let of = pod.node.as_ref().filter(|_| !is_unexplained).map_or_else(|| workload_of(pod), |it| it.value.clone());
@@ -37,7 +37,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
 /// Pods, each with the event of its failure.
 type Failed<'a> = Vec<(&'a Pod, &'a Event)>;
 
-/// Whether the pod has still not started: a sandbox that was created in the end is no fault.
+/// Whether the pod has still not started: a sandbox that was created in the end is not a fault.
 fn waits(pod: &Pod) -> bool {
     let state = pod_reason(pod);
     // Only its events are known.
@@ -48,7 +48,7 @@ fn waits(pod: &Pod) -> bool {
     matches!(state, "Pending" | "ContainerCreating" | "PodInitializing" | "Unknown") || state.contains('/')
 }
 
-/// A kubelet retries within seconds, so an older event of a pod that the text does not list is history.
+/// A kubelet retries within seconds, so an older event of a pod that the text does not list is stale.
 const EVENT_SECS: i64 = 600;
 
 /// Pods known by their events alone that have not started since.

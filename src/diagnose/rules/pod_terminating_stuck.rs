@@ -16,7 +16,7 @@ pub(super) const RULE: Rule = Rule {
 };
 
 fn check(cluster: &Cluster) -> Vec<Finding> {
-    // What they share is the finding of another rule.
+    // Another rule reports pods that got stuck together.
     let together = together(cluster).map_or_else(Vec::new, |it| it.pods);
     let alone = |pod: &&Pod| together.iter().all(|it| it.id != pod.id);
     let stuck = leaving(cluster).filter(alone).filter(|pod| since(cluster, pod).is_some()).collect();

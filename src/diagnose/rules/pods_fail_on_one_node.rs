@@ -1,4 +1,4 @@
-//! Pods of several workloads fail on one node, and hardly any elsewhere: what they share is the node.
+//! Pods of several workloads fail on one node, and hardly any elsewhere: the node is the likely cause.
 
 use std::collections::BTreeSet;
 
@@ -35,12 +35,12 @@ const THERE: Because = |_, cause, effect| {
     share_object(cause, effect).then(|| phrase!("it is failing along with other pods on that node", "它与该节点上的其他 Pod 同时出现故障"))
 };
 
-/// Pods of this many workloads do not fail beside each other by chance.
+/// Minimum number of failing workloads that points to the node.
 const MIN_WORKLOADS: usize = 3;
-/// Pods that were created or became unready this close to each other did so together.
+/// Pods that were created or became unready within this time count as simultaneous.
 const TOGETHER_SECS: i64 = 120;
 
-/// Nobody knows what became of its containers.
+/// Whether the state of the pod's containers is unknown.
 fn is_unknown(pod: &Pod) -> bool {
     matches!(pod_reason(pod), "Unknown" | "NodeLost" | "ContainerStatusUnknown")
 }
@@ -61,7 +61,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     nodes.iter().filter_map(|node| finding(cluster, &failing, *node)).collect()
 }
 
-/// Whether times lie within some minutes; of one, nothing can be said.
+/// Whether all times are within [`TOGETHER_SECS`] of each other; `None` if there are fewer than two.
 fn at_once(times: &[i64]) -> Option<bool> {
     let (first, last) = times.iter().min().zip(times.iter().max())?;
     (times.len() > 1).then_some(last - first <= TOGETHER_SECS)
@@ -69,7 +69,7 @@ fn at_once(times: &[i64]) -> Option<bool> {
 
 fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Finding> {
     let there = |pod: &&&Pod| pod.node.as_ref().map(|it| it.value.as_str()) == node;
-    // Without its node, only a pod in an unknown state tells of one.
+    // If the node is not shown, only a pod in an unknown state points to a node fault.
     let here: Vec<&Pod> = failing.iter().filter(|pod| there(pod) && (node.is_some() || is_unknown(pod))).copied().collect();
     let (first, rest) = here.split_first()?;
     let workloads = here.iter().map(|pod| (pod.id.namespace.as_deref(), workload_name(pod))).collect::<BTreeSet<_>>().len();
@@ -78,14 +78,14 @@ fn finding(cluster: &Cluster, failing: &[&Pod], node: Option<&str>) -> Option<Fi
         return None;
     }
     let lost = here.iter().any(|pod| is_unknown(pod));
-    // What was created together may fail for what was rolled out.
+    // Pods that were created together may be failing because of their rollout.
     let ages: Vec<i64> = here.iter().filter_map(|pod| pod.age_secs.as_ref()).map(|it| it.value).collect();
     let since: Vec<i64> = here.iter().filter_map(|pod| pod.conditions.get("Ready")?.value.since).map(|it| it.0).collect();
     if !lost && at_once(&ages) == Some(true) || at_once(&since) == Some(false) {
         return None;
     }
     if let Some(node) = node {
-        // With one node, all that fails is there.
+        // With a single node, every failing pod is on it.
         let only = cluster.nodes.len().max(cluster.on_node.len()) < 2;
         let agent = |pod: &Pod| pod.component.as_ref().is_some_and(|it| matches!(it.role, Role::Cni | Role::KubeProxy));
         let cause = cluster.pods_on(node).any(|pod| agent(pod) && pod.is_ready() == Some(false));

@@ -1,4 +1,4 @@
-//! Pods of several workloads stay Terminating since the same minute: most likely they share a node that was lost.
+//! Pods of several workloads have been Terminating since the same minute: most likely they share a node that was lost.
 
 use crate::diagnose::hanging::{holds, together};
 use crate::diagnose::rule::prelude::*;
@@ -25,7 +25,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Those whose replacement is ready.
+/// Describes the pods whose replacement is ready.
 fn replaced(cluster: &Cluster, root: &Finding) -> Vec<Phrase> {
     let ready = |pod: &&Pod| youngest_sibling(cluster, pod).is_some_and(|it| it.is_ready() == Some(true));
     let n = root.objects().filter_map(|id| cluster.pods.get(id)).filter(ready).count();

@@ -34,7 +34,7 @@ fn probed(container: &Node) -> Vec<(&str, &Node)> {
     handlers.filter(|(_, it)| it.get("host").is_none()).filter_map(|(probe, it)| Some((probe.key.as_str(), it.get("port")?))).collect()
 }
 
-/// How sure it is that nothing answers at a probe's port.
+/// The confidence that nothing listens at a probe's port.
 fn is_wrong(workload: &Spec, container: &Node, port: &Node) -> Option<Confidence> {
     let (text, own) = (port.literal()?, ContainerPort::of(container));
     if container.get("ports").is_some_and(Node::has_placeholder) {

@@ -17,10 +17,10 @@ pub(super) const RULE: Rule = Rule {
 
 /// Provisioning takes a while.
 const GRACE_SECS: i64 = 300;
-/// If the class may wait for a pod: by then most claims have one.
+/// After this long, even a claim whose class waits for a pod usually has its volume.
 const LONG_SECS: i64 = 3_600;
 
-/// A remark: whether the claim should have its volume by now depends on its class, which the text does not show.
+/// An informational finding: whether the claim is overdue depends on its class, which the text does not show.
 fn class_not_shown(claim: &Other, class: &str, evidence: Proof, mut next: Vec<Step>) -> Finding {
     next.push(
         command!("kubectl get storageclass {class}", class)
@@ -57,7 +57,7 @@ fn finding(cluster: &Cluster, claim: &Other) -> Option<Finding> {
         command!("kubectl describe pvc{of} {name}", of = namespace_flag(&claim.id), name)
             .step(phrase!("the events show why the claim is Pending", "它的事件：为何等待")),
     ];
-    // Other rules cover events that say more; waiting for a pod is no fault.
+    // Other rules cover events that say more; waiting for a pod is not a fault.
     if event.is_some_and(|it| it.reason != "Provisioning" && (volume.is_none() || it.reason != "FailedBinding")) {
         return None;
     }

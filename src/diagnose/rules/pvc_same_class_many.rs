@@ -1,4 +1,4 @@
-//! Claims of several workloads wait for volumes of one class, and no event says why: what they share is the provisioner.
+//! Claims of several workloads wait for volumes of one class, and no event says why: the provisioner is the likely cause.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,10 +40,10 @@ pub(super) const RULE: Rule = Rule {
 
 /// Provisioning takes a while.
 const GRACE_SECS: i64 = 300;
-/// So many are no coincidence.
+/// Minimum number of waiting claims that points to the provisioner.
 const MIN_CLAIMS: usize = 3;
 
-/// The class of a claim that should have its volume by now, and of which the text does not say what it waits for; empty if it has none.
+/// The class of a claim that is overdue for no visible reason; empty if the claim has no class.
 fn class_that_is_late<'a>(cluster: &Cluster, claim: &'a Other) -> Option<&'a str> {
     let class = storage_class(claim).unwrap_or_default();
     let shown = cluster.others.get(&ObjectRef::cluster_scoped(Kind::StorageClass, class));
@@ -57,7 +57,7 @@ fn class_that_is_late<'a>(cluster: &Cluster, claim: &'a Other) -> Option<&'a str
 
 fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> {
     let (first, rest) = claims.split_first()?;
-    // `data-db-0` and `data-db-1` are of one StatefulSet.
+    // `data-db-0` and `data-db-1` belong to one StatefulSet.
     let set = |it: &Other| (it.id.namespace.clone(), it.id.name.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned());
     let newest = claims.iter().filter_map(|it| cluster.age_of(it)).min()?;
     // A younger claim that has its volume shows that the provisioner works.
@@ -66,7 +66,7 @@ fn finding(cluster: &Cluster, class: &str, claims: &[Other]) -> Option<Finding> 
             && volume_status(it) == "Bound"
             && cluster.age_of(it).is_some_and(|age| age <= newest)
     };
-    // Without a class, every claim waits for the same: a default one.
+    // All claims without a class wait for the same thing: a default class.
     let listed = |kind: &Kind| cluster.scope.covering(kind, None).is_some();
     let alike = class.is_empty() && claims.len() > 1 && !listed(&Kind::StorageClass) && !listed(&Kind::PersistentVolume);
     let many = !class.is_empty() && claims.len() >= MIN_CLAIMS && claims.iter().map(set).collect::<BTreeSet<_>>().len() > 1;

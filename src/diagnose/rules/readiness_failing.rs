@@ -24,10 +24,10 @@ const STILL_SECS: i64 = 300;
 /// Fewer failures may be a coincidence.
 const MIN_FAILURES: u64 = 5;
 
-/// Whether the failure is news: not for a pod that is starting or terminating, or whose container does not run.
+/// Whether the failure is worth reporting. It is not if the pod is starting or terminating, or its container is not running.
 fn is_reportable(pod: &&Pod) -> bool {
     let starting = pod.is_ready() == Some(false) && pod.age_secs.as_ref().is_some_and(|it| it.value < STARTING_SECS);
-    // Known by its events alone, a pod has no STATUS.
+    // A pod that is known only from events has no STATUS.
     let runs = matches!(pod_status(pod), "Running" | "NotReady" | "");
     failed_probe(pod, "Readiness").is_some() && !starting && runs && fails(pod).is_some() && misconfigured(pod).is_none()
 }

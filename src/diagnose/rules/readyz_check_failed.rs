@@ -17,7 +17,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     // The last answer of each check counts.
     let again = |it: &Check| {
         cluster.checks.iter().any(|later| {
-            // `readyz check passed` stands for all checks.
+            // `readyz check passed` covers all checks.
             (later.name == it.name || later.name.ends_with('z') && !later.name.contains('/'))
                 && later.passed
                 && later.span.source == it.span.source

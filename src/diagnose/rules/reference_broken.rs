@@ -1,4 +1,4 @@
-//! A reference to a ConfigMap, Secret, key, claim, service account, Role, Gateway or scale target leads nowhere.
+//! A reference to a ConfigMap, Secret, key, claim, service account, Role, Gateway or scale target is broken.
 
 use std::collections::BTreeSet;
 
@@ -140,7 +140,7 @@ fn of_key(cluster: &Cluster, holder: &Spec, link: &Reference, key: &Node) -> Opt
             target = described(&target.id)
         ),
     };
-    // A file can only be the one that is there, but a variable may well be missing.
+    // A wrong key for a file can only mean the existing key, but a variable may really be missing.
     let is_file = !holder.containers().iter().flat_map(|it| it.select("env.*.valueFrom.*.key")).any(|it| it == key);
     let edit = meant.filter(|_| similar.is_some() || is_file).and_then(|it| Edit::set(holder, key, &it.key));
     let proof = Proof::new(key.span, phrase!("the referenced key", "它读取的键"))

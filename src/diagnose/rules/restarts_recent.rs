@@ -18,7 +18,7 @@ pub(super) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Fewer restarts may have had one passing cause.
+/// Fewer restarts may have had a single transient cause.
 const MIN_RESTARTS: u64 = 5;
 const DAY_SECS: i64 = 86_400;
 /// Restarts this close to each other count as simultaneous.
@@ -102,7 +102,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     found
 }
 
-/// The only pod of a text runs again after an exit with an error: the text is about that exit, even if its time is unknown.
+/// If the only pod in the text is running again after an error exit, the user is asking about that exit, even if its time is unknown.
 fn asked_about(cluster: &Cluster) -> Option<Finding> {
     let pod = cluster.pods.values().next().filter(|it| cluster.pods.len() == 1 && ended_ago(cluster, it).is_none())?;
     let own = pod.component.as_ref().is_some_and(|it| it.role.is_core());

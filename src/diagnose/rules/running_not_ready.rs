@@ -33,8 +33,8 @@ const OFTEN: u64 = 5;
 /// A pod that restarts at this rate does not get ready in between.
 const SOON_SECS: i64 = 600;
 
-/// How often a pod has restarted, if that has most likely not ended. Without "(31d ago)" the last restart is unknown; it does not matter if
-/// there was one every hour.
+/// The restart count of a pod that is most likely still restarting. Without "(31d ago)" the time of the last restart is unknown, but a rate
+/// of one per hour is enough.
 fn restarts_again(pod: &Pod) -> Option<u64> {
     let (again, age) = (&pod.restarts.as_ref()?.value, pod.age_secs.as_ref()?.value);
     let count = i64::try_from(again.count).ok()?;

@@ -1,5 +1,5 @@
-//! The sandboxes of a node's pods are recreated again and again although their programs do not fail: runtime and kubelet use different
-//! cgroup drivers.
+//! The sandboxes of a node's pods keep being recreated although their programs do not fail: runtime and kubelet use different cgroup
+//! drivers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,7 +56,7 @@ const QUICK: i64 = 6;
 /// This many workloads do not fail together by chance.
 const MIN_WORKLOADS: usize = 3;
 
-/// The event of a sandbox that the kubelet recreates again and again.
+/// The event that shows that the kubelet keeps recreating the sandbox.
 fn recreation_event(pod: &Pod) -> Option<&Event> {
     let failed = pod.events.iter().any(|it| it.reason == "FailedCreatePodSandBox");
     let often = |it: &&Event| {

@@ -94,7 +94,7 @@ fn full(tail: Phrase, stuck: &Stuck<'_>) -> Words {
     }
 }
 
-/// What is free on the node with the most room, where the text shows the requests of all pods.
+/// The free capacity on the emptiest node, if the text shows the requests of all pods.
 fn room(cluster: &Cluster, stuck: &Stuck<'_>, resource: &str) -> Option<Phrase> {
     let pod = stuck.pod;
     let want = request(pod, resource)?;

@@ -31,7 +31,7 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     shown.chain(from_ingress_logs(cluster)).chain(without_service(cluster)).collect()
 }
 
-/// What is the same for all Services of a namespace.
+/// The facts that all Services of a namespace share.
 struct Neighbours<'a> {
     /// How many pods should run.
     pods: usize,

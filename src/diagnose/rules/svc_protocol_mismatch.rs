@@ -42,7 +42,7 @@ fn finding(cluster: &Cluster, service: &Spec, port: ServicePort<'_>) -> Option<F
         other = other.protocol
     );
     let written = port.item.get("protocol");
-    // TCP is the default, so the end that says something else is the one to doubt.
+    // TCP is the default, so the side that specifies another protocol is the suspect.
     let edit = written.filter(|_| other.protocol == "TCP").and_then(|it| Edit::set(service, it, "TCP"));
     let proof = Proof::new(written.unwrap_or(port.number).span, phrase!("the Service's protocol", "Service 的协议"))
         .and(other.number.span, phrase!("the port that the pods declare", "Pod 声明的端口"))

@@ -30,8 +30,8 @@ fn check(cluster: &Cluster) -> Vec<Finding> {
     cluster.graph.of_kind("Service").iter().filter_map(|service| finding(cluster, service).or_else(|| by_hand(service))).collect()
 }
 
-/// Endpoints written by hand whose port has another name than that of the Service: kube-proxy matches them by name.
-/// Source: pkg/proxy, `ServicePortName`.
+/// Hand-written endpoints whose port name differs from the Service's: kube-proxy matches them by name. Source: pkg/proxy,
+/// `ServicePortName`.
 fn other_name(cluster: &Cluster, service: &Other) -> Option<Finding> {
     let endpoints = cluster.others.get(&ObjectRef { kind: Kind::Endpoints, ..service.id.clone() })?;
     // A port without a name has the empty one.
@@ -82,7 +82,7 @@ fn own_ports(workload: &Spec) -> Vec<ContainerPort<'_>> {
     workload.container_ports().into_iter().filter(|it| !MESH_PORTS.iter().any(|port| it.is(port))).collect()
 }
 
-/// How sure it is that a workload has no port of that name.
+/// The confidence that a workload has no port of that name.
 fn lacks_name(cluster: &Cluster, service: &Spec, workload: &Spec, name: &str) -> Option<Confidence> {
     let ports = workload.container_ports();
     if workload.is_partial || ports.iter().any(|it| it.is(name) || it.name.is_some_and(Node::has_placeholder)) {
@@ -94,7 +94,7 @@ fn lacks_name(cluster: &Cluster, service: &Spec, workload: &Spec, name: &str) ->
     if shows_names { Some(Confidence::Certain) } else { is_left_out().then_some(Confidence::Likely) }
 }
 
-/// How sure it is that a workload does not listen on that port. A declaration is informational, but a pod that declares ports seldom omits
+/// The confidence that a workload does not listen on that port. A declaration is informational, but a pod that declares ports seldom omits
 /// the one in use.
 fn lacks_number(cluster: &Cluster, service: &Spec, workload: &Spec, number: &str) -> Option<Confidence> {
     let (ports, containers) = (own_ports(workload), workload.running_containers());
@@ -106,7 +106,7 @@ fn lacks_number(cluster: &Cluster, service: &Spec, workload: &Spec, number: &str
             .flat_map(|it| it.select("command|args|env|livenessProbe|readinessProbe|startupProbe"))
             .any(|it| mentions_port(it, number))
         || workload.pod_spec().is_some_and(|it| it.is_true("hostNetwork"));
-    // Some ports are omitted all the same: a pod that declares another port of the Service is the right one.
+    // Ports do get omitted, though: a pod that declares another of the Service's ports is probably the intended one.
     let serves_another =
         service.service_ports().iter().filter_map(|it| it.target?.text()).any(|target| ports.iter().any(|it| it.is(target)));
     if may_listen || serves_another || service.is_headless() || is_unchosen(cluster, service) {

@@ -22,7 +22,7 @@ fn finding(cluster: &Cluster, trouble: &Trouble<'_>) -> Finding {
     let event = trouble.event;
     let disk = volume(event);
     let workload = trouble.pod.map_or_else(|| workload_of(&Pod::new(trouble.id.clone())), workload_of);
-    // `Volume is already used by pod(s) web-1`; else the sibling that is on its way out.
+    // `Volume is already used by pod(s) web-1`; else the terminating pod of the same workload.
     let named_holder = event.message.split_once("used by pod(s) ").and_then(|(_, rest)| rest.split([',', ' ']).next());
     let leaving = |pod: &&Pod| {
         pod.id.namespace == trouble.id.namespace

@@ -141,7 +141,7 @@ fn fields(spec: &Spec) -> Vec<(Usage, &Node, &str)> {
     all.filter_map(|(usage, field)| Some((usage, field, if usage.is_key() { field.key.as_str() } else { field.text()? }))).collect()
 }
 
-/// The well-known name that this one is a typo of.
+/// The well-known name of which `name` is a misspelling.
 fn meant(usage: Usage, name: &str) -> Option<&'static str> {
     if usage.known().contains(&name) || is_placeholder(name) {
         return None;

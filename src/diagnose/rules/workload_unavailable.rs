@@ -120,7 +120,7 @@ fn short<'a>(cluster: &'a Cluster, it: &'a Other) -> Option<Short<'a>> {
     if refused || has_event {
         return None;
     }
-    // The names of its pods cut off a long name, so they cannot be assigned.
+    // Pod names truncate a long workload name, so the pods cannot be matched to it.
     if it.id.name.len() > 40 && cluster.pods_in(it.id.namespace.as_deref()).next().is_some() {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Pods → cards with title, details and health. Knows no coordinates.
+//! Pods → cards with title, details and health.
 
 use std::cmp::Reverse;
 
@@ -41,13 +41,13 @@ pub fn pod_card(report: &Ranked<'_>, pod: &Pod, detail: Detail) -> Card {
     Card { health, objects: vec![pod.id.clone()], ..Card::new(PartId::Pod(pod.id.clone()), captions) }
 }
 
-/// The card of the pods of one product or workload. Without an identity of its own, it selects the worst of them.
+/// The card of the pods of one product or workload. Without an `id`, the card gets the id of the least healthy pod.
 pub fn group_card(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
     let card = group_card_without_objects(report, pods, id, detail)?;
     Some(Card { objects: pods.iter().map(|pod| pod.id.clone()).collect(), ..card })
 }
 
-/// The same for callers that list the objects themselves.
+/// Like [`group_card`], but leaves `objects` for the caller to fill.
 pub(crate) fn group_card_without_objects(report: &Ranked<'_>, pods: &[&Pod], id: Option<PartId>, detail: Detail) -> Option<Card> {
     // Pods that have ended are not counted if others are running.
     let counted: Vec<&Pod> = pods.iter().copied().filter(|pod| !report.has_finished(pod)).collect();

@@ -1,4 +1,4 @@
-//! Cards in rows: two side by side if both fit, else one. Knows widths, not meanings.
+//! Cards in rows: two side by side if both fit, else one.
 
 use crate::layout::card::Card;
 use crate::layout::geometry::Rect;

@@ -54,7 +54,7 @@ pub(crate) fn quorum(report: &Report) -> Card {
     Card { health, objects: objects.collect(), ..Card::new(PartId::Quorum, vec![caption]) }
 }
 
-/// Host and port of `--etcd-servers` on a described API server, if that is the node's own etcd. Only then it applies to every node.
+/// Host and port of `--etcd-servers` on a described API server, if that is the node's own etcd. Only then does it apply to every node.
 pub(crate) fn etcd_address(report: &Report) -> Option<String> {
     let cluster = &report.cluster;
     let servers = cluster.topology.control_plane.iter().filter_map(|it| cluster.pods.get(it.api_server.pod()?));

@@ -1,4 +1,4 @@
-//! Nodes → columns and tiles. Knows what runs on a node; knows no coordinates.
+//! Builds the column or tile of a node, with what runs on it.
 
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};

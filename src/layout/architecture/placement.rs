@@ -50,7 +50,7 @@ pub fn place(report: &Ranked<'_>, names: &Set<String>, drawn: &Set<&ObjectRef>, 
     place_some(report, &mut report.cluster.pods.values().filter(|pod| !drawn.contains(&pod.id)), names, small)
 }
 
-/// The same for some pods, which must be sorted.
+/// Like [`place`], for the given pods, which must be sorted.
 pub(crate) fn place_some(report: &Ranked<'_>, pods: &mut dyn Iterator<Item = &Pod>, names: &Set<String>, small: &Set<&String>) -> Placed {
     let mut placed = Placed::default();
     let mut on_nodes: BTreeMap<String, PodsByWorkload<'_>> = BTreeMap::new();

@@ -1,5 +1,4 @@
 //! The content of the picture before layout: cards, columns, services.
-//! Knows the report; knows no coordinates.
 
 use crate::layout::card::Card;
 use crate::layout::scene::Health;
@@ -38,7 +37,6 @@ pub struct Entry {
     pub only: Option<String>,
 }
 
-/// The whole plan.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
     pub entry: Option<Entry>,

@@ -33,7 +33,7 @@ fn is_in_control_plane(cluster: &Cluster, pod: &Pod, role: Role) -> bool {
     role.is_core() && cluster.topology.control_plane.iter().any(|it| it.presence(role).and_then(|presence| presence.pod()) == Some(&pod.id))
 }
 
-/// The band.
+/// The band of cluster services.
 pub(super) struct AddOns {
     /// The most important first.
     cards: Vec<Card>,

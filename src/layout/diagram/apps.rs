@@ -27,16 +27,16 @@ use crate::layout::scene::{Health, Scene};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
-/// The most namespaces that are open at once.
+/// Maximum number of namespaces that are open at once.
 const MAX_OPEN: usize = 6;
-/// The most lines of one namespace, unless the user has opened it.
+/// Maximum number of lines for one namespace, unless the user has opened it.
 const MAX_LINES: usize = 10;
 const MAX_OPENED_LINES: usize = 40;
-/// The most rows of namespace chips, unless the user has opened them.
+/// Maximum rows of namespace chips, unless the user has opened them.
 const MAX_CHIP_ROWS: usize = 3;
-/// The lines that make a namespace worth opening.
+/// The number of lines that makes a namespace worth opening.
 const USEFUL_LINES: usize = 3;
-/// Up to this many rows in all, room that is left over shows their details.
+/// With at most this many rows in total, spare space is used to show their details.
 const MAX_DETAILED_ROWS: usize = 4;
 
 /// One more line, for a namespace or for the chips of the folded ones.
@@ -46,7 +46,7 @@ enum Line {
     Chips,
 }
 
-/// The band.
+/// The band of applications.
 pub(super) struct Apps {
     /// The most important first.
     namespaces: Vec<Namespace>,

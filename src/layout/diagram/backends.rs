@@ -20,7 +20,7 @@ const INDENT: f32 = 64.0;
 const ROW_GAP: f32 = 14.0;
 const MAX_WIDTH: f32 = 620.0;
 
-/// The band.
+/// The band with one Service and its pods.
 pub(super) struct Backends {
     namespace: String,
     service: Card,

@@ -27,7 +27,7 @@ pub(super) const HEADING: f32 = 28.0;
 pub(super) const NODE_HEADING: f32 = 46.0;
 /// Width of a heading beside the chips of its band.
 const HEADING_BESIDE: f32 = 140.0;
-/// Below this width, nothing stands beside a heading and flows run downwards.
+/// Below this width, chips go below their heading and flows run downwards.
 pub(super) const NARROW: f32 = 560.0;
 /// A folded chip lists this many objects, the least healthy first, so that findings and searches lead to it.
 const MAX_FOLDED_OBJECTS: usize = 400;

@@ -43,7 +43,7 @@ const CORE: [(Role, &str, Text); 4] = [
     (Role::ControllerManager, "kube-controller-manager", text!("controllers", "控制器")),
 ];
 
-/// The band.
+/// The band of the control plane.
 pub(super) struct ControlPlane {
     entry: Option<Entry>,
     members: Vec<Machine>,
@@ -77,7 +77,7 @@ impl ControlPlane {
         let core = components.chain(of_access).filter_map(|it| focus.rank(it)).chain(by_site).min();
         let agents = members.iter().flat_map(|it| &it.column.every_node).filter(|it| focus.request.parts.contains(&it.id)).count()
             + [Section::ControlPlane, Section::EveryNode].into_iter().filter_map(|it| focus.lights(it)).count();
-        // Both halves of a cluster fit only with the components folded.
+        // The control plane and the workers both fit only if the components are folded.
         let is_overview = focus.lights(Section::ControlPlane).is_some();
         let needed = match (core.filter(|_| !is_overview), agents) {
             (Some(rank), 0) => Some((1, rank)),

@@ -21,7 +21,7 @@ pub(super) trait Band {
     /// Draws the band at the origin. Level 0 is the most folded.
     fn draw(&self, level: usize, width: f32) -> Canvas;
 
-    /// Which levels it should get.
+    /// The levels that the band requests.
     fn wants(&self) -> Wants {
         Wants::default()
     }
@@ -35,13 +35,13 @@ pub(super) trait Band {
 /// The levels that a band asks for, the most urgent first.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Wants {
-    /// What the user has opened. It is drawn even if it does not fit.
+    /// The level that the user has opened. It is drawn even if it does not fit.
     pub forced: usize,
-    /// What shows the focus, with the rank of the most important object in it.
+    /// The level needed to show the focus, with the rank of the band's most important object.
     pub needed: Option<(usize, usize)>,
-    /// What makes the band informative.
+    /// The level at which the band becomes informative.
     pub useful: usize,
-    /// The highest level.
+    /// The level at which the band is complete.
     pub max_level: usize,
 }
 
@@ -50,7 +50,7 @@ pub(super) struct Stack<'a> {
     bands: &'a [&'a dyn Band],
     room: Size,
     levels: Vec<usize>,
-    /// The bands that had to make way for the cause.
+    /// The bands that were dropped to make room for the cause.
     left_out: Vec<usize>,
     /// By band and level.
     heights: BTreeMap<(usize, usize), f32>,
@@ -76,7 +76,8 @@ impl<'a> Stack<'a> {
             Self { bands, room, levels: wants.iter().map(|it| it.forced).collect(), left_out: Vec::new(), heights: BTreeMap::new() };
         let mut needed: Vec<_> = wants.iter().enumerate().filter_map(|(at, it)| it.needed.map(|(level, rank)| (rank, at, level))).collect();
         needed.sort_unstable();
-        // In a small room, even the folded bands can leave no space for the cause. Then the lowest of the untouched ones go.
+        // In a small room, even the folded bands can leave no space for the cause. Bands outside the focus are then dropped, from the
+        // bottom up.
         if let Some((_, first, level)) = needed.first().filter(|_| wants.iter().all(|it| it.forced == 0)) {
             let mut untouched = wants.iter().enumerate().rev().filter(|(_, it)| it.needed.is_none()).map(|(at, _)| at);
             while *level > 0 && !stack.raise_once(*first, 1) {

@@ -13,7 +13,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::{PartId, Section};
 use crate::report::Report;
 
-/// An incident can have thousands of findings and objects. The first ones stand for the rest.
+/// An incident can have thousands of findings and objects. Only the first few are used.
 const MAX_FINDINGS: usize = 40;
 const MAX_OBJECTS_PER_FINDING: usize = 8;
 
@@ -80,7 +80,7 @@ impl<'a> Focus<'a> {
         self.objects.first().is_some_and(|it| it.kind == Kind::Node)
     }
 
-    /// Whether a finding of the incident cannot reach this part.
+    /// Whether a finding of the incident is about a failure to reach `site`.
     pub fn targets(&self, site: Site) -> bool {
         self.findings.iter().any(|(_, place)| place.is_some_and(|it| it.target == Some(site)))
     }

@@ -20,7 +20,7 @@ use crate::model::part::PartId;
 use crate::report::Report;
 use crate::{phrase, text};
 
-/// A site with its product, its name and its job.
+/// A site with its product id, its name and a description of its role.
 type Place = (Site, &'static str, Text, Text);
 
 const KUBECTL: Place = (Site::Kubectl, "", text!("kubectl", "kubectl"), text!("sends your commands", "发送你的命令"));
@@ -157,7 +157,7 @@ fn id_of(site: Site) -> PartId {
     }
 }
 
-/// Says that this is not the user's cluster.
+/// The notice that the diagram is not of the user's cluster.
 struct Notice {
     is_located: bool,
     has_names: bool,
@@ -196,7 +196,7 @@ impl Area<'_> {
             let fault = self.fault.filter(|(_, place)| place.at == *site);
             card.health = fault.map_or(*health, |(finding, place)| health_at(finding, place));
             card.objects = vec![ObjectRef::clone(object)];
-            // The number of the first step needs a part, also if the cause is about an object that has none.
+            // The badge of the first step needs a part, even if the cause's object has none of its own.
             card.objects.extend(fault.map(|(finding, _)| &finding.subject).filter(|it| !self.has_part(it)).cloned());
             return card;
         }
@@ -237,7 +237,7 @@ impl Band for Area<'_> {
         let band = self.title.as_ref().map(|it| canvas.add(None, Rect { x: 0.0, y: 0.0, w: width, h: 0.0 }, Shape::Band, it));
         let (columns, gap, h) = if width < NARROW { (2, 20.0, LOW) } else { (4, 36.0, if level == 0 { LOW } else { HIGH }) };
         let w = column_width(width - 2.0 * PAD, columns, gap);
-        // kubectl stands above the API server.
+        // kubectl is drawn above the API server.
         let (first, top) = if band.is_some() { (0, HEADING) } else { (1, 0.0) };
         for (at, place) in (first..).zip(self.places) {
             let rect = Rect { x: PAD + (at % columns) as f32 * (w + gap), y: top + (at / columns) as f32 * (h + 14.0), w, h };

@@ -1,4 +1,4 @@
-//! The lines that only an incident shows, such as a lost heartbeat, a failed lookup, or the way from an effect to its cause.
+//! The lines that only an incident shows, such as a lost heartbeat, a failed lookup, or the path from an effect to its cause.
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
@@ -16,7 +16,7 @@ use crate::text;
 /// More lines than these would hide the picture.
 const MAX_LINES: usize = 3;
 
-/// What fails on the line from one part to another.
+/// The label for a failing connection between two sites.
 pub(super) fn failure(place: Whereabouts) -> Text {
     match (place.at, place.target) {
         (Site::Kubelet | Site::Node, Some(Site::ApiServer)) => text!("no heartbeat", "心跳中断"),
@@ -71,7 +71,7 @@ pub(super) fn add(report: &Report, focus: &Focus<'_>, scene: &mut Scene, wires: 
     let limit = wires.len() + MAX_LINES;
     for (from, to, label, purpose) in to_sites.chain(to_other_end).chain(to_causes) {
         let is_joined = wires.iter().any(|it| it.joins(&from.id, &to.id));
-        // The control plane has its own lines, and a folded chip stands for too much to be the end of one.
+        // The control plane has its own lines, and a folded chip represents too many objects to be an endpoint.
         let is_own = is_inside_node(from) && !matches!(&from.id, PartId::Component { product, .. } if product == "kubelet");
         let is_folded = matches!(from.id, PartId::Group { .. });
         if wires.len() < limit && !is_joined && !is_own && !is_folded && !from.rect.overlaps(to.rect) {

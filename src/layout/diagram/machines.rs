@@ -30,11 +30,11 @@ use crate::model::pod::Pod;
 use crate::phrase;
 
 const MIN_PANEL: f32 = 225.0;
-/// The most nodes that get a panel. The view of the nodes has the rest.
+/// Maximum number of nodes that get a panel. The Nodes picture shows the rest.
 const MAX_PANELS: usize = 60;
 /// Up to this many nodes, all of them can show their agents.
 const MAX_DETAILED: usize = 8;
-/// The most squares in one panel.
+/// Maximum number of squares in one panel.
 const MAX_SQUARES: usize = 250;
 
 /// What runs on each node.
@@ -159,7 +159,7 @@ impl Machine {
     }
 }
 
-/// The band.
+/// The band of worker nodes.
 pub(super) struct Machines {
     /// The most important first.
     panels: Vec<Machine>,

@@ -39,7 +39,7 @@ impl Router {
         }
     }
 
-    /// The corners of a line from the border of one rectangle to that of another; `None` if there is no way.
+    /// The corners of a line from the border of one rectangle to that of another; `None` if there is no route.
     pub fn route(&mut self, from: Rect, to: Rect) -> Option<Vec<Point>> {
         let points = self.straight(from, to).or_else(|| self.search(from, to))?;
         self.lines.extend(points.iter().zip(points.iter().skip(1)).map(|(a, b)| stretch(*a, *b)));
@@ -88,7 +88,7 @@ impl Router {
                 let room = Rect { x: port.x - 9.0, y: port.y - 9.0, w: 18.0, h: 18.0 };
                 let is_cramped = near.iter().any(|it| *it != own && it.overlaps(room));
                 let is_taken = self.ends.iter().any(|it| (it.x - port.x).abs() + (it.y - port.y).abs() < 9.0);
-                // Of equal ways, the one from the middle of a side looks best.
+                // Of equal routes, the one from the middle of a side looks best.
                 let off_centre = if (port.y - own.center().y).abs() < 0.5 { 0.0 } else { (port.x - own.center().x).abs() * 0.6 };
                 off_centre + CRAMPED * f32::from(u8::from(is_cramped) + 2 * u8::from(is_taken))
             };

@@ -9,7 +9,7 @@ use crate::layout::scene::{Caption, Edge, Health, Part, Scene, Shape};
 use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 
-/// The most lines in one diagram.
+/// Maximum number of lines in one diagram.
 const MAX_WIRES: usize = 120;
 const LABEL_HEIGHT: f32 = 16.0;
 /// Room for the cross on a broken line.
@@ -30,7 +30,7 @@ pub(super) struct Wire {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Route {
-    /// The shortest way around the other parts.
+    /// The shortest route around the other parts.
     Free,
     /// From the endpoint down past the heading of a node.
     FanOut,

@@ -10,11 +10,9 @@ use crate::model::query::node_fit::{allocatable, requested_on_node};
 /// A bar before layout.
 #[derive(Clone, Debug)]
 pub struct Meter {
-    /// The resource.
     pub resource: &'static str,
     /// The fill level in thousandths.
     pub permille: u32,
-    /// Its caption.
     pub caption: Caption,
 }
 

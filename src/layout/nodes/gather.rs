@@ -1,4 +1,4 @@
-//! Report → [`Plan`]: groups, their tiles, and pods without a node. Knows no coordinates.
+//! Report → [`Plan`]: groups, their tiles, and pods without a node.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +34,6 @@ pub struct Group {
     pub tiles: Vec<Tile>,
 }
 
-/// The whole plan.
 #[derive(Clone, Debug, Default)]
 pub struct Plan {
     /// Groups, in their order.

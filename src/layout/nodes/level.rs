@@ -1,4 +1,4 @@
-//! Levels of detail, by the number of nodes. Knows sizes only.
+//! Levels of detail, by the number of nodes.
 
 /// Space between two groups.
 pub const BETWEEN: f32 = 20.0;

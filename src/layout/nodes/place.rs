@@ -1,4 +1,4 @@
-//! Positions of groups and tiles: groups on shelves, tiles in rows, with about the proportions of a screen. Knows no nodes.
+//! Positions of groups and tiles: groups on shelves, tiles in rows, with about the proportions of a screen.
 
 use crate::layout::geometry::Rect;
 use crate::layout::measure::caption_ems;
@@ -15,7 +15,7 @@ pub const BAR: f32 = 120.0;
 const COLUMNS: [usize; 30] =
     [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 14, 16, 18, 20, 22, 25, 28, 31, 35, 40, 45, 50, 56, 63, 70, 80, 90, 105, 125];
 
-/// All positions.
+/// The positions of all groups and tiles.
 #[derive(Clone, Debug)]
 pub struct Grid {
     /// The dimensions of a tile's content.
@@ -37,7 +37,6 @@ pub struct Slot {
     pub rect: Rect,
     /// Tiles per row.
     pub columns: usize,
-    /// Its rows.
     pub rows: Vec<Row>,
 }
 
@@ -50,7 +49,6 @@ pub struct Row {
     pub meters: f32,
     /// Where squares begin.
     pub cells: f32,
-    /// Its height.
     pub h: f32,
 }
 

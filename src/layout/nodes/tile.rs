@@ -1,4 +1,4 @@
-//! The content of a node's tile. Knows no coordinates.
+//! The content of a node's tile.
 
 use crate::layout::architecture::nodes::short_version;
 use crate::layout::card::Card;
@@ -66,7 +66,7 @@ pub fn squares(report: &Ranked<'_>, pods: &[&Pod]) -> (Vec<(ObjectRef, Health)>,
     (cells, Readiness::of(report, pods.iter().copied()).ready)
 }
 
-/// A count in the type of captions.
+/// Converts a count to the `u32` that captions use, saturating.
 pub fn count_pods(n: usize) -> u32 {
     u32::try_from(n).unwrap_or(u32::MAX)
 }

@@ -43,7 +43,7 @@ pub enum Caption {
     },
     /// The numbers of the quorum.
     Quorum {
-        /// Members in all.
+        /// The total number of members.
         members: u32,
         /// Alive.
         alive: u32,
@@ -170,7 +170,6 @@ pub enum Caption {
     BehindHint,
     /// The purpose and port of an edge.
     Talks {
-        /// The purpose.
         what: EdgePurpose,
         /// The port; empty if it is unknown and there is no documented default.
         port: String,

@@ -18,14 +18,14 @@ use crate::model::query::node_fit::{allocatable, requested_on_node};
 
 const POD_COLUMNS: [&str; 7] = ["NAMESPACE", "NAME", "READY", "STATUS", "RESTARTS", "AGE", "NODE"];
 const NODE_COLUMNS: [&str; 9] = ["NAME", "STATUS", "ROLES", "VERSION", "INTERNAL-IP", "PODS", "CPU REQUESTS", "MEMORY REQUESTS", "AGE"];
-/// Objects whose fields and cells tell which columns there are, and how wide.
+/// Number of objects sampled to choose the columns and their widths.
 const SAMPLE_SIZE: usize = 1_000;
-/// More columns than this are for `describe`.
+/// Maximum number of columns taken from an object's fields.
 const MAX_COLUMNS: usize = 8;
-/// The widest column, in letters.
+/// Maximum width of a column, in characters.
 const MAX_COLUMN_CHARS: usize = 44;
 
-/// One object.
+/// The object in a row.
 pub enum Item<'a> {
     Pod(&'a Pod),
     Node(&'a Node),
@@ -58,7 +58,7 @@ pub fn items<'a>(cluster: &'a Cluster, kind: &Kind) -> Vec<Item<'a>> {
     }
 }
 
-/// The object at that place of the map that holds its kind.
+/// The object at index `at` in the map that holds its kind.
 pub fn item<'a>(cluster: &'a Cluster, kind: &Kind, at: usize) -> Option<Item<'a>> {
     match kind {
         Kind::Pod => cluster.pods.nth(at).map(|(_, it)| Item::Pod(it)),
@@ -79,12 +79,12 @@ pub fn columns(cluster: &Cluster, kind: &Kind, items: &[Item<'_>]) -> Vec<Column
         let width = letters.max(title.chars().count() + 3).min(MAX_COLUMN_CHARS);
         Column { title, width: u32::try_from(width).unwrap_or(0) }
     };
-    // A column that is empty throughout says nothing.
+    // Hide columns that are empty in every sampled row.
     let has_values = |it: &Column| it.title == "NAME" || items.iter().take(SAMPLE_SIZE).any(|item| !item.cell(cluster, &it.title).is_empty());
     titles.into_iter().map(column).filter(has_values).collect()
 }
 
-/// What was printed of them: headings of tables, else keys of descriptions, else paths of objects; what most of them have.
+/// The columns for kinds other than pods and nodes: the most common table headings, or else `describe` keys, or else API paths.
 fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for item in items.iter().take(SAMPLE_SIZE) {
@@ -104,13 +104,12 @@ fn generic_columns(items: &[Item<'_>]) -> Vec<String> {
         counts.iter().filter(|(name, _)| priority(name) == best && own(name)).map(|(name, count)| (usize::MAX - count, *name)).collect();
     names.sort();
     names.truncate(MAX_COLUMNS);
-    // AGE ends a row, as kubectl has it.
+    // AGE comes last, as in kubectl.
     names.sort_by_key(|(_, name)| *name == "AGE");
     ["NAMESPACE", "NAME"].into_iter().chain(names.into_iter().map(|(_, name)| name)).map(str::to_owned).collect()
 }
 
 impl Item<'_> {
-    /// Who it is.
     pub fn id(&self) -> &ObjectRef {
         match self {
             Self::Pod(it) => &it.id,
@@ -119,7 +118,7 @@ impl Item<'_> {
         }
     }
 
-    /// What is explained when it is chosen.
+    /// The part that is selected when the user picks the row.
     pub fn part_id(&self) -> PartId {
         match self {
             Self::Node(it) => PartId::Node(it.id.name.clone()),
@@ -127,7 +126,7 @@ impl Item<'_> {
         }
     }
 
-    /// Its state; of what is neither pod nor node, what was found tells.
+    /// The health. For objects other than pods and nodes, it follows from their findings.
     pub fn health(&self, report: &Ranked<'_>) -> Option<Health> {
         match self {
             Self::Pod(it) => Some(pod_health(report, it)),
@@ -140,12 +139,12 @@ impl Item<'_> {
         }
     }
 
-    /// The worst finding about it, its own before those of others.
+    /// The most severe finding about the object. On a tie, one with the object as its subject wins.
     pub fn finding<'r>(&self, report: &'r Ranked<'_>) -> Option<&'r Finding> {
         report.findings_about(self.id()).max_by_key(|it| (it.severity, it.subject == *self.id()))
     }
 
-    /// The cell below a heading.
+    /// The cell in the column `title`.
     pub fn cell(&self, cluster: &Cluster, title: &str) -> String {
         match (title, self) {
             ("NAME", _) => self.id().name.clone(),
@@ -156,7 +155,7 @@ impl Item<'_> {
         }
     }
 
-    /// Whether any of its texts is what is looked for.
+    /// Whether `is_match` accepts any of the object's searchable texts.
     pub fn matches(&self, mut is_match: impl FnMut(&str) -> bool) -> bool {
         let id = self.id();
         if is_match(&id.name) || id.namespace.as_deref().is_some_and(&mut is_match) {

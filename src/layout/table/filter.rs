@@ -1,9 +1,9 @@
-//! Which objects have all the words that are looked for.
+//! Filters the rows of a table by search words.
 
 use crate::base::strings::contains_word;
 use crate::layout::table::cells::Item;
 
-/// The places of the items that pass. No words: all.
+/// The indices of the items that contain every word of `filter`. An empty filter matches all.
 pub fn passing(items: &[Item<'_>], filter: &str) -> Vec<usize> {
     let words: Vec<String> = filter.split_whitespace().map(str::to_lowercase).collect();
     let all = items.iter().enumerate();

@@ -1,4 +1,4 @@
-//! The order of cells: numbers, ages and quantities by what they amount to, everything else as people count.
+//! The sort order of cells: numbers, ages and quantities by value, and other text in natural order.
 
 use std::cmp::Ordering;
 
@@ -8,18 +8,17 @@ use crate::model::quantity::milli;
 /// What a cell is sorted by.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Key {
-    /// What it amounts to.
+    /// The numeric value.
     Number(i64),
-    /// A rank, then words.
+    /// A rank, with text to break ties.
     Ranked(i64, String),
-    /// Words.
     Words(String),
-    /// Nothing: last, whichever way.
+    /// An empty cell, which sorts last in both directions.
     Nothing,
 }
 
 impl Key {
-    /// The key of a cell below a heading.
+    /// The key of a cell in the column `title`.
     pub fn new(title: &str, cell: String) -> Self {
         let word = cell.split([' ', '(']).next().unwrap_or_default();
         if word.is_empty() || matches!(word, "<none>" | "<unknown>") {
@@ -31,7 +30,7 @@ impl Key {
     }
 }
 
-/// `1/2`: how far, in thousandths, and of equal ones the larger last.
+/// The value of a fraction such as `1/2`, in millionths.
 fn ratio(word: &str) -> Option<i64> {
     let (have, of) = word.split_once('/')?;
     let (have, of) = (amount(have)?, amount(of)?);
@@ -40,11 +39,11 @@ fn ratio(word: &str) -> Option<i64> {
 
 fn amount(word: &str) -> Option<i64> {
     let plain = word.strip_suffix('%').unwrap_or(word);
-    // An address is no number.
+    // An IP address is not a number.
     (plain.starts_with(|c: char| c.is_ascii_digit()) && plain.matches('.').count() < 2).then(|| milli(plain))?
 }
 
-/// The places that belong to the keys, in their order.
+/// Sorts by key and returns the indices.
 pub fn sorted(mut keyed: Vec<(Key, usize)>, descending: bool) -> Vec<usize> {
     keyed.sort_by(|(a, _), (b, _)| match (a, b) {
         (Key::Nothing, _) | (_, Key::Nothing) => (*a == Key::Nothing).cmp(&(*b == Key::Nothing)),
@@ -63,7 +62,7 @@ fn compare(a: &Key, b: &Key) -> Ordering {
     }
 }
 
-/// `cp-2` before `cp-10`: runs of digits by what they amount to.
+/// Natural order: runs of digits compare as numbers, so `cp-2` comes before `cp-10`.
 fn natural(a: &str, b: &str) -> Ordering {
     let (mut a, mut b) = (a.as_bytes(), b.as_bytes());
     loop {
@@ -80,7 +79,7 @@ fn natural(a: &str, b: &str) -> Ordering {
     }
 }
 
-/// The digits at the start, or all up to the next digit.
+/// Splits off the leading run of digits or of non-digits.
 fn run(text: &[u8]) -> (&[u8], &[u8]) {
     let digits = text.first().is_some_and(u8::is_ascii_digit);
     let end = text.iter().position(|it| it.is_ascii_digit() != digits).unwrap_or(text.len());

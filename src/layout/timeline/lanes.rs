@@ -27,7 +27,6 @@ pub struct Lane {
 }
 
 impl Lane {
-    /// Its height.
     pub fn height(&self, axis: &Axis, end: Stamp) -> f32 {
         let tracks = marks::marks(&self.id, &self.moments, axis, end).iter().map(|it| it.track + 1).max().unwrap_or(1);
         (12.0 + tracks as f32 * marks::TRACK).max(40.0)

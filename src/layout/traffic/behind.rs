@@ -17,13 +17,12 @@ use crate::report::Report;
 pub enum Behind<'a> {
     /// Another DNS name, outside of this cluster.
     Elsewhere,
-    /// These pods.
     Pods(Vec<&'a Pod>),
     /// This many addresses without a known pod.
     Addresses(u32),
-    /// Nothing.
+    /// The Service has no endpoints.
     Nothing,
-    /// Unknown.
+    /// The text does not show the endpoints.
     NotShown,
 }
 
@@ -66,7 +65,7 @@ impl<'a> Index<'a> {
             Some(_) => return Behind::Nothing,
             None => {}
         }
-        // That no pod matches the selector means something only if all pods are shown with their labels.
+        // An unmatched selector is only meaningful if all pods are shown with their labels.
         let listed = self.report.cluster.scope.covering(&Kind::Pod, namespace).is_some() && namespace.is_some();
         let all = || self.report.cluster.pods.values().filter(|pod| pod.id.namespace.as_deref() == namespace && !pod.has_finished());
         let has_selector = self.report.cluster.graph.selection(&service.id).is_some();

@@ -47,7 +47,7 @@ pub fn area(space: &Space, paths: Paths<'_>, widths: Widths) -> Area {
         tops.push(y);
         y += row.behind.as_ref().map_or(HIGH, |it| it.0.height(widths.pods).max(HIGH)) + GAP;
     }
-    // An ingress stands beside its first Service, or below the previous ingress.
+    // An ingress is placed beside its first Service, or below the previous ingress.
     let mut next = HEAD;
     let mut at = Vec::new();
     for way in &paths.ways {

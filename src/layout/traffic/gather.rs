@@ -1,4 +1,4 @@
-//! Services with their ingresses and pods → rows by namespace. Knows no coordinates.
+//! Services with their ingresses and pods → rows by namespace.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Access from outside: Ingresses and routes with the Services that they refer to. Knows no coordinates.
+//! Access from outside: Ingresses and routes with the Services that they refer to.
 
 use crate::base::kind::Kind;
 use crate::model::cluster::Other;
@@ -6,7 +6,6 @@ use crate::model::cluster::Other;
 /// A Service that an Ingress refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Backend {
-    /// Its name.
     pub service: String,
     /// The port, as written; empty if unknown.
     pub port: String,
@@ -50,7 +49,7 @@ pub fn hosts(it: &Other) -> String {
     all.join(", ")
 }
 
-/// Its address, or what it waits for.
+/// The address of an Ingress or route, if it has one.
 pub fn address(it: &Other) -> Option<&str> {
     let names = ["ADDRESS", "Address", "status.loadBalancer.ingress.0.ip", "status.loadBalancer.ingress.0.hostname"];
     it.field(&names).map(|it| it.value.as_str()).filter(|it| !it.is_empty() && *it != "<none>")

@@ -1,4 +1,4 @@
-//! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods. Knows no shapes.
+//! Assigns pods and listed objects to workloads, by namespace, in one pass over the pods.
 
 use crate::base::kind::Kind;
 use crate::base::order::Map;
@@ -15,11 +15,11 @@ use crate::model::pod::Pod;
 pub struct Draft<'a> {
     /// Its kind and name, and how it is known.
     pub place: Place,
-    /// Its object.
+    /// The object itself, if the text shows it.
     pub listed: Option<&'a Other>,
     /// Pods that it owns directly.
     pub direct: Vec<&'a Pod>,
-    /// Pods by the ReplicaSet or Job between, with its object.
+    /// Pods grouped by the ReplicaSet or Job between them and the workload.
     pub sets: Map<(Kind, String), Between<'a>>,
     /// Its autoscalers.
     pub scalers: Vec<&'a Other>,
@@ -30,7 +30,7 @@ pub struct Draft<'a> {
 /// A ReplicaSet or Job.
 #[derive(Debug, Default)]
 pub struct Between<'a> {
-    /// Its object.
+    /// The object itself, if the text shows it.
     pub listed: Option<&'a Other>,
     /// Its pods.
     pub pods: Vec<&'a Pod>,

@@ -1,4 +1,4 @@
-//! Workloads → trees of cards, with captions and health. Knows no coordinates.
+//! Workloads → trees of cards, with captions and health.
 
 use std::cmp::Reverse;
 

@@ -1,4 +1,4 @@
-//! Autoscalers and disruption budgets → the workloads that they apply to. Knows no coordinates.
+//! Autoscalers and disruption budgets → the workloads that they apply to.
 
 use crate::base::kind::Kind;
 use crate::layout::card::Card;

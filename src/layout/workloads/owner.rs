@@ -1,5 +1,4 @@
 //! Finds the workload of a pod: from its owner if the text shows it, else from the listed objects and its name.
-//! Knows how Kubernetes generates names; knows no shapes.
 
 use crate::base::kind::Kind;
 use crate::base::strings::is_generated;
@@ -67,7 +66,6 @@ fn is_run(part: &str) -> bool {
 pub struct Place {
     /// Its kind; `None` if the owner of the pods is unknown.
     pub kind: Option<Kind>,
-    /// Its name.
     pub name: String,
     /// How it is known.
     pub presence: Drawn,

@@ -24,7 +24,7 @@ const START_FAILURES: &[(&[&str], &[&str])] = &[
     (&["FailedToCreateEndpoint"], &[]),
 ];
 
-/// A controller repeats its current complaint. One that it has not repeated for this long, beside a newer one, was replaced.
+/// A controller repeats its current error. An event that is this much older than a newer warning has been superseded.
 const REPLACED_SECS: i64 = 1_800;
 
 /// Maximum number of comparisons among the events of one object. Beyond 2,000 events, each is compared only with the last ones.
@@ -65,7 +65,7 @@ impl Timeline<'_> {
             State::Healthy if !matches!(event.object.as_ref().map(|id| &id.kind), Some(Kind::Pod | Kind::Node)) => Standing::Current,
             State::Healthy if event.count >= Some(MIN_REPEATS) && lasted_secs(event) >= Some(RECENT_SECS) => Standing::Recurring,
             State::Healthy => Standing::Resolved(Resolution::Isolated),
-            // The first reason holds while a pod still waits for its volumes, and so does the last complaint of a harmed object.
+            // An old event still applies while a pod waits for its volumes, or if it is the last warning of an unhealthy object.
             State::Harmed | State::Unknown if is_old && !still_mounts(event, &later) => {
                 let is_last = state == State::Harmed && later.iter().all(|other| other.kind == "Normal");
                 if is_last { Standing::Current } else { Standing::Resolved(Resolution::Old) }
@@ -119,7 +119,8 @@ pub(crate) fn lasted_secs(event: &Event) -> Option<i64> {
     Some(event.first_age_secs? - event.age_secs?)
 }
 
-/// Of events with the same age or none, the order in the text counts: `kubectl describe` prints the newest last.
+/// Whether `other` is later than `event`. With equal or missing ages, the order in the text decides: `kubectl describe` prints the newest
+/// last.
 fn is_later(other: &Event, event: &Event) -> bool {
     match (other.age_secs, event.age_secs) {
         (Some(other), Some(own)) if other != own => other < own,

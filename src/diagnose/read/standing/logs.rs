@@ -15,17 +15,17 @@ use crate::model::query::workload::{pods_of_workload, workload_name};
 
 /// Signals of lines with which a program reports that it has got past its earlier errors.
 const SUCCESS_SIGNALS: [&str; 2] = ["node-service-up", "kubeadm-done"];
-/// The signal of a success, and that of the only errors which it ends.
+/// Pairs of a success signal and the only error signal that it resolves.
 const RECOVERIES: [(&str, &str); 1] = [("pod-network-up", "node-cni-not-initialised")];
 /// A line without a time is at the end of its log if at most this many follow.
 const TAIL_LINES: u32 = 30;
 /// A stack trace or crash report may put this many lines between an error and the end of its log.
 const MAX_TRACE_LINES: u32 = 300;
-/// This many lines after a complaint show that the program went on.
+/// This many lines after an error show that the program continued.
 const MIN_LINES_AFTER: u32 = 3;
 /// Repetitions within less than this are one burst.
 const MIN_LASTED_SECS: i64 = 10;
-/// In a log that nobody chose, a message of a healthy object counts only if it appears this often.
+/// In a bundle, a message from a healthy object counts only if it appears this often.
 const MIN_REPEATS_IN_BUNDLE: u64 = 10;
 
 /// The standing of a log fact.
@@ -33,7 +33,7 @@ pub(crate) fn of_log(cluster: &Cluster, fact: &LogFact) -> Standing {
     of_fact(cluster, fact, &|| cluster.shows_state())
 }
 
-/// The same for a caller that may already know whether the text shows the state of a pod or node.
+/// Like [`of_log`], for a caller that may already know whether the text shows the state of a pod or node.
 pub(super) fn of_fact(cluster: &Cluster, fact: &LogFact, shows_state: &dyn Fn() -> bool) -> Standing {
     if let Some(resolution) = by_later_lines(cluster, fact) {
         return Standing::Resolved(resolution);
@@ -118,7 +118,7 @@ fn is_searched_journal(series: &Series, origin: Option<&Origin>) -> bool {
     series.from_journal && origin.is_some_and(|it| it.command.split_whitespace().any(|word| word.ends_with("grep")))
 }
 
-/// Whether a log ends in the lines of a series.
+/// Whether a series of repeated lines continues to the end of its log.
 pub(crate) fn ends_log(series: &Series) -> bool {
     series.silent_secs.map_or(series.lines_after <= TAIL_LINES, |secs| secs <= RECENT_SECS / 2)
 }
@@ -161,7 +161,7 @@ fn by_later_lines(cluster: &Cluster, fact: &LogFact) -> Option<Resolution> {
     if calls_deleted_webhook(cluster, &fact.message) {
         return Some(Resolution::Gone);
     }
-    // The next container does not complain.
+    // The error is resolved if a later run of the container logs no errors.
     let own = log_of(cluster, fact).filter(|it| it.program.is_some())?;
     let is_same = |it: &&LogText| it.program == own.program && it.name == own.name;
     let is_quiet = |next: &LogText| !cluster.logs_in(next.span.source).any(|it| it.is_error() && next.contains_line(it.last_span));
@@ -173,7 +173,7 @@ fn log_of<'a>(cluster: &'a Cluster, fact: &LogFact) -> Option<&'a LogText> {
     cluster.log_texts_in(fact.last_span.source).find(|it| it.contains_line(fact.last_span))
 }
 
-/// Whether a program logged nothing else for a while, and then went on.
+/// Whether the lines are one burst at the start of a log, after which the program continued.
 fn is_startup_noise(cluster: &Cluster, fact: &LogFact, series: &Series) -> bool {
     let lines = fact.last_span.last.saturating_sub(fact.span.line) + 1;
     let starts_log = || log_of(cluster, fact).is_some_and(|log| fact.span.line < log.span.line + MIN_LINES_AFTER);

@@ -1,4 +1,4 @@
-//! Finds the volume that an unbound claim evidently means.
+//! Finds the volume that an unbound claim is clearly meant for.
 
 use std::collections::BTreeMap;
 

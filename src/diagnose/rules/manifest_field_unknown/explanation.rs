@@ -1,4 +1,4 @@
-//! What the author meant by an unknown field.
+//! Guesses what the author meant by an unknown field.
 
 use super::mismatch::{Mismatch, fits, joined};
 use crate::diagnose::facts::api_fields::{Shape, Type};

@@ -102,7 +102,7 @@ pub(super) fn fits(node: &Node, of: Type) -> bool {
         }
 }
 
-/// Whether a text stands for a value of any type: an alias, a placeholder, `PORT_NUMBER`, `xxx`, or a number such as `1_000`.
+/// Whether a text may represent a value of any type: an alias, a placeholder, `PORT_NUMBER`, `xxx`, or a number such as `1_000`.
 fn is_stand_in(text: &str) -> bool {
     let is_blank = text.chars().all(|c| c.is_ascii_uppercase() || matches!(c, '_' | '-' | '.' | 'x' | '?'));
     let is_token = text.contains('_') && text.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_');

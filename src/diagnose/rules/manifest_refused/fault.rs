@@ -85,7 +85,7 @@ impl Fault {
     }
 }
 
-/// A scalar for a sentence.
+/// Formats a scalar for use in a sentence.
 pub(super) fn shown(field: &Node) -> String {
     truncate(field.text().unwrap_or_default(), 80)
 }

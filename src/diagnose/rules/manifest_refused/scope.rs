@@ -7,7 +7,7 @@ pub(super) const GATEWAY_API: &str = "gateway.networking.k8s.io";
 pub(super) const CONTROLLERS: &str = "Deployment StatefulSet DaemonSet ReplicaSet";
 /// Custom resources with a pod template have rules of their own.
 const WITH_PODS: &str = "Pod Deployment StatefulSet DaemonSet ReplicaSet ReplicationController Job CronJob";
-/// With those that have pods, the kinds whose metadata is checked.
+/// The other kinds whose metadata is checked.
 const WITHOUT_PODS: &str = "Service Ingress NetworkPolicy ConfigMap Secret ServiceAccount Namespace PersistentVolume PersistentVolumeClaim \
     HorizontalPodAutoscaler PodDisruptionBudget ResourceQuota LimitRange StorageClass Role RoleBinding ClusterRole ClusterRoleBinding";
 

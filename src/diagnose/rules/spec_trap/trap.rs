@@ -7,7 +7,7 @@ use crate::base::span::Span;
 use crate::diagnose::rule::prelude::*;
 use crate::model::spec::Node;
 
-/// Stands for every object with a pod template. Its paths begin at the pod's `spec`.
+/// Matches every object with a pod template. Its paths begin at the pod's `spec`.
 pub(super) const POD: &str = "*";
 
 /// One trap. Paths are those of [`Node::select`].

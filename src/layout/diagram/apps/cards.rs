@@ -86,7 +86,7 @@ pub(crate) fn short_kind(id: &ObjectRef) -> &str {
     }
 }
 
-/// The card of any object. A route is titled with its host, and an object that was not pasted is a ghost.
+/// The card of any object. A route is titled with its host, and an object that was not pasted is drawn as a placeholder.
 pub(super) fn object(report: &Ranked<'_>, id: &ObjectRef) -> Card {
     let cluster = &report.cluster;
     let (listed, spec) = (cluster.others.get(id), cluster.graph.spec(id));
@@ -131,7 +131,7 @@ pub(super) fn target(report: &Ranked<'_>, link: &Link) -> Option<Card> {
     Some(card)
 }
 
-/// Whether every namespace gets this object by itself.
+/// Whether the object is created automatically in every namespace.
 pub(super) fn is_given(id: &ObjectRef) -> bool {
     ["kube-root-ca.crt", "default", "openshift-service-ca.crt"].contains(&id.name.as_str())
 }

@@ -1,4 +1,5 @@
-//! What a paste of a few objects shows in the room that is left over: the fields of workloads and Services, and all that they refer to.
+//! The extra detail shown in spare space when only a few objects were pasted: the fields of workloads and Services, and the objects that
+//! they refer to.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,7 @@ use crate::model::spec::{ContainerPort, Form, Node, Selector, ServicePort, Spec}
 use crate::{phrase, text};
 
 const MAX_CONTAINERS: usize = 3;
-/// The most cards that a row gains.
+/// Maximum number of cards added to a row.
 const MAX_SPARE_CARDS: usize = 4;
 /// A longer value is shortened in its last line.
 const MAX_LINES_PER_FIELD: usize = 4;
@@ -26,7 +27,7 @@ const MAX_VALUE_CHARS: usize = 240;
 /// The part of a card's width that its fields cannot use.
 const FIELD_MARGINS: f32 = 28.0;
 
-/// The part that stands for the pods of a Service that was pasted alone.
+/// The placeholder for the pods of a Service that was pasted alone.
 pub(super) fn unseen_pods() -> PartId {
     PartId::Component { product: "pod".to_owned(), node: String::new() }
 }

@@ -20,7 +20,7 @@ const LANE_GAP: f32 = 44.0;
 const ARROW: f32 = 22.0;
 /// Room for the calls that run between rows.
 const ROW_GAP: f32 = 22.0;
-/// The same with room for a label beside each call.
+/// The row gap with room for a label beside each call.
 const WIDE_ROW_GAP: f32 = 38.0;
 const MAX_CARD: f32 = 420.0;
 const CALLOUT_HEIGHT: f32 = 50.0;

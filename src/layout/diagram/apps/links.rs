@@ -1,4 +1,4 @@
-//! The links of the dependency graph as lines, and both ends of a broken link in words.
+//! Turns the links of the dependency graph into lines, and describes both ends of a broken link.
 
 use crate::base::i18n::Text;
 use crate::base::kind::Kind;
@@ -80,7 +80,7 @@ fn line_health(focus: &Focus<'_>, link: &Link, from: &Part, to: &Part, served: O
     }
 }
 
-/// The reference that an incident about a workload's configuration or storage must mean, because the workload has no other of that sort.
+/// The reference that an incident about a workload's configuration or storage must mean, because the workload has no other of that kind.
 pub(super) fn suspect<'a>(focus: &Focus<'_>, holder: &[ObjectRef], links: &'a [Link]) -> Option<&'a Link> {
     let (_, place) = focus.findings.first().filter(|(root, _)| holder.contains(&root.subject))?;
     let kinds: &[Kind] = match (*place)?.target? {
@@ -115,7 +115,8 @@ fn purpose(link: &Link) -> Caption {
     })
 }
 
-/// What a broken reference of a row asks for, and what is there instead. Its object is the first one of the card that holds the reference.
+/// A callout with what a broken reference in the row expects and what exists instead. Its object is the first object of the card that holds
+/// the reference.
 pub(super) fn callout(report: &Report, focus: &Focus<'_>, row: &Row) -> Option<Card> {
     let cluster = &report.cluster;
     let mut cards: Vec<&Card> = row.cards().collect();

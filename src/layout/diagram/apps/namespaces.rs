@@ -25,15 +25,15 @@ use crate::model::pod::Pod;
 use crate::model::topology::Presence;
 use crate::phrase;
 
-/// The most cards above each other in one lane of a row.
+/// Maximum number of stacked cards in one lane of a row.
 const MAX_STACKED: usize = 3;
-/// The most rows of a namespace that get their dependencies.
+/// Maximum number of rows per namespace whose dependencies are added.
 const MAX_ROWS: usize = 160;
 
 pub(super) struct Namespace {
     /// Empty if it is unknown.
     pub name: String,
-    /// What stands for it while it is folded.
+    /// The chip shown while the namespace is folded.
     pub chip: Card,
     /// The most important first.
     pub rows: Vec<Row>,
@@ -136,11 +136,11 @@ fn add_services<'a>(report: &'a Ranked<'a>, focus: &Focus<'_>, drafts: &mut Draf
     }
 }
 
-/// Adds each route to the row of its first Service, and a ghost for each Service that it names and the text does not have.
+/// Adds each route to the row of its first Service, and a placeholder for each Service that it names and the text does not have.
 fn add_entries(report: &Ranked<'_>, focus: &Focus<'_>, drafts: &mut Drafts<'_>) {
     let routes = report.cluster.graph.links().iter().filter(|it| it.relation == Relation::Routes);
     let mut seen: BTreeSet<&ObjectRef> = BTreeSet::new();
-    // Webhooks and APIServices are no entries for users.
+    // Webhooks and APIServices are not entry points for user traffic.
     for link in routes.filter(|it| it.from.namespace.is_some() || it.from.kind.namespaced() != Some(false) || focus.has(&it.from)) {
         let Some(card) = target(report, link) else { continue };
         let home = card.objects.first().map(name_of).unwrap_or_default();
@@ -202,7 +202,7 @@ fn finish(report: &Ranked<'_>, focus: &Focus<'_>, name: String, draft: Draft<'_>
     for row in &mut rows {
         row.rank = row.cards().filter_map(|it| focus.rank(it)).min();
     }
-    // Callers of a failing Service in focus are part of the story.
+    // Callers of a failing Service in focus are affected too.
     let touched = rows.iter().filter(|it| it.rank.is_some()).filter_map(|it| it.lanes.get(SERVICE)).flatten();
     let services: Vec<ObjectRef> = touched.filter(|it| it.health >= Health::Look).flat_map(|it| it.objects.clone()).collect();
     let callers = report.cluster.graph.dependents(&services);
