@@ -1,8 +1,9 @@
-//! Released items that the product no longer uses. Each is re-exported at its released path, and nothing else calls it.
+//! Paths and items of earlier releases. Each is re-exported, hidden, at its released path, and the product uses none of them.
 
 pub(crate) mod architecture;
 pub(crate) mod catalogue;
 pub(crate) mod commands;
+pub(crate) mod f09e732;
 pub mod fields;
 pub(crate) mod paths;
 pub(crate) mod statements;

@@ -1,7 +1,6 @@
 //! The paths of earlier releases. Each module here is glob-imported, hidden, by the module that had these names.
 
 pub mod root {
-    pub use crate::base::i18n as text;
     pub use crate::base::i18n;
     pub use crate::base::kind;
     pub use crate::base::licences;
@@ -14,7 +13,6 @@ pub mod root {
     pub use crate::explain::incident as fault;
     pub use crate::ingest::link_format as link_codec;
     pub use crate::layout::table;
-    pub use crate::link as sharing;
     pub use crate::teach::drill;
     pub use crate::teach::examples;
     pub use crate::teach::gallery;
@@ -27,13 +25,43 @@ pub mod root {
     }
 
     pub mod share {
-        pub use crate::base::visible;
         pub use crate::export::*;
         pub use crate::link::contents as link;
         pub use crate::link::excerpt;
         pub use crate::link::names;
         pub use crate::link::notes;
         pub use crate::link::qr;
+
+        pub mod compared {
+            pub use crate::export::compared::*;
+            pub use crate::export::compared::{compose_comparison as compose, order_phrase as order};
+        }
+
+        pub mod outline {
+            pub use crate::export::outline::*;
+            pub use crate::export::outline::{CaptionText as Words, shape_look as look};
+        }
+
+        pub mod visible {
+            pub use crate::base::visible::*;
+            pub use crate::base::visible::{reveal_for_page as shown, reveal_hidden as visible};
+        }
+
+        pub mod words {
+            pub use crate::export::words::coverage as looked_at;
+            pub use crate::export::words::*;
+            pub use crate::ui::incidents::strings::CAUSE;
+        }
+    }
+
+    pub mod sharing {
+        pub use crate::link::ShareInput as Shared;
+        pub use crate::link::*;
+    }
+
+    pub mod text {
+        pub use crate::base::i18n::*;
+        pub use crate::base::strings::{contains_word as contains, shorten as ends};
     }
 }
 
@@ -41,7 +69,13 @@ pub mod diagnose {
     pub use crate::model::query::node_fit;
     pub use crate::model::query::pdb;
     pub use crate::model::query::replicas;
-    pub use crate::model::query::workload;
+
+    pub mod fields {
+        #[expect(deprecated, reason = "an earlier name of a deprecated function")]
+        pub use crate::compat::fields::field_text as text;
+        pub use crate::compat::fields::*;
+        pub use crate::model::fields::ObjectCondition as Stated;
+    }
 
     pub mod queries {
         pub use crate::diagnose::families::flags_step::describe;
@@ -49,13 +83,22 @@ pub mod diagnose {
     }
 
     pub mod services {
-        pub use crate::diagnose::families::service_links::{link_called_service, link_same_ingress};
+        pub use crate::compat::f09e732::services::*;
+        pub use crate::diagnose::families::service_links::{
+            link_called_service, link_called_service as called, link_same_ingress, link_same_ingress as itself,
+        };
+        pub use crate::model::query::services::selects_workload as picks;
         pub use crate::model::query::services::*;
     }
 
     pub mod storage {
         pub use crate::diagnose::families::storage_links::{link_node_plugin, link_provisioner, same_claim};
         pub use crate::model::query::storage::*;
+    }
+
+    pub mod workload {
+        pub use crate::model::query::workload::strip_generated_suffix as stem;
+        pub use crate::model::query::workload::*;
     }
 }
 
@@ -151,20 +194,16 @@ pub mod ui {
         pub use crate::export::about;
         pub use crate::ui::compare::strings as compared;
         pub use crate::ui::drill::strings as drill;
-        pub use crate::ui::incidents::answer_strings as answers;
         pub use crate::ui::incidents::dismissal_strings as dismissal;
         pub use crate::ui::incidents::headline_strings as headline;
         pub use crate::ui::incidents::stage_strings as fault;
-        pub use crate::ui::incidents::strings as incidents;
         pub use crate::ui::incidents::verdict_strings as verdict;
-        pub use crate::ui::inspector::strings as details;
         pub use crate::ui::lesson::class_strings as class;
         pub use crate::ui::lesson::strings as lesson;
         pub use crate::ui::reference::search_strings as search;
         pub use crate::ui::reference::strings as reference;
         pub use crate::ui::saved::strings as keep;
         pub use crate::ui::share::export_strings as export;
-        pub use crate::ui::share::strings as share;
         pub use crate::ui::shell::key_strings as keys;
         pub use crate::ui::shell::notice_strings as notices;
         pub use crate::ui::shell::strings as page;
@@ -173,8 +212,34 @@ pub mod ui {
         pub use crate::ui::sources::strings as sources;
         pub use crate::ui::start::gallery_strings as gallery;
         pub use crate::ui::start::strings as start;
-        pub use crate::ui::table::strings as table;
         pub use crate::ui::whatif::strings as whatif;
+
+        pub mod answers {
+            pub use crate::ui::incidents::answer_strings::more_answers as more;
+            pub use crate::ui::incidents::answer_strings::*;
+            pub use crate::ui::incidents::headline_strings::{CONFIRMED, EXPLAINED, RECOVERED as OVER, REFUTED};
+        }
+
+        pub mod incidents {
+            pub use crate::diagnose::headline::{NO_FAULT as NONE, NO_FAULT_WHY as NONE_WHY, NO_OTHER_FAULT as NONE_ELSE};
+            pub use crate::ui::incidents::strings::*;
+            pub use crate::ui::incidents::strings::{incident_counts as counts, show_label as show};
+        }
+
+        pub mod share {
+            pub use crate::ui::share::strings::shared_by as by;
+            pub use crate::ui::share::strings::*;
+        }
+
+        pub mod table {
+            pub use crate::ui::table::strings::rows_shown as shown;
+            pub use crate::ui::table::strings::*;
+        }
+
+        pub mod details {
+            pub use crate::explain::reference::entry::{CHECK, WITHOUT};
+            pub use crate::ui::inspector::strings::*;
+        }
     }
 }
 
@@ -189,6 +254,10 @@ pub mod ui_state {
 }
 
 pub mod ui_diagram {
-    pub use crate::export::captions;
     pub use crate::export::edge_purposes;
+
+    pub mod captions {
+        pub use crate::export::captions::caption_text as words;
+        pub use crate::export::captions::*;
+    }
 }
