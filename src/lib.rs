@@ -1,30 +1,130 @@
-//! Porthole: a Kubernetes cluster from nothing but its kubectl output.
+//! Porthole diagnoses Kubernetes faults from kubectl output. It never connects to a cluster.
 //!
-//! ```text
-//! bytes ─ingest→ blocks ─parse→ records ─model→ Cluster ─diagnose→ findings, incidents ─layout→ Scene ─ui→ page
+//! Add text or files to a [`Session`] and call [`Session::analyze`]. The [`Report`] contains a [`Diagnosis`]: each [`Finding`] is one
+//! fact with the lines that prove it, and each [`Incident`] joins a root cause with its effects. Every sentence is a [`Phrase`], in
+//! English and Chinese.
+//!
 //! ```
-//! Each layer imports only what stands to its left; `tests/architecture.rs` reads the imports.
+//! use porthole::{Lang, Session};
+//!
+//! let pods = "\
+//! $ kubectl get pods -n shop
+//! NAME                    READY   STATUS             RESTARTS       AGE
+//! cart-6c5d9f8b7d-lm2vn   0/1     CrashLoopBackOff   14 (90s ago)   2h
+//! web-7d4b9c6f5-x2x4z     1/1     Running            0              5d
+//! ";
+//! let mut session = Session::default();
+//! session.add("pods.txt", pods.into());
+//! let diagnosis = session.analyze().diagnosis;
+//!
+//! let incident = &diagnosis.incidents[0];
+//! println!("{}", incident.headline.get(Lang::En));
+//! println!("Run next: {}", incident.settle[0].command);
+//! assert_eq!(diagnosis.findings[incident.root].rule, "crashloop");
+//! ```
+//!
+//! # JSON and Markdown
+//!
+//! Both reports quote the input, so they take a function that finds the [`Line`] of a [`Span`].
+//!
+//! ```
+//! use porthole::{Lang, Line, Session, Span, compose, json, markdown};
+//!
+//! let mut session = Session::default();
+//! session.add("error.txt", "dial tcp: lookup db.shop.svc on 10.96.0.10:53: no such host".into());
+//! let report = session.analyze();
+//!
+//! let quote = |span: Span| {
+//!     let (source, number, text) = session.line_text(span);
+//!     Line { source, number, text }
+//! };
+//! println!("{}", serde_json::to_string(&json(&report, Lang::En, &quote))?);
+//! println!("{}", markdown(&compose(&report, Lang::En, &quote), Lang::En));
+//! # Ok::<(), serde_json::Error>(())
+//! ```
+//!
+//! # Other modules
+//!
+//! The modules are hidden from this documentation: they are public for Porthole's own programs and tests. Paths that a release offered
+//! keep working, with the exceptions listed in `docs/upgrading.md`. `ARCHITECTURE.md` describes the modules.
 
-pub mod base;
-pub mod catalogue;
-pub mod export;
-pub mod link;
-pub mod teach;
+// The modules follow the pipeline. Their descriptions are plain comments: with a doc comment here, rustdoc would resolve the links in a
+// module's own documentation from the crate root.
 
-pub mod compare;
-mod compat;
-pub mod diagnose;
-pub mod explain;
-pub mod ingest;
-pub mod layout;
-pub mod model;
-pub mod parse;
-pub mod redact;
-pub mod report;
-pub mod session;
-pub mod ui;
-pub mod whatif;
+#[doc(hidden)]
+pub mod base; // translations, spans, times, object kinds, and the YAML and JSON tree
 
+#[doc(hidden)]
+pub mod redact; // masks secrets
+
+#[doc(hidden)]
+pub mod ingest; // unpacks archives and links, and decodes bytes into lines
+
+#[doc(hidden)]
+pub mod catalogue; // known error messages, with their causes and fixes
+
+#[doc(hidden)]
+pub mod parse; // recognises output formats and reads them into records
+
+#[doc(hidden)]
+pub mod model; // builds the cluster from records and answers queries about it
+
+#[doc(hidden)]
+pub mod diagnose; // runs the rules and joins their findings into incidents
+
+#[doc(hidden)]
+pub mod report; // the result of one analysis
+
+#[doc(hidden)]
+pub mod session; // holds the inputs and runs the stages above
+
+#[doc(hidden)]
+pub mod explain; // explains objects, components, flags and terms
+
+#[doc(hidden)]
+pub mod compare; // compares two reports on one cluster
+
+#[doc(hidden)]
+pub mod whatif; // simulates failures and drains
+
+#[doc(hidden)]
+pub mod layout; // computes the geometry of diagrams and the rows of tables
+
+#[doc(hidden)]
+pub mod link; // chooses what goes into a shared link or file
+
+#[doc(hidden)]
+pub mod teach; // lessons, drills, the gallery and the examples
+
+#[doc(hidden)]
+pub mod export; // writes terminal text, Markdown, JSON, Mermaid and draw.io
+
+#[doc(hidden)]
+pub mod ui; // the page and its worker
+
+mod compat; // paths and items of earlier releases
+
+#[doc(inline)]
+pub use crate::{
+    base::i18n::{Lang, Phrase},
+    base::kind::Kind,
+    base::span::Span,
+    diagnose::diagnosis::Diagnosis,
+    diagnose::finding::{Confidence, Evidence, Finding, Place, Proof, Severity, Step},
+    diagnose::headline::Headline,
+    diagnose::incident::{Effect, Incident},
+    diagnose::verdict::Verdict,
+    export::compose::compose,
+    export::json::json,
+    export::line::{Line, Quote},
+    export::markdown::markdown,
+    model::object_ref::ObjectRef,
+    report::Report,
+    session::Session,
+};
+
+#[doc(hidden)]
+pub use crate::compat::f09e732::modules::root::*;
 #[doc(hidden)]
 pub use crate::compat::paths::root::*;
 #[doc(hidden)]
