@@ -1,4 +1,4 @@
-//! What earlier releases offered goes on working, and what their users have stored opens whole: `tests/released/`, a folder a release.
+//! Compatibility with earlier releases: their APIs still work and their stored data opens. `tests/released/` has a folder for each.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -25,8 +25,9 @@ mod calls;
 mod library_d0b3e55;
 #[path = "released/f09e732/library.rs"]
 mod library_f09e732;
+mod paths;
 
-/// The files called so in the folders of all releases.
+/// The files with this name in the folders of all releases.
 fn kept(name: &str) -> Vec<PathBuf> {
     let releases = fs::read_dir("tests/released").expect("releases").map(|it| it.expect("a release").path());
     let mut files: Vec<_> = releases.map(|it| it.join(name)).filter(|it| it.exists()).collect();
@@ -36,7 +37,7 @@ fn kept(name: &str) -> Vec<PathBuf> {
 }
 
 /// Compares what each case of a file shows with what it showed in its release; `missing` lists what is gone.
-/// A case without `shows` is new: `RECORD=1` writes down what it shows in this build.
+/// A case without `shows` is new: `RECORD=1` records what it shows in this build.
 fn compare(file: &Path, show: impl Fn(&Value) -> Value, missing: impl Fn(&Value, &Value) -> Vec<String>) {
     let mut cases: Vec<Value> = serde_json::from_slice(&fs::read(file).expect("cases")).expect("JSON");
     let (mut gone, mut new) = (Vec::new(), false);
@@ -65,7 +66,7 @@ fn lost(before: &Value, now: &Value) -> Vec<String> {
     before.as_array().expect("a list").iter().filter_map(Value::as_str).filter(|it| !now.contains(it)).map(str::to_owned).collect()
 }
 
-/// What a reader sees of these inputs: every text, the objects in them, how many rows were read, what is set aside.
+/// What the user sees of these inputs: the texts, their objects, the number of rows read and the dismissed findings.
 fn seen(inputs: Vec<(String, Vec<u8>)>, corrections: Vec<Correction>, dismissals: Vec<Dismissal>) -> Value {
     let mut session = Session::default();
     let names: Vec<String> = inputs.iter().map(|it| it.0.clone()).collect();
@@ -94,7 +95,7 @@ fn seen(inputs: Vec<(String, Vec<u8>)>, corrections: Vec<Correction>, dismissals
     })
 }
 
-/// What was seen before and is not seen now.
+/// The parts of an earlier result of `seen` that the current one lacks.
 fn unseen(before: &Value, now: &Value) -> Vec<String> {
     let mut gone = [lost(&before["objects"], &now["objects"]), lost(&before["set_aside"], &now["set_aside"])].concat();
     let texts = before["texts"].as_object().expect("texts").iter().filter(|(name, text)| now["texts"][*name] != **text);
@@ -114,7 +115,7 @@ fn links_and_files_open_whole() {
                 || case["link"].as_str().expect("a link or a file").as_bytes().to_vec(),
                 |name| fs::read(file.with_file_name(name)).expect("the file"),
             );
-            let notes = Payload::of_file(&bytes).map(|it| Notes::read(&it.notes, NAME)).expect("a parcel");
+            let notes = Payload::of_file(&bytes).map(|it| Notes::read(&it.notes, NAME)).expect("a payload");
             assert_eq!(notes.cluster, usize::from(case["case"] == "the second of two clusters"), "the cluster in sight");
             seen(vec![(NAME.to_owned(), bytes)], notes.corrections, notes.dismissals)
         };
@@ -138,7 +139,7 @@ fn drill_links_open_whole() {
     }
 }
 
-/// The page itself is tried in `tests/browser/released.test.mjs`.
+/// The page itself is tested in `tests/browser/released.test.mjs`.
 #[test]
 fn saved_sessions_are_understood() {
     for file in kept("stored.json") {
@@ -154,7 +155,7 @@ fn saved_sessions_are_understood() {
     }
 }
 
-/// A rule's id is printed, and stored with what a reader has set aside: it stays, also where an entry of the catalogue took its place.
+/// Rule ids are printed and are stored with dismissals, so an id must stay even if a catalogue entry replaces the rule.
 #[test]
 fn every_rule_keeps_its_id() {
     let ids: BTreeSet<&str> = RULES.iter().map(|it| it.id).chain(entries().iter().map(|it| it.id)).collect();
@@ -165,7 +166,7 @@ fn every_rule_keeps_its_id() {
     }
 }
 
-/// Rules whose place entries of the catalogue took, with what they were about in `tests/rules/<id>/fires-*`: so it is stored.
+/// Stored dismissals of rules that catalogue entries replaced, with the subjects that `tests/rules/<id>/fires-*` give.
 const SET_ASIDE: &[&str] = &[
     "conntrack-full\tknown\tnodes\t\tw-1",
     "coredns-api-unreachable\tknown\tpods\tkube-system\tcoredns-6d8d55d55d-dqbxz",
