@@ -4,7 +4,7 @@ use crate::base::i18n::Phrase;
 use crate::diagnose::command::{Command, fit};
 use crate::diagnose::finding::{Place, Step};
 use crate::diagnose::kubectl_errors::{control_plane, server_argument, with_port};
-use crate::diagnose::render::shell_quote::quote_name;
+use crate::diagnose::shell_quote::quote_name;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 

@@ -3,7 +3,7 @@
 
 use crate::catalogue::Meaning;
 use crate::catalogue::entries::entry;
-use crate::diagnose::candidate::Depth;
+use crate::diagnose::depth::Depth;
 use crate::diagnose::diagnose;
 use crate::diagnose::finding::{Confidence, Finding};
 use crate::diagnose::read::Messages;
@@ -15,9 +15,9 @@ use crate::model::statement::Statement;
 /// A statement with its meaning, if the catalogue knows it.
 #[deprecated(note = "use `diagnose`")]
 pub struct MatchedStatement<'a> {
-    /// What was said.
+    /// The statement.
     pub statement: Statement<'a>,
-    /// What it means.
+    /// Its meaning in the catalogue.
     pub meaning: Option<Meaning>,
 }
 
@@ -66,7 +66,7 @@ pub fn is_meaning(rule: &str) -> bool {
     entry(rule).is_some()
 }
 
-/// Whether a finding says why, judged by its id alone.
+/// Whether a finding names a cause, judged by its id alone.
 #[deprecated(note = "use `Diagnosis::causes`")]
 pub fn is_cause(finding: &Finding) -> bool {
     let of_rule = RULES.iter().zip(DEPTHS).find(|(rule, _)| rule.id == finding.rule).map(|(_, depth)| *depth);

@@ -20,7 +20,7 @@ pub fn width(pools: &[Pool]) -> f32 {
     pools.iter().map(|it| words_width(&it.card.captions, font) + BAR + font).fold(0.0, f32::max).ceil()
 }
 
-/// Draws them below `y`; returns their lower edge.
+/// Draws the bands below `y`; returns their lower edge.
 pub fn draw(canvas: &mut Canvas, pools: &mut [Pool], y: f32, w: f32) -> f32 {
     let pitch = match pools.iter().map(|it| it.nodes.len()).sum() {
         0..=400 => 18.0,
@@ -28,7 +28,7 @@ pub fn draw(canvas: &mut Canvas, pools: &mut [Pool], y: f32, w: f32) -> f32 {
         _ => 8.0,
     };
     let needed = width(pools);
-    // A single large group gets a full-width band; several small ones stand side by side.
+    // A single large group gets a full-width band; several small ones are placed side by side.
     let per_row = (1..=ABREAST.min(pools.len()).max(1)).rev().find(|n| needed * *n as f32 + BETWEEN * (*n as f32 - 1.0) <= w).unwrap_or(1);
     let own = (w - BETWEEN * (per_row as f32 - 1.0)) / per_row as f32;
     let mut top = y;

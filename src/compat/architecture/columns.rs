@@ -1,4 +1,4 @@
-//! Rows of nodes drawn in detail, with their components aligned. Knows coordinates; draws no edges.
+//! Rows of nodes drawn in detail, with their components aligned. Edges are drawn in `routes`.
 
 use crate::layout::architecture::flow::{self, GAP, HIGH};
 use crate::layout::architecture::plan::Column;

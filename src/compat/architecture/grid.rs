@@ -1,4 +1,4 @@
-//! Cards of equal size in a grid: compact nodes, cluster services. Knows no edges.
+//! Cards of equal size in a grid: compact nodes, cluster services.
 
 use crate::layout::architecture::flow::{GAP, HIGH};
 use crate::layout::canvas::Canvas;

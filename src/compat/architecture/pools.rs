@@ -1,4 +1,4 @@
-//! Groups many nodes by pool, zone or role. Each node keeps a square, and unhealthy ones get a card. Knows no coordinates.
+//! Groups many nodes by pool, zone or role. Each node keeps a square, and unhealthy ones get a card.
 
 use std::cmp::Reverse;
 
