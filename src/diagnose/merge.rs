@@ -128,7 +128,7 @@ fn better_rule(
     if candidate.is_vague() {
         // A finding about several pods quotes the log of one.
         let quotes_same =
-            |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|it| it.statement.text == message.statement.text);
+            |it: &Candidate| it.messages.iter().filter_map(|at| messages.get(*at)).any(|own| own.statement.text == message.statement.text);
         let same = || rules(on_workload).into_iter().find(|(_, it)| quotes_same(it)).map(|(at, _)| at);
         if let Some(at) = on_line.first().copied().or_else(same) {
             return Some(at);
