@@ -9,7 +9,7 @@ use crate::model::product::Product;
 const TABLE: &str = include_str!("products.txt");
 static CATALOGUE: OnceLock<Catalogue> = OnceLock::new();
 
-/// The products with indices, because every pod of a large cluster is looked up.
+/// The products with indices. Every pod is looked up and nothing is inserted later, so the indices are sorted vectors.
 struct Catalogue {
     products: Vec<Product>,
     ids: Map<&'static str, usize>,

@@ -1,8 +1,9 @@
 //! Finds the pod of a log file by a pod name in the file's path. Collectors and people add namespace, container and date in any
 //! order.
 
+use std::collections::BTreeMap;
+
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::strings::{is_generated, without_generated};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
@@ -25,7 +26,7 @@ pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
     let of_pods = seen.iter().filter(|it| it.what.object().is_some_and(|id| id.kind == Kind::Pod));
     let mut listings: Vec<&str> = of_pods.filter_map(|it| parts.get(it.part)).map(|part| &*part.context.path).collect();
     listings.dedup();
-    let mut of_parts: Map<u32, Option<ObjectRef>> = Map::default();
+    let mut of_parts: BTreeMap<u32, Option<ObjectRef>> = BTreeMap::new();
     for it in seen.iter_mut() {
         let Observation::Log(log) = &mut it.what else { continue };
         let Some(path) = parts.get(it.part).map(|part| &*part.context.path) else { continue };
@@ -34,7 +35,7 @@ pub(super) fn name(seen: &mut [Observed], parts: &Parts) {
         if log.name.as_deref().is_some_and(is_settled) {
             continue;
         }
-        if let Some(id) = of_parts.slot(it.part, || named(path, &pods)) {
+        if let Some(id) = of_parts.entry(it.part).or_insert_with(|| named(path, &pods)) {
             (log.name, log.namespace) = (Some(id.name.clone()), id.namespace.clone().or(log.namespace.take()));
         } else if log.name.is_none() && !log.is_of_node_service() && !pods.is_empty() {
             // The name of a file that also lists pods says nothing about the log in it.

@@ -1,7 +1,9 @@
 //! Observations → clusters.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
-use crate::base::order::{Map, Set};
+use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::model::build::Builder;
@@ -74,14 +76,14 @@ pub(super) fn finish(builder: Builder, digests: &[u64]) -> Vec<Cluster> {
 }
 
 /// Sources that repeat an earlier one, which are ignored.
-fn duplicates(digests: &[u64]) -> Set<u32> {
-    let mut seen = Set::default();
+fn duplicates(digests: &[u64]) -> BTreeSet<u32> {
+    let mut seen = BTreeSet::new();
     let repeated = digests.iter().enumerate().filter(|(_, digest)| !seen.insert(**digest));
     repeated.filter_map(|(at, _)| u32::try_from(at).ok()).collect()
 }
 
 /// Drops everything from some sources.
-fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &Set<u32>) {
+fn forget(seen: &mut Vec<Observed>, parts: &mut Parts, sources: &BTreeSet<u32>) {
     if sources.is_empty() {
         return;
     }

@@ -1,16 +1,17 @@
 //! Drops pods that a newer list no longer contains, so that their past state is not reported as current.
 
 use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::kind::Kind;
-use crate::base::order::{Map, Set};
+use crate::base::order::Map;
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::build::part::Parts;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
 use crate::model::scope::{Listing, Reach};
 
-/// A complete list of pods, and their ages.
+/// A complete list of pods, and their ages. kubectl prints pods in order, so sorted vectors are the cheapest maps to build.
 struct List<'a> {
     part: u32,
     listing: &'a Listing,
@@ -35,9 +36,9 @@ pub(super) fn forget(seen: &mut Vec<Observed>, parts: &Parts, successive: bool) 
     });
 }
 
-fn gone(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
+fn gone(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
     let lists = lists(seen);
-    let mut gone = Set::default();
+    let mut gone = BTreeSet::new();
     for old in &lists {
         for new in lists.iter().filter(|it| it.part != old.part) {
             let order = parts.repeated(old.part, new.part);
@@ -49,7 +50,7 @@ fn gone(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
             let again = order.is_some() && (same_place || new.listing.reach != Reach::Unknown);
             let missing = old.pods.iter().filter(|(id, _)| covers(new.listing, id) && !new.pods.contains_key(*id));
             let missing: Vec<(&&ObjectRef, &Option<i64>)> = missing.collect();
-            let fresh = if missing.is_empty() || again || !same_place { Map::default() } else { fresh(old, new) };
+            let fresh = if missing.is_empty() || again || !same_place { BTreeMap::new() } else { fresh(old, new) };
             // A younger pod of the same workload has taken its place.
             let replaced = |id: &ObjectRef, age: Option<i64>| fresh.get(&id.workload()).is_some_and(|its| Some(*its) < age);
             for (id, _) in missing.into_iter().filter(|(id, age)| again || replaced(id, **age)) {
@@ -61,9 +62,9 @@ fn gone(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
 }
 
 /// The pods that the same command, run again in the same terminal, no longer lists, and whose workload is healthy there.
-fn replaced(seen: &[Observed], parts: &Parts) -> Set<ObjectRef> {
+fn replaced(seen: &[Observed], parts: &Parts) -> BTreeSet<ObjectRef> {
     let lists = lists(seen);
-    let mut gone = Set::default();
+    let mut gone = BTreeSet::new();
     for old in lists.iter().filter(|it| it.healthy.values().any(|healthy| !healthy)) {
         let is_rerun = |new: &&List<'_>| {
             parts.source(old.part) == parts.source(new.part) && parts.repeated(old.part, new.part) == Some(Ordering::Less)
@@ -87,10 +88,10 @@ fn lists(seen: &[Observed]) -> Vec<List<'_>> {
     if lists.len() < 2 {
         return Vec::new();
     }
-    let mut pods: Map<u32, Vec<&Pod>> = Map::new();
+    let mut pods: BTreeMap<u32, Vec<&Pod>> = BTreeMap::new();
     for it in seen {
         if let Observation::Pod(pod) = &it.what {
-            pods.slot(it.part, Vec::new).push(pod);
+            pods.entry(it.part).or_default().push(pod);
         }
     }
     for list in &mut lists {
@@ -112,11 +113,11 @@ fn covers(listing: &Listing, pod: &ObjectRef) -> bool {
 }
 
 /// The workloads that have pods in the new list but not in the old one, with the age of the youngest such pod.
-fn fresh<'a>(old: &List<'_>, new: &List<'a>) -> Map<(Option<&'a str>, &'a str), i64> {
-    let mut fresh = Map::default();
+fn fresh<'a>(old: &List<'_>, new: &List<'a>) -> BTreeMap<(Option<&'a str>, &'a str), i64> {
+    let mut fresh = BTreeMap::new();
     for (id, age) in new.pods.iter().filter(|(id, _)| !old.pods.contains_key(**id)) {
         if let Some(age) = age {
-            let youngest = fresh.slot(id.workload(), || *age);
+            let youngest = fresh.entry(id.workload()).or_insert(*age);
             *youngest = (*youngest).min(*age);
         }
     }

@@ -1,6 +1,7 @@
 //! Conditions of a node copied without its name. People who ask about a node often leave out the beginning of its description.
 
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::node::Node;
 use crate::model::object_ref::{NODE, ObjectRef};
@@ -28,7 +29,7 @@ pub(super) fn name(seen: &mut Vec<Observed>) {
             return true;
         }
         let fits = |ready: Option<bool>| ready.is_none() || ready == own.is_ready();
-        let like: Set<&str> =
+        let like: BTreeSet<&str> =
             nodes.iter().filter(|(name, ready)| !name.is_empty() && fits(*ready)).map(|(name, _)| name.as_str()).collect();
         let alone = nodes.iter().all(|(name, _)| name.is_empty());
         let mut like = like.iter();

@@ -1,7 +1,8 @@
 //! Finds namespaces that a table does not print: from the same object in another output, or because some pods exist only in kube-system.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::kind::Kind;
-use crate::base::order::{Map, Set};
 use crate::model::build::observed::{Observation, Observed};
 use crate::model::object_ref::ObjectRef;
 use crate::model::scope::Reach;
@@ -15,14 +16,14 @@ pub(super) struct Namespaces {
     /// Kind and name of objects whose namespace is known.
     known: Vec<(Kind, String, String)>,
     /// Objects without a namespace, by part.
-    open: Map<u32, Vec<(Kind, String)>>,
+    open: BTreeMap<u32, Vec<(Kind, String)>>,
 }
 
 impl Namespaces {
     /// Adds an object. Objects without a namespace must come first, because only their names are looked up.
     pub(super) fn add_object(&mut self, part: u32, id: &ObjectRef) {
         if id.namespace.is_none() && id.kind.namespaced() != Some(false) {
-            self.open.slot(part, Vec::new).push((id.kind.clone(), id.name.clone()));
+            self.open.entry(part).or_default().push((id.kind.clone(), id.name.clone()));
         }
     }
 
@@ -37,10 +38,10 @@ impl Namespaces {
 
     /// The namespace of each part that does not print one: the one on which all its known objects agree, or kube-system if it shows
     /// static pods of the control plane.
-    pub(super) fn resolve(mut self) -> Map<u32, String> {
+    pub(super) fn resolve(mut self) -> BTreeMap<u32, String> {
         self.known.sort();
         self.known.dedup();
-        let mut res = Map::default();
+        let mut res = BTreeMap::new();
         for (part, objects) in &self.open {
             if let Some(namespace) = self.of(objects) {
                 res.insert(*part, namespace);
@@ -50,7 +51,7 @@ impl Namespaces {
     }
 
     fn of(&self, objects: &[(Kind, String)]) -> Option<String> {
-        let mut found: Set<&str> = Set::default();
+        let mut found: BTreeSet<&str> = BTreeSet::new();
         for (kind, name) in objects {
             if *kind == Kind::Pod && STATIC.iter().any(|prefix| name.starts_with(prefix)) {
                 return Some("kube-system".to_owned());
@@ -69,7 +70,7 @@ impl Namespaces {
 }
 
 /// Sets the namespace of an observation from its part, if it has none.
-pub(super) fn fill_namespace(seen: &mut Observed, of_parts: &Map<u32, String>) {
+pub(super) fn fill_namespace(seen: &mut Observed, of_parts: &BTreeMap<u32, String>) {
     let Some(namespace) = of_parts.get(&seen.part) else { return };
     if let Observation::Listing(listing) = &mut seen.what
         && listing.reach == Reach::Unknown

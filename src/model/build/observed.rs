@@ -3,9 +3,9 @@
 //! All kinds of observations share this code.
 
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
 
 use crate::base::order;
-use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::base::time::{Stamp, parse_age};
 use crate::model::build::part::Parts;
@@ -169,7 +169,7 @@ pub(super) fn merge(seen: Vec<Observed>, parts: &Parts, changes: &mut Vec<Change
 }
 
 /// For two sources, which one was printed later, by the ages of the objects that both show. Positive means the second.
-type Later = Map<(u64, u64), i64>;
+type Later = BTreeMap<(u64, u64), i64>;
 
 /// How many sources of an object are compared to order them.
 const MAX_SOURCES: usize = 8;
@@ -189,7 +189,7 @@ fn later(seen: &[(SortKey, Observed)], parts: &Parts) -> Later {
                 let known = restarts.0 != its_restarts.0 || restarts.1.is_some() && its_restarts.1.is_some();
                 let order = its_age.cmp(age).then(if known { its_restarts.cmp(restarts) } else { Ordering::Equal });
                 let weight = if numbered { 1 } else { 1_000 };
-                *later.slot((*one, *other), || 0) += match order {
+                *later.entry((*one, *other)).or_default() += match order {
                     Ordering::Less => -weight,
                     Ordering::Equal => 0,
                     Ordering::Greater => weight,

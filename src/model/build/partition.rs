@@ -1,15 +1,15 @@
 //! Assigns each part of the text to a cluster. Clusters are distinguished by the user's corrections, by the contexts in commands, and by
 //! complete node lists without common nodes. A part without such evidence belongs to the same cluster as the text before it.
 
-use crate::base::order;
-use crate::base::order::Set;
+use std::collections::BTreeSet;
+
 use crate::model::build::part::{Part, Parts};
 
 /// Evidence that identifies a cluster.
 #[derive(Default)]
 struct Evidence {
     names: Vec<String>,
-    nodes: Set<String>,
+    nodes: BTreeSet<String>,
     listed: bool,
 }
 
@@ -62,7 +62,7 @@ fn named(name: &str, clusters: &mut Vec<Evidence>) -> usize {
 /// The cluster that matches the evidence of a part.
 fn place(part: &Part, clusters: &mut Vec<Evidence>) -> Option<usize> {
     let name = part.context.asked.context.clone();
-    let nodes: Set<String> = order::set(part.nodes.iter().cloned());
+    let nodes: BTreeSet<String> = part.nodes.iter().cloned().collect();
     let by_name = name.as_ref().and_then(|name| clusters.iter().position(|it| it.names.contains(name)));
     let shares = |it: &Evidence| nodes.iter().any(|node| it.nodes.contains(node));
     let by_nodes = || clusters.iter().position(shares);
@@ -85,9 +85,7 @@ fn place(part: &Part, clusters: &mut Vec<Evidence>) -> Option<usize> {
     {
         evidence.names.push(name);
     }
-    for node in nodes {
-        evidence.nodes.insert(node);
-    }
+    evidence.nodes.extend(nodes);
     evidence.listed |= part.lists_nodes;
     Some(at)
 }

@@ -1,8 +1,8 @@
 //! The platform: version, pod network, runtime, distribution.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
-use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::model::build::distribution::distribution;
 use crate::model::cluster::{Cluster, Inference};
@@ -128,9 +128,9 @@ fn runtime(cluster: &Cluster) -> Option<Inference> {
 
 /// The most frequent value; among equals, the first.
 fn most_common<'a>(values: impl Iterator<Item = (Cow<'a, str>, Span)>) -> Option<(String, Vec<Span>)> {
-    let mut places: Map<Cow<'a, str>, Vec<Span>> = Map::new();
+    let mut places: BTreeMap<Cow<'a, str>, Vec<Span>> = BTreeMap::new();
     for (value, span) in values {
-        places.slot(value, Default::default).push(span);
+        places.entry(value).or_default().push(span);
     }
     let (value, spans) = places.into_iter().rev().max_by_key(|(_, spans)| spans.len())?;
     Some((value.into_owned(), spans))

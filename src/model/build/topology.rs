@@ -1,8 +1,8 @@
 //! The control plane from nodes and static pods: which component runs on which node, what is missing, and the etcd quorum.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
-use crate::base::order;
-use crate::base::order::Set;
 use crate::base::span::{Seen, Span};
 use crate::model::cluster::Cluster;
 use crate::model::component::{Placement, Role};
@@ -22,9 +22,11 @@ const STATIC: [(Role, &str); 4] = [
 /// Assembles the control plane.
 pub(super) fn topology(cluster: &Cluster) -> Topology {
     let nodes = control_plane_nodes(cluster);
-    let present: Set<Role> = order::set(
-        STATIC.iter().filter(|(_, product)| nodes.iter().any(|node| static_pod(cluster, product, node).is_some())).map(|(role, _)| *role),
-    );
+    let present: BTreeSet<Role> = STATIC
+        .iter()
+        .filter(|(_, product)| nodes.iter().any(|node| static_pod(cluster, product, node).is_some()))
+        .map(|(role, _)| *role)
+        .collect();
     let (etcd, etcd_evidence) = etcd_layout(cluster, &nodes, present.contains(&Role::Etcd));
     let presence = |role: Role, product: &str, node: &str| {
         if let Some(pod) = static_pod(cluster, product, node) {
@@ -66,7 +68,7 @@ fn control_plane_nodes(cluster: &Cluster) -> Vec<String> {
         let ordinal = node.bytes().all(|it| it.is_ascii_digit()) && !cluster.nodes.contains_key(node);
         (plausible && !hash && !ordinal).then(|| node.to_owned())
     });
-    order::set(by_role.chain(by_pod)).into_iter().collect()
+    by_role.chain(by_pod).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Whether a part of a name was generated. Source: k8s.io/apimachinery `rand.String` uses only these letters.
@@ -90,7 +92,7 @@ fn etcd_layout(cluster: &Cluster, nodes: &[String], has_pods: bool) -> (EtcdLayo
     let flags: Vec<Seen<String>> = cluster.pods.values().filter(|pod| is_static(pod)).filter_map(|pod| pod.flag("etcd-servers")).collect();
     let pods = nodes.iter().filter_map(|node| static_pod(cluster, "etcd", node)).filter_map(|pod| pod.sightings.first().copied());
     let evidence: Vec<Span> = flags.iter().map(|flag| flag.span).chain(pods).collect();
-    let own = order::set(cluster.nodes.values().filter_map(|node| node.internal_ip.as_ref()).map(|ip| ip.value.as_str()));
+    let own: BTreeSet<&str> = cluster.nodes.values().filter_map(|node| node.internal_ip.as_ref()).map(|ip| ip.value.as_str()).collect();
     let local = |url: &str| {
         let host = crate::parse::cell::url(url.trim()).map_or("", |(_, host, _)| host);
         matches!(host, "127.0.0.1" | "localhost" | "::1") || own.contains(host)

@@ -1,5 +1,7 @@
 //! The pods of each workload and Service, looked up by one of them.
 
+use std::collections::BTreeSet;
+
 use crate::base::kind::Kind;
 use crate::base::order::{Map, Set};
 use crate::model::cluster::Cluster;
@@ -86,7 +88,7 @@ impl<'a> Replicas<'a> {
     /// The workloads of some pods.
     pub fn workloads_of(&self, pods: &Set<&ObjectRef>) -> Vec<Serving<'a>> {
         let keys = pods.iter().filter_map(|id| self.cluster.pods.get(id)).map(|pod| (pod.id.namespace.as_deref(), workload_name(pod)));
-        let keys: Set<(Option<&str>, &str)> = keys.collect();
+        let keys: BTreeSet<(Option<&str>, &str)> = keys.collect();
         keys.into_iter().filter_map(|(namespace, name)| self.workload(namespace, name)).collect()
     }
 
@@ -101,7 +103,7 @@ impl<'a> Replicas<'a> {
 
     /// The Services that select any of these pods, if the text shows selectors and labels.
     pub fn services_of(&self, pods: &Set<&ObjectRef>) -> Vec<&Serving<'a>> {
-        let at: Set<usize> = pods.iter().filter_map(|pod| self.services_of.get(*pod)).flatten().copied().collect();
+        let at: BTreeSet<usize> = pods.iter().filter_map(|pod| self.services_of.get(*pod)).flatten().copied().collect();
         at.iter().filter_map(|at| self.services.get(*at)).collect()
     }
 }

@@ -1,8 +1,9 @@
 //! Groups pods: several of one workload with the same fault are one finding.
 
+use std::collections::BTreeMap;
+
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
-use crate::base::order::Map;
 use crate::base::span::Span;
 use crate::base::strings::{is_generated, without_generated};
 use crate::model::cluster::Cluster;
@@ -53,16 +54,16 @@ pub fn groups(cluster: &Cluster, wanted: fn(&Pod) -> bool) -> Vec<Group<'_>> {
 
 /// Pods by workload and the value of `alike`, sorted by name.
 pub fn groups_by(pods: Vec<&Pod>, alike: fn(&Pod) -> &str) -> Vec<Group<'_>> {
-    let mut by_workload: Map<(Option<&str>, String, &str), Vec<&Pod>> = Map::new();
-    let mut sets: Map<(Option<&str>, &str), usize> = Map::new();
+    let mut by_workload: BTreeMap<(Option<&str>, String, &str), Vec<&Pod>> = BTreeMap::new();
+    let mut sets: BTreeMap<(Option<&str>, &str), usize> = BTreeMap::new();
     for (pod, set) in pods.iter().filter_map(|pod| Some((pod, set_of(pod)?))) {
-        *sets.slot((pod.id.namespace.as_deref(), set), || 0) += 1;
+        *sets.entry((pod.id.namespace.as_deref(), set)).or_default() += 1;
     }
     for pod in pods {
         // Without a known owner, `db-0` and `db-1` together show a StatefulSet.
         let set = set_of(pod).filter(|set| sets.get(&(pod.id.namespace.as_deref(), *set)).is_some_and(|count| *count > 1));
         let key = (pod.id.namespace.as_deref(), set.map_or_else(|| workload_of(pod), str::to_owned), alike(pod));
-        by_workload.slot(key, Default::default).push(pod);
+        by_workload.entry(key).or_default().push(pod);
     }
     by_workload
         .into_iter()

@@ -1,6 +1,7 @@
 //! A List with objects of several kinds, as `kubectl get pvc,sc -o yaml` prints it. It counts as a complete list of each kind.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::base::span::Span;
 use crate::parse::common::Common;
 use crate::parse::format::{Context, Sink};
@@ -9,7 +10,7 @@ use crate::parse::record::{Listed, Record};
 
 /// The kinds in a list, each with the number and the namespace of its objects.
 #[derive(Debug, Default)]
-pub(super) struct Kinds(Map<String, (u32, Common)>);
+pub(super) struct Kinds(BTreeMap<String, (u32, Common)>);
 
 impl Kinds {
     pub(super) fn note(&mut self, kind: &str, namespace: Option<&str>) {
@@ -25,7 +26,7 @@ impl Kinds {
 
     /// Emits a list for each kind. A kind that was asked for and is absent gets none, because its request may have been forbidden.
     pub(super) fn emit(&self, whole: bool, span: Span, context: &Context, sink: &mut dyn Sink) {
-        for (kind, (rows, namespaces)) in self.0.iter() {
+        for (kind, (rows, namespaces)) in &self.0 {
             let resource = &plural(kind);
             let was_asked = context.asked.verb == "get" && context.asked.resources.iter().any(|it| it == resource || it == "all");
             // Without its command, the List may be a selection. People who list classes list all of them.
