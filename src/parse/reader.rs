@@ -349,8 +349,3 @@ fn is_talk(text: &str) -> bool {
 fn left_out() -> Phrase {
     phrase!("The text after the object on this line was skipped.", "这一行中对象后面的内容已略过。")
 }
-
-/// A part without records.
-pub fn empty_part(taken_for: Phrase, issues: Vec<Issue>) -> Part {
-    Part { sure: MatchCertainty::Guessed, issues, ..Part::new("unknown", 0, taken_for) }
-}

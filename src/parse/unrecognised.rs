@@ -3,11 +3,10 @@
 use crate::base::i18n::Phrase;
 use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
-use crate::parse::format::{Context, Part};
+use crate::parse::format::{Context, MatchCertainty, Part};
 use crate::parse::issue::Issue;
 use crate::parse::issue::damage::{shows_failure, unused_failure};
 use crate::parse::objects::yaml_comments::is_filler;
-use crate::parse::reader::empty_part;
 use crate::phrase;
 
 /// How many lines of a part are reported one by one.
@@ -99,4 +98,9 @@ pub fn not_recognised() -> Phrase {
         "Not recognised. If this is kubectl output, include the table header or the whole output of `kubectl describe`.",
         "未能识别。如果这是 kubectl 的输出，请连同表头一起粘贴，或粘贴 `kubectl describe` 的完整输出。",
     )
+}
+
+/// A part without records.
+pub fn empty_part(taken_for: Phrase, issues: Vec<Issue>) -> Part {
+    Part { sure: MatchCertainty::Guessed, issues, ..Part::new("unknown", 0, taken_for) }
 }
