@@ -2,9 +2,9 @@
 
 use crate::base::span::Span;
 use crate::parse::outline::Field;
+use crate::parse::record::Cell;
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
-use crate::parse::table::cut::Cell;
 use crate::parse::table::header::words_apart;
 
 /// A table whose header and rows are the children of a field.
@@ -22,6 +22,13 @@ pub struct InnerTable<'a> {
 pub struct InnerRow<'a> {
     cells: Vec<(&'a str, &'a str)>,
     pub span: Span,
+}
+
+impl Field {
+    /// The table printed below this key: `Type  Reason  Age  From  Message`.
+    pub fn table(&self) -> InnerTable<'_> {
+        InnerTable::from_children(&self.children)
+    }
 }
 
 impl<'a> InnerRow<'a> {

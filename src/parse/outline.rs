@@ -1,7 +1,6 @@
 //! The outline that `kubectl describe` prints: keys with values, nested by indentation. Unknown keys are kept.
 
 use crate::base::span::Span;
-use crate::parse::inner_table::InnerTable;
 
 /// A line of an outline with its children.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,11 +31,6 @@ impl Field {
     pub fn values(&self) -> impl Iterator<Item = (&str, Span)> {
         let first = (!self.value.is_empty()).then_some((self.value.as_str(), self.span));
         first.into_iter().chain(self.children.iter().filter(|it| it.key.is_empty()).map(|it| (it.value.as_str(), it.span)))
-    }
-
-    /// The table printed below this key: `Type  Reason  Age  From  Message`.
-    pub fn table(&self) -> InnerTable<'_> {
-        InnerTable::from_children(&self.children)
     }
 }
 

@@ -6,8 +6,6 @@ use crate::base::tree::{Place, Value};
 use crate::base::span::Span;
 pub use crate::catalogue::level::Level;
 use crate::parse::outline::Field;
-use crate::parse::table::cut::Cell;
-use crate::parse::table::header::Column;
 
 /// The conditions of a node, besides Ready, that a row may have as columns of the same name.
 pub(crate) const NODE_CONDITIONS: [&str; 4] = ["DiskPressure", "MemoryPressure", "PIDPressure", "NetworkUnavailable"];
@@ -60,6 +58,18 @@ pub struct Listed<'a> {
     pub rows: u32,
     /// The whole list.
     pub span: Span,
+}
+
+/// A cell as a byte range of its line.
+pub type Cell = (usize, usize);
+
+/// A column: its name and the character at which it begins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Column {
+    /// `RESTARTS`, `NOMINATED NODE`.
+    pub name: String,
+    /// First character of the column.
+    pub start: usize,
 }
 
 /// A row: cells by column.

@@ -9,12 +9,11 @@
 use crate::base::span::Span;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened, Part, Reading, Sink};
-use crate::parse::record::{Listed, Record, Row};
+use crate::parse::record::{Column, Listed, Record, Row};
 use crate::parse::table::counted::count_phrase;
 use crate::parse::table::custom::Layout;
 use crate::parse::table::custom::meaning::Meaning;
 use crate::parse::table::custom::translate::translate;
-use crate::parse::table::header::Column;
 
 pub(crate) const FORMAT: CustomColumns = CustomColumns;
 

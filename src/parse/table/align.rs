@@ -1,8 +1,8 @@
 //! Assigns words to columns when neither positions nor gaps help: finds the cheapest assignment that keeps their order, as a shortest
 //! path over (words used, columns filled), like sequence alignment.
 
+use crate::parse::record::Cell;
 use crate::parse::table::cell::CellKind;
-use crate::parse::table::cut::Cell;
 use crate::parse::table::header::words_apart;
 
 /// Maximum words in a row.

@@ -1,11 +1,9 @@
 //! Splits a row into cells: by the header's positions, else by gaps, else by the possible values of each column.
 
+use crate::parse::record::{Cell, Column};
 use crate::parse::table::align::align;
 use crate::parse::table::cell::CellKind;
-use crate::parse::table::header::{Apart, Column, Header, bar_of};
-
-/// A cell as a byte range of its line.
-pub type Cell = (usize, usize);
+use crate::parse::table::header::{Apart, Header, bar_of};
 
 /// The columns of a table and the values they may have.
 #[derive(Clone, Debug)]

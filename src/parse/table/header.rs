@@ -1,16 +1,8 @@
 //! The header of a table: its columns, their positions, and how cells are separated.
 //! kubectl pads each column to its widest cell plus three spaces. Positions count characters, not bytes.
 
+use crate::parse::record::Column;
 use crate::parse::table::kinds::{completed, is_column};
-
-/// A column: its name and the character at which it begins.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Column {
-    /// `RESTARTS`, `NOMINATED NODE`.
-    pub name: String,
-    /// First character of the column.
-    pub start: usize,
-}
 
 /// How the cells of a table are separated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

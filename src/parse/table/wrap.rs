@@ -4,7 +4,8 @@ use std::borrow::Cow;
 
 use crate::ingest::window::Lookahead;
 use crate::parse::outline::of_mount;
-use crate::parse::table::header::{Apart, Column, Header, continued, header};
+use crate::parse::record::Column;
+use crate::parse::table::header::{Apart, Header, continued, header};
 use crate::parse::table::kinds::is_column;
 
 /// Minimum width of a terminal.
