@@ -25,4 +25,5 @@ pub mod record;
 pub(crate) mod skim;
 pub mod table;
 pub(crate) mod unit;
+pub(crate) mod unit_report;
 pub mod unrecognised;

@@ -61,7 +61,7 @@ use crate::parse::cell::is_name;
 use crate::parse::format::{Context, Sink};
 use crate::parse::outline::{Field, find};
 use crate::parse::record::{Described, Object, Record, Row};
-use crate::parse::unit::UnitReport;
+use crate::parse::unit_report::UnitReport;
 
 /// Collects the records of each part as observations; [`clusters`](Builder::clusters) turns them into clusters.
 #[derive(Default)]

@@ -2,8 +2,8 @@
 
 use crate::base::span::Span;
 use crate::model::log_fact::LogFact;
-use crate::parse::unit::UnitReport;
-pub(crate) use crate::parse::unit::UnitState;
+use crate::parse::unit_report::UnitReport;
+pub(crate) use crate::parse::unit_report::UnitState;
 
 /// From this many restarts on, a unit keeps crashing.
 const MIN_RESTARTS: u32 = 3;

@@ -12,7 +12,7 @@ use crate::parse::correction::CorrectedFields;
 use crate::parse::issue::Issue;
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::record::Record;
-use crate::parse::unit::UnitReport;
+use crate::parse::unit_report::UnitReport;
 
 /// What is known before a block is read.
 #[derive(Clone, Debug, Default)]

@@ -3,58 +3,7 @@
 
 use crate::base::span::Span;
 use crate::parse::format::{Context, Sink};
-use crate::parse::log::line::Line;
-
-/// A state of a unit, or an event in its life.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum UnitState {
-    /// `active (running)`
-    Running,
-    /// Active or activating for a few seconds only.
-    JustStarted,
-    /// `activating`
-    Activating,
-    /// `activating (auto-restart)`
-    AutoRestart,
-    /// `inactive (dead)`
-    Inactive,
-    /// `failed`
-    Failed,
-    /// It does not start at boot.
-    Disabled,
-    /// It cannot be started.
-    Masked,
-    /// The journal reports a start.
-    Started,
-    /// The journal reports a request to stop it.
-    Stopping,
-    /// The journal reports that it has stopped.
-    Stopped,
-    /// systemd has scheduled a restart.
-    Restarted,
-    /// Its process exited with an error, or crashed.
-    Exited,
-    /// Its process got SIGKILL.
-    Killed,
-    /// systemd killed it after a timeout.
-    TimedOut,
-    /// systemd killed it because it missed its watchdog.
-    Watchdog,
-    /// It was killed for lack of memory.
-    OutOfMemory,
-}
-
-/// The last line that reports one state of a unit.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct UnitReport {
-    /// Without `.service`.
-    pub(crate) unit: String,
-    pub(crate) host: Option<String>,
-    pub(crate) state: UnitState,
-    /// How often it was reported, or the restart counter.
-    pub(crate) count: u32,
-    pub(crate) span: Span,
-}
+use crate::parse::unit_report::{UnitReport, UnitState};
 
 /// Maximum number of reports in one output.
 const MAX_REPORTS: usize = 200;
@@ -148,20 +97,19 @@ impl UnitReader {
         self.note(end(state), span);
     }
 
-    /// Reads a line of a journal.
-    pub(crate) fn journal_line(&mut self, line: &Line<'_>, span: Span) {
-        if line.host != self.journal_host {
-            line.host.clone_into(&mut self.journal_host);
+    /// Reads a line of a journal. `text` is its message.
+    pub(crate) fn journal_line(&mut self, host: &str, program: &str, text: &str, span: Span) {
+        if host != self.journal_host {
+            host.clone_into(&mut self.journal_host);
         }
-        if line.program != "systemd" {
+        if program != "systemd" {
             return;
         }
-        let text = line.rest;
         let named = text.split(' ').take(3).find_map(|word| word.trim_end_matches([':', '.']).strip_suffix(".service"));
         let Some((unit, state)) = named.map(str::to_owned).or_else(|| self.described(text)).zip(event(text)) else { return };
         self.current = unit;
         let counter = text.split_once("restart counter is at ").and_then(|(_, count)| count.trim_end_matches('.').parse().ok());
-        self.add(Some(line.host.to_owned()), state, counter, span);
+        self.add(Some(host.to_owned()), state, counter, span);
     }
 
     /// Emits the reports. Those of `systemctl` are about the host of the journal lines below them, else about that of the command.

@@ -10,7 +10,7 @@ use crate::model::build::specs::Specs;
 use crate::parse::correction::CorrectedFields;
 use crate::parse::format::{Context, Typed};
 use crate::parse::kubectl_command::KubectlCommand;
-use crate::parse::unit::UnitReport;
+use crate::parse::unit_report::UnitReport;
 
 /// What a builder has read.
 pub(crate) struct Detached {

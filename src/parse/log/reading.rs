@@ -278,7 +278,7 @@ impl Reading for LogReading {
             text.clone_into(&mut self.last_line);
             self.owner.note(&line);
             if !line.host.is_empty() {
-                self.units.journal_line(&line, look.span(0));
+                self.units.journal_line(line.host, line.program, line.rest, look.span(0));
             }
             self.level = line.level;
             self.emit_line(text, &line, look.span(0).to(look.span(lines - 1)), sink);
