@@ -6,8 +6,8 @@
 use crate::ingest::window::Lookahead;
 use crate::parse::formats::sentence::sentence_meaning;
 use crate::parse::log::level::reports_failure;
-use crate::parse::log::line::line;
 use crate::parse::log::section::section_start;
+use crate::parse::log::shapes::line;
 use crate::parse::table::header::header;
 
 /// Skimming begins when this many more lines were unrecognised than recognised.

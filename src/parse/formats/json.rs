@@ -6,7 +6,7 @@
 
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
-use crate::parse::log::line::is_json_log;
+use crate::parse::log::shapes::json::is_json_log;
 use crate::parse::objects::json_lines::JsonLines;
 use crate::parse::objects::json_text::JsonText;
 

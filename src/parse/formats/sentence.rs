@@ -15,8 +15,8 @@ use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, MatchCertainty, Opened, Part, Reading, Sink};
 use crate::parse::kubectl_command::KubectlCommand;
 use crate::parse::log::level::reports_failure;
-use crate::parse::log::line::line;
 use crate::parse::log::said::truncate;
+use crate::parse::log::shapes::line;
 use crate::parse::record::{Level, LogLine, LogOf, Record};
 use crate::phrase;
 

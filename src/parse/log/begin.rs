@@ -4,10 +4,10 @@ use crate::ingest::window::Lookahead;
 use crate::parse::describe::reading::begins_object;
 use crate::parse::format::Context;
 use crate::parse::formats;
-use crate::parse::log::line::{Body, line};
+use crate::parse::log::line::Body;
 use crate::parse::log::of_path::of_path;
 use crate::parse::log::section::{headed, section_start, unit};
-use crate::parse::log::shapes::klog;
+use crate::parse::log::shapes::{klog, line};
 use crate::parse::message::{classify, is_notice};
 use crate::parse::record::{Level, MessageClass};
 

@@ -2,6 +2,9 @@
 
 use crate::base::time::Stamp;
 
+/// Keys that hold the time in structured logs.
+pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
+
 /// Whether a text begins with a pattern: `9` is a digit, `_` a digit or space, `A` a letter, `*` a `T` or space, anything else itself.
 pub fn matches_pattern(text: &str, pattern: &str) -> bool {
     let bytes = text.as_bytes();

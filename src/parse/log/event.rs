@@ -71,7 +71,7 @@ fn value<'a>(mut fields: impl Iterator<Item = (&'a str, &'a str)>, name: &str) -
 #[cfg(test)]
 mod tests {
     use super::warning;
-    use crate::parse::log::line::line;
+    use crate::parse::log::shapes::line;
 
     #[test]
     fn warnings_of_controller_runtime() {

@@ -1,9 +1,6 @@
 //! One log line: its time, level and program.
 
-use crate::parse::log::shapes::shape;
 use crate::parse::record::Level;
-
-pub use crate::parse::log::shapes::json::is_json_log;
 
 /// How the message is stored in a line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,11 +36,4 @@ pub struct Line<'a> {
     pub body: Body,
     /// Everything after the recognised parts.
     pub rest: &'a str,
-}
-
-/// Parses a line; `None` if it has no known log format.
-pub fn line(text: &str) -> Option<Line<'_>> {
-    let text = text.trim_start_matches([' ', '\t']);
-    let mut line = Line::default();
-    shape(text, &mut line, 0).then_some(line)
 }

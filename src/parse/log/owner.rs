@@ -5,10 +5,11 @@ use std::rc::Rc;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::Context;
 use crate::parse::log::begin::LogEvidence;
-use crate::parse::log::line::{Line, line};
+use crate::parse::log::line::Line;
 use crate::parse::log::of_path::of_path;
 use crate::parse::log::program::{program_of_line, program_of_pod};
 use crate::parse::log::section::{headed, section_start, unit};
+use crate::parse::log::shapes::line;
 use crate::parse::record::LogOf;
 
 /// How many lines are searched for the owner.

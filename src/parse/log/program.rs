@@ -86,7 +86,7 @@ pub fn program_of_pod(pod: &str) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::parse::log::line::line;
+    use crate::parse::log::shapes::line;
 
     #[test]
     fn programs_by_their_files() {

@@ -1,15 +1,12 @@
 //! The message and time of a log line. For structured logs, message and error are joined.
 
 use crate::base::time::Stamp;
-use crate::parse::log::clock::stamp;
+use crate::parse::log::clock::{TIMES, stamp};
 use crate::parse::log::line::{Body, Line};
 use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 use crate::parse::log::shapes::logfmt::Fields;
 use crate::parse::record::Level;
-
-/// Keys that hold the time.
-pub const TIMES: &[&str] = &["ts", "time", "timestamp", "@timestamp", "t", "asctime"];
 /// Keys that hold the kind of the object that a controller works on.
 const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];
 /// Longer messages are cut, because they may contain a whole object.
@@ -153,7 +150,7 @@ pub fn truncate(text: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::parse::log::line::line;
+    use crate::parse::log::shapes::line;
 
     #[test]
     fn messages_lose_their_prefixes() {

@@ -2,7 +2,7 @@
 //! status`.
 
 use crate::ingest::window::Lookahead;
-use crate::parse::log::line::line;
+use crate::parse::log::shapes::line;
 
 /// Namespace, pod and container from a start marker: `==== START logs for container etcd of pod kube-system/etcd-1 ====`.
 pub fn section_start(text: &str) -> Option<(&str, &str, &str)> {

@@ -15,6 +15,13 @@ pub mod syslog;
 /// How deeply formats may be nested: the container runtime, syslog and the program may each add a prefix.
 const MAX_DEPTH: u8 = 4;
 
+/// Parses a line; `None` if it has no known log format.
+pub fn line(text: &str) -> Option<Line<'_>> {
+    let text = text.trim_start_matches([' ', '\t']);
+    let mut line = Line::default();
+    shape(text, &mut line, 0).then_some(line)
+}
+
 /// Parses a line or the rest of one; returns whether a format matched.
 pub fn shape<'a>(text: &'a str, line: &mut Line<'a>, depth: u8) -> bool {
     if depth > MAX_DEPTH {

@@ -4,8 +4,9 @@ use crate::base::span::Span;
 use crate::base::strings::same_but_for_digits;
 use crate::base::time::Clock;
 use crate::parse::log::clock::matches_pattern;
-use crate::parse::log::line::{Body, Line, line};
+use crate::parse::log::line::{Body, Line};
 use crate::parse::log::said::time_of_line;
+use crate::parse::log::shapes::line;
 
 /// The time of a line, as far as the line shows it. `text` is the whole line.
 pub(crate) fn clock_of(text: &str, line: &Line<'_>) -> Option<Clock> {

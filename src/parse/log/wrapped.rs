@@ -1,7 +1,7 @@
 //! Rejoins log lines that a terminal or chat wrapped.
 
 use crate::ingest::window::Lookahead;
-use crate::parse::log::line::line;
+use crate::parse::log::shapes::line;
 use crate::parse::outline::of_mount;
 
 /// How many lines one line may be wrapped into.

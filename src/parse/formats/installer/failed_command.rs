@@ -4,9 +4,9 @@ use crate::base::strings::truncate;
 use crate::catalogue::complaint::tells_of_failure;
 use crate::catalogue::{Circumstances, find};
 use crate::ingest::window::Lookahead;
-use crate::parse::log::line::line;
 use crate::parse::log::said::unescape;
 use crate::parse::log::shapes::json::Pairs;
+use crate::parse::log::shapes::line;
 use crate::parse::message::classify;
 
 /// A longer command does not fit a title.

@@ -2,9 +2,9 @@
 
 use memchr::{memchr, memchr2};
 
+use crate::parse::log::clock::TIMES;
 use crate::parse::log::level::level_of_field;
 use crate::parse::log::line::{Body, Line};
-use crate::parse::log::said::TIMES;
 use crate::parse::log::shapes::note;
 
 /// Keys with which logfmt lines begin.
