@@ -10,6 +10,7 @@ mod mixed_list;
 pub mod of_path;
 pub mod shape;
 pub(crate) mod yaml_comments;
+pub(crate) mod yaml_key;
 pub mod yaml_lines;
 pub(crate) mod yaml_manifest;
 mod yaml_syntax;

@@ -11,7 +11,8 @@ use crate::ingest::clean::indent;
 use crate::ingest::window::Lookahead;
 use crate::parse::format::{Context, Format, Opened};
 use crate::parse::objects::answer::holds_error;
-use crate::parse::objects::yaml_lines::{YamlLines, split_yaml_key};
+use crate::parse::objects::yaml_key::split_yaml_key;
+use crate::parse::objects::yaml_lines::YamlLines;
 use crate::parse::objects::yaml_manifest::is_mistyped_key;
 
 pub const FORMAT: Yaml = Yaml;

@@ -12,6 +12,7 @@ use crate::parse::issue::damage::{lost_indentation, stray_line};
 use crate::parse::objects::emit::Objects;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::count_filler;
+use crate::parse::objects::yaml_key::split_yaml_key;
 use crate::parse::objects::yaml_manifest::{inspect, is_mistyped_key, is_omission};
 use crate::phrase;
 
@@ -274,13 +275,6 @@ impl Reading for YamlLines {
         }
         part
     }
-}
-
-/// Splits a line of a map into key and value, if the key is a simple one.
-pub fn split_yaml_key(inner: &str) -> Option<(&str, &str)> {
-    let (key, value) = inner.split_once(':')?;
-    let plain = !key.is_empty() && key.chars().all(|c| c.is_ascii_alphanumeric() || "-_./\"'".contains(c));
-    (plain && (value.is_empty() || value.starts_with([' ', '\t', '\r']))).then_some((key, value))
 }
 
 /// Whether an unindented key belongs to an object. Such keys start in lower case, and only a few have a sentence as their value. `Error: …`

@@ -5,7 +5,7 @@ use crate::ingest::clean::indent;
 use crate::parse::format::Sink;
 use crate::parse::objects::lines::Lines;
 use crate::parse::objects::yaml_comments::is_filler;
-use crate::parse::objects::yaml_lines::split_yaml_key;
+use crate::parse::objects::yaml_key::split_yaml_key;
 use crate::parse::objects::yaml_syntax::{Stop, check, has_helm_action};
 
 /// Keys at the top level of manifests.
