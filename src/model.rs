@@ -17,6 +17,7 @@ pub mod graph;
 pub(crate) mod health;
 pub mod log_fact;
 mod lookups;
+mod masking;
 pub mod moment;
 pub mod node;
 pub mod node_group;

@@ -18,7 +18,7 @@ mod events;
 mod finish;
 mod flatten;
 mod gone;
-pub(super) mod hide;
+mod hide;
 mod logs;
 mod loose_conditions;
 mod nameless;

@@ -12,7 +12,7 @@ use memchr::{memchr, memmem};
 use crate::base::order::Map;
 use crate::base::span::{Seen, Span};
 use crate::base::tree::{Place, Tree, Value, json};
-use crate::model::build::hide;
+use crate::model::masking;
 use crate::parse::objects::json_text::{FILTER, Straight};
 use crate::parse::record::Places;
 
@@ -127,7 +127,7 @@ impl Unread {
         // Invalid JSON fails at the same place as in the first read.
         let _ = json::read(&self.kept.text, self.from, self.line, FILTER, &mut tree);
         let mut made = tree.root(&self.kept.text).map(|value| (self.make)(value, &Straight(self.kept.begin))).unwrap_or_default();
-        hide::fields(&mut made);
+        masking::fields(&mut made);
         made
     }
 }
