@@ -7,6 +7,7 @@ use crate::parse::log::shapes::json::Pairs;
 use crate::parse::log::shapes::klog;
 use crate::parse::log::shapes::logfmt::Fields;
 use crate::parse::record::Level;
+
 /// Keys that hold the kind of the object that a controller works on.
 const KIND_KEYS: [&str; 4] = ["controllerKind", "reconciler kind", "resource_kind", "kind"];
 /// Longer messages are cut, because they may contain a whole object.
