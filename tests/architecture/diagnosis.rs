@@ -1,0 +1,63 @@
+//! Rules for the code that decides a diagnosis.
+
+use super::{first_word, report, words};
+use crate::support::source::sources;
+
+/// The code that must not depend on wording, as path prefixes. `src/diagnose/render` is exempt.
+const LOGIC: [&str; 5] = ["src/diagnose/", "src/model/query/", "src/report.rs", "src/compare/follow_up.rs", "src/link"];
+
+/// Code that two rules share belongs in `model` or in `diagnose::families`.
+#[test]
+fn a_rule_imports_no_rule() {
+    let mut violations = Vec::new();
+    for source in sources("src/diagnose") {
+        let code = source.product_code();
+        let inside = source.path.strip_prefix("src/diagnose/rules/");
+        let rule = inside.is_some();
+        // In the folder of a large rule, `super` is that rule.
+        let up = "super::".repeat(inside.map_or(1, |path| path.split('/').count()));
+        let ways = ["diagnose::rules::", up.as_str()];
+        for at in ways.iter().take(if rule { 2 } else { 1 }).flat_map(|way| code.match_indices(way)).map(|(at, _)| at) {
+            violations.push(format!("{}:{}: only the list of rules may import a rule", source.path, source.line(at)));
+        }
+    }
+    violations.retain(|it| !it.starts_with("src/diagnose/rules.rs"));
+    report("rules are independent of each other", violations);
+}
+
+/// Editing a sentence must not change a verdict, so only `render` may look into one. Comparing whole phrases is fine.
+#[test]
+fn no_logic_reads_rendered_text() {
+    let all = sources("src");
+    for prefix in LOGIC {
+        assert!(all.iter().any(|file| file.path.starts_with(prefix)), "{prefix} has moved");
+    }
+    let is_logic = |path: &str| LOGIC.iter().any(|prefix| path.starts_with(prefix)) && !path.starts_with("src/diagnose/render");
+    let mut violations = Vec::new();
+    for source in all.iter().filter(|it| is_logic(&it.path)) {
+        let places = reads_of_rendered_text(source.product_code());
+        violations.extend(places.into_iter().map(|at| format!("{}:{}: use a typed value", source.path, source.line(at))));
+    }
+    report("words are rendered last, and no logic reads them", violations);
+}
+
+/// Offsets at which one language of a phrase is searched, cut or compared.
+fn reads_of_rendered_text(code: &str) -> Vec<usize> {
+    let is_read = |at: &usize| {
+        let rest = code[at + 2..].trim_start_matches("()").trim_start().trim_start_matches(".as_str()").trim_start();
+        let method = rest.strip_prefix('.').filter(|call| call[first_word(call).len()..].starts_with('(')).map(first_word);
+        let before = code[..*at].trim_end_matches(|c: char| c.is_alphanumeric() || "_.&*".contains(c)).trim_end();
+        let is_compared = ["==", "!="].iter().any(|it| rest.starts_with(it) || before.ends_with(it)) || before.ends_with("contains(");
+        is_compared || method.is_some_and(|name| !["clone", "to_owned", "is_empty"].contains(&name))
+    };
+    let fields = ["en", "zh"].into_iter().flat_map(|field| words(code, field)).filter(|at| code[..*at].ends_with('.'));
+    fields.filter(is_read).chain(words(code, "Lang")).collect()
+}
+
+#[test]
+fn reads_of_rendered_text_are_recognised() {
+    for code in ["it.title.en.ends_with(a)", "a.zh == b", "a != b.title.en", "a.contains(&b.en)", "a.en\n  .split(b)", "a.get(Lang::En)"] {
+        assert_eq!(reads_of_rendered_text(code).len(), 1, "{code}");
+    }
+    assert!(reads_of_rendered_text("Phrase { en: a.en + &b.en, zh: a.zh.clone() } == c && entry.en.title.is_empty()").is_empty());
+}

@@ -1,0 +1,143 @@
+//! The library is deterministic, and has no access to the browser, the machine or the network.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use super::{layer, report, words};
+use crate::support::source::{Source, sources};
+
+const WEB_CRATES: [&str; 8] =
+    ["yew", "web_sys", "js_sys", "wasm_bindgen", "wasm_bindgen_futures", "gloo", "gloo_events", "console_error_panic_hook"];
+
+#[test]
+fn only_the_page_uses_web_crates() {
+    let mut violations = Vec::new();
+    for source in sources("src").iter().filter(|it| !is_page(it)) {
+        for name in WEB_CRATES {
+            for at in words(&source.code, name) {
+                violations.push(format!("{}:{}: `{name}` belongs in src/ui and src/bin/page.rs", source.path, source.line(at)));
+            }
+        }
+    }
+    report("the core has no web crate", violations);
+}
+
+fn is_page(source: &Source) -> bool {
+    layer(&source.path) == Some("ui") || source.path.starts_with("src/bin/page")
+}
+
+#[test]
+fn only_the_terminal_program_touches_the_machine() {
+    let machine = ["std::fs", "std::env", "std::net", "std::process", "std::thread", "SystemTime", "Instant", "std::io::stdin"];
+    let mut violations = Vec::new();
+    for source in sources("src").iter().filter(|it| !it.path.starts_with("src/bin/porthole")) {
+        // The files of a bundle are read on several threads; the report does not depend on their number.
+        for name in machine.into_iter().filter(|name| (*name, source.path.as_str()) != ("std::thread", "src/session/workers.rs")) {
+            for (at, _) in source.code.match_indices(name) {
+                violations.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
+            }
+        }
+    }
+    report("files, environment, network and clock are for src/bin/porthole alone", violations);
+}
+
+#[test]
+fn the_product_names_no_recorded_cluster_and_no_machine() {
+    let foreign = ["sangfor", "hnbk692u", "platos", "novalocal", "/work/", "/root/"];
+    let mut violations = Vec::new();
+    for source in sources("src") {
+        let product = source.product_code().len();
+        for (at, literal) in source.literals.iter().filter(|(at, _)| *at < product) {
+            for word in foreign.iter().filter(|word| literal.to_lowercase().contains(**word)) {
+                violations.push(format!("{}:{}: `{word}` in a string", source.path, source.line(*at)));
+            }
+        }
+    }
+    report("no name of a recorded cluster or a build machine is compiled in", violations);
+}
+
+#[test]
+fn the_core_has_no_hash_order() {
+    let mut violations = Vec::new();
+    for source in sources("src").iter().filter(|it| layer(&it.path).is_some_and(|own| !matches!(own, "ui" | "bin"))) {
+        for name in ["HashMap", "HashSet"] {
+            for at in words(source.product_code(), name) {
+                violations.push(format!("{}:{}: use {} instead of {name}", source.path, source.line(at), name.replace("Hash", "BTree")));
+            }
+        }
+    }
+    report("the same text gives the same report, in the same order", violations);
+}
+
+#[test]
+fn nothing_can_reach_the_network() {
+    let calls =
+        ["fetch_with", "send_beacon", "WebSocket", "XmlHttpRequest", "EventSource", "RtcPeerConnection", "WebTransport", "gloo_net"];
+    let mut violations = Vec::new();
+    for source in sources("src") {
+        for name in calls {
+            for (at, _) in source.code.match_indices(name) {
+                violations.push(format!("{}:{}: `{name}`", source.path, source.line(at)));
+            }
+        }
+    }
+    report("no code of the page calls a network API", violations);
+}
+
+#[test]
+fn no_network_api_is_compiled_in() {
+    let metadata: serde_json::Value = serde_json::from_str(&cargo(&["metadata", "--no-deps", "--format-version", "1"])).expect("JSON");
+    let package = metadata["packages"].as_array().expect("packages").iter().find(|it| it["name"] == "porthole").expect("this package");
+    let network = [
+        "Request",
+        "Response",
+        "Headers",
+        "WebSocket",
+        "EventSource",
+        "XmlHttpRequest",
+        "Rtc",
+        "WebTransport",
+        "PushManager",
+        "FetchEvent",
+        "ServiceWorker",
+        "SharedWorker",
+        "BroadcastChannel",
+    ];
+    let mut violations = Vec::new();
+    for dependency in package["dependencies"].as_array().expect("dependencies") {
+        let name = dependency["name"].as_str().expect("a name");
+        if ["reqwest", "gloo", "gloo-net", "ureq", "hyper", "reqwasm", "curl"].contains(&name) {
+            violations.push(format!("Cargo.toml: `{name}` can reach the network"));
+        }
+        for feature in
+            dependency["features"].as_array().expect("features").iter().filter_map(|it| it.as_str()).filter(|_| name == "web-sys")
+        {
+            if network.iter().any(|it| feature.starts_with(it)) {
+                violations.push(format!("Cargo.toml: web-sys feature `{feature}` is a network API"));
+            }
+        }
+    }
+    report("nothing leaves the page", violations);
+}
+
+#[test]
+fn the_library_and_the_terminal_program_depend_on_no_web_crate() {
+    // The terminal program is checked for this target only, because its dependencies for others may not have been downloaded.
+    for options in [["--target", "all"], ["--features", "cli"]] {
+        let arguments = ["tree", "--package", "porthole", "--no-default-features", "--edges", "normal", "--prefix", "none"];
+        let tree = cargo(&[arguments.as_slice(), options.as_slice()].concat());
+        let names: BTreeSet<String> = tree.lines().filter_map(|line| line.split(' ').next()).map(|name| name.replace('-', "_")).collect();
+        assert!(names.contains("serde"), "`cargo tree` lists dependencies: {tree}");
+        let web = names.into_iter().filter(|name| WEB_CRATES.iter().any(|prefix| name.starts_with(prefix)));
+        report(&format!("no web crate with {options:?}"), web.collect());
+    }
+}
+
+/// Runs cargo offline and returns its output.
+fn cargo(arguments: &[&str]) -> String {
+    let mut command = Command::new(env!("CARGO"));
+    command.args(arguments).arg("--offline").current_dir(env!("CARGO_MANIFEST_DIR"));
+    let output = command.output().expect("cargo runs");
+    assert!(output.status.success(), "cargo {arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
