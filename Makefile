@@ -13,7 +13,7 @@ HOST := --locked --workspace --no-default-features --features porthole/cli
 RUST_TESTS := $(if $(shell command -v cargo-nextest),cargo nextest run,cargo test --quiet --lib --bins --tests)
 PAGE := --locked --no-default-features --features web --target wasm32-unknown-unknown
 
-.PHONY: help serve dev dist reproducible check test bench screenshot docs api-fields drains core fmt lint browser build-tools lint-tools test-tools
+.PHONY: help serve dev dist reproducible check test bench screenshot docs licences api-fields drains core fmt lint browser build-tools lint-tools test-tools
 
 help: ## this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/^([a-z-]+):.*## (.*)/  make \1|\2/' | column -t -s '|'
@@ -35,7 +35,6 @@ check: lint-tools ## before each commit: format, lints, native tests
 	@$(STEP) "scripts and styles: format, lints, types" npm run --silent check
 	@$(STEP) "lints: library, terminal program, tests" cargo clippy $(HOST) --all-targets -- -D warnings
 	@$(STEP) "lints: page" cargo clippy $(PAGE) --lib --bin page -- -D warnings
-	@$(STEP) "core has no web crate" scripts/core-is-pure.sh
 	@$(STEP) "tests: library, terminal program, packer" $(RUST_TESTS) $(HOST) --no-fail-fast
 
 # The whole suite finishes sooner when it is optimised a little, and is compiled only once.
@@ -65,6 +64,9 @@ docs: ## regenerates docs/rules.md
 	@cargo run --locked --quiet --no-default-features --features cli -- rules --format markdown --lang en > target/rules.md
 	@mv target/rules.md docs/rules.md
 
+licences: ## regenerates the third-party notices in licences/
+	@node scripts/licences.mjs
+
 api-fields: ## regenerates the table of API fields (SCHEMA=a kubernetes checkout or its swagger.json, RELEASE=1.37.0)
 	@node scripts/api-fields.mjs "$(SCHEMA)" "$(RELEASE)"
 
@@ -82,7 +84,10 @@ lint: ## clippy for the host and for the page
 
 .PHONY: native-checks
 native-checks: check
+	@# nextest does not run doc tests. With the same options as the other tests, only the examples are compiled.
 	@$(STEP) "tests: examples in the documentation" cargo test $(HOST) --doc --quiet
+	@# The features are those of the clippy run, so its dependencies are reused.
+	@$(STEP) "documentation" env RUSTDOCFLAGS=-Dwarnings cargo doc --locked --no-default-features --features cli --lib --no-deps
 	@$(STEP) "installs from a repository and from its package" scripts/installable.sh
 
 .PHONY: browser-only

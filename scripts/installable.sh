@@ -1,45 +1,56 @@
 #!/usr/bin/env bash
-# Installs the terminal program as users do, from a repository and from the package, and runs each on a paste in another folder.
+# Checks that the terminal program installs from a repository and from its package, and that it then works in another folder.
 # Uses the checkout as it is, committed or not.
+#
+# The sources are compiled only once, from the package. It is made from a clone, so the repository has every file that the package has.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-export CARGO_TARGET_DIR=${CARGO_TARGET_DIR:-$PWD/target}
+CARGO_TARGET_DIR=$(realpath -m "${CARGO_TARGET_DIR:-target}")
+export CARGO_TARGET_DIR
 
 fail() { printf 'installable: %s\n' "$*" >&2; exit 1; }
 
-try() { # root
-  local programs answer
+# Uses the debug profile, because speed does not matter here.
+install_into() { # root option...
+  local programs
+  cargo install --quiet --locked --debug --root "$@"
   programs=$(ls "$1/bin")
-  [ "$programs" = porthole ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not porthole alone"
-  mkdir "$1/elsewhere"
-  answer=$(cd "$1/elsewhere" && "$1/bin/porthole" diagnose --lang en - <<'PASTE'
-NAME    READY   STATUS             RESTARTS   AGE
-web-1   0/1     CrashLoopBackOff   7          5m
-PASTE
-  )
-  grep -q '^Critical  web-1 ' <<<"$answer" || fail "the installed program says: $answer"
+  [ "$programs" = porthole ] || fail "installed $(tr '\n' ' ' <<<"$programs"), not only porthole"
 }
 
-# A dependency given by its path here would be taken from the registry there, whoever owns its name.
+# Packaging replaces a path dependency with the registry's crate of that name, which anyone could have published.
 paths=$(cargo tree --locked --package porthole --all-features --target all --edges all --prefix none | grep -F ' (/' | sort -u)
 [ "$(wc -l <<<"$paths")" -eq 1 ] || fail "not in the package: $paths"
 
+commit=(-c user.name=checkout -c user.email=checkout@localhost -c commit.gpgsign=false commit --quiet --no-verify)
 git init --quiet --bare "$work/repository"
-git=(git --git-dir="$work/repository" --work-tree=. -c user.name=checkout -c user.email=checkout@localhost -c commit.gpgsign=false)
-"${git[@]}" add --all
-"${git[@]}" commit --quiet --no-verify --message=checkout
+git --git-dir="$work/repository" --work-tree=. add --all
+git --git-dir="$work/repository" --work-tree=. "${commit[@]}" --message=checkout
+git clone --quiet "$work/repository" "$work/clone"
+
+(cd "$work/clone" && cargo package --quiet --locked --no-verify --package porthole)
+crate=$(ls -t "$CARGO_TARGET_DIR"/package/porthole-*.crate | head -1)
+mkdir "$work/package"
+tar -xzf "$crate" -C "$work/package" --strip-components 1
+
+# In a repository, cargo must also pick the right package among all manifests and accept the lock file. Stub sources are enough for that.
+# This comes first because each installation overwrites target/debug/porthole, which the benchmarks' smoke run uses.
 start=$SECONDS
-# Both in the debug profile: this checks that it installs, not how fast the program is.
-cargo install --quiet --locked --debug --root "$work/from-git" --git "file://$work/repository"
-try "$work/from-git"
-echo "from a repository: installed in $((SECONDS - start)) s, diagnoses"
+echo >"$work/clone/src/lib.rs"
+echo 'fn main() {}' >"$work/clone/src/bin/porthole/main.rs"
+git -C "$work/clone" "${commit[@]}" --all --message=stub
+install_into "$work/from-git" --git "file://$work/clone"
+echo "from a repository, with stub sources: installed in $((SECONDS - start)) s"
 
 start=$SECONDS
-cargo package --quiet --locked --allow-dirty --no-verify --package porthole
-mkdir "$work/package"
-tar -xzf "$(ls -t "$CARGO_TARGET_DIR"/package/porthole-*.crate | head -1)" -C "$work/package" --strip-components 1
-cargo install --quiet --locked --debug --root "$work/from-package" --path "$work/package"
-try "$work/from-package"
-echo "from the package, $(du -h "$CARGO_TARGET_DIR"/package/porthole-*.crate | cut -f1 | head -1): installed in $((SECONDS - start)) s, diagnoses"
+install_into "$work/from-package" --path "$work/package"
+mkdir "$work/elsewhere"
+answer=$(cd "$work/elsewhere" && "$work/from-package/bin/porthole" diagnose --lang en - <<'PASTE'
+NAME    READY   STATUS             RESTARTS   AGE
+web-1   0/1     CrashLoopBackOff   7          5m
+PASTE
+)
+grep -q '^Critical  web-1 ' <<<"$answer" || fail "the installed program printed: $answer"
+echo "from the package, $(du -h "$crate" | cut -f1): installed in $((SECONDS - start)) s, diagnoses"
