@@ -3,7 +3,6 @@
 //! Files are identified by their first bytes. Other formats (zstd, xz, bzip2, 7z, rar) are passed on unchanged and reported by the text
 //! reader. Limits protect against decompression bombs.
 
-mod crc;
 mod guard;
 mod gunzip;
 mod inflate;

@@ -2,7 +2,8 @@
 
 use std::cell::Cell;
 
-use super::crc::crc;
+use flate2::Crc;
+
 use super::refusal::{Damage, Refusal};
 use super::stream::{Fault, Stream};
 use crate::ingest::decode::MakeGb18030;
@@ -91,7 +92,7 @@ pub struct Guard<'a> {
     decoder: &'a mut dyn Stream,
     meter: &'a Meter,
     promise: Option<Promise>,
-    crc: u32,
+    crc: Crc,
     begun: u64,
     given: u64,
     /// Why it ended early. Faults of the layers below are reported there.
@@ -100,7 +101,7 @@ pub struct Guard<'a> {
 
 impl<'a> Guard<'a> {
     pub fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, promise: Option<Promise>) -> Self {
-        Self { decoder, meter, promise, crc: 0, begun: meter.taken.get(), given: 0, fault: None }
+        Self { decoder, meter, promise, crc: Crc::new(), begun: meter.taken.get(), given: 0, fault: None }
     }
 
     /// Checks the limits after a read. At the end of the stream, when `bytes` is empty, also verifies size and checksum.
@@ -115,8 +116,8 @@ impl<'a> Guard<'a> {
             return Some(Refusal::Bomb(limits.ratio));
         }
         let promise = self.promise.as_ref()?;
-        self.crc = crc(self.crc, bytes);
-        let kept = !bytes.is_empty() || promise.size == self.given && promise.crc == self.crc;
+        self.crc.update(bytes);
+        let kept = !bytes.is_empty() || promise.size == self.given && promise.crc == self.crc.sum();
         (!kept).then_some(Refusal::Damaged(Damage::Corrupt))
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Not flate2's `MultiGzDecoder`, which rejects trailing zeros; here truncation is also distinguished from corruption.
 
-use super::crc::crc;
+use flate2::Crc;
+
 use super::inflate::Inflate;
 use super::stream::{Fault, Stream};
 
@@ -17,14 +18,13 @@ enum Place {
 pub struct Gunzip<'a> {
     inflate: Inflate<'a>,
     place: Place,
-    /// Checksum and length of the member's content so far.
-    crc: u32,
-    length: u32,
+    /// Checksum and length (modulo 2³²) of the member's content so far.
+    crc: Crc,
 }
 
 impl<'a> Gunzip<'a> {
     pub fn new(stream: &'a mut dyn Stream) -> Self {
-        Self { inflate: Inflate::new(stream), place: Place::Header, crc: 0, length: 0 }
+        Self { inflate: Inflate::new(stream), place: Place::Header, crc: Crc::new() }
     }
 
     /// Reads a member's header: magic number, method, flags, time and system, and the optional fields.
@@ -59,7 +59,7 @@ impl<'a> Gunzip<'a> {
     /// Reads checksum and length after a member, and checks whether another one follows.
     fn trailer(&mut self) -> Result<Place, Fault> {
         let below = &mut self.inflate.below;
-        let expected = self.crc.to_le_bytes().into_iter().chain(self.length.to_le_bytes());
+        let expected = self.crc.sum().to_le_bytes().into_iter().chain(self.crc.amount().to_le_bytes());
         for expected in expected {
             if below.byte()? != expected {
                 return Err(Fault::Corrupt);
@@ -82,14 +82,13 @@ impl Stream for Gunzip<'_> {
                 Place::Header => {
                     self.header()?;
                     self.inflate.restart();
-                    (self.crc, self.length, self.place) = (0, 0, Place::Text);
+                    self.crc.reset();
+                    self.place = Place::Text;
                 }
                 Place::Text => {
                     let read = self.inflate.read(into)?;
                     if read > 0 || into.is_empty() {
-                        self.crc = crc(self.crc, into.get(..read).unwrap_or_default());
-                        // The length is stored modulo 2³².
-                        self.length = self.length.wrapping_add(u32::try_from(read).unwrap_or_default());
+                        self.crc.update(into.get(..read).unwrap_or_default());
                         return Ok(read);
                     }
                     self.place = self.trailer()?;

@@ -1,6 +1,7 @@
 //! A zip's record of one file, in the central directory and again before the file.
 
-use super::crc::crc;
+use flate2::Crc;
+
 use super::guard::Promise;
 use super::name::{decoded, decoded_gbk};
 use super::stream::{Stream, little_endian, read_until_full};
@@ -99,7 +100,9 @@ impl Record {
 /// The Unicode name that some programs add to the one in a code page, if it belongs to it.
 fn unicode_name(name: &[u8], extra: &[u8]) -> Option<String> {
     let field = field(extra, 0x7075).filter(|_| !name.is_ascii())?;
-    let text = field.get(5..).filter(|_| little_endian(field, 1, 4) == u64::from(crc(0, name)))?;
+    let mut crc = Crc::new();
+    crc.update(name);
+    let text = field.get(5..).filter(|_| little_endian(field, 1, 4) == u64::from(crc.sum()))?;
     Some(decoded(text))
 }
 
