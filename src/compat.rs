@@ -5,6 +5,7 @@ pub(crate) mod catalogue;
 pub(crate) mod commands;
 pub(crate) mod f09e732;
 pub mod fields;
+pub(crate) mod order;
 pub(crate) mod paths;
 pub(crate) mod statements;
 pub mod wire;

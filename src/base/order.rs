@@ -47,16 +47,6 @@ pub(crate) fn beginning_of_bytes(text: &[u8]) -> u128 {
     }))
 }
 
-/// Sorts stably by a key.
-pub fn sort_by_key<T, K: Ord>(items: &mut [T], mut key: impl FnMut(&T) -> K) {
-    sort_by(items, |a, b| key(a).cmp(&key(b)));
-}
-
-/// Sorts by the items' own order.
-pub fn sort<T: Ord>(items: &mut [T]) {
-    sort_by(items, Ord::cmp);
-}
-
 /// Collects items into a [`Set`].
 pub fn set<T: Ord>(items: impl IntoIterator<Item = T>) -> Set<T> {
     items.into_iter().collect()
@@ -115,7 +105,7 @@ mod tests {
             let mut expected = items.clone();
             expected.sort_by_key(|it| it.0);
             let mut got = items.clone();
-            sort_by_key(&mut got, |it| it.0);
+            sort_by(&mut got, |a, b| a.0.cmp(&b.0));
             prop_assert_eq!(got, expected);
             let set: Vec<_> = set(items.clone()).into_iter().collect();
             prop_assert_eq!(set, items.into_iter().collect::<std::collections::BTreeSet<_>>().into_iter().collect::<Vec<_>>());

@@ -112,7 +112,7 @@ impl<T: Ord> Set<T> {
     fn merge(&mut self, late: Vec<T>) {
         if !late.is_empty() {
             self.0.extend(late);
-            super::sort(&mut self.0);
+            self.0.sort();
             self.0.dedup();
         }
     }
