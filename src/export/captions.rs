@@ -6,7 +6,7 @@ use crate::base::strings::truncate;
 use crate::base::time::{Stamp, age};
 use crate::base::visible::reveal_for_page;
 use crate::explain::words::{ago, happened, role as role_word};
-use crate::export::edge_purposes::purpose_and_port;
+use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::measure::SIGN_CHARS;
 use crate::layout::request::Grouping;
 use crate::layout::scene::{Caption, Fineness};
@@ -152,6 +152,25 @@ fn of_objects(caption: &Caption) -> Phrase {
         Caption::Talks { what, port, told } => purpose_and_port(what, port, *told),
         _ => Phrase::default(),
     }
+}
+
+/// The purpose of an edge and its port. `told` is whether the input shows the port; otherwise it is the default.
+pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
+    let what = match what {
+        EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
+        EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),
+        EdgePurpose::Store => text!("reads and writes the state of the whole cluster", "读写整个集群的状态").phrase(),
+        EdgePurpose::Agree => text!("leader election and replication of every write", "选举 leader，并相互复制每次写入").phrase(),
+        EdgePurpose::Route(path) if path.is_empty() => text!("external requests", "来自集群外的请求").phrase(),
+        EdgePurpose::Route(path) => phrase!("requests for {path}", "发往 {path} 的请求", path = path),
+        EdgePurpose::Spread => text!("balances connections across these pods", "把连接分配给这些 Pod").phrase(),
+    };
+    let port = match (port, told) {
+        ("", _) => return what,
+        (port, true) => phrase!("port {port}", "端口 {port}", port = port),
+        (port, false) => phrase!("port {port} (default; not shown in the text)", "端口 {port}（默认值，文本中未显示）", port = port),
+    };
+    Phrase { en: format!("{}; {}", what.en, port.en), zh: format!("{}；{}", what.zh, port.zh) }
 }
 
 fn nodes_ready(n: u32, ready: Option<u32>) -> Phrase {

@@ -1,33 +1,11 @@
 //! Describes the edges of a diagram: which component connects to which, why, and on which port.
 
-use crate::base::i18n::{Lang, Phrase};
+use crate::base::i18n::Lang;
 use crate::export::captions::caption_text;
-use crate::layout::edge_purpose::EdgePurpose;
 use crate::layout::geometry::Point;
 use crate::layout::scene::{Caption, Edge, Health, Part, Scene};
 use crate::model::part::PartId;
-use crate::phrase;
 use crate::text;
-use crate::ui::diagram::labels::node_of;
-
-/// Purpose and port.
-pub fn purpose_and_port(what: &EdgePurpose, port: &str, told: bool) -> Phrase {
-    let what = match what {
-        EdgePurpose::Command => text!("all kubectl commands, over HTTPS", "kubectl 发出的每条命令，经 HTTPS").phrase(),
-        EdgePurpose::Request => text!("requests to the Kubernetes API, over HTTPS", "发往 Kubernetes API 的请求，经 HTTPS").phrase(),
-        EdgePurpose::Store => text!("reads and writes the state of the whole cluster", "读写整个集群的状态").phrase(),
-        EdgePurpose::Agree => text!("leader election and replication of every write", "选举 leader，并相互复制每次写入").phrase(),
-        EdgePurpose::Route(path) if path.is_empty() => text!("external requests", "来自集群外的请求").phrase(),
-        EdgePurpose::Route(path) => phrase!("requests for {path}", "发往 {path} 的请求", path = path),
-        EdgePurpose::Spread => text!("balances connections across these pods", "把连接分配给这些 Pod").phrase(),
-    };
-    let port = match (port, told) {
-        ("", _) => return what,
-        (port, true) => phrase!("port {port}", "端口 {port}", port = port),
-        (port, false) => phrase!("port {port} (default; not shown in the text)", "端口 {port}（默认值，文本中未显示）", port = port),
-    };
-    Phrase { en: format!("{}; {}", what.en, port.en), zh: format!("{}；{}", what.zh, port.zh) }
-}
 
 /// The full description of an edge; `None` if it only shows grouping.
 pub fn line(scene: &Scene, edge: &Edge, lang: Lang) -> Option<String> {
@@ -48,6 +26,18 @@ fn name(scene: &Scene, part: &Part, lang: Lang) -> String {
     }
     let title = part.captions.first().map(|it| caption_text(it, lang)).unwrap_or_default();
     node_of(scene, part).map_or(title.clone(), |node| format!("{title} ({node})"))
+}
+
+/// The name of the node that encloses a part.
+pub fn node_of<'a>(scene: &'a Scene, part: &Part) -> Option<&'a str> {
+    let mut at = part.parent;
+    while let Some(parent) = at.and_then(|index| scene.parts.get(index)) {
+        if let PartId::Node(name) = &parent.id {
+            return Some(name);
+        }
+        at = parent.parent;
+    }
+    None
 }
 
 /// The index of the edge within `reach` of a point.
@@ -72,6 +62,7 @@ mod tests {
     use super::*;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
+    use crate::layout::edge_purpose::EdgePurpose;
     use crate::layout::geometry::Rect;
     use crate::layout::scene::Shape;
 
