@@ -32,6 +32,7 @@ mod shapes;
 mod siblings;
 mod triggers;
 mod url;
+mod words;
 
 use std::borrow::Cow;
 
@@ -78,7 +79,7 @@ pub fn changed(key: &str, value: &str) -> Option<String> {
         return Some(masked(value, 0, &found).into_owned()).filter(|it| it != value);
     }
     // The `key` of a `secretKeyRef` is a name, even if it looks generated.
-    if kind.is_some() || labels::is_secret(key, value) && !key.ends_with("KeyRef.key") {
+    if kind.is_some() || keys::is_labelled_secret(key, value) && !key.ends_with("KeyRef.key") {
         return Some(MASK.to_owned());
     }
     if !triggers::has_trigger(value) {

@@ -1,6 +1,6 @@
 //! Masks a list of command arguments, in which a flag can mark the next argument as a secret.
 
-use crate::redact::labels::is_label;
+use crate::redact::keys::is_label;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::{MASK, changed, is_flag};

@@ -1,8 +1,8 @@
 //! Environment variables and Secret data that are assigned on a command line: `helm --set`, `kubectl set env`, `docker run -e`.
 
-use crate::redact::commands::{command_end, word_of};
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, collection, entry, named_value, variable};
+use crate::redact::words::{command_end, word_of};
 
 /// The flags of Helm that are followed by assignments.
 const HELM_FLAGS: [&str; 3] = ["--set", "--set-string", "--set-literal"];

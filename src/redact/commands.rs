@@ -1,10 +1,9 @@
 //! Secrets in shell commands: after short flags, as the last argument, or piped to another program.
 
-use crate::base::shell;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{is_harmless_value, secret_of_key};
-use crate::redact::loose::extent;
 use crate::redact::program::{Argument, Program};
+use crate::redact::words::{command_end, word_of};
 
 /// Commands and flags that encode a secret or read one from standard input.
 const TAKERS: [&str; 17] = [
@@ -182,30 +181,4 @@ fn words(text: &str, mut from: usize, end: usize) -> Vec<(usize, usize)> {
         all.push((begins, to));
         from = to.max(from) + 1;
     }
-}
-
-/// The extent of a shell word, which may have several parts: `'it'\''s'`, `a\ b`.
-pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
-    let (from, to) = extent(text, at);
-    let after = text.get(to..).unwrap_or_default();
-    let goes_on = if from > at {
-        // `'a'"b"`, `'a'\''b'`, but not `"a","b"` or `\"a\"`.
-        from == at + 1
-            && after
-                .get(1..)
-                .is_some_and(|it| it.starts_with(|c: char| c.is_alphanumeric() || matches!(c, '"' | '\'')) || it.starts_with("\\'"))
-    } else {
-        text.get(from..to).is_some_and(|it| it.ends_with('\\')) && after.starts_with(' ')
-    };
-    if goes_on { (from, unquoted_end(text, at, |c| c == ' ')) } else { (from, to) }
-}
-
-/// Where a simple command ends.
-pub(super) fn command_end(text: &str, from: usize) -> usize {
-    unquoted_end(text, from, |c| matches!(c, '|' | ';' | '&'))
-}
-
-/// The offset of the first unquoted terminator at or after `from`, or the end of the text.
-fn unquoted_end(text: &str, from: usize, is_terminator: impl Fn(char) -> bool) -> usize {
-    shell::find_unquoted(text.get(from..).unwrap_or_default(), is_terminator).map_or(text.len(), |at| from + at)
 }

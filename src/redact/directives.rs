@@ -1,9 +1,8 @@
 //! Passwords that follow a keyword without `=`: Redis commands, lines of configuration files, labels in Chinese.
 
-use crate::redact::commands::word_of;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{is_harmless_value, is_plain_value, secret};
-use crate::redact::loose::{is_prose_about_flag, position};
+use crate::redact::words::{is_prose_about_flag, position, word_of};
 
 /// Redis directives, each with the number of arguments before the password.
 const REDIS_DIRECTIVES: [(&str, usize); 4] = [("requirepass ", 0), ("masterauth ", 0), ("sentinel-pass ", 0), ("sentinel auth-pass ", 1)];

@@ -3,8 +3,7 @@
 use std::ops::Range;
 
 use crate::redact::hit::{Finds, Secret};
-use crate::redact::keys::{ends_with_word, is_harmless_value, secret_of_key};
-use crate::redact::labels::is_label;
+use crate::redact::keys::{ends_with_word, is_harmless_value, is_label, secret_of_key};
 use crate::redact::random::is_random;
 use crate::redact::shapes;
 

@@ -9,7 +9,7 @@
 use crate::redact::endpoints;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{Collection, collection, entry, is_harmless_value, named_value, variable};
-use crate::redact::loose::extent;
+use crate::redact::words::extent;
 
 /// The longest Go type between a key and its bracket, such as `map[string]interface {}`.
 const MAX_TYPE_LEN: usize = 40;

@@ -1,7 +1,7 @@
 //! Decides from a key and its value whether the value is a secret.
 
 use crate::redact::hit::Secret;
-use crate::redact::labels;
+use crate::redact::random::is_random;
 
 /// Suffixes of keys that hold secrets, in lowercase and without `_`, `-` and `.`. `true` if the suffix must be a whole word.
 const STEMS: &[(&str, Secret, bool)] = &[
@@ -85,6 +85,29 @@ const KEPT: [&str; 16] = [
     "ca-bundle.crt",
 ];
 
+/// Last words of labels: names that only suggest a secret, such as `routing_key` or `signature`.
+const LABEL_WORDS: [&str; 13] = [
+    "key",
+    "keys",
+    "auth",
+    "authorization",
+    "signature",
+    "salt",
+    "hmac",
+    "session",
+    "sessionid",
+    "jsessionid",
+    "phpsessid",
+    "license",
+    "licence",
+];
+/// Keys that are not confidential.
+const PUBLIC_KEYS: [&str; 7] = ["publickey", "pubkey", "hostkey", "cachekey", "idempotencykey", "partitionkey", "objectkey"];
+/// Words that suggest a secret anywhere in a name: `DB_PASSWORD_PROD`.
+const INNER_WORDS: [&str; 5] = ["password", "passwd", "secret", "token", "apikey"];
+/// Last words of names whose value only refers to a secret: `secretName`, `token_id`.
+const REFERENCE_WORDS: [&str; 11] = ["name", "id", "uid", "ref", "file", "path", "dir", "hash", "checksum", "version", "sha256"];
+
 /// The kind of secret that a key indicates.
 pub(super) fn secret_of_key(key: &str) -> Option<Secret> {
     if !ends_like_one(key) {
@@ -141,8 +164,28 @@ fn begins_word(key: &str, at: usize) -> bool {
 
 /// The kind of secret, judged by both key and value.
 pub(super) fn secret(key: &str, value: &str) -> Option<Secret> {
-    let Some(kind) = secret_of_key(key) else { return labels::is_secret(key, value).then_some(Secret::Token) };
+    let Some(kind) = secret_of_key(key) else { return is_labelled_secret(key, value).then_some(Secret::Token) };
     (!is_harmless_value(value) && !names(key, value)).then_some(kind)
+}
+
+/// Whether a name suggests that its value is a secret.
+pub(super) fn is_label(name: &str) -> bool {
+    let ends_with = |words: &[&str]| words.iter().any(|word| ends_with_word(name, word));
+    let contains = |word: &&str| name.as_bytes().windows(word.len()).any(|it| it.eq_ignore_ascii_case(word.as_bytes()));
+    if ends_with(&LABEL_WORDS) {
+        return !ends_with(&PUBLIC_KEYS);
+    }
+    INNER_WORDS.iter().any(contains) && !ends_with(&REFERENCE_WORDS) && !ends_with(&["clustertoken"])
+}
+
+/// Whether the value of a label is a secret: a generated value, or the scheme and credentials of an `Authorization` header.
+pub(super) fn is_labelled_secret(name: &str, value: &str) -> bool {
+    if ends_with_word(name, "authorization")
+        && let Some((_, credentials)) = value.split_once(' ')
+    {
+        return !credentials.contains(' ') && !is_harmless_value(credentials) && credentials.bytes().any(|it| !it.is_ascii_lowercase());
+    }
+    is_random(value) && is_label(name)
 }
 
 /// A list or map whose values are masked whatever their keys are.
@@ -183,7 +226,7 @@ pub(super) fn entry(collection: Collection, key: &str, value: &str) -> Option<Se
 
 /// Whether the `value` beside this `name` may be a secret. The name may be the path of a JSON patch.
 pub(super) fn is_secret_name(name: &str) -> bool {
-    secret_of_key(name).is_some() || labels::is_label(name) || patched_collection(name).is_some()
+    secret_of_key(name).is_some() || is_label(name) || patched_collection(name).is_some()
 }
 
 /// What kind of secret the `value` beside a `name` is.

@@ -1,54 +1,12 @@
 //! Names that only suggest a secret, such as `routing_key`, `signature` or `sessionId`. Their values are masked if they look generated.
 
 use crate::redact::hit::{Finds, Secret};
-use crate::redact::keys::{ends_with_word, is_harmless_value, secret_of_key};
-use crate::redact::loose::extent;
+use crate::redact::keys::{ends_with_word, is_harmless_value, is_label, secret_of_key};
 use crate::redact::random::{is_mixed_case, is_random};
+use crate::redact::words::extent;
 
-/// Last words of such names.
-const LAST_WORDS: [&str; 13] = [
-    "key",
-    "keys",
-    "auth",
-    "authorization",
-    "signature",
-    "salt",
-    "hmac",
-    "session",
-    "sessionid",
-    "jsessionid",
-    "phpsessid",
-    "license",
-    "licence",
-];
-/// Keys that are not confidential.
-const PUBLIC_KEYS: [&str; 7] = ["publickey", "pubkey", "hostkey", "cachekey", "idempotencykey", "partitionkey", "objectkey"];
-/// Words that suggest a secret anywhere in a name: `DB_PASSWORD_PROD`.
-const INNER_WORDS: [&str; 5] = ["password", "passwd", "secret", "token", "apikey"];
-/// Last words of names whose value only refers to a secret: `secretName`, `token_id`.
-const REFERENCES: [&str; 11] = ["name", "id", "uid", "ref", "file", "path", "dir", "hash", "checksum", "version", "sha256"];
 /// The most words of prose between a name and its value: "API key provided: …".
 const MAX_WORDS_BETWEEN: usize = 2;
-
-/// Whether a name suggests that its value is a secret.
-pub(super) fn is_label(name: &str) -> bool {
-    let ends_with = |words: &[&str]| words.iter().any(|word| ends_with_word(name, word));
-    let contains = |word: &&str| name.as_bytes().windows(word.len()).any(|it| it.eq_ignore_ascii_case(word.as_bytes()));
-    if ends_with(&LAST_WORDS) {
-        return !ends_with(&PUBLIC_KEYS);
-    }
-    INNER_WORDS.iter().any(contains) && !ends_with(&REFERENCES) && !ends_with(&["clustertoken"])
-}
-
-/// Whether the value of such a name is a secret: a generated value, or the scheme and credentials of an `Authorization` header.
-pub(super) fn is_secret(name: &str, value: &str) -> bool {
-    if ends_with_word(name, "authorization")
-        && let Some((_, credentials)) = value.split_once(' ')
-    {
-        return !credentials.contains(' ') && !is_harmless_value(credentials) && credentials.bytes().any(|it| !it.is_ascii_lowercase());
-    }
-    is_random(value) && is_label(name)
-}
 
 /// Finds the generated values that follow such a name, in any syntax. Returns whether the text ends with a name whose value may be on the
 /// next line.

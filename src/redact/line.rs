@@ -1,7 +1,7 @@
 //! Classifies lines for masking.
 
 use crate::redact::keys::{Collection, collection, secret_of_key};
-use crate::redact::loose::extent;
+use crate::redact::words::extent;
 
 /// `key: value`, as YAML and describe print it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

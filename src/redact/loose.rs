@@ -2,11 +2,11 @@
 
 use memchr::{memchr, memchr2_iter};
 
-use crate::redact::commands::{self, word_of};
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{ends_with_word, is_harmless_value, secret, secret_of_key};
-use crate::redact::{assignments, directives, inline, labels, shapes};
+use crate::redact::words::{extent, is_prose_about_flag, position, prose, word_of};
+use crate::redact::{assignments, commands, directives, inline, labels, shapes};
 
 /// State that carries over to the next line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -126,60 +126,6 @@ fn elements(text: &str, finds: &mut Finds<'_>) {
     }
 }
 
-/// The extent of a value: between its quotes, which may be escaped, or else up to whitespace or a delimiter.
-pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
-    let rest = text.get(at..).unwrap_or_default();
-    let slashes = rest.bytes().take_while(|it| *it == b'\\').count();
-    if let Some(quote) = rest.as_bytes().get(slashes).filter(|it| matches!(it, b'"' | b'\'')) {
-        let from = at + slashes + 1;
-        let mark = rest.get(..=slashes).unwrap_or_default();
-        let inside = text.get(from..).unwrap_or_default();
-        let mut seek = 0;
-        while let Some(found) = inside.get(seek..).and_then(|it| it.find(mark)).map(|it| it + seek) {
-            let before = inside.bytes().take(found).rev().take_while(|it| *it == b'\\').count();
-            // One more backslash makes the quote a part of the value.
-            if *quote == b'\'' || before.is_multiple_of(2) {
-                return (from, from + found);
-            }
-            seek = found + mark.len();
-        }
-        return (from, text.len());
-    }
-    let end = |(at, c): (usize, char)| {
-        let next = || rest.get(at + 1..).unwrap_or_default();
-        match c {
-            c if c.is_whitespace() => true,
-            '"' | '\'' | '`' => true,
-            // `a=1&token=x&b=2`: punctuation only ends the value before another pair or at the end.
-            ',' | '&' | ';' | ')' | ']' | '}' => {
-                let key = next().trim_start_matches(|c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | ' '));
-                next().is_empty() || next().starts_with([' ', ',', ')', ']', '}', '"', '\'', '\\']) || key.starts_with(['=', ':'])
-            }
-            '\\' => next().starts_with(['"', '\'', 'n', 't', 'r']),
-            _ => false,
-        }
-    };
-    (at, at + rest.char_indices().find(|it| end(*it)).map_or(rest.len(), |(at, _)| at))
-}
-
-/// Whether `value` is the first word of a sentence: `invalid token: it has expired`.
-pub(super) fn prose(value: &str, rest: &str) -> bool {
-    let word = value.trim_end_matches([':', ',', '.']);
-    let plain = word.bytes().skip(1).all(|it| it.is_ascii_lowercase() || matches!(it, b'-' | b'/' | b'\''));
-    plain && rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('))
-}
-
-/// Words that follow a flag in prose: `--token is required`.
-const ABOUT: [&str; 18] = [
-    "flag", "flags", "option", "is", "are", "was", "must", "may", "can", "cannot", "has", "and", "or", "to", "for", "not", "argument",
-    "requires",
-];
-
-/// Whether the word after a flag or a directive is prose and not its value.
-pub(super) fn is_prose_about_flag(word: &str) -> bool {
-    ABOUT.contains(&word.trim_end_matches([',', '.']))
-}
-
 /// `--password x`, `-storepass x`, `["--password", "x"]`. Returns whether the text ends before the value of such a flag.
 fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
     let list_start = text.find(": [");
@@ -243,12 +189,4 @@ fn told(text: &str, word: &str, finds: &mut Finds<'_>) {
             finds.push(begins, to, Secret::Password);
         }
     }
-}
-
-/// Finds the lowercase `word`, ignoring case.
-pub(super) fn position(text: &str, word: &str) -> Option<usize> {
-    let (text, word) = (text.as_bytes(), word.as_bytes());
-    let first = *word.first()?;
-    memchr2_iter(first, first.to_ascii_uppercase(), text)
-        .find(|at| text.get(*at..at + word.len()).is_some_and(|it| it.eq_ignore_ascii_case(word)))
 }

@@ -9,12 +9,13 @@ use crate::redact::hit::{Finds, Found, Secret, tidy};
 use crate::redact::json::{Json, resolve};
 use crate::redact::keys::{Collection, collection, secret, secret_of_key};
 use crate::redact::line::{Pair, base64, column, is_json, leading_pair, prints_collection, prints_secret, prints_variables, typed, whole};
-use crate::redact::loose::{self, Open, prose};
+use crate::redact::loose::{self, Open};
 use crate::redact::masked;
 use crate::redact::masker::area::Area;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::siblings::Siblings;
+use crate::redact::words::prose;
 
 /// Scans a text line by line and tracks the constructs that span lines.
 #[derive(Clone, Debug, Default)]
