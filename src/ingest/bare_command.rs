@@ -1,7 +1,6 @@
 //! Commands that people write above their output without a prompt.
 
-use crate::ingest::command::takes_value;
-use crate::ingest::prompt::{find_tool, is_tool_command};
+use crate::ingest::command::{find_tool, is_tool_command, takes_value};
 
 /// The command on a line written by hand above its output: as a heading, in bold, as code, or at the end of a sentence.
 pub fn find_bare_command(line: &str) -> Option<&str> {

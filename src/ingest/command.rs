@@ -37,6 +37,53 @@ const WITH_VALUE: &[&str] = &[
     "--request-timeout",
 ];
 
+/// Verbs that distinguish a command from prose about it.
+const VERBS: &[&str] = &[
+    "get",
+    "describe",
+    "logs",
+    "log",
+    "cluster-info",
+    "version",
+    "top",
+    "events",
+    "rollout",
+    "auth",
+    "config",
+    "api-resources",
+    "api-versions",
+    "explain",
+    "kubectl",
+    "kc",
+    "drain",
+    "cordon",
+    "uncordon",
+    "apply",
+    "create",
+    "delete",
+    "exec",
+    "scale",
+    "edit",
+    "patch",
+    "label",
+    "annotate",
+    "taint",
+    "adm",
+    "diff",
+    "run",
+    "expose",
+    "certificate",
+    "debug",
+    "wait",
+    "cp",
+    "port-forward",
+    "set",
+    "status",
+];
+
+/// Longer lines are not split into several commands.
+const MAX_COMMAND_LEN: usize = 1_000;
+
 /// Whether a word may precede a command: `sudo`, `watch`, `time`, their flags, an interval.
 pub fn is_wrapper(word: &str) -> bool {
     matches!(word, "sudo" | "watch" | "time" | "command" | "rlwrap") || word.starts_with('-')
@@ -57,6 +104,39 @@ pub fn is_tool(word: &str) -> bool {
 /// Whether the flag's value is the next word. `logs -f` has none: there it means "follow".
 pub fn takes_value(flag: &str, verb: &str) -> bool {
     WITH_VALUE.contains(&flag) && !(flag == "-f" && matches!(verb, "logs" | "log"))
+}
+
+/// Whether the line, or a command on it, starts with a tool and one of its verbs.
+pub fn is_tool_command(typed: &str) -> bool {
+    // Rules out nearly every line of output.
+    let is_compound = || typed.len() <= MAX_COMMAND_LEN && memchr::memchr2(b';', b'&', typed.as_bytes()).is_some();
+    is_tool_and_verb(typed) || is_compound() && simple(typed).into_iter().any(is_tool_and_verb)
+}
+
+fn is_tool_and_verb(typed: &str) -> bool {
+    let mut words = typed.split_whitespace().peekable();
+    let mut wrapped = false;
+    // `watch -n 2 kubectl get pods`
+    while words.next_if(|word| is_wrapper(word) || wrapped && word.starts_with(|c: char| c.is_ascii_digit())).is_some() {
+        wrapped = true;
+    }
+    if !words.next().is_some_and(is_tool) {
+        return false;
+    }
+    while let Some(word) = words.next() {
+        if !word.starts_with('-') {
+            return VERBS.contains(&word);
+        }
+        if takes_value(word, "") {
+            words.next();
+        }
+    }
+    false
+}
+
+/// The position of a tool followed by one of its verbs, after other words.
+pub fn find_tool(typed: &str) -> Option<usize> {
+    typed.match_indices(' ').map(|(at, _)| at + 1).find(|at| typed.get(*at..).is_some_and(is_tool_command))
 }
 
 /// A command found in the text.

@@ -1,7 +1,7 @@
 //! Recognises shell prompts, after which a typed command begins.
 
 use crate::ingest::bare_command::find_bare_command;
-use crate::ingest::command::{is_tool, is_wrapper, simple, takes_value};
+use crate::ingest::command::{find_tool, is_tool_command};
 
 /// A line with a prompt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,57 +10,11 @@ pub struct Prompted<'a> {
     pub typed: &'a str,
 }
 
-/// Verbs that distinguish a command from prose about it.
-const VERBS: &[&str] = &[
-    "get",
-    "describe",
-    "logs",
-    "log",
-    "cluster-info",
-    "version",
-    "top",
-    "events",
-    "rollout",
-    "auth",
-    "config",
-    "api-resources",
-    "api-versions",
-    "explain",
-    "kubectl",
-    "kc",
-    "drain",
-    "cordon",
-    "uncordon",
-    "apply",
-    "create",
-    "delete",
-    "exec",
-    "scale",
-    "edit",
-    "patch",
-    "label",
-    "annotate",
-    "taint",
-    "adm",
-    "diff",
-    "run",
-    "expose",
-    "certificate",
-    "debug",
-    "wait",
-    "cp",
-    "port-forward",
-    "set",
-    "status",
-];
-
 /// Characters that end a prompt or stand alone before a command.
 const SIGNS: [&str; 13] = ["$ ", "$: ", "PS> ", "# ", "% ", "❯ ", "➜ ", "+ ", "> ", "» ", "λ ", "✗ ", "▶ "];
 
 /// A prompt ends within this many bytes. Looking no further keeps long log lines cheap.
 const MAX_PROMPT_LEN: usize = 160;
-/// Longer lines are not split into several commands.
-const MAX_COMMAND_LEN: usize = 1_000;
 
 /// Finds a prompt at the start of a line, or a command of a known tool without a prompt.
 pub fn prompted(line: &str) -> Option<Prompted<'_>> {
@@ -239,39 +193,6 @@ fn after_shell_prompt(line: &str) -> Option<&str> {
     let typed = line.get(end + 1..)?;
     let close = head.len() < 120 && head.split(' ').count() <= 4;
     (name(user) && name(host) && close && (typed.is_empty() || typed.starts_with(' '))).then_some(typed)
-}
-
-/// Whether the line, or a command on it, starts with a tool and one of its verbs.
-pub fn is_tool_command(typed: &str) -> bool {
-    // Rules out nearly every line of output.
-    let is_compound = || typed.len() <= MAX_COMMAND_LEN && memchr::memchr2(b';', b'&', typed.as_bytes()).is_some();
-    is_tool_and_verb(typed) || is_compound() && simple(typed).into_iter().any(is_tool_and_verb)
-}
-
-fn is_tool_and_verb(typed: &str) -> bool {
-    let mut words = typed.split_whitespace().peekable();
-    let mut wrapped = false;
-    // `watch -n 2 kubectl get pods`
-    while words.next_if(|word| is_wrapper(word) || wrapped && word.starts_with(|c: char| c.is_ascii_digit())).is_some() {
-        wrapped = true;
-    }
-    if !words.next().is_some_and(is_tool) {
-        return false;
-    }
-    while let Some(word) = words.next() {
-        if !word.starts_with('-') {
-            return VERBS.contains(&word);
-        }
-        if takes_value(word, "") {
-            words.next();
-        }
-    }
-    false
-}
-
-/// The position of a tool followed by one of its verbs, after other words.
-pub fn find_tool(typed: &str) -> Option<usize> {
-    typed.match_indices(' ').map(|(at, _)| at + 1).find(|at| typed.get(*at..).is_some_and(is_tool_command))
 }
 
 #[cfg(test)]

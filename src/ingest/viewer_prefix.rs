@@ -2,7 +2,6 @@
 
 mod html;
 
-use crate::ingest::clean::indent;
 use crate::ingest::line_prefix::LinePrefix;
 
 /// The additions common to all lines of a source.
@@ -54,7 +53,7 @@ impl ViewerPrefix {
         let separated = lines.iter().find_map(|line| separated(line));
         let margin = if numbered { None } else { LinePrefix::detect(text, &lines) };
         let prefix = Self { numbered, quoted, margin, indent: 0, stops, rows, separated };
-        Self { indent: lines.iter().take(SAMPLE).map(|line| indent(prefix.strip(line))).min().unwrap_or(0), ..prefix }
+        Self { indent: lines.iter().take(SAMPLE).map(|line| prefix.strip(line).bytes().take_while(|byte| *byte == b' ').count()).min().unwrap_or(0), ..prefix }
     }
 
     /// A row of cells separated by commas or tags, converted to Markdown; `None` if the line is not one.

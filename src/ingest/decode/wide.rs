@@ -29,7 +29,7 @@ fn is_text(byte: u8) -> bool {
 }
 
 /// Finds the start of UTF-16. `in_line`: whether the byte before these is in the middle of a line.
-#[expect(clippy::fn_params_excessive_bools, reason = "both describe where the piece lies in the text")]
+#[expect(clippy::fn_params_excessive_bools, reason = "both describe the position of the piece in the text")]
 pub(super) fn find_start(bytes: &[u8], in_line: bool, last: bool) -> NarrowEnd {
     let mut searched = 0;
     for zero in memchr::memchr_iter(0, bytes) {
