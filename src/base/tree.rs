@@ -15,6 +15,6 @@ pub mod place;
 pub mod value;
 pub mod yaml;
 
-pub use crate::base::tree::node::Tree;
+pub use crate::base::tree::node::{Sort, Tree};
 pub use crate::base::tree::place::Place;
-pub use crate::base::tree::value::{Sort, Value};
+pub use crate::base::tree::value::Value;

@@ -1,6 +1,21 @@
 //! Tree storage: nodes in document order, in a vector that is reused for the next tree.
 
-use crate::base::tree::value::{Sort, Value};
+/// The type of a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sort {
+    /// A mapping.
+    Map,
+    /// A sequence.
+    List,
+    /// A string.
+    Text,
+    /// A number or a boolean, kept as written.
+    Plain,
+    /// `null`, `~`, or nothing.
+    Null,
+    /// A value that was skipped.
+    Skipped,
+}
 
 /// A parsed document. Scalars refer to the source text, except for unescaped or folded ones, which are copied to `scratch`.
 #[derive(Clone, Debug, Default)]
@@ -81,11 +96,6 @@ impl Tree {
             (self.scratch.as_str(), from, to)
         };
         text.get(from as usize..to as usize).unwrap_or_default()
-    }
-
-    /// The root value; `None` for an empty tree. `text` must be the text that was parsed.
-    pub fn root<'t>(&'t self, text: &'t str) -> Option<Value<'t>> {
-        (!self.nodes.is_empty()).then_some(Value { tree: self, text, node: 0 })
     }
 
     /// Drops the last field of the root. Used for truncated text, where that field may be incomplete and misleading.

@@ -1,24 +1,7 @@
 //! Read access to a parsed tree.
 
-use crate::base::tree::node::{Node, Slice, Tree};
+use crate::base::tree::node::{Node, Slice, Sort, Tree};
 use crate::base::tree::place::Place;
-
-/// The type of a value.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sort {
-    /// A mapping.
-    Map,
-    /// A sequence.
-    List,
-    /// A string.
-    Text,
-    /// A number or a boolean, kept as written.
-    Plain,
-    /// `null`, `~`, or nothing.
-    Null,
-    /// A value that was skipped.
-    Skipped,
-}
 
 /// A value of a tree, with the text it was read from.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +9,13 @@ pub struct Value<'t> {
     pub(in crate::base::tree) tree: &'t Tree,
     pub(in crate::base::tree) text: &'t str,
     pub(in crate::base::tree) node: usize,
+}
+
+impl Tree {
+    /// The root value; `None` for an empty tree. `text` must be the text that was parsed.
+    pub fn root<'t>(&'t self, text: &'t str) -> Option<Value<'t>> {
+        (!self.nodes.is_empty()).then_some(Value { tree: self, text, node: 0 })
+    }
 }
 
 impl<'t> Value<'t> {

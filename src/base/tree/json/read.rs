@@ -1,8 +1,7 @@
 //! Parses one JSON value into a tree.
 
 use crate::base::tree::json::{Fault, blank, skip, strings};
-use crate::base::tree::node::{Slice, Tree};
-use crate::base::tree::value::Sort;
+use crate::base::tree::node::{Slice, Sort, Tree};
 
 /// Deeper containers are skipped, so that a paste cannot overflow the stack. No API object is nested this deeply.
 const DEEPEST: usize = 64;

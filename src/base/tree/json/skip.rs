@@ -21,7 +21,7 @@ pub(super) fn scalar(bytes: &[u8], from: usize) -> Result<usize, Fault> {
     if len == 0 { Err(Fault::Bad(from)) } else { Ok(from + len) }
 }
 
-/// Fast path for pretty-printed JSON: a container ends at the first line with the indentation of its opening line, because strings cannot
+/// Fast path for pretty-printed JSON: a container closes on the first line with the indentation of its opening line, because strings cannot
 /// contain newlines. `None` if the text is formatted differently or truncated.
 pub(super) fn by_indent(bytes: &[u8], from: usize) -> Option<(usize, usize)> {
     if bytes.get(from + 1) != Some(&b'\n') {

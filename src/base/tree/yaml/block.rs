@@ -1,9 +1,7 @@
 //! Block-style maps and lists, which are structured by indentation.
 
-use crate::base::tree::node::Slice;
-use crate::base::tree::value::Sort;
-use crate::base::tree::yaml::reading::{Name, Reading};
-use crate::base::tree::yaml::scan::Kind;
+use crate::base::tree::node::{Slice, Sort};
+use crate::base::tree::yaml::reading::{Kind, Name, Reading};
 
 impl Reading<'_> {
     /// Parses the value at `at`, which has been scanned. Its lines are indented by at least `least`.

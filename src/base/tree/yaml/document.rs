@@ -1,10 +1,8 @@
 //! Parses the top level of a document or fragment.
 
-use crate::base::tree::node::{Node, Slice, to_u32};
-use crate::base::tree::value::Sort;
+use crate::base::tree::node::{Node, Slice, Sort, to_u32};
 use crate::base::tree::yaml::DEEPEST;
-use crate::base::tree::yaml::reading::{Name, Reading};
-use crate::base::tree::yaml::scan::Kind;
+use crate::base::tree::yaml::reading::{Kind, Name, Reading};
 
 impl Reading<'_> {
     pub(super) fn document(&mut self) {

@@ -1,7 +1,6 @@
 //! Flow-style maps and lists (`{…}`, `[…]`), on one line or several.
 
-use crate::base::tree::node::Slice;
-use crate::base::tree::value::Sort;
+use crate::base::tree::node::{Slice, Sort};
 use crate::base::tree::yaml::plain;
 use crate::base::tree::yaml::reading::{Name, Reading};
 

@@ -2,8 +2,7 @@
 
 use memchr::memchr;
 
-use crate::base::tree::yaml::reading::Reading;
-use crate::base::tree::yaml::scan::Kind;
+use crate::base::tree::yaml::reading::{Kind, Reading};
 
 impl Reading<'_> {
     /// Advances by one line. Returns `false` at the end of the text or document.

@@ -1,6 +1,6 @@
 //! Block scalars: literal (`|`) and folded (`>`).
 
-use crate::base::tree::value::Sort;
+use crate::base::tree::node::Sort;
 use crate::base::tree::yaml::reading::{Name, Reading};
 
 /// The indicators of a block scalar.

@@ -1,7 +1,6 @@
 //! Plain (unquoted) scalars.
 
-use crate::base::tree::node::Slice;
-use crate::base::tree::value::Sort;
+use crate::base::tree::node::{Slice, Sort};
 use crate::base::tree::yaml::reading::{Name, Reading};
 
 impl Reading<'_> {

@@ -1,8 +1,6 @@
 //! The state of the YAML parser: the current line and the tree being built.
 
-use crate::base::tree::node::{Slice, Tree};
-use crate::base::tree::value::Sort;
-use crate::base::tree::yaml::scan::Kind;
+use crate::base::tree::node::{Slice, Sort, Tree};
 use crate::base::tree::yaml::{MOST_UNREAD, Outcome};
 
 pub(super) struct Reading<'a> {
@@ -34,6 +32,19 @@ pub(super) struct Reading<'a> {
     pub(super) rest: usize,
     /// The start of the last line that was recorded as unparsed.
     noted: Option<usize>,
+}
+
+/// The token at the current position.
+#[derive(Clone, Copy)]
+pub(super) enum Kind {
+    /// A key at `from..to`, including quotes. Its value starts at `value` or on a later line.
+    Key { from: usize, to: usize, value: usize },
+    /// An item of a list.
+    Dash,
+    /// A value, or text that is not YAML.
+    Other,
+    /// The end of the document.
+    End,
 }
 
 /// The key of a value and its line. Both are empty for a list item.

@@ -2,20 +2,7 @@
 
 use memchr::memchr;
 
-use crate::base::tree::yaml::reading::Reading;
-
-/// The token at the current position.
-#[derive(Clone, Copy)]
-pub(super) enum Kind {
-    /// A key at `from..to`, including quotes. Its value starts at `value` or on a later line.
-    Key { from: usize, to: usize, value: usize },
-    /// An item of a list.
-    Dash,
-    /// A value, or text that is not YAML.
-    Other,
-    /// The end of the document.
-    End,
-}
+use crate::base::tree::yaml::reading::{Kind, Reading};
 
 impl Reading<'_> {
     /// Sets `kind` for the token at `at`.
