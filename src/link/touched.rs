@@ -1,7 +1,9 @@
 //! Selects the pods that a link must keep for its incidents to read the same.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::kind::Kind;
-use crate::base::order::{self, Map, Set};
+use crate::base::order::{self, Set};
 use crate::diagnose::render::impact::{Statement, Topic};
 use crate::explain::incident::{Group, Item};
 use crate::ingest::link_format::Payload;
@@ -46,7 +48,7 @@ pub(super) fn parcels(
 fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], beside: Beside) -> LeftOut<'a> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let mut objects: Vec<&ObjectRef> = Vec::new();
-    let mut workloads: Set<String> = Set::default();
+    let mut workloads: BTreeSet<String> = BTreeSet::new();
     pictures.iter().flatten().for_each(|it| shown(&it.items, &mut objects));
     for incident in &diagnosis.incidents {
         objects.extend(incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|it| it.objects()));
@@ -56,15 +58,15 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
             workloads.insert(name.clone());
         }
     }
-    let nodes: Set<&str> = order::set(objects.iter().filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()));
-    let objects: Set<&ObjectRef> = order::set(objects);
+    let nodes: BTreeSet<&str> = objects.iter().filter(|it| it.kind == Kind::Node).map(|it| it.name.as_str()).collect();
+    let objects: BTreeSet<&ObjectRef> = objects.into_iter().collect();
     let near = cluster.pods.values().filter(|pod| {
         let on = pod.node.as_ref().is_some_and(|it| nodes.contains(it.value.as_str()));
         // Findings count the unhealthy pods and name some of them.
         on || pod.is_well() == Some(false) || objects.contains(&pod.id) || pod.component.as_ref().is_some_and(|it| it.role.is_core())
     });
     let path = |pod: &Pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod));
-    let mut once: Set<String> = Set::default();
+    let mut once: BTreeSet<String> = BTreeSet::new();
     for pod in near.clone() {
         let again = !once.insert(path(pod));
         if beside >= Beside::Workloads || again && beside == Beside::Several {
@@ -74,20 +76,20 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     let others = cluster.pods.values().filter(|pod| workloads.contains(&path(pod)));
     // The age of its replacement shows when a pod was lost.
     let instead = near.clone().filter_map(|pod| youngest_sibling(cluster, pod));
-    let mut touched: Set<&ObjectRef> = order::set(near.clone().chain(others).chain(instead).map(|pod| &pod.id));
+    let mut touched: BTreeSet<&ObjectRef> = near.clone().chain(others).chain(instead).map(|pod| &pod.id).collect();
     // Without a few ready pods, a workload that lost one would seem to be down, which changes the order of the incidents.
-    let mut kept: Map<String, usize> = Map::new();
+    let mut kept: BTreeMap<String, usize> = BTreeMap::new();
     for pod in cluster.pods.values().filter(|pod| beside >= Beside::Counted && pod.is_ready() == Some(true)) {
         let workload = path(pod);
         if once.contains(&workload) && !touched.contains(&pod.id) {
-            let count = kept.slot(workload, || 0);
+            let count = kept.entry(workload).or_default();
             if *count < READY_PODS_KEPT {
                 *count += 1;
                 touched.insert(&pod.id);
             }
         }
     }
-    let names: Set<&str> = order::set(touched.iter().map(|it| it.name.as_str()));
+    let names: BTreeSet<&str> = touched.iter().map(|it| it.name.as_str()).collect();
     LeftOut {
         pods: order::set(cluster.pods.keys().map(|it| it.name.as_str()).filter(|it| !names.contains(it))),
         others: others_left_out(cluster, touched.iter().chain(&objects).copied()),
@@ -98,8 +100,8 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
 /// Other namespaced objects whose names are unrelated to the kept ones. `shop/web` is related to `shop/web-5d4f-x7k2p`, and
 /// `shop/web-k8x2p` to `shop/web`.
 fn others_left_out<'a, 'b>(cluster: &'a Cluster, touched: impl Iterator<Item = &'b ObjectRef>) -> Set<(&'a str, &'a str)> {
-    let kin: Set<(&str, &str)> =
-        order::set(touched.filter_map(path).flat_map(|(namespace, name)| names(name).map(move |it| (namespace, it))));
+    let kin: BTreeSet<(&str, &str)> =
+        touched.filter_map(path).flat_map(|(namespace, name)| names(name).map(move |it| (namespace, it))).collect();
     let others = cluster.others.keys().filter_map(path);
     order::set(others.filter(|(namespace, name)| !names(name).take(2).any(|it| kin.contains(&(*namespace, it)))))
 }

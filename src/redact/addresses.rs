@@ -6,8 +6,7 @@
 
 // Address types only: `core` has no sockets.
 use core::net::{Ipv4Addr, Ipv6Addr};
-
-use crate::base::order::Map;
+use std::collections::BTreeMap;
 
 /// The first two bytes of default networks, which identify nobody.
 const COMMON: [[u8; 2]; 6] = [[10, 96], [10, 244], [10, 42], [10, 43], [10, 233], [172, 17]];
@@ -19,14 +18,14 @@ const NAT: u32 = 0x0a00_0200;
 #[derive(Clone, Debug)]
 pub(super) struct Addresses {
     /// For each bit position and prefix, the first value seen for that bit. That value is mapped to zero.
-    turns: Map<(u32, u32), u32>,
+    turns: BTreeMap<(u32, u32), u32>,
     /// Public and IPv6 networks, numbered in order of appearance.
-    networks: Map<u128, u32>,
+    networks: BTreeMap<u128, u32>,
 }
 
 impl Default for Addresses {
     fn default() -> Self {
-        let mut it = Self { turns: Map::new(), networks: Map::new() };
+        let mut it = Self { turns: BTreeMap::new(), networks: BTreeMap::new() };
         for [a, b] in COMMON {
             let number = u32::from_be_bytes([a, b, 0, 0]);
             it.keep(number, 16);
@@ -68,7 +67,7 @@ impl Addresses {
         for bit in from..bits.min(24) {
             let place = 31 - bit;
             let mine = number >> place & 1;
-            let first = *self.turns.slot((bit, number >> (place + 1)), || mine);
+            let first = *self.turns.entry((bit, number >> (place + 1))).or_insert(mine);
             alias = alias & !(1 << place) | (mine ^ first) << place;
         }
         Ipv4Addr::from(alias)
@@ -77,7 +76,7 @@ impl Addresses {
     /// Maps a network to itself, and so keeps other networks from being mapped to it.
     fn keep(&mut self, number: u32, bits: u32) {
         for bit in 8..bits {
-            self.turns.slot((bit, number >> (32 - bit)), || 0);
+            self.turns.entry((bit, number >> (32 - bit))).or_insert(0);
         }
     }
 
@@ -95,7 +94,7 @@ impl Addresses {
 
     fn network(&mut self, network: u128) -> u32 {
         let next = u32::try_from(self.networks.len()).unwrap_or(u32::MAX);
-        *self.networks.slot(network, || next)
+        *self.networks.entry(network).or_insert(next)
     }
 }
 

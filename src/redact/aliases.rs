@@ -1,9 +1,10 @@
 //! Consistent pseudonyms for names and addresses. Derived names change with their base: `etcd-cp-1` still belongs to `cp-1`.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::i18n::Text;
-use crate::base::order::Map;
 use crate::redact::addresses::Addresses;
 use crate::redact::hit::Secret;
 use crate::text;
@@ -97,7 +98,7 @@ const PLANTS: &str = "acacia alder almond aspen bamboo beech birch cedar cherry 
 pub struct Aliases {
     hide: HideOptions,
     /// The index in `all` of each name.
-    names: Map<String, usize>,
+    names: BTreeMap<String, usize>,
     addresses: Addresses,
     all: Vec<Replacement>,
 }
@@ -141,9 +142,9 @@ impl Aliases {
                 && (before == "node-" || !short.bytes().all(|it| it.is_ascii_alphabetic()))
                 && !COMMON.contains(&format!(" {short} "))
             {
-                self.names.slot(short.to_owned(), || self.all.len());
+                self.names.entry(short.to_owned()).or_insert(self.all.len());
             }
-            self.names.slot(name.clone(), || self.all.len());
+            self.names.entry(name.clone()).or_insert(self.all.len());
             self.all.push(Replacement { kind, was: name, is, count: 0 });
         }
     }
@@ -159,7 +160,7 @@ impl Aliases {
         for (at, name) in names.into_iter().enumerate() {
             let plant = plants.get(at / each).copied().unwrap_or_default();
             let is = if at % each == 0 { plant.to_owned() } else { format!("{plant}-{}", at % each + 1) };
-            self.names.slot(name.clone(), || self.all.len());
+            self.names.entry(name.clone()).or_insert(self.all.len());
             self.all.push(Replacement { kind: AliasKind::Workload, was: name, is, count: 0 });
         }
     }
@@ -249,7 +250,7 @@ impl Aliases {
         let bits = bits.and_then(|bits| bits.parse().ok()).filter(|bits| *bits <= 32);
         let is = self.addresses.alias(Some(address).filter(|_| whole)?, bits)?;
         let next = self.all.len();
-        let at = *self.names.slot(address.to_owned(), || next);
+        let at = *self.names.entry(address.to_owned()).or_insert(next);
         if at == next {
             self.all.push(Replacement { kind: AliasKind::Address, was: address.to_owned(), is, count: 0 });
         }

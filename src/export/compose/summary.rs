@@ -1,7 +1,8 @@
 //! The report for one screen: what is wrong, why, the line that proves it, the fix and the next command.
 
+use std::collections::BTreeSet;
+
 use crate::base::i18n::{Lang, Phrase};
-use crate::base::order;
 use crate::diagnose::chain_steps;
 use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::incident::Incident;
@@ -44,7 +45,7 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
     });
     let clusters = report.clusters();
     let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
-    let gaps = order::set(clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command)).len();
+    let gaps = clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command).collect::<BTreeSet<_>>().len();
     let shown = if fault { 0 } else { MOST_OTHERS };
     page.gaps(&clusters, shown);
     left.gaps = gaps.saturating_sub(shown);

@@ -1,6 +1,8 @@
 //! Encodes YAML, JSON and `describe` lines by storing each key once and grouping its values. Keys that repeat across objects then cost
 //! almost nothing.
 
+use std::collections::BTreeMap;
+
 use crate::ingest::link_format::number;
 
 /// Codes for a line's key: a new key, the key that followed the previous one last time, or `KNOWN` plus the key's index.
@@ -94,7 +96,7 @@ fn key(line: &str) -> usize {
 /// The keys seen so far, and the latest successor of each.
 #[derive(Default)]
 struct Keys<'a> {
-    known: crate::base::order::Map<&'a str, usize>,
+    known: BTreeMap<&'a str, usize>,
     after: Vec<Option<usize>>,
     last: Option<usize>,
 }

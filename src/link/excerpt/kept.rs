@@ -1,8 +1,8 @@
 //! Lines that an excerpt must keep: those that findings quote or edit, and recognised log lines.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::base::kind::Kind;
-use crate::base::order;
-use crate::base::order::{Map, Set};
 use crate::base::span::Span;
 use crate::diagnose::finding::Place;
 use crate::diagnose::typed_command::{is_same_host, node_of_host};
@@ -10,9 +10,9 @@ use crate::report::Report;
 
 /// Lines by source and number.
 pub struct Kept {
-    cited: Set<(u32, u32)>,
+    cited: BTreeSet<(u32, u32)>,
     /// Log lines, with the number of their repetitions.
-    said: Map<(u32, u32), u64>,
+    said: BTreeMap<(u32, u32), u64>,
     /// See [`prompt_hosts`].
     hosts: Vec<((u32, u32), Option<String>)>,
 }
@@ -37,7 +37,7 @@ impl Kept {
                 }
             }
         }
-        Self { cited: order::set(cited), said: said.into_iter().collect(), hosts: prompt_hosts(report) }
+        Self { cited: cited.into_iter().collect(), said: said.into_iter().collect(), hosts: prompt_hosts(report) }
     }
 
     /// The node on which the command above a line ran.

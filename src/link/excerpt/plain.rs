@@ -1,9 +1,8 @@
 //! Reduces objects without findings to table rows: pods, and also nodes if only the incidents are shared.
 
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::base::order;
-use crate::base::order::Set;
 use crate::base::span::{Seen, Span};
 use crate::base::time::Stamp;
 use crate::diagnose::finding::Severity;
@@ -27,7 +26,7 @@ const GAP: usize = 3;
 #[derive(Default)]
 pub struct Plain {
     /// By source and line.
-    lines: Set<(u32, u32)>,
+    lines: BTreeSet<(u32, u32)>,
     /// Whether nodes are among them.
     nodes: bool,
 }
@@ -38,7 +37,7 @@ impl Plain {
         let (are_pods, are_nodes) = (detail != Detail::Whole, detail == Detail::Incidents);
         let pods = pods(report).filter(|_| are_pods).flat_map(|it| &it.sightings);
         let nodes = nodes(report).filter(|_| are_nodes).flat_map(|it| &it.sightings);
-        Self { lines: order::set(pods.chain(nodes).map(|span| (span.source.0, span.line))), nodes: are_nodes }
+        Self { lines: pods.chain(nodes).map(|span| (span.source.0, span.line)).collect(), nodes: are_nodes }
     }
 
     /// Whether a line names one of these objects.
