@@ -9,6 +9,7 @@ mod drain;
 mod ends;
 mod evictions;
 pub mod failure;
+mod known;
 mod left;
 mod listed;
 mod loss;
@@ -36,7 +37,8 @@ use crate::phrase;
 
 pub use crate::whatif::drain::{DrainVerdict, drain_verdict};
 use crate::whatif::failure::Failure;
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::known::Known;
+use crate::whatif::situation::Situation;
 
 /// The consequences of one or more simultaneous failures.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -5,6 +5,7 @@ mod made_of;
 mod node;
 mod parts;
 pub mod selection;
+mod stage;
 mod start;
 mod way;
 

@@ -15,6 +15,7 @@ mod product;
 mod quorum;
 mod section;
 mod tell;
+mod tone;
 
 use crate::base::kind::Kind;
 use crate::explain::explanation::Explanation;

@@ -1,16 +1,7 @@
-//! The state of the control plane after a failure: etcd quorum, the API servers and their endpoint.
+//! Describes the effects of a failure on the control plane.
 
-use std::collections::BTreeSet;
-
-use crate::model::cluster::Cluster;
-use crate::model::component::Role;
-use crate::model::node::Node;
-use crate::model::object_ref::ObjectRef;
-use crate::model::pod::Pod;
-use crate::model::topology::{EtcdLayout, Presence, Quorum};
 use crate::whatif::Course;
-use crate::whatif::failure::{Failure, What};
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::situation::Situation;
 
 pub mod address;
 mod datastore;
@@ -18,115 +9,6 @@ mod leader;
 mod told;
 
 pub use told::why;
-
-/// The control plane right after the failures.
-pub struct ControlPlane<'a> {
-    /// The etcd quorum before and after; `None` if the members cannot be counted.
-    pub quorum: Option<(Quorum, Quorum)>,
-    /// The nodes with a working API server, before and after.
-    pub servers: (Vec<&'a str>, Vec<&'a str>),
-    /// Whether kubectl's endpoint is down although API servers are still running.
-    pub no_address: bool,
-    /// Nodes that keep running but cannot report, because their kubelets use that endpoint.
-    pub deaf: BTreeSet<&'a str>,
-    /// Whether the active controller manager was lost, which resets its node timers; `None` if unknown.
-    pub leader_lost: Option<bool>,
-}
-
-impl<'a> ControlPlane<'a> {
-    /// Applies the failures. `gone` returns whether a node is powered off or cut off.
-    pub fn new(known: &'a Known<'a>, failures: &[Failure], gone: &dyn Fn(&str) -> bool) -> Self {
-        let cluster = known.cluster;
-        let fails = |what, node: &str| failures.iter().any(|it| it.what == what && it.of == node);
-        let members = members(cluster);
-        let stops = |node: &str| gone(node) || fails(What::Etcd, node);
-        let quorum = members.map(|all| {
-            let count = |alive: usize| u32::try_from(alive).unwrap_or(u32::MAX);
-            let before = all.iter().filter(|it| it.1).count();
-            let after = all.iter().filter(|it| it.1 && !stops(it.0)).count();
-            (Quorum::new(count(all.len()), count(before)), Quorum::new(count(all.len()), count(after)))
-        });
-        let before = servers(cluster);
-        let local = uses_local_etcd(cluster);
-        let after: Vec<&str> = before
-            .iter()
-            .copied()
-            .filter(|node| !gone(node) && !fails(What::ApiServer, node) && !(local && fails(What::Etcd, node)))
-            .collect();
-        let leads = |node: &str| gone(node) || failures.iter().any(|it| it.what == What::Controllers);
-        let mut control = Self {
-            quorum,
-            no_address: false,
-            deaf: BTreeSet::new(),
-            leader_lost: leader::lost(cluster, "kube-controller-manager", &leads, before.iter().any(|it| leads(it))),
-            servers: (before, after),
-        };
-        if control.writes() {
-            let fails = failures.iter().any(|it| it.what == What::Balancer);
-            control.no_address = fails || address::node(cluster).is_some_and(|node| control.server_lost(node));
-            if control.no_address {
-                control.deaf = address::deaf(known, gone);
-            }
-        }
-        control
-    }
-
-    /// Whether the API accepts writes. Controllers cannot act otherwise.
-    pub fn writes(&self) -> bool {
-        self.quorum.is_none_or(|(_, after)| after.has_majority()) && (self.servers.0.is_empty() || !self.servers.1.is_empty())
-    }
-
-    /// Whether kubectl can change anything.
-    pub fn is_usable(&self) -> bool {
-        self.writes() && !self.no_address
-    }
-
-    /// Whether the API server on that node worked before, and no longer does.
-    pub fn server_lost(&self, node: &str) -> bool {
-        self.servers.0.contains(&node) && !self.servers.1.contains(&node)
-    }
-}
-
-/// The nodes that run an etcd member, each with whether it is alive; `None` if they cannot be counted.
-fn members(cluster: &Cluster) -> Option<Vec<(&str, bool)>> {
-    let answers = |node: &str| cluster.nodes.get(node).is_none_or(Node::answers);
-    let topology = &cluster.topology;
-    if topology.quorum.is_some() {
-        let only = topology.control_plane.len() == 1;
-        let ready = |id: &ObjectRef| cluster.pods.get(id).and_then(Pod::is_ready) == Some(true);
-        let all = topology.control_plane.iter();
-        return Some(all.map(|it| (it.node.as_str(), (only || answers(&it.node)) && it.etcd.pod().is_some_and(ready))).collect());
-    }
-    // k3s and RKE2 embed etcd, and mark its nodes with the `etcd` role.
-    let listed = cluster.scope.covers_all(&crate::base::kind::Kind::Node) && topology.etcd != EtcdLayout::External;
-    let own: Vec<(&str, bool)> = cluster
-        .nodes
-        .values()
-        .filter(|node| listed && node.roles.contains("etcd"))
-        .map(|node| (node.id.name.as_str(), node.is_ready() != Some(false)))
-        .collect();
-    (!own.is_empty()).then_some(own)
-}
-
-/// The nodes whose API server works, as far as the text shows.
-fn servers(cluster: &Cluster) -> Vec<&str> {
-    let works = |it: &&crate::model::topology::ControlPlaneNode| {
-        let pod = match &it.api_server {
-            Presence::Seen(id) => cluster.pods.get(id).and_then(Pod::is_ready) != Some(false),
-            Presence::Absent { .. } => false,
-            Presence::NotShown => true,
-        };
-        pod && cluster.nodes.get(&it.node).is_none_or(Node::answers)
-    };
-    cluster.topology.control_plane.iter().filter(works).map(|it| it.node.as_str()).collect()
-}
-
-/// Whether each API server uses only its local etcd member, which is the kubeadm default.
-fn uses_local_etcd(cluster: &Cluster) -> bool {
-    let local = |urls: &str| urls.split(',').all(|url| url.contains("//127.0.0.1:") || url.contains("//localhost:"));
-    let flag = cluster.pods_of(Role::ApiServer).find_map(|pod| pod.flag("etcd-servers"));
-    flag.map_or(cluster.topology.etcd == EtcdLayout::Stacked, |it| local(&it.value))
-}
 
 /// Adds the effects on the control plane to a course.
 pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {

@@ -15,7 +15,8 @@ use crate::model::cluster::Cluster;
 use crate::whatif::Course;
 use crate::whatif::drain::plan::Plan;
 use crate::whatif::failure::{Failure, What};
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::known::Known;
+use crate::whatif::situation::Situation;
 
 /// The result of a drain.
 #[derive(Clone, Debug, PartialEq, Eq)]

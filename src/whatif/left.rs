@@ -8,8 +8,8 @@ use crate::model::pod::Pod;
 use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::controller::{Controller, controller, job_waits};
+use crate::whatif::known::Known;
 use crate::whatif::room::{Room, Why};
-use crate::whatif::situation::Known;
 use crate::whatif::timing::tolerates;
 use crate::whatif::volumes::{Volume, volume};
 

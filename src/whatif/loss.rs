@@ -6,13 +6,10 @@ use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
 use crate::diagnose::command::command;
-use crate::diagnose::hanging::of_stateful_set;
 use crate::explain::words::span_of;
-use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::Pod;
-use crate::model::query::replicas::Serving;
 use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::control_plane::{address, why};
@@ -23,7 +20,7 @@ use crate::whatif::left::{End, Left, left, some};
 use crate::whatif::pod;
 use crate::whatif::room::{Gaps, Room};
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Impact, Tier, Workload, impact};
+use crate::whatif::users::{Impact, Tier, Workload, beside, impact};
 use crate::whatif::{Course, Loss};
 
 /// The pods on lost nodes, and the workloads that they belong to.
@@ -76,16 +73,6 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
     let impact = impact(s.known.cluster, &down, &stopped);
     Lost { left, gone, kept, impact, brake, gaps: room.gaps }
-}
-
-/// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
-pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
-    let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
-    let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
-    let own = base(pod);
-    let same =
-        |it: &&Pod| it.id != pod.id && it.is_ready() == Some(true) && !lost.contains(&&it.id) && of_stateful_set(it) && base(it) == own;
-    cluster.pods_starting(pod.id.namespace.as_deref(), own.as_deref().unwrap_or_default()).filter(same).count()
 }
 
 /// Summarises the loss as numbers.

@@ -9,10 +9,10 @@ use crate::model::pod::Pod;
 use crate::model::query::replicas::Serving;
 use crate::phrase;
 use crate::whatif::failure::{Failure, What};
-use crate::whatif::loss::beside;
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::known::Known;
+use crate::whatif::situation::Situation;
 use crate::whatif::timing::RESTARTS;
-use crate::whatif::users::Workload;
+use crate::whatif::users::{Workload, beside};
 use crate::whatif::{Course, Fate, Loss, Moment, sources};
 
 /// Roles whose outage affects other workloads.

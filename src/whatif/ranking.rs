@@ -8,11 +8,12 @@ use crate::base::i18n::Phrase;
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::whatif::Loss;
-use crate::whatif::control_plane::address;
 use crate::whatif::failure::{Failure, What, zone_names};
+use crate::whatif::known::Known;
 use crate::whatif::loss::{Lost, loss, lost, outcome};
 use crate::whatif::pod::alone;
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::situation::control_plane::endpoint_node;
+use crate::whatif::situation::Situation;
 use crate::whatif::users::Tier;
 
 /// A single failure that takes something down.
@@ -96,7 +97,7 @@ fn components(known: &Known<'_>) -> Vec<Failure> {
     let members = &known.cluster.topology.control_plane;
     let of = |what| members.iter().map(move |it| Failure::new(what, &it.node));
     // If the endpoint is a node's own address, there is no load balancer that could fail.
-    let balancer = members.len() > 1 && !known.cluster.endpoints.is_empty() && address::node(known.cluster).is_none();
+    let balancer = members.len() > 1 && !known.cluster.endpoints.is_empty() && endpoint_node(known.cluster).is_none();
     let balancer = balancer.then(|| Failure::new(What::Balancer, ""));
     of(What::Etcd).chain(of(What::ApiServer)).chain(balancer).chain(alone(known)).collect()
 }

@@ -1,18 +1,14 @@
 //! A small scheduler: which node can take the replacement of a pod, as far as the paste shows.
 
 use crate::base::i18n::Phrase;
-use crate::base::order::Set;
 use crate::diagnose::command::command;
-use crate::model::cluster::Cluster;
-use crate::model::node::Node;
 use crate::model::pod::Pod;
-use crate::model::query::node_fit::{selected, takes_pods, untolerated};
+use crate::model::query::node_fit::{selected, untolerated};
 use crate::phrase;
 use crate::whatif::Course;
-use crate::whatif::controller::{Controller, controller};
+use crate::whatif::known::{Known, Spot};
 use crate::whatif::neighbours::Moved;
 use crate::whatif::requests::{RESOURCES, extended, free, requested};
-use crate::whatif::situation::Known;
 use crate::whatif::volumes::Mounts;
 
 /// Why no node takes a pod, in the order of the checks.
@@ -104,25 +100,6 @@ pub struct Room<'a> {
     pub gaps: Gaps,
 }
 
-/// A schedulable node.
-#[derive(Clone, Copy)]
-pub struct Spot<'a> {
-    name: &'a str,
-    node: Option<&'a Node>,
-    free: [Option<i64>; 3],
-    taken: usize,
-}
-
-/// The schedulable nodes and their free capacity.
-pub fn spots<'a>(cluster: &'a Cluster, nodes: &Set<&'a str>, lists_pods: bool) -> Vec<Spot<'a>> {
-    let spot = |name: &&'a str| {
-        let node = cluster.nodes.get(*name);
-        let ready = node.is_none_or(|it| takes_pods(it) && it.answers());
-        ready.then(|| Spot { name, node, free: RESOURCES.map(|it| free(cluster, node?, it, lists_pods)), taken: 0 })
-    };
-    nodes.iter().filter_map(spot).collect()
-}
-
 impl<'a> Room<'a> {
     /// The room on all nodes but those that are `gone`.
     pub fn new(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Self {
@@ -201,23 +178,4 @@ impl<'a> Room<'a> {
         let at_home = self.known.cluster.nodes.get(home).filter(|_| pod.containers.is_empty()).and_then(|it| it.taints.as_ref());
         untolerated(pod, node).into_iter().any(|taint| !at_home.into_iter().flatten().any(|it| it.value == taint))
     }
-}
-
-impl Spot<'_> {
-    /// Whether the paste shows the node's capacity, labels and taints.
-    fn is_shown(&self) -> bool {
-        !self.free.contains(&None) && self.node.is_some_and(|it| !it.labels.is_empty() && it.taints.is_some())
-    }
-}
-
-/// Whether a node is reserved for the control plane, as kubeadm sets it up. If its taints are not shown, it must run no application pod.
-pub fn is_closed(cluster: &Cluster, name: &str) -> bool {
-    let Some(node) = cluster.nodes.get(name).filter(|it| it.is_control_plane()) else { return false };
-    if let Some(taints) = &node.taints {
-        return taints.iter().any(|it| it.value.starts_with("node-role.kubernetes.io/"));
-    }
-    let of_users = |pod: &Pod| {
-        pod.id.namespace.as_deref() != Some("kube-system") && pod.component.is_none() && controller(cluster, pod) != Controller::Node
-    };
-    cluster.topology.converged != Some(true) && !cluster.pods_on(name).any(of_users)
 }

@@ -1,65 +1,15 @@
-//! The state of the cluster before and after the failures.
+//! The state of the cluster right after the failures.
+
+pub mod control_plane;
 
 use std::collections::BTreeSet;
 
-use crate::base::kind::Kind;
-use crate::base::order::Set;
-use crate::model::cluster::Cluster;
 use crate::model::node_group;
-use crate::model::query::replicas::Replicas;
-use crate::whatif::control_plane::ControlPlane;
-use crate::whatif::evictions::Zones;
-use crate::whatif::failure::{Failure, What, node_names};
-use crate::whatif::listed::is_listed;
-use crate::whatif::neighbours::Neighbours;
-use crate::whatif::room::{Spot, is_closed, spots};
-use crate::whatif::timing::Times;
+use crate::whatif::failure::{Failure, What};
+use crate::whatif::known::Known;
+use crate::whatif::situation::control_plane::ControlPlane;
 
-/// Facts about a cluster that all simulations share, computed once.
-pub struct Known<'a> {
-    pub cluster: &'a Cluster,
-    /// Its workloads with their pods.
-    pub replicas: Replicas<'a>,
-    pub zones: Zones,
-    pub times: Times,
-    /// The names of its nodes.
-    pub nodes: Set<&'a str>,
-    /// The nodes that are reserved for the control plane.
-    pub closed: BTreeSet<&'a str>,
-    /// The schedulable nodes.
-    pub spots: Vec<Spot<'a>>,
-    /// The scheduling rules between its pods.
-    pub neighbours: Neighbours<'a>,
-    /// Whether the paste lists all pods.
-    pub lists_pods: bool,
-    /// Whether the paste lists all nodes.
-    pub lists_nodes: bool,
-    /// Whether to assume that the other nodes have enough capacity, which is slow to check in a large cluster.
-    pub roomy: bool,
-}
-
-impl<'a> Known<'a> {
-    /// Reads a cluster.
-    pub fn new(cluster: &'a Cluster) -> Self {
-        let nodes = node_names(cluster);
-        let lists_pods = is_listed(cluster, &Kind::Pod, None);
-        Self {
-            cluster,
-            replicas: Replicas::new(cluster),
-            zones: Zones::new(cluster),
-            times: Times::new(cluster),
-            closed: nodes.iter().copied().filter(|it| is_closed(cluster, it)).collect(),
-            spots: spots(cluster, &nodes, lists_pods),
-            neighbours: Neighbours::new(cluster),
-            lists_pods,
-            lists_nodes: is_listed(cluster, &Kind::Node, None),
-            nodes,
-            roomy: false,
-        }
-    }
-}
-
-/// The cluster right after the failures.
+/// The failures, with their immediate effect on nodes and the control plane.
 pub struct Situation<'a> {
     /// The cluster before the failures.
     pub known: &'a Known<'a>,

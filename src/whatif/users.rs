@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::base::order::Set;
+use crate::diagnose::hanging::of_stateful_set;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
 use crate::model::graph::{Link, Relation};
@@ -121,4 +122,14 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     let objects =
         needed.iter().map(|pod| &pod.id).chain(links.iter().map(|it| &it.from)).chain(services.iter().copied()).cloned().collect();
     Impact { sentences, is_wide: has_no_dns || !entries.is_empty(), callers, objects }
+}
+
+/// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
+pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
+    let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
+    let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
+    let own = base(pod);
+    let same =
+        |it: &&Pod| it.id != pod.id && it.is_ready() == Some(true) && !lost.contains(&&it.id) && of_stateful_set(it) && base(it) == own;
+    cluster.pods_starting(pod.id.namespace.as_deref(), own.as_deref().unwrap_or_default()).filter(same).count()
 }

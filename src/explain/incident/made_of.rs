@@ -3,7 +3,7 @@
 use crate::base::i18n::Phrase;
 use crate::base::kind::Kind;
 use crate::diagnose::command::{command, namespace_flag};
-use crate::explain::incident::start::Stage;
+use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State};
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;

@@ -10,6 +10,7 @@ use crate::base::i18n::{Phrase, Text, thousands};
 use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
+use crate::explain::incident::stage::Stage;
 use crate::explain::incident::{Form, Group, Item, State, made_of};
 use crate::explain::words::ago;
 use crate::model::cluster::Cluster;
@@ -23,29 +24,6 @@ use crate::{phrase, text};
 const MOST: usize = 11;
 /// Older restarts are ignored.
 const RECENT_SECS: i64 = 3_600;
-
-/// The stages of a pod's startup, in order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
-    /// The API server has accepted the pod.
-    Accepted,
-    /// The pod is assigned to a node.
-    Scheduled,
-    /// Its volumes are mounted.
-    Volumes,
-    /// Its sandbox exists and has an IP address.
-    Network,
-    /// Its init containers have succeeded.
-    Init,
-    /// The image is on the node.
-    Image,
-    /// The container is created.
-    Configured,
-    /// The container is running.
-    Started,
-    /// The pod is ready for traffic.
-    Ready,
-}
 
 /// Each stage with its name and description.
 const STAGES: [(Stage, Text, Text); 9] = [

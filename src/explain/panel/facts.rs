@@ -13,6 +13,7 @@ use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::explain::inspection::{FactSection, Tone, Value};
 use crate::explain::panel::tell;
+use crate::explain::panel::tone::{pod_tone, tone};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::object_ref::ObjectRef;
@@ -68,15 +69,6 @@ fn pod_link(cluster: &Cluster, pod: &Pod) -> Value {
     let lost = if on_lost_node(cluster, pod) { phrase!("node not ready", "节点未就绪") } else { Phrase::default() };
     let note = tell::join_with_dots([Phrase::untranslated(ready), Phrase::untranslated(pod_status(pod)), lost]);
     link(&pod.id).with_note(note).with_tone(pod_tone(cluster, pod))
-}
-
-/// The status of a pod on a lost node is out of date, however good it looks.
-pub fn pod_tone(cluster: &Cluster, pod: &Pod) -> Tone {
-    if on_lost_node(cluster, pod) && !pod.has_finished() { Tone::Bad } else { tone(pod.is_well()) }
-}
-
-fn tone(is_healthy: Option<bool>) -> Tone {
-    is_healthy.map_or(Tone::Plain, |it| if it { Tone::Good } else { Tone::Bad })
 }
 
 /// "2/3 ready".

@@ -8,7 +8,7 @@ use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{facts, pod, tell};
+use crate::explain::panel::{facts, tell};
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
@@ -63,7 +63,7 @@ pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.flags(config::explain_map(it));
     }
     for event in cluster.events.iter().filter(|it| it.kind == "Warning" && it.object.as_ref() == Some(id)).take(WORDS) {
-        draft.add_sentence(pod::warning(event));
+        draft.add_sentence(tell::warning(event));
         draft.add_evidence(event.span, phrase!("an event for this object", "这个对象的事件"));
     }
     if !matches!(id.kind, Kind::Cluster | Kind::Event) {

@@ -8,7 +8,7 @@ use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::{facts, object, quorum, tell};
-use crate::explain::words::{ago, role};
+use crate::explain::words::role;
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::object_ref::ObjectRef;
 use crate::model::pod::{Container, Pod};
@@ -45,7 +45,7 @@ pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.add_sentence_if(last_end(container));
     }
     for event in pod.events.iter().filter(|it| it.kind == "Warning") {
-        draft.add_sentence(warning(event));
+        draft.add_sentence(tell::warning(event));
     }
     place(draft, pod);
     job(draft, pod);
@@ -109,24 +109,6 @@ fn last_end(container: &Container) -> Option<Phrase> {
 fn node_of<'a>(draft: &Draft<'a>, pod: &'a Pod) -> Option<&'a str> {
     let written = pod.node.as_ref().map(|it| it.value.as_str());
     written.or_else(|| member_of(draft.cluster(), pod.component.as_ref()?.role, &pod.id).map(|it| it.node.as_str()))
-}
-
-/// A warning event in words.
-pub fn warning(event: &crate::model::event::Event) -> Phrase {
-    let when = event.age_secs.map_or_else(
-        || phrase!("A warning", "告警"),
-        |secs| {
-            let ago = ago(secs);
-            tell::phrase_of(format!("A warning {}", ago.en), format!("{}的告警", ago.zh))
-        },
-    );
-    let message = event.message.trim_end_matches('.');
-    let means = term_meaning(TermKind::Reason, &event.reason).unwrap_or_default();
-    let (en, zh) = (
-        format!("{}: `{}`, {message}. {}", when.en, event.reason, means.en),
-        format!("{}：`{}`，{message}。{}", when.zh, event.reason, means.zh),
-    );
-    tell::phrase_of(en.trim_end().to_owned(), zh)
 }
 
 fn place(draft: &mut Draft<'_>, pod: &Pod) {

@@ -2,9 +2,11 @@
 
 use crate::base::i18n::Phrase;
 use crate::base::i18n::thousands;
+use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::words::{ago, span_of};
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
+use crate::model::event::Event;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{pod_status, pods_of};
 use crate::model::topology::{EtcdLayout, Quorum};
@@ -103,6 +105,24 @@ pub fn restart_rate(pod: &Pod) -> Option<Phrase> {
             tenth = tenths % 10
         )
     })
+}
+
+/// A warning event in words.
+pub fn warning(event: &Event) -> Phrase {
+    let when = event.age_secs.map_or_else(
+        || phrase!("A warning", "告警"),
+        |secs| {
+            let ago = ago(secs);
+            phrase_of(format!("A warning {}", ago.en), format!("{}的告警", ago.zh))
+        },
+    );
+    let message = event.message.trim_end_matches('.');
+    let means = term_meaning(TermKind::Reason, &event.reason).unwrap_or_default();
+    let (en, zh) = (
+        format!("{}: `{}`, {message}. {}", when.en, event.reason, means.en),
+        format!("{}：`{}`，{message}。{}", when.zh, event.reason, means.zh),
+    );
+    phrase_of(en.trim_end().to_owned(), zh)
 }
 
 /// The quorum in one sentence.

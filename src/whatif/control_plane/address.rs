@@ -5,32 +5,13 @@ use std::collections::BTreeSet;
 use crate::base::i18n::{Phrase, thousands};
 use crate::diagnose::command::command;
 use crate::explain::words::span_of;
-use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::evictions::Brake;
-use crate::whatif::situation::{Known, Situation};
+use crate::whatif::situation::Situation;
 use crate::whatif::timing::PACE;
 use crate::whatif::{Course, Fate, Moment, sources};
-
-/// The node whose address kubectl uses, if any.
-pub fn node(cluster: &Cluster) -> Option<&str> {
-    let host = cluster.endpoints.first()?.value.host.as_str();
-    let has = |node: &&crate::model::node::Node| node.id.name == host || node.internal_ip.as_ref().is_some_and(|ip| ip.value == host);
-    cluster.nodes.values().find(has).map(|node| node.id.name.as_str())
-}
-
-/// The surviving nodes whose kubelets use the same endpoint as kubectl. k3s and RKE2 run a load balancer on every node. Since 1.33, kubeadm
-/// points control-plane kubelets at their local API server. Source: docs.k3s.io/architecture, kubernetes/enhancements#4471.
-pub fn deaf<'a>(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> BTreeSet<&'a str> {
-    if known.cluster.distribution.as_ref().is_some_and(|it| matches!(it.value.as_str(), "k3s" | "rke2")) {
-        return BTreeSet::new();
-    }
-    let beside =
-        |name: &str| known.times.minor.is_some_and(|it| it >= 33) && known.cluster.topology.control_plane.iter().any(|it| it.node == name);
-    known.nodes.iter().copied().filter(|name| !gone(name) && !beside(name)).collect()
-}
 
 /// Whether the node controller evicts the pods of the nodes that can no longer report.
 fn evicts(s: &Situation<'_>) -> bool {

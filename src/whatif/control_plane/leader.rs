@@ -1,30 +1,12 @@
 //! Leader failover of the scheduler and the controller manager.
 
-use crate::base::kind::Kind;
 use crate::diagnose::command::command;
-use crate::model::cluster::Cluster;
 use crate::model::component::Role;
-use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::whatif::failure::What;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::TAKEOVER;
 use crate::whatif::{Course, Fate, Moment, sources};
-
-/// The node that holds a Lease in `kube-system`, if the text shows it. A holder is called `<node>_<uid>`.
-fn holder<'a>(cluster: &'a Cluster, name: &str) -> Option<&'a str> {
-    let lease = cluster.others.get(&ObjectRef::namespaced(Kind::Lease, "kube-system", name))?;
-    let holder = lease.field(&["HOLDER", "spec.holderIdentity", "Spec.Holder Identity"])?;
-    Some(holder.value.split('_').next().unwrap_or_default()).filter(|it| !it.is_empty())
-}
-
-/// Whether the leader of the Lease `name` is lost; `None` if unknown. `any` is set if at least one candidate is lost.
-pub fn lost(cluster: &Cluster, name: &str, gone: &dyn Fn(&str) -> bool, any: bool) -> Option<bool> {
-    if !any {
-        return Some(false);
-    }
-    holder(cluster, name).map(gone)
-}
 
 /// Adds the failover to a course, or the outage if there is no standby.
 pub fn tell(s: &Situation<'_>, course: &mut Course) {

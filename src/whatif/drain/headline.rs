@@ -11,9 +11,8 @@ use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::plan::{Obstacle, Plan};
 use crate::whatif::drain::simulation::Eviction;
 use crate::whatif::left::some;
-use crate::whatif::loss::beside;
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Workload, impact};
+use crate::whatif::users::{Workload, beside, impact};
 
 /// Adds the loss and the verdict to the outcome.
 pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
