@@ -1,227 +1,221 @@
-//! The patterns of `grep`: characters, `.`, sets, anchors, repetition, alternatives and groups.
+//! Translates `grep` patterns for `regex-lite`. The translation is lenient: a misplaced operator is a literal, and unclosed groups and
+//! bracket expressions end with the pattern.
 
-/// A pattern that was read.
-#[derive(Debug)]
-pub(super) struct Pattern {
-    ways: Vec<Vec<Piece>>,
-    fold: bool,
-}
+use std::str::Chars;
 
-#[derive(Debug)]
-struct Piece {
-    what: What,
-    least: usize,
-    most: usize,
-}
+use regex_lite::{Regex, RegexBuilder};
 
-#[derive(Debug)]
-enum What {
-    One(char),
-    Any,
-    /// Ranges, and whether the others are meant.
-    Set(Vec<(char, char)>, bool),
-    Begin,
-    End,
-    /// Between a word and what is none.
-    Edge,
-    Group(Vec<Vec<Piece>>),
-}
+/// Maximum size of a compiled pattern. Matching time is proportional to it.
+const MAX_COMPILED_BYTES: usize = 256 * 1024;
+/// Parentheses that are nested more deeply are literals.
+const MAX_GROUP_DEPTH: u32 = 20;
+/// An expression that never matches.
+const NEVER: &str = r"(?:\b\B)";
 
-/// How a pattern is written.
+/// The dialect of a pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Syntax {
-    /// As the text that is looked for: `grep -F`.
+    /// `grep -F`: a fixed string.
     Plain,
-    /// With a backslash before `|`, `+`, `?` and brackets: `grep`.
+    /// `grep`: `|`, `+`, `?`, parentheses and braces are operators only after a backslash.
     Basic,
-    /// Without it: `grep -E`.
+    /// `grep -E`: they are operators unless they follow a backslash.
     Extended,
 }
 
-/// So many steps are taken for a line: patterns such as `(a*)*b` would go on for ever.
-const STEPS: usize = 100_000;
+/// The options of `grep` that affect matching.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Options {
+    pub syntax: Syntax,
+    /// `-i`
+    pub ignore_case: bool,
+    /// `-w`
+    pub whole_word: bool,
+}
+
+/// A compiled pattern.
+#[derive(Debug)]
+pub(super) struct Pattern {
+    regex: Regex,
+    options: Options,
+}
 
 impl Pattern {
-    /// Reads a pattern; `fold`: capital letters are as good as small ones.
-    pub fn new(text: &str, syntax: Syntax, fold: bool) -> Self {
-        let text = if fold { text.to_lowercase() } else { text.to_owned() };
-        let ways = if syntax == Syntax::Plain {
-            vec![text.chars().map(|it| Piece { what: What::One(it), least: 1, most: 1 }).collect()]
-        } else {
-            ways(&mut text.chars().rev().collect(), syntax == Syntax::Extended, 0)
+    /// Compiles a pattern; `None` if it exceeds the size limit.
+    pub fn new(text: &str, options: Options) -> Option<Self> {
+        // `regex-lite` knows only ASCII case and word boundaries, so both are also handled here.
+        let text = if options.ignore_case { text.to_lowercase() } else { text.to_owned() };
+        let body = match options.syntax {
+            Syntax::Plain => regex_lite::escape(&text),
+            syntax => alternatives(&mut text.chars(), syntax == Syntax::Extended, 0),
         };
-        Self { ways, fold }
+        let source = if options.whole_word && text.is_ascii() { format!(r"\b(?:{body})\b") } else { body };
+        // A group nests up to three levels: repetition, alternation and concatenation.
+        let nest_limit = 4 * MAX_GROUP_DEPTH;
+        let regex = RegexBuilder::new(&source).dot_matches_new_line(true).size_limit(MAX_COMPILED_BYTES).nest_limit(nest_limit).build();
+        Some(Self { regex: regex.ok()?, options })
     }
 
-    /// Whether it is found in a line; `word`: as a whole word.
-    pub fn is_in(&self, line: &str, word: bool) -> bool {
-        let line: Vec<char> = if self.fold { line.to_lowercase() } else { line.to_owned() }.chars().collect();
-        let mut steps = STEPS;
-        (0..=line.len()).any(|from| {
-            let ends = &mut |to: usize| !word || edge(&line, from) && edge(&line, to) && to > from;
-            self.ways.iter().any(|way| follow(way, &line, from, &mut steps, ends))
-        })
-    }
-}
-
-fn is_word(c: Option<&char>) -> bool {
-    c.is_some_and(|it| it.is_alphanumeric() || *it == '_')
-}
-
-fn edge(line: &[char], at: usize) -> bool {
-    is_word(at.checked_sub(1).and_then(|at| line.get(at))) != is_word(line.get(at))
-}
-
-/// Reads alternatives up to the end of their group. The characters come from the end of the vector.
-fn ways(rest: &mut Vec<char>, extended: bool, depth: usize) -> Vec<Vec<Piece>> {
-    let mut all = vec![Vec::new()];
-    while let Some(mut c) = rest.pop() {
-        let mut special = !matches!(c, '|' | '(' | ')' | '+' | '?' | '{' | '}') || extended;
-        if c == '\\' {
-            c = rest.pop().unwrap_or('\\');
-            special = matches!(c, '|' | '(' | ')' | '+' | '?' | '{' | '}') && !extended;
-            let letters = match c {
-                'b' | '<' | '>' => Some(What::Edge),
-                'd' => Some(What::Set(vec![('0', '9')], false)),
-                's' => Some(What::Set(vec![(' ', ' '), ('\t', '\t')], false)),
-                'S' => Some(What::Set(vec![(' ', ' '), ('\t', '\t')], true)),
-                'w' => Some(What::Set(vec![('a', 'z'), ('A', 'Z'), ('0', '9'), ('_', '_')], false)),
-                _ => None,
-            };
-            if let (Some(what), Some(way)) = (letters, all.last_mut()) {
-                way.push(Piece { what, least: 1, most: 1 });
-                continue;
-            }
+    pub fn is_match(&self, line: &str) -> bool {
+        let lowercase = self.options.ignore_case.then(|| line.to_lowercase());
+        let line = lowercase.as_deref().unwrap_or(line);
+        if !self.options.whole_word {
+            return self.regex.is_match(line);
         }
-        let Some(way) = all.last_mut() else { break };
-        let first = way.is_empty();
-        let what = match c {
-            '|' if special => {
-                all.push(Vec::new());
-                continue;
-            }
-            ')' if special && depth > 0 => return all,
-            '(' if special && depth < 20 => What::Group(ways(rest, extended, depth + 1)),
-            '*' if special && !first => {
-                repeat(way, 0, usize::MAX);
-                continue;
-            }
-            '+' if special && !first => {
-                repeat(way, 1, usize::MAX);
-                continue;
-            }
-            '?' if special && !first => {
-                repeat(way, 0, 1);
-                continue;
-            }
-            '{' if special && !first => {
-                let text: String = std::iter::from_fn(|| rest.pop().filter(|it| *it != '}')).filter(|it| *it != '\\').collect();
-                let (least, most) = text.split_once(',').unwrap_or((&text, &text));
-                repeat(way, least.parse().unwrap_or(0), most.parse().unwrap_or(usize::MAX));
-                continue;
-            }
-            '.' if special => What::Any,
-            '^' if special && (first || extended) => What::Begin,
-            '$' if special && (extended || rest.is_empty() || rest.last() == Some(&'\\')) => What::End,
-            '[' if special => set(rest),
-            _ => What::One(c),
-        };
-        way.push(Piece { what, least: 1, most: 1 });
-    }
-    all
-}
-
-fn repeat(way: &mut [Piece], least: usize, most: usize) {
-    if let Some(last) = way.last_mut() {
-        (last.least, last.most) = (least, most);
+        self.regex.find_iter(line).any(|it| !it.is_empty() && is_word_boundary(line, it.start()) && is_word_boundary(line, it.end()))
     }
 }
 
-/// `[a-z_]`, `[^ ]`, `[[:space:]]`.
-fn set(rest: &mut Vec<char>) -> What {
-    let not = rest.last() == Some(&'^');
-    if not {
-        rest.pop();
-    }
-    let mut ranges = Vec::new();
-    while let Some(c) = rest.pop() {
-        match c {
-            ']' if !ranges.is_empty() => break,
-            '[' if rest.last() == Some(&':') => {
-                let name: String = std::iter::from_fn(|| rest.pop().filter(|it| *it != ']')).collect();
-                ranges.extend_from_slice(match name.trim_matches(':') {
-                    "digit" => &[('0', '9')],
-                    "alpha" => &[('a', 'z'), ('A', 'Z')],
-                    "alnum" => &[('a', 'z'), ('A', 'Z'), ('0', '9')],
-                    "upper" => &[('A', 'Z')],
-                    "lower" => &[('a', 'z')],
-                    _ => &[(' ', ' '), ('\t', '\t')],
-                });
-            }
-            _ => {
-                let to = match rest.as_slice() {
-                    [.., to, '-'] if *to != ']' => *to,
-                    _ => {
-                        ranges.push((c, c));
-                        continue;
-                    }
-                };
-                rest.truncate(rest.len() - 2);
-                ranges.push((c, to));
-            }
+fn is_word_boundary(line: &str, offset: usize) -> bool {
+    let is_word = |c: char| c.is_alphanumeric() || c == '_';
+    line.split_at_checked(offset).is_some_and(|(before, after)| before.ends_with(is_word) != after.starts_with(is_word))
+}
+
+/// Translates alternatives up to the end of the current group.
+fn alternatives(rest: &mut Chars<'_>, extended: bool, depth: u32) -> String {
+    let mut out = String::new();
+    // The last atom of the current alternative and its offset in `out`, for a quantifier to rewrite.
+    let mut last: Option<(usize, String)> = None;
+    while let Some(next) = rest.next() {
+        let escaped = next == '\\';
+        let c = if escaped { rest.next().unwrap_or(next) } else { next };
+        let is_operator = if "|()+?{}".contains(c) { escaped != extended } else { !escaped };
+        if is_operator
+            && let Some((start, atom)) = &last
+            && let Some(repeated) = quantified(atom, c, rest)
+        {
+            out.replace_range(*start.., &repeated);
+            continue;
         }
-    }
-    What::Set(ranges, not)
-}
-
-/// Follows the pieces from a place on; `then` decides about each place where they may end.
-fn follow(way: &[Piece], line: &[char], at: usize, steps: &mut usize, then: &mut dyn FnMut(usize) -> bool) -> bool {
-    let Some((piece, rest)) = way.split_first() else { return then(at) };
-    again(piece, 0, rest, line, at, steps, then)
-}
-
-/// The same after a piece matched so many times: as often as possible first.
-fn again(
-    piece: &Piece,
-    times: usize,
-    rest: &[Piece],
-    line: &[char],
-    at: usize,
-    steps: &mut usize,
-    then: &mut dyn FnMut(usize) -> bool,
-) -> bool {
-    if *steps == 0 {
-        return false;
-    }
-    *steps -= 1;
-    if times < piece.most {
-        let one = match &piece.what {
-            What::Begin => at == 0 && follow(rest, line, at, steps, then),
-            What::End => at == line.len() && follow(rest, line, at, steps, then),
-            What::Edge => edge(line, at) && follow(rest, line, at, steps, then),
-            What::Group(ways) => ways.iter().any(|way| {
-                let mut left = *steps;
-                let found = follow(way, line, at, &mut left.clone(), &mut |to| {
-                    // What matched nothing would match it for ever.
-                    let goes_on = to > at || times < piece.least;
-                    goes_on && again(piece, times + 1, rest, line, to, &mut left, then)
-                });
-                *steps = left.min(steps.saturating_sub(1));
-                found
-            }),
-            what => line.get(at).is_some_and(|c| holds(what, *c)) && again(piece, times + 1, rest, line, at + 1, steps, then),
+        let atom = match (c, is_operator) {
+            ('|', true) => {
+                out.push('|');
+                last = None;
+                continue;
+            }
+            (')', true) if depth > 0 => break,
+            ('(', true) if depth < MAX_GROUP_DEPTH => format!("(?:{})", alternatives(rest, extended, depth + 1)),
+            ('[', true) => bracket_expression(rest),
+            ('.', true) => ".".to_owned(),
+            ('^', true) if extended || last.is_none() => "^".to_owned(),
+            ('$', true) if extended || rest.as_str().is_empty() || rest.as_str().starts_with('\\') => "$".to_owned(),
+            ('b' | '<' | '>', false) => r"(?:\b)".to_owned(),
+            ('d' | 'w', false) => format!(r"\{c}"),
+            ('s', false) => r"[ \t]".to_owned(),
+            ('S', false) => r"[^ \t]".to_owned(),
+            _ => literal(c),
         };
-        if one {
-            return true;
+        let start = out.len();
+        out.push_str(&atom);
+        last = Some((start, atom));
+    }
+    out
+}
+
+/// Applies the quantifier that starts with `operator`, if there is one, to an atom.
+fn quantified(atom: &str, operator: char, rest: &mut Chars<'_>) -> Option<String> {
+    if operator != '{' {
+        return matches!(operator, '*' | '+' | '?').then(|| format!("{atom}{operator}"));
+    }
+    let bounds: String = rest.take_while(|c| *c != '}').filter(|c| *c != '\\').collect();
+    let (min, max) = bounds.split_once(',').unwrap_or((&bounds, &bounds));
+    let min: usize = min.parse().unwrap_or(0);
+    Some(match max.parse::<usize>().ok() {
+        Some(max) if max < min => NEVER.to_owned(),
+        Some(max) => format!("{atom}{{{min},{max}}}"),
+        None => format!("{atom}{{{min},}}"),
+    })
+}
+
+/// Translates what follows the `[` of `[a-z_]`, `[^ ]` or `[[:space:]]`. A backslash is a literal here.
+fn bracket_expression(rest: &mut Chars<'_>) -> String {
+    let negated = rest.as_str().starts_with('^');
+    if negated {
+        rest.next();
+    }
+    let mut members = String::new();
+    let mut is_first = true;
+    while let Some(c) = rest.next() {
+        let mut ahead = rest.clone();
+        match (c, ahead.next(), ahead.next()) {
+            (']', ..) if !is_first => break,
+            ('[', Some(':'), _) => {
+                let name: String = rest.take_while(|c| *c != ']').collect();
+                members.push_str(named_class(name.trim_matches(':')));
+            }
+            (_, Some('-'), Some(end)) if end != ']' => {
+                *rest = ahead;
+                if c <= end {
+                    members.push_str(&format!("{}-{}", literal(c), literal(end)));
+                }
+            }
+            _ => members.push_str(&literal(c)),
+        }
+        is_first = false;
+    }
+    match (members.is_empty(), negated) {
+        (true, true) => ".".to_owned(),
+        (true, false) => NEVER.to_owned(),
+        (false, true) => format!("[^{members}]"),
+        (false, false) => format!("[{members}]"),
+    }
+}
+
+/// The members of a POSIX class. Any other name is treated as `blank`.
+fn named_class(name: &str) -> &'static str {
+    match name {
+        "digit" => "0-9",
+        "alpha" => "a-zA-Z",
+        "alnum" => "a-zA-Z0-9",
+        "upper" => "A-Z",
+        "lower" => "a-z",
+        _ => r" \t",
+    }
+}
+
+fn literal(c: char) -> String {
+    regex_lite::escape(c.encode_utf8(&mut [0; 4]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const BASIC: Options = Options { syntax: Syntax::Basic, ignore_case: false, whole_word: false };
+    const EXTENDED: Options = Options { syntax: Syntax::Extended, ..BASIC };
+    const WORD: Options = Options { whole_word: true, ..EXTENDED };
+
+    #[test]
+    fn patterns_match_as_in_grep() {
+        for (options, pattern, matching, other) in [
+            (BASIC, r"cart\|web", "web-1", "db-0"),
+            (BASIC, "a|b(c)+", "a|b(c)+", "a"),
+            (BASIC, r"^\(ab\)\{2\}$", "abab", "ababab"),
+            (BASIC, "*a^b$c", "*a^b$c", "abc"),
+            (EXTENDED, "(cart|web)-[0-9]+$", "cart-12", "cart-12x"),
+            (EXTENDED, r"a\|b\.", "a|b.", "a|bc"),
+            (EXTENDED, r"[]\][[:digit:]][^ -]", r"\1x", r"\1-"),
+            (EXTENDED, r"\<web\>\s", "a web ", "cobweb "),
+            (EXTENDED, "(unclosed[ab", "unclosedb", "unclosed"),
+            (WORD, "web|web1", "a web1", "web12"),
+            (WORD, "错误", "一个 错误。", "没有错误"),
+            (Options { syntax: Syntax::Plain, ..BASIC }, "a.*", "a.*", "ab"),
+            (Options { ignore_case: true, ..BASIC }, "Échec", "éCHEC", "echec"),
+        ] {
+            let compiled = Pattern::new(pattern, options).unwrap();
+            assert!(compiled.is_match(matching) && !compiled.is_match(other), "{pattern}");
         }
     }
-    times >= piece.least && follow(rest, line, at, steps, then)
-}
 
-fn holds(what: &What, c: char) -> bool {
-    match what {
-        What::One(it) => *it == c,
-        What::Set(ranges, not) => ranges.iter().any(|(from, to)| (*from..=*to).contains(&c)) != *not,
-        _ => true,
+    #[test]
+    fn nested_repetition_does_not_hide_a_match() {
+        let pattern = Pattern::new("(a*)*b|c", EXTENDED).unwrap();
+        assert!(pattern.is_match(&("a".repeat(200) + "c")));
+    }
+
+    #[test]
+    fn only_size_is_limited() {
+        assert!(Pattern::new("(a{1000}){1000}", EXTENDED).is_none());
+        assert!(Pattern::new(&("(a|b".repeat(50) + &")*".repeat(50)), WORD).is_some());
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
-use crate::teach::drill::kubectl::pattern::{Pattern, Syntax};
+use crate::teach::drill::kubectl::pattern::{Options, Pattern, Syntax};
 
 /// Pipes an answer through the commands in order. Errors bypass the pipe.
 pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
@@ -138,9 +138,10 @@ fn grep(lines: Vec<Line>, words: &[String], program: &str) -> Result<Vec<Line>, 
     if patterns.is_empty() {
         return Err("Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.".to_owned());
     }
-    let read = |text: &&str| Pattern::new(text, syntax, fold);
-    let patterns: Vec<Pattern> = patterns.iter().map(read).collect();
-    let hits: Vec<bool> = lines.iter().map(|line| patterns.iter().any(|it| it.is_in(&line.text, word)) != not).collect();
+    let options = Options { syntax, ignore_case: fold, whole_word: word };
+    let patterns: Option<Vec<Pattern>> = patterns.iter().map(|text| Pattern::new(text, options)).collect();
+    let patterns = patterns.ok_or_else(|| "grep: Regular expression too big".to_owned())?;
+    let hits: Vec<bool> = lines.iter().map(|line| patterns.iter().any(|it| it.is_match(&line.text)) != not).collect();
     if counts {
         return Ok(vec![Line { text: hits.iter().filter(|it| **it).count().to_string(), at: None }]);
     }
