@@ -1,7 +1,8 @@
 //! Parses a typed command into its verb, arguments and flags, or into kubectl's usage error.
 
+use crate::base::shell;
 use crate::base::span::Span;
-use crate::ingest::command::{Command, is_tool, is_wrapper, split_outside_quotes};
+use crate::ingest::command::{Command, is_tool, is_wrapper};
 
 /// The flags of each supported verb, as `short:long`, with `=` if the flag takes a value. The first entry applies to all verbs.
 /// Source: `kubectl options` and `kubectl … --help` of 1.34.
@@ -46,7 +47,7 @@ const MUTE: &str = " chunk-size ignore-not-found request-timeout v watch follow 
 
 /// Splits a line into the commands that a shell would run in sequence.
 pub fn commands(line: &str) -> Vec<&str> {
-    let parts = split_outside_quotes(line, ';').into_iter().flat_map(|part| split_outside_quotes(part, '&'));
+    let parts = shell::split(line, ';').into_iter().flat_map(|part| shell::split(part, '&'));
     parts.filter(|it| !it.trim().is_empty()).collect()
 }
 

@@ -1,5 +1,6 @@
 //! The commands that output can be piped through: `grep`, `head`, `tail`, `wc` and `sort`.
 
+use crate::base::shell;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::pattern::{Options, Pattern, Syntax};
@@ -10,7 +11,7 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
         if answer.outcome != Outcome::Shown {
             break;
         }
-        let words = words(pipe);
+        let words = shell::words(pipe);
         let (program, rest) = words.split_first().map_or(("", &[][..]), |(first, rest)| (first.as_str(), rest));
         match program {
             "grep" | "egrep" | "fgrep" => match grep(answer.lines, rest, program) {
@@ -52,31 +53,6 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
         }
     }
     answer
-}
-
-/// The words of a command, without their quotes.
-fn words(pipe: &str) -> Vec<String> {
-    let (mut words, mut word, mut quote, mut begun) = (Vec::new(), String::new(), None, false);
-    for c in pipe.chars() {
-        match (quote, c) {
-            (None, '\'' | '"') => (quote, begun) = (Some(c), true),
-            (Some(open), _) if open == c => quote = None,
-            (None, ' ') => {
-                if begun {
-                    words.push(std::mem::take(&mut word));
-                }
-                begun = false;
-            }
-            _ => {
-                word.push(c);
-                begun = true;
-            }
-        }
-    }
-    if begun {
-        words.push(word);
-    }
-    words
 }
 
 /// Parses a line count such as `-5`, `-n 5` or `-n5`. The default is ten.

@@ -70,7 +70,8 @@ impl Kubectl {
         }
         if !VERBS.contains(&verb) {
             let mut answer = Answer::failed(&format!("error: unknown command \"{verb}\" for \"kubectl\""));
-            let alike: Vec<&&str> = VERBS.iter().filter(|it| distance(verb, it) <= 2 || it.starts_with(verb)).collect();
+            // cobra suggests commands within an edit distance of two.
+            let alike: Vec<&&str> = VERBS.iter().filter(|it| strsim::levenshtein(verb, it) <= 2 || it.starts_with(verb)).collect();
             if !alike.is_empty() {
                 let lines = ["", "Did you mean this?"].into_iter().map(str::to_owned).chain(alike.iter().map(|it| format!("\t{it}")));
                 answer.lines.extend(lines.map(|text| Line { text, at: None }));
@@ -111,22 +112,4 @@ pub(super) fn template(name: &str) -> Answer {
         "只有粘贴过同一条命令时 `-o {name}` 才可用；`wide`、`yaml`、`json` 和 `name` 可以使用。",
         name = name,
     ))
-}
-
-/// The Levenshtein distance. cobra suggests commands within a distance of two.
-fn distance(one: &str, other: &str) -> usize {
-    let other: Vec<char> = other.chars().collect();
-    let mut row: Vec<usize> = (0..=other.len()).collect();
-    for (at, c) in one.chars().enumerate() {
-        let (mut before, mut last) = (at, at + 1);
-        for (it, next) in other.iter().zip(row.iter_mut().skip(1)) {
-            let now = (before + usize::from(*it != c)).min(last + 1).min(*next + 1);
-            before = std::mem::replace(next, now);
-            last = now;
-        }
-        if let Some(first) = row.first_mut() {
-            *first = at + 1;
-        }
-    }
-    row.last().copied().unwrap_or_default()
 }

@@ -109,7 +109,7 @@ fn yaml_text(value: &str) -> String {
     if is_syntax { format!("'{}'", value.replace('\'', "''")) } else { value.to_owned() }
 }
 
-/// A text in double quotes, which JSON and YAML read alike.
+/// A text in double quotes, which JSON and YAML read alike. Not `serde_json`, which leaves DEL and the C1 controls unescaped.
 fn quoted(value: &str) -> String {
     let mut text = String::from('"');
     for letter in value.chars() {
