@@ -5,7 +5,7 @@
 //! Each feature has a folder with its views, its user-facing text (`strings`) and, where needed, its own `state` and `effects`:
 //!
 //! - [`shell`]: the frame that puts the other features on the page, with the top bar, notices and keyboard shortcuts.
-//! - [`start`]: the start screen, and paste, drop and the gallery as sources of input.
+//! - [`start`]: the start screen, and input from a paste, a drop or a shared link.
 //! - [`incidents`]: the verdict, the incidents and their evidence.
 //! - [`diagram`] and [`table`]: the views of the cluster.
 //! - [`inspector`]: the details of the selected part.

@@ -1,6 +1,10 @@
 //! [`App`], the context that views receive: the state, the dispatcher and the services.
 //!
-//! Most views are plain functions of this context.
+//! Most views are plain functions of this context. The submodules are the services that several features use.
+
+pub mod fetch_lines;
+pub mod input_store;
+pub mod storage;
 
 use std::rc::Rc;
 
@@ -8,8 +12,8 @@ use yew::prelude::*;
 
 use crate::base::i18n::{Lang, Phrase, Text};
 use crate::base::visible::reveal_for_page;
-use crate::ui::sources::fetch_lines::LineFetcher;
-use crate::ui::start::input_store::Vault;
+use crate::ui::context::fetch_lines::LineFetcher;
+use crate::ui::context::input_store::Vault;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Run, update};
 use crate::ui::worker::client::Client;

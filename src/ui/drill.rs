@@ -1,9 +1,12 @@
-//! Drills: playing one, and making one from the current cluster.
+//! Drills: playing one, making one from the current cluster, and the gallery of ready-made ones.
 
 #[cfg(feature = "web")]
 pub mod answer;
 #[cfg(feature = "web")]
 pub mod effects;
+#[cfg(feature = "web")]
+pub mod gallery;
+pub mod gallery_strings;
 #[cfg(feature = "web")]
 pub mod make;
 pub mod state;

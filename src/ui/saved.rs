@@ -4,8 +4,6 @@
 pub mod effects;
 pub mod session_file;
 pub mod state;
-#[cfg(feature = "web")]
-pub mod storage;
 pub mod strings;
 #[cfg(feature = "web")]
 pub mod view;

@@ -8,8 +8,6 @@ pub mod export_strings;
 #[cfg(feature = "web")]
 pub mod notice;
 #[cfg(feature = "web")]
-pub mod open;
-#[cfg(feature = "web")]
 pub(crate) mod review;
 pub mod strings;
 #[cfg(feature = "web")]

@@ -27,17 +27,11 @@ pub mod page;
 #[cfg(feature = "web")]
 pub mod print;
 #[cfg(feature = "web")]
-pub mod privacy;
-#[cfg(feature = "web")]
 pub mod result;
-#[cfg(feature = "web")]
-pub mod room;
 #[cfg(feature = "web")]
 pub mod stage;
 #[cfg(feature = "web")]
 pub mod stage_bar;
-#[cfg(feature = "web")]
-pub(crate) mod stop_notice;
 pub mod strings;
 #[cfg(feature = "web")]
 pub mod top_bar;

@@ -7,8 +7,6 @@ pub mod correction;
 pub mod correction_strings;
 #[cfg(feature = "web")]
 pub mod drawer;
-#[cfg(feature = "web")]
-pub mod fetch_lines;
 pub mod secret_strings;
 #[cfg(feature = "web")]
 pub mod secrets;

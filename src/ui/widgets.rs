@@ -21,6 +21,10 @@ pub mod modal;
 #[cfg(feature = "web")]
 pub mod prose;
 #[cfg(feature = "web")]
+pub mod room;
+#[cfg(feature = "web")]
 pub mod scroll;
 #[cfg(feature = "web")]
 pub mod severity;
+#[cfg(feature = "web")]
+pub(crate) mod stop_notice;

@@ -20,11 +20,11 @@ use crate::ui::incidents::strings as incidents;
 use crate::ui::incidents::trail::trail;
 use crate::ui::incidents::verdict::verdict;
 use crate::ui::share::notice::shared_notice;
-use crate::ui::shell::stop_notice::stop_notice;
 use crate::ui::sources::secrets::secrets_card;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::whatif::view::weak_points;
+use crate::ui::widgets::stop_notice::stop_notice;
 
 /// The column. It has three children, so that a narrow window can show the diagram between the first two.
 pub fn findings(app: &App) -> Html {

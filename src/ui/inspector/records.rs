@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::base::visible::reveal_for_page;
 use crate::explain::inspection::{EventRow, Excerpt, Tone};
 use crate::ui::context::App;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::inspector::facts::sign;
 use crate::ui::inspector::strings as details;
-use crate::ui::sources::fetch_lines::want_lines;
 use crate::ui::sources::strings as sources;
 use crate::ui::state::msg::Msg;
 

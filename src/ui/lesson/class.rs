@@ -24,12 +24,12 @@ use crate::ui::lesson::class_strings as words;
 use crate::ui::lesson::pointer::Ring;
 use crate::ui::reference::view::open_entry;
 use crate::ui::shell::notice_strings;
-use crate::ui::shell::room::Room;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::evidence::quoted;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::{link, prose};
+use crate::ui::widgets::room::Room;
 
 /// The id of the class screen.
 pub const ID: &str = "class";

@@ -6,8 +6,8 @@ use crate::base::visible::reveal_for_page;
 use crate::export::telling::highlights;
 use crate::teach::lesson::Rows;
 use crate::ui::context::App;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::class_strings;
-use crate::ui::sources::fetch_lines::want_lines;
 
 /// Number of columns without `-o wide`. Output for all namespaces has one more.
 const COLUMNS: usize = 5;

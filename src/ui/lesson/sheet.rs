@@ -5,11 +5,11 @@ use yew::prelude::*;
 use crate::base::visible::reveal_for_page;
 use crate::teach::lesson::{Question, Step};
 use crate::ui::context::App;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::homework::Paper;
 use crate::ui::lesson::view::LETTERS;
 use crate::ui::lesson::{class_strings, strings as words};
 use crate::ui::shell::strings as page;
-use crate::ui::sources::fetch_lines::want_lines;
 use crate::ui::widgets::prose::prose;
 
 /// Longer input is not printed.

@@ -8,12 +8,12 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::ui::context::App;
+use crate::ui::context::input_store::Vault;
+use crate::ui::context::storage;
 use crate::ui::input::ids;
 use crate::ui::saved::session_file;
 use crate::ui::saved::state::{KeepMsg, Saved};
-use crate::ui::saved::storage;
 use crate::ui::saved::strings;
-use crate::ui::start::input_store::Vault;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, Overlay, Run};
 

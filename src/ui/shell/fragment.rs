@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::teach::drill::parcel::is_drill;
 use crate::ui::context::App;
 use crate::ui::route::Route;
-use crate::ui::share::open::open_link;
+use crate::ui::start::shared::open_link;
 use crate::ui::state::msg::Msg;
 
 /// The route in the address bar.

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::compare::view::compare_overlay;
 use crate::ui::context::App;
+use crate::ui::drill::gallery::gallery_overlay;
 use crate::ui::drill::make::drill_overlay;
 use crate::ui::drill::view::drill_screen;
 use crate::ui::icons::{Glyph, icon};
@@ -22,7 +23,6 @@ use crate::ui::shell::strings as page;
 use crate::ui::shell::top_bar::top_bar;
 use crate::ui::shell::undo::{undo, unkept};
 use crate::ui::start::add_overlay::add_overlay;
-use crate::ui::start::gallery::gallery_overlay;
 use crate::ui::start::refusal::refusal;
 use crate::ui::start::strings as start;
 use crate::ui::start::unusable::unusable;

@@ -10,11 +10,11 @@ use crate::ui::context::App;
 use crate::ui::diagram::sheet::Sheet;
 use crate::ui::diagram::{ViewProps, diagram};
 use crate::ui::shell::notice_strings;
-use crate::ui::shell::room::Room;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::table::view::table;
 use crate::ui::widgets::command::command_line;
+use crate::ui::widgets::room::Room;
 
 /// The height of the legend below the architecture, as in `diagram.css`.
 const LEGEND_HEIGHT: i32 = 26;

@@ -6,7 +6,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::ui::context::App;
-use crate::ui::sources::fetch_lines::want_lines;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::sources::strings as sources;
 use crate::ui::state::Place;
 

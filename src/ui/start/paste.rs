@@ -13,9 +13,9 @@ use crate::link::contents::NAME;
 use crate::ui::context::App;
 use crate::ui::drill::effects::{paste_into_prompt, play_payload};
 use crate::ui::input::{Input, Origin};
-use crate::ui::share::open::{note, note_file};
 use crate::ui::shell::keys::in_text_field;
 use crate::ui::shell::strings as page;
+use crate::ui::start::shared::{note, note_file};
 use crate::ui::state::msg::Msg;
 
 #[wasm_bindgen]

@@ -7,7 +7,6 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::Origin;
 use crate::ui::share::strings as share;
 use crate::ui::shell::notice_strings;
-use crate::ui::shell::stop_notice::stop_notice;
 use crate::ui::sources::correction::correction_lists;
 use crate::ui::sources::drawer::drawer;
 use crate::ui::sources::secrets::secrets_card;
@@ -15,6 +14,7 @@ use crate::ui::sources::source_card::source_card;
 use crate::ui::sources::strings as sources;
 use crate::ui::start::input_area::InputArea;
 use crate::ui::start::view::command_list;
+use crate::ui::widgets::stop_notice::stop_notice;
 
 const MOST: usize = 12;
 

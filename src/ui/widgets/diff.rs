@@ -10,10 +10,10 @@ use crate::diagnose::finding::Finding;
 use crate::export::diff::{Hunk, hunks};
 use crate::export::line::Line;
 use crate::ui::context::App;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::strings as incidents;
 use crate::ui::shell::strings as page;
-use crate::ui::sources::fetch_lines::want_lines;
 use crate::ui::widgets::clipboard::copies;
 
 /// The diff under its heading; nothing until its lines have been fetched.

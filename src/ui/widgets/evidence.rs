@@ -6,10 +6,10 @@ use crate::diagnose::finding::Evidence;
 use crate::diagnose::render::quote::shorten_quote;
 use crate::export::telling::{highlights, pieces};
 use crate::ui::context::App;
+use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::lesson::class_rows::cells;
 use crate::ui::shell::strings as page;
-use crate::ui::sources::fetch_lines::want_lines;
 use crate::ui::sources::strings as sources;
 use crate::ui::state::msg::Msg;
 

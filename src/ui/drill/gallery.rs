@@ -12,7 +12,7 @@ use crate::teach::drill::exercise::Briefing;
 use crate::teach::gallery::{Story, Topic, lesson, stories};
 use crate::ui::context::App;
 use crate::ui::drill::effects::play;
-use crate::ui::start::gallery_strings;
+use crate::ui::drill::gallery_strings;
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::modal::modal;

@@ -8,8 +8,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
+use crate::ui::context::storage::recall;
 use crate::ui::input::{Input, Origin};
-use crate::ui::saved::storage::recall;
 use crate::ui::worker::client;
 use crate::ui::worker::fault::{Fault, FaultKind};
 
