@@ -62,6 +62,8 @@ pub mod app;
 pub mod context;
 #[cfg(feature = "web")]
 pub mod icons;
+#[cfg(feature = "web")]
+pub(crate) mod ids;
 
 #[doc(hidden)]
 pub use crate::compat::paths::ui::*;

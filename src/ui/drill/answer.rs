@@ -12,17 +12,12 @@ use crate::ui::drill::effects::{diagnose, of};
 use crate::ui::drill::gallery::{ending, open_next};
 use crate::ui::drill::state::{DrillMsg, Drilling};
 use crate::ui::drill::strings as words;
-use crate::ui::drill::view::PROMPT;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::{DRILL_CHOICES, DRILL_PROMPT, DRILL_SOLUTION};
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
-
-/// The id of the heading of the choices.
-pub const CHOICES: &str = "drill-choices";
-/// The id of the heading of the solution.
-pub const SOLUTION: &str = "drill-solution";
 
 /// The panel.
 pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
@@ -108,8 +103,8 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
                     <span role="status" class={(!named).then_some("soft")}>if named { { icon(Glyph::Ok) }{ app.t(words::THERE) } } else if sheet.is_elsewhere(&it.place) { { app.t(words::ELSEWHERE) } }</span>
                 </label>
             }
-            <h2 id={CHOICES} tabindex="-1">{ app.t(words::CHOOSE) }</h2>
-            <div class="choices" role="group" aria-labelledby={CHOICES}>{ for sheet.briefing.choices.iter().enumerate().map(choice) }</div>
+            <h2 id={DRILL_CHOICES} tabindex="-1">{ app.t(words::CHOOSE) }</h2>
+            <div class="choices" role="group" aria-labelledby={DRILL_CHOICES}>{ for sheet.briefing.choices.iter().enumerate().map(choice) }</div>
             <p class="drill-verdict" role="status">if let Some(judged) = it.judgement() { { app.t(if it.is_explained() && !it.is_over() { words::RIGHT_BUT_WHERE } else { judged.text() }) } }</p>
         </section>
     }
@@ -120,7 +115,7 @@ pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
     let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
     html! {
         <section class="drill-solution">
-            <h2 id={SOLUTION} tabindex="-1">{ app.t(words::SOLUTION) }</h2>
+            <h2 id={DRILL_SOLUTION} tabindex="-1">{ app.t(words::SOLUTION) }</h2>
             <p><strong>{ prose(&app.p(&it.cause)) }</strong></p>
             <p>{ prose(&app.p(&it.why)) }</p>
             if let Some(story) = story { <h3>{ app.t(words::ENDING) }</h3><p class="drill-ending">{ prose(&app.p(&story)) }</p> }
@@ -147,7 +142,7 @@ fn step(app: &App, command: &str, runs: bool) -> Html {
     let line = command.clone();
     let run = Callback::from(move |_: MouseEvent| {
         app.send(of(DrillMsg::Run(line.clone())));
-        focus(PROMPT);
+        focus(DRILL_PROMPT);
     });
     html! { <li><button type="button" class="link-button" onclick={run}><code>{ command }</code></button></li> }
 }

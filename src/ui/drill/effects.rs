@@ -12,10 +12,9 @@ use crate::teach::drill::Drill;
 use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::Opened;
 use crate::ui::context::App;
-use crate::ui::drill::answer::{CHOICES, SOLUTION};
 use crate::ui::drill::state::{DrillMsg, Drilling, PASTED};
 use crate::ui::drill::strings as words;
-use crate::ui::drill::view::{LOG, PROMPT};
+use crate::ui::ids::{DRILL_CHOICES, DRILL_LOG, DRILL_PROMPT, DRILL_SOLUTION};
 use crate::ui::input::Origin;
 use crate::ui::shell::document::element;
 use crate::ui::state::msg::Msg;
@@ -86,20 +85,20 @@ pub fn use_drill(app: &App) {
     use_effect_with(answered, |_| to_the_end());
     // The clicked button disappears, so move the focus to what replaces it.
     use_effect_with(drill.map(|it| (it.answering, it.is_over())), |now| match now {
-        Some((_, true)) => focus(SOLUTION),
-        Some((true, false)) => focus(CHOICES),
+        Some((_, true)) => focus(DRILL_SOLUTION),
+        Some((true, false)) => focus(DRILL_CHOICES),
         _ => {}
     });
     use_effect_with(drill.filter(|it| it.sheet.is_some()).map(|it| it.payload.clone()), |ready| {
         if ready.is_some() {
-            focus(PROMPT);
+            focus(DRILL_PROMPT);
         }
     });
 }
 
 /// Scrolls the terminal, not the page.
 fn to_the_end() {
-    if let Some(log) = element(LOG) {
+    if let Some(log) = element(DRILL_LOG) {
         log.set_scroll_top(log.scroll_height());
     }
 }
@@ -108,10 +107,10 @@ fn to_the_end() {
 pub fn paste_into_prompt(app: &App, event: &ClipboardEvent) -> bool {
     let text = event.clipboard_data().and_then(|it| it.get_data("text/plain").ok()).unwrap_or_default();
     // A long paste is probably kubectl output that the user wants diagnosed.
-    let takes = element(PROMPT).is_some() && !text.is_empty() && text.lines().count() <= PASTED;
+    let takes = element(DRILL_PROMPT).is_some() && !text.is_empty() && text.lines().count() <= PASTED;
     if takes {
         event.prevent_default();
-        focus(PROMPT);
+        focus(DRILL_PROMPT);
         app.send(of(DrillMsg::Paste(text)));
     }
     takes

@@ -11,16 +11,12 @@ use crate::ui::drill::effects::{complete, is_text_marked, of};
 use crate::ui::drill::state::{DrillMsg, Drilling, Entry};
 use crate::ui::drill::strings as words;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::{DRILL_LOG, DRILL_PROMPT};
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 
-/// The id of the prompt's input element.
-pub const PROMPT: &str = "prompt";
 /// The placeholder of the prompt before the first command.
 const FIRST: &str = "kubectl get pods -A";
-/// The id of the scrolling output.
-pub const LOG: &str = "printed";
-
 pub fn drill_screen(app: &App, it: &Drilling) -> Html {
     if let Some(why) = &it.flaw {
         return html! {
@@ -54,12 +50,12 @@ fn terminal(app: &App, it: &Drilling) -> Html {
     // A click focuses the prompt, unless it selected text to copy.
     let to_prompt = Callback::from(|_: MouseEvent| {
         if !is_text_marked() {
-            focus(PROMPT);
+            focus(DRILL_PROMPT);
         }
     });
     html! {
         <section class="terminal" aria-label={app.t(words::TERMINAL)}>
-            <div id={LOG} class="terminal-log" role="log" aria-label={app.t(words::PRINTED)} tabindex="0" onclick={to_prompt}>
+            <div id={DRILL_LOG} class="terminal-log" role="log" aria-label={app.t(words::PRINTED)} tabindex="0" onclick={to_prompt}>
                 <p class="terminal-note">{ prose(app.t(words::HOW)) }</p>
                 { for it.entries.iter().enumerate().skip(it.cleared).map(|(at, entry)| printed(app, it, at, entry)) }
             </div>
@@ -110,7 +106,7 @@ fn offer(app: &App, it: &Drilling, word: &str) -> Html {
     let app = app.clone();
     let take = Callback::from(move |_: MouseEvent| {
         app.send(of(DrillMsg::Type(line.clone())));
-        focus(PROMPT);
+        focus(DRILL_PROMPT);
     });
     html! { <li><button type="button" onclick={take}>{ word }</button></li> }
 }
@@ -156,10 +152,10 @@ fn prompt(app: &App, it: &Drilling) -> Html {
     let (line, run) = (it.line.clone(), it.line.clone());
     html! {
         <div class="terminal-prompt">
-            <label for={PROMPT}><span aria-hidden="true">{ "$" }</span><span class="sr-only">{ app.t(words::PROMPT) }</span></label>
-            <input id={PROMPT} type="text" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="go"
+            <label for={DRILL_PROMPT}><span aria-hidden="true">{ "$" }</span><span class="sr-only">{ app.t(words::PROMPT) }</span></label>
+            <input id={DRILL_PROMPT} type="text" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="go"
                 placeholder={if it.entries.is_empty() { FIRST } else { "" }} value={it.line.clone()} {onkeydown} {oninput} {onpaste} />
-            <button type="button" onclick={Callback::from(move |_: MouseEvent| { completes(line.clone()); focus(PROMPT); })}>{ app.t(words::COMPLETE) }</button>
+            <button type="button" onclick={Callback::from(move |_: MouseEvent| { completes(line.clone()); focus(DRILL_PROMPT); })}>{ app.t(words::COMPLETE) }</button>
             <button type="button" onclick={app.on(of(DrillMsg::Run(run)))}>{ app.t(words::RUN) }</button>
         </div>
     }

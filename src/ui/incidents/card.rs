@@ -18,11 +18,6 @@ use crate::ui::widgets::diff::diff;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 
-/// The id of an incident's heading.
-pub fn heading_id(index: usize) -> String {
-    format!("incident-{index}")
-}
-
 /// The steps with their proof and the fix. Everything else is in one fold.
 pub fn reasons(app: &App, index: usize, incident: &Incident) -> Html {
     let root = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root));

@@ -8,7 +8,8 @@ use crate::diagnose::incident::Incident;
 use crate::diagnose::verdict::Verdict;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::incidents::card::{fix, heading_id};
+use crate::ui::ids::incident_heading;
+use crate::ui::incidents::card::fix;
 use crate::ui::incidents::impact::{Rows, impact, impact_rows};
 use crate::ui::incidents::list::visible_rows;
 use crate::ui::incidents::reply::reply;
@@ -45,7 +46,7 @@ pub fn verdict(app: &App) -> Html {
         <div class={classes!("verdict-card", tone, shown.is_some().then_some("has-reasons"), crowded.then_some("is-crowded"))}>
             <div class="verdict-title">
                 { mark }
-                <h3 id={heading_id(shown.map_or(0, |(at, _)| at))} class={classes!(long)}>{ prose(&app.p(&said.title)) }</h3>
+                <h3 id={incident_heading(shown.map_or(0, |(at, _)| at))} class={classes!(long)}>{ prose(&app.p(&said.title)) }</h3>
             </div>
             if let Some((index, incident)) = shown { { meta(app, index, incident) } }
             if let Some(why) = said.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }

@@ -7,8 +7,8 @@ use crate::explain::inspection::{FactSection, Field, Tone, Value};
 use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::strings as details;
-use crate::ui::inspector::view::ID;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
@@ -54,7 +54,7 @@ pub fn sign(app: &App, tone: Tone) -> Html {
 /// Selects another part. The clicked link disappears, so the focus moves to the column first.
 pub fn select(app: &App, part: PartId) -> Callback<MouseEvent> {
     app.on_with(move |_: MouseEvent| {
-        focus(ID);
+        focus(INSPECTOR);
         Msg::Select(Some(part.clone()))
     })
 }

@@ -8,6 +8,7 @@ use crate::explain::explanation::Explanation;
 use crate::explain::inspection::Inspection;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::facts::status;
 use crate::ui::inspector::records::{events, excerpts};
 use crate::ui::inspector::strings as details;
@@ -19,9 +20,6 @@ use crate::ui::shell::document::element;
 use crate::ui::shell::{notice_strings, strings as page};
 use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
-
-/// The id of the column. It takes the focus when a link in it selects another part.
-pub const ID: &str = "inspector";
 
 /// The column; empty and hidden if nothing is selected. A reference entry takes precedence over the selection.
 pub fn details(app: &App) -> Html {
@@ -35,7 +33,7 @@ pub fn details(app: &App) -> Html {
     let explanation = app.state.told.explanation.as_ref().filter(|_| !untold);
     let open = untold || explanation.is_some();
     html! {
-        <aside id={ID} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
+        <aside id={INSPECTOR} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
             if open { { back(app, Msg::Select(None)) } }
             { match explanation {
                 Some(it) => html! { <Inspector key={part_word(&it.part)} app={app.clone()} explanation={Rc::clone(it)} /> },
@@ -96,7 +94,7 @@ struct InspectorProps {
 fn Inspector(props: &InspectorProps) -> Html {
     let chosen = use_state(|| Tab::Summary);
     use_effect_with((), |()| {
-        if let Some(column) = element(ID) {
+        if let Some(column) = element(INSPECTOR) {
             column.scroll_to_with_x_and_y(0.0, 0.0);
         }
     });

@@ -15,6 +15,7 @@ use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::paint::wrapped;
 use crate::ui::diagram::still::still_with;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::CLASS;
 use crate::ui::incidents::strings as incidents;
 use crate::ui::lesson::class_notes::NotesWindow;
 use crate::ui::lesson::class_rows::rows;
@@ -31,9 +32,6 @@ use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::{link, prose};
 use crate::ui::widgets::room::Room;
 
-/// The id of the class screen.
-pub const ID: &str = "class";
-
 /// Maximum number of evidence lines per answer.
 const MOST_LINES: usize = 3;
 
@@ -48,11 +46,11 @@ pub fn class_screen(app: &App) -> Html {
     let free = Callback::from(|event: MouseEvent| {
         let on_button = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok()).and_then(|it| it.closest("button").ok()?);
         if event.detail() > 0 && on_button.is_some() {
-            focus(ID);
+            focus(CLASS);
         }
     });
     html! {
-        <div id={ID} class="class" role="dialog" aria-modal="true" aria-label={app.t(words::CLASS)} tabindex="-1" onclick={free}>
+        <div id={CLASS} class="class" role="dialog" aria-modal="true" aria-label={app.t(words::CLASS)} tabindex="-1" onclick={free}>
             { match steps.get(class.at) {
                 Some(step) => html! { <>{ head(app, class, step, steps) }{ body(app, class, step, steps) }</> },
                 None => html! { <p class="soft" role="status">{ app.t(notice_strings::DRAWING) }</p> },

@@ -6,7 +6,7 @@ use web_sys::{Element, KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPositi
 use yew::prelude::*;
 
 use crate::ui::context::{App, Store};
-use crate::ui::lesson::class::ID;
+use crate::ui::ids::CLASS;
 use crate::ui::lesson::class_state::ClassMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
@@ -16,7 +16,7 @@ use crate::ui::widgets::focus::focus;
 pub fn use_class_in_view(app: &App) {
     use_effect_with(app.state.class.is_some() && app.state.reference.is_none(), |reads| {
         if *reads {
-            focus(ID);
+            focus(CLASS);
         }
     });
     // Lines that arrive later make an answer taller.
@@ -56,7 +56,7 @@ pub fn use_class(app: &App) {
     let dispatcher = app.dispatcher.clone();
     use_effect_with(app.state.class.is_some(), move |given| {
         let listener = web_sys::window().filter(|_| *given).map(|window| {
-            focus(ID);
+            focus(CLASS);
             listen(&window, dispatcher)
         });
         move || {

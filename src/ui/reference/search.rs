@@ -7,13 +7,12 @@ use yew::prelude::*;
 use crate::explain::reference::search as find;
 use crate::layout::request::{Grouping, Picture};
 use crate::ui::context::App;
+use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::reference::search_strings;
 use crate::ui::reference::strings::REFERENCE;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
-/// The id of the search field, which `/` focuses.
-pub const FIELD: &str = "find";
 const MOST: usize = 6;
 
 /// The field, the number of matching objects, and the matching reference entries.
@@ -25,7 +24,7 @@ pub fn search(app: &App) -> Html {
     let hits = find(&app.state.find, MOST);
     html! {
         <search class="find" onkeydown={move_focus(app)}>
-            <input id={FIELD} type="search" placeholder={app.t(search_strings::FIND)} aria-label={app.t(search_strings::FIND)} title={app.t(search_strings::HOW)}
+            <input id={SEARCH_FIELD} type="search" placeholder={app.t(search_strings::FIND)} aria-label={app.t(search_strings::FIND)} title={app.t(search_strings::HOW)}
                 value={app.state.find.clone()} {oninput} autocomplete="off" spellcheck="false" />
             <span class="soft" role="status">{ count }</span>
             if !hits.is_empty() {
@@ -41,7 +40,7 @@ pub fn search(app: &App) -> Html {
 }
 
 fn hit_id(at: usize) -> String {
-    format!("{FIELD}-{at}")
+    format!("{SEARCH_FIELD}-{at}")
 }
 
 /// The arrow keys move between the field and the entries. Enter in the field opens the first entry.
@@ -50,7 +49,7 @@ fn move_focus(app: &App) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else { return };
         // Position 0 is the field, and the entries follow.
-        let at = target.id().strip_prefix(FIELD).and_then(|it| it.strip_prefix('-')?.parse().ok()).map_or(0, |at: usize| at + 1);
+        let at = target.id().strip_prefix(SEARCH_FIELD).and_then(|it| it.strip_prefix('-')?.parse().ok()).map_or(0, |at: usize| at + 1);
         let to = match event.key().as_str() {
             "ArrowDown" => at + 1,
             "ArrowUp" => at.saturating_sub(1),
@@ -58,7 +57,7 @@ fn move_focus(app: &App) -> Callback<KeyboardEvent> {
             _ => return,
         };
         event.prevent_default();
-        focus(&to.checked_sub(1).map_or_else(|| FIELD.to_owned(), hit_id));
+        focus(&to.checked_sub(1).map_or_else(|| SEARCH_FIELD.to_owned(), hit_id));
     })
 }
 

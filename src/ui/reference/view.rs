@@ -14,6 +14,7 @@ use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::diagram::labels::node_of;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::REFERENCE_HEADING;
 use crate::ui::inspector::view::close;
 use crate::ui::reference::search::search;
 use crate::ui::reference::strings as words;
@@ -24,8 +25,6 @@ use crate::ui::state::view::View;
 use crate::ui::table::view::state;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
-/// The id of the reference's heading.
-pub const HEADING: &str = "entry";
 /// Maximum number of the cluster's parts that an entry lists.
 const MOST_PARTS: usize = 5;
 /// Maximum number of related or suggested entries.
@@ -100,7 +99,7 @@ fn topic_list(app: &App, name: &str) -> Html {
     let similar = Some(matching(name)).filter(|it| !it.is_empty()).unwrap_or_else(|| near(name));
     html! {
         <div key="list">
-            <h1 id={HEADING} tabindex="-1">{ app.p(&heading) }</h1>
+            <h1 id={REFERENCE_HEADING} tabindex="-1">{ app.p(&heading) }</h1>
             { suggestions(app, similar) }
             <p class="soft">{ app.t(words::INTRO) }</p>
             { for Group::LISTED.map(|group| {
@@ -129,7 +128,7 @@ fn entry_article(app: &App, entry: &Entry) -> Html {
     let related: Vec<&Topic> = matching(&entry.name.en).into_iter().filter(other).take(MOST_RELATED).collect();
     html! {
         <article key={entry.name.en.clone()}>
-            <h1 id={HEADING} tabindex="-1">{ prose(&app.p(&entry.name)) }</h1>
+            <h1 id={REFERENCE_HEADING} tabindex="-1">{ prose(&app.p(&entry.name)) }</h1>
             if let Some(it) = entry.article {
                 { say(app.t(it.what)) }
                 <p class="article-picture">{ app.t(it.picture) }</p>

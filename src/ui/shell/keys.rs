@@ -6,7 +6,7 @@ use web_sys::{Event, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
 use crate::ui::context::App;
-use crate::ui::reference::search::FIELD;
+use crate::ui::ids::SEARCH_FIELD;
 use crate::ui::state::Overlay;
 use crate::ui::state::msg::{Msg, Turn};
 use crate::ui::state::view::View;
@@ -34,7 +34,7 @@ pub fn use_keys(app: &App) {
                     "p" if !typing => dispatcher.dispatch(Msg::Walk(Turn::Previous)),
                     "/" if !typing => {
                         event.prevent_default();
-                        focus(FIELD);
+                        focus(SEARCH_FIELD);
                     }
                     "?" if !typing => dispatcher.dispatch(Msg::Overlay(Some(Overlay::Keys))),
                     key => match View::of_key(key).filter(|_| !typing) {

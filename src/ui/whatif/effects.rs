@@ -4,9 +4,9 @@ use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::ui::context::App;
+use crate::ui::ids::WHATIF_NOW;
 use crate::ui::state::msg::Msg;
 use crate::ui::whatif::state::{WhatIfMsg, begun};
-use crate::ui::whatif::view::NOW;
 use crate::ui::widgets::scroll::{page_scrolls, scroll_near};
 
 /// The duration of a tick, slow enough to read each moment.
@@ -18,7 +18,7 @@ pub fn use_moment_in_view(app: &App) {
     let begun = app.state.whatif.as_ref().zip(app.state.course()).map(|(it, course)| begun(&course, it.at));
     use_effect_with(begun, |begun| {
         if begun.is_some() && !page_scrolls() {
-            scroll_near(NOW);
+            scroll_near(WHATIF_NOW);
         }
     });
 }

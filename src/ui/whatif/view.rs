@@ -9,6 +9,7 @@ use crate::export::whatif::enough;
 use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
+use crate::ui::ids::WHATIF_NOW;
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::whatif::state::{WhatIf, WhatIfMsg, begun, last_tick, seconds, tick_of};
@@ -26,9 +27,6 @@ const POINTS: usize = 8;
 fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
     app.on(Msg::WhatIf(msg))
 }
-
-/// The id of the current moment's element.
-pub const NOW: &str = "whatif-now";
 
 /// The column, which replaces the findings: the outcome, the clock and the choice of failures.
 pub fn whatif(app: &App, it: &WhatIf) -> Html {
@@ -80,7 +78,7 @@ fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
             <div class="whatif-rest">
                 <ol class="whatif-moments" aria-label={app.t(words::MOMENTS)}>
                     { for course.moments.iter().enumerate().map(|(at, it)| {
-                        moment(app, course, it, Phase::of(at < now, it, newest), (first == Some(at)).then_some(NOW))
+                        moment(app, course, it, Phase::of(at < now, it, newest), (first == Some(at)).then_some(WHATIF_NOW))
                     }) }
                 </ol>
                 // Announce the current moment to screen readers.

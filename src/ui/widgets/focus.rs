@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::ui::reference::view;
+use crate::ui::ids::REFERENCE_HEADING;
 use crate::ui::shell::document::element;
 use crate::ui::state::Overlay;
 use crate::ui::widgets::modal;
@@ -63,7 +63,7 @@ fn focused() -> Option<HtmlElement> {
 pub fn use_entry_focus(entry: Option<String>) {
     use_effect_with(entry, |entry| {
         if entry.is_some() {
-            focus(view::HEADING);
+            focus(REFERENCE_HEADING);
         }
     });
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::ui::incidents::card::heading_id;
+use crate::ui::ids::incident_heading;
 use crate::ui::shell::document::element;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
@@ -13,7 +13,7 @@ pub fn use_incident_in_view(state: &AppState) {
     let chosen = state.incident.filter(|_| state.tracing && state.view == View::Architecture && state.analysis.is_some());
     use_effect_with(chosen, |chosen| {
         if let Some(index) = *chosen {
-            scroll_near(&heading_id(index));
+            scroll_near(&incident_heading(index));
         }
     });
 }

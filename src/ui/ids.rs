@@ -1,0 +1,33 @@
+//! The ids of elements that a view renders and another module focuses or scrolls to.
+
+/// The class screen.
+pub const CLASS: &str = "class";
+
+/// The heading of a drill's answer choices.
+pub const DRILL_CHOICES: &str = "drill-choices";
+
+/// The scrolling output of a drill's terminal.
+pub const DRILL_LOG: &str = "printed";
+
+/// The input element of a drill's terminal.
+pub const DRILL_PROMPT: &str = "prompt";
+
+/// The heading of a drill's solution.
+pub const DRILL_SOLUTION: &str = "drill-solution";
+
+/// The inspector column.
+pub const INSPECTOR: &str = "inspector";
+
+/// The heading of the reference or of its open entry.
+pub const REFERENCE_HEADING: &str = "entry";
+
+/// The search field.
+pub const SEARCH_FIELD: &str = "find";
+
+/// The current moment of a what-if.
+pub const WHATIF_NOW: &str = "whatif-now";
+
+/// The heading of an incident.
+pub fn incident_heading(index: usize) -> String {
+    format!("incident-{index}")
+}
