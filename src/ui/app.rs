@@ -9,7 +9,7 @@ use crate::ui::drill::effects::use_drill;
 use crate::ui::lesson::effects::{use_class, use_class_in_view};
 use crate::ui::saved::effects::{restored_session, use_keep};
 use crate::ui::shell::document::{preferred_lang, use_document_theme, use_document_title};
-use crate::ui::shell::fragment::{self, use_fragment};
+use crate::ui::shell::fragment::use_fragment;
 use crate::ui::shell::keys::use_keys;
 use crate::ui::shell::page::page;
 use crate::ui::shell::print::use_print;
@@ -19,6 +19,7 @@ use crate::ui::start::shared::use_shared;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{AppState, update};
 use crate::ui::whatif::effects::{use_clock, use_moment_in_view};
+use crate::ui::widgets::dom::current_route;
 use crate::ui::widgets::focus::{use_entry_focus, use_layer_focus};
 use crate::ui::widgets::scroll::use_incident_in_view;
 use crate::ui::worker::analyse::use_analysis;
@@ -56,7 +57,7 @@ pub fn Root() -> Html {
 
 /// The initial state: the session that this tab had before a reload, or an empty one. The URL overrides the stored view.
 fn first_state(services: &Services) -> AppState {
-    let route = fragment::current();
+    let route = current_route();
     let state = restored_session(&services.vault);
     let fresh = state.inputs.is_empty();
     let lang = route.lang.unwrap_or_else(|| if fresh { preferred_lang() } else { state.lang });

@@ -12,6 +12,7 @@ pub mod entrance;
 pub mod fates;
 pub mod labels;
 pub mod locate;
+pub mod mark;
 pub mod path;
 pub mod pointer;
 pub mod raster;

@@ -1,6 +1,8 @@
 //! The lesson: a class for a projector, homework and worksheets.
 
 #[cfg(feature = "web")]
+pub(crate) mod bilingual;
+#[cfg(feature = "web")]
 pub mod class;
 #[cfg(feature = "web")]
 pub mod class_notes;

@@ -1,6 +1,8 @@
 //! Sharing and exporting: links, files and images.
 
 #[cfg(feature = "web")]
+pub(crate) mod address;
+#[cfg(feature = "web")]
 pub mod export;
 #[cfg(feature = "web")]
 pub mod export_menu;

@@ -1,11 +1,15 @@
 //! Small components that several features draw.
 
 #[cfg(feature = "web")]
+pub(crate) mod buttons;
+#[cfg(feature = "web")]
 pub mod clipboard;
 #[cfg(feature = "web")]
 pub mod command;
 #[cfg(feature = "web")]
 pub(crate) mod diff;
+#[cfg(feature = "web")]
+pub(crate) mod dom;
 #[cfg(feature = "web")]
 pub mod evidence;
 #[cfg(feature = "web")]

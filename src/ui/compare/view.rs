@@ -17,6 +17,7 @@ use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::modal::modal;
 use crate::ui::widgets::prose::prose;
+use crate::ui::widgets::severity::trend_class;
 
 /// Maximum number of changed objects in the full list.
 const LISTED: usize = 60;
@@ -156,15 +157,6 @@ fn sides(app: &App, before: &[Evidence], after: &[Evidence]) -> Html {
         html! { if !lines.is_empty() { <p class="soft">{ app.t(text) }</p>{ for lines.iter().map(|it| evidence_line(app, it, true)) } } }
     };
     html! { <>{ side(strings::BEFORE, before) }{ side(strings::AFTER, after) }</> }
-}
-
-/// The CSS class for a trend.
-pub fn trend_class(trend: Trend) -> &'static str {
-    match trend {
-        Trend::Worse => "is-broken",
-        Trend::Better => "is-ok",
-        Trend::Neutral => "is-info",
-    }
 }
 
 /// The differences that concern the selected part.

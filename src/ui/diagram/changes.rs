@@ -1,6 +1,6 @@
 //! The marks that a comparison or a what-if puts on the parts of a scene.
 
-use crate::base::i18n::{Lang, Phrase};
+use crate::base::i18n::Phrase;
 use crate::base::order;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::layout::scene::Part;
@@ -8,6 +8,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 use crate::text;
 use crate::ui::diagram::fates::Fates;
+use crate::ui::diagram::mark::Mark;
 
 /// The changes to mark, by object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,18 +18,6 @@ pub struct Marks {
     ahead: bool,
     /// The effects of a simulated failure, in what-if mode.
     fates: Fates,
-}
-
-/// A badge on a part.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mark {
-    pub trend: Trend,
-    /// For example `▲`.
-    pub sign: &'static str,
-    /// For example `better` or `2 worse`.
-    pub words: Phrase,
-    /// Whether to draw it on the lower edge, clear of the heading above.
-    pub low: bool,
 }
 
 impl Marks {
@@ -108,16 +97,10 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
     Phrase { en: format!("{count} {en}"), zh: phrase!("{n} pods", "{n} 个", n = count).zh + zh }
 }
 
-impl Mark {
-    /// The text of the badge.
-    pub fn label(&self, lang: Lang) -> String {
-        format!("{} {}", self.sign, self.words.get(lang))
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::i18n::Lang;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
     use crate::layout::geometry::Rect;

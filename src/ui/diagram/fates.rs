@@ -10,7 +10,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::model::part::PartId;
 use crate::phrase;
 use crate::text;
-use crate::ui::diagram::changes::Mark;
+use crate::ui::diagram::mark::Mark;
 use crate::whatif::Fate;
 
 /// The fate of each affected object.

@@ -16,8 +16,8 @@ use crate::ui::drill::state::{DrillMsg, Drilling, PASTED};
 use crate::ui::drill::strings as words;
 use crate::ui::ids::{DRILL_CHOICES, DRILL_LOG, DRILL_PROMPT, DRILL_SOLUTION};
 use crate::ui::input::Origin;
-use crate::ui::shell::document::element;
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::dom::element;
 use crate::ui::widgets::focus::focus;
 
 #[wasm_bindgen]

@@ -10,11 +10,10 @@ use crate::ui::incidents::impact::{Rows, impact};
 use crate::ui::incidents::stages::fault_view;
 use crate::ui::incidents::steps::{all_evidence, chain};
 use crate::ui::incidents::trail::trail;
-use crate::ui::incidents::verdict::{copy_summary, meta};
+use crate::ui::incidents::verdict::{copy_summary, fix, meta};
 use crate::ui::incidents::{headline_strings, strings as incidents};
 use crate::ui::state::view::View;
 use crate::ui::widgets::command::steps;
-use crate::ui::widgets::diff::diff;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{severity_class, severity_mark};
 
@@ -65,18 +64,6 @@ pub fn printed_incident(app: &App, index: usize, incident: &Incident) -> Html {
             { fix(app, incident) }
             { alternatives(app, incident) }
         </article>
-    }
-}
-
-/// The fix for the root cause, with its diff.
-pub fn fix(app: &App, incident: &Incident) -> Html {
-    let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
-    html! {
-        <>
-            <h4>{ app.t(incidents::FIX) }</h4>
-            <p>{ prose(&app.p(&root.fix)) }</p>
-            { diff(app, root) }
-        </>
     }
 }
 

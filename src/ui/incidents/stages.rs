@@ -12,8 +12,8 @@ use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::incidents::stage_strings;
-use crate::ui::inspector::facts::select;
 use crate::ui::shell::notice_strings;
+use crate::ui::widgets::buttons::select_part;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
@@ -96,7 +96,7 @@ fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Ht
             <div class="fault-head">
                 <span class="fault-sign">{ glyph.map(icon).unwrap_or_default() }<span class="sr-only">{ app.t(stage_strings::state(it.state)) }</span></span>
                 if let Some(part) = part {
-                    <button type="button" class="fault-name" onclick={select(app, part)}>{ name }</button>
+                    <button type="button" class="fault-name" onclick={select_part(app, part)}>{ name }</button>
                 } else if let Some((open, ask)) = asked {
                     <button type="button" class="fault-name" aria-expanded={open.to_string()} onclick={ask}>{ name }</button>
                 } else {

@@ -9,7 +9,6 @@ use crate::diagnose::verdict::Verdict;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::incident_heading;
-use crate::ui::incidents::card::fix;
 use crate::ui::incidents::impact::{Rows, impact, impact_rows};
 use crate::ui::incidents::list::visible_rows;
 use crate::ui::incidents::reply::reply;
@@ -17,6 +16,7 @@ use crate::ui::incidents::{headline_strings as words, strings as incidents};
 use crate::ui::share::export::copies_summary;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::command::steps;
+use crate::ui::widgets::diff::diff;
 use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::{confidence_text, severity_class, severity_mark, severity_text};
 
@@ -101,5 +101,17 @@ fn next(app: &App, step: Option<&Step>) -> Html {
             { steps(app, std::slice::from_ref(step)) }
             { reply(app, step) }
         </div>
+    }
+}
+
+/// The fix for the root cause, with its diff.
+pub fn fix(app: &App, incident: &Incident) -> Html {
+    let Some(root) = app.state.analysis.as_ref().and_then(|it| it.finding(incident.root)) else { return Html::default() };
+    html! {
+        <>
+            <h4>{ app.t(incidents::FIX) }</h4>
+            <p>{ prose(&app.p(&root.fix)) }</p>
+            { diff(app, root) }
+        </>
     }
 }

@@ -4,13 +4,10 @@ use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::explain::inspection::{FactSection, Field, Tone, Value};
-use crate::model::part::PartId;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::strings as details;
-use crate::ui::state::msg::Msg;
-use crate::ui::widgets::focus::focus;
+use crate::ui::widgets::buttons::select_part;
 
 /// The items of a list that are shown before it is unfolded.
 const SHOWN_ITEMS: usize = 8;
@@ -51,14 +48,6 @@ pub fn sign(app: &App, tone: Tone) -> Html {
     html! { <span class={classes!("inspector-sign", class)}>{ icon(glyph) }<span class="sr-only">{ app.t(name) }</span></span> }
 }
 
-/// Selects another part. The clicked link disappears, so the focus moves to the column first.
-pub fn select(app: &App, part: PartId) -> Callback<MouseEvent> {
-    app.on_with(move |_: MouseEvent| {
-        focus(INSPECTOR);
-        Msg::Select(Some(part.clone()))
-    })
-}
-
 fn look(tone: Tone) -> Option<(&'static str, Glyph, Text)> {
     match tone {
         Tone::Bad => Some(("is-broken", Glyph::Broken, details::FAILING)),
@@ -80,7 +69,7 @@ fn field(app: &App, field: &Field) -> Html {
 fn value(app: &App, value: &Value) -> Html {
     let (text, note) = (app.p(&value.text), app.p(&value.note));
     let name = match value.link.clone().filter(|it| Some(it) != app.state.selected.as_ref()) {
-        Some(part) => html! { <button type="button" class="link-button" onclick={select(app, part)}>{ text }</button> },
+        Some(part) => html! { <button type="button" class="link-button" onclick={select_part(app, part)}>{ text }</button> },
         None => html! { <span>{ text }</span> },
     };
     html! {

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::explain::explanation::Explanation;
 use crate::explain::inspection::Inspection;
 use crate::ui::context::App;
-use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::INSPECTOR;
 use crate::ui::inspector::facts::status;
 use crate::ui::inspector::records::{events, excerpts};
@@ -16,10 +15,10 @@ use crate::ui::inspector::summary::summary;
 use crate::ui::reference::strings::REFERENCE;
 use crate::ui::reference::view::reference;
 use crate::ui::route::part_word;
-use crate::ui::shell::document::element;
-use crate::ui::shell::{notice_strings, strings as page};
+use crate::ui::shell::notice_strings;
 use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::dom::element;
 
 /// The column; empty and hidden if nothing is selected. A reference entry takes precedence over the selection.
 pub fn details(app: &App) -> Html {
@@ -41,15 +40,6 @@ pub fn details(app: &App) -> Html {
                 None => Html::default(),
             } }
         </aside>
-    }
-}
-
-/// The close button in the corner of a page.
-pub fn close(app: &App, msg: Msg) -> Html {
-    html! {
-        <button type="button" class="icon-button details-close" onclick={app.on(msg)} aria-label={app.t(page::CLOSE)} title={app.t(page::CLOSE)}>
-            { icon(Glyph::Close) }
-        </button>
     }
 }
 

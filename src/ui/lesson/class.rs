@@ -4,7 +4,6 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::base::i18n::{Lang, Phrase};
 use crate::base::visible::reveal_for_page;
 use crate::diagnose::finding::{self, Place};
 use crate::explain::reference::entry::entry;
@@ -17,7 +16,8 @@ use crate::ui::diagram::still::still_with;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::CLASS;
 use crate::ui::incidents::strings as incidents;
-use crate::ui::lesson::class_notes::NotesWindow;
+use crate::ui::lesson::bilingual::say;
+use crate::ui::lesson::class_notes::{NotesWindow, remarks};
 use crate::ui::lesson::class_rows::rows;
 use crate::ui::lesson::class_state::board::Board;
 use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
@@ -29,7 +29,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::command::command_line;
 use crate::ui::widgets::evidence::quoted;
 use crate::ui::widgets::focus::focus;
-use crate::ui::widgets::prose::{link, prose};
+use crate::ui::widgets::prose::link;
 use crate::ui::widgets::room::Room;
 
 /// Maximum number of evidence lines per answer.
@@ -58,17 +58,6 @@ pub fn class_screen(app: &App) -> Html {
             { bar(app, class, steps) }
             if class.pointer { <Ring /> }
         </div>
-    }
-}
-
-/// A phrase in the current language, followed by the other language in bilingual mode.
-pub fn say(app: &App, class: &Class, phrase: &Phrase) -> Html {
-    let other = if app.lang() == Lang::En { Lang::Zh } else { Lang::En };
-    html! {
-        <>
-            { prose(&app.p(phrase)) }
-            if class.both && phrase.en != phrase.zh { <span class="class-other" lang={other.tag()}>{ prose(&reveal_for_page(phrase.get(other))) }</span> }
-        </>
     }
 }
 
@@ -167,13 +156,6 @@ fn run(app: &App, step: &finding::Step, lacks: bool) -> Html {
         };
     }
     html! { <p>{ app.t(words::MORE) }{ " " }{ for place.map(|it| html! { <>{ it }{ " " }</> }) }<code class="name">{ reveal_for_page(&step.command) }</code></p> }
-}
-
-/// The common wrong answer, and what to point at.
-pub fn remarks(app: &App, class: &Class, step: &Step) -> Html {
-    let remarks = [(words::MISTAKE, &step.notes.mistake), (words::POINT_AT, &step.notes.point_at)];
-    let remarks = remarks.into_iter().filter(|(_, it)| !it.en.is_empty());
-    html! { <>{ for remarks.map(|(name, it)| html! { <p><strong>{ app.t(name) }</strong>{ " " }{ say(app, class, it) }</p> }) }</> }
 }
 
 fn bar(app: &App, class: &Class, steps: &[Step]) -> Html {

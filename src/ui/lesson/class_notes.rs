@@ -1,12 +1,13 @@
-//! The trainer's notes in a second window.
+//! The trainer's notes, in a second window or beside the step.
 
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::base::i18n::Phrase;
+use crate::teach::lesson::Step;
 use crate::ui::context::App;
-use crate::ui::lesson::class::{remarks, say};
+use crate::ui::lesson::bilingual::say;
 use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
 use crate::ui::lesson::class_strings as words;
 use crate::ui::lesson::effects::listen;
@@ -92,4 +93,11 @@ fn speaker(app: &App, minutes: u32) -> Html {
 fn answer(app: &App, class: &Class, at: usize, text: &Phrase) -> Html {
     let shown = at < class.uncovered;
     html! { <li class={shown.then_some("is-shown")}>{ say(app, class, text) }if shown { <span class="soft">{ " " }{ app.t(words::SHOWN) }</span> }</li> }
+}
+
+/// The common wrong answer, and what to point at.
+pub fn remarks(app: &App, class: &Class, step: &Step) -> Html {
+    let remarks = [(words::MISTAKE, &step.notes.mistake), (words::POINT_AT, &step.notes.point_at)];
+    let remarks = remarks.into_iter().filter(|(_, it)| !it.en.is_empty());
+    html! { <>{ for remarks.map(|(name, it)| html! { <p><strong>{ app.t(name) }</strong>{ " " }{ say(app, class, it) }</p> }) }</> }
 }

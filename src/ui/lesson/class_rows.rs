@@ -8,14 +8,10 @@ use crate::teach::lesson::Rows;
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::class_strings;
+use crate::ui::widgets::evidence::cells;
 
 /// Number of columns without `-o wide`. Output for all namespaces has one more.
 const COLUMNS: usize = 5;
-
-/// Splits a row into cells at runs of two or more spaces.
-pub fn cells(line: &str) -> Vec<&str> {
-    line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()
-}
 
 /// The CSS class for a column that the step's title mentions.
 fn asked(title: &str, column: &str) -> Option<&'static str> {

@@ -12,6 +12,9 @@ use crate::ui::state::view::View;
 /// Maximum number of attempts per question.
 const TRIES: usize = 2;
 
+/// The letters of the choices, on screen and on paper.
+pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
+
 /// What to print.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Paper {

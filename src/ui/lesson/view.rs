@@ -9,7 +9,7 @@ use crate::teach::lesson::{Choice, Question};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::class::begin;
-use crate::ui::lesson::homework::{HomeworkMsg, Paper, Standing};
+use crate::ui::lesson::homework::{HomeworkMsg, LETTERS, Paper, Standing};
 use crate::ui::lesson::sheet::prepare;
 use crate::ui::lesson::strings as words;
 use crate::ui::shell::{notice_strings, strings as page};
@@ -18,9 +18,6 @@ use crate::ui::state::{Overlay, Run};
 use crate::ui::widgets::clipboard::copies;
 use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
-
-/// The letters of the choices, on screen and on paper.
-pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 
 pub fn lesson(app: &App) -> Html {
     let told = app.state.told.questions.as_deref();

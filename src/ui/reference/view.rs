@@ -15,7 +15,6 @@ use crate::ui::context::App;
 use crate::ui::diagram::labels::node_of;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::REFERENCE_HEADING;
-use crate::ui::inspector::view::close;
 use crate::ui::reference::search::search;
 use crate::ui::reference::strings as words;
 use crate::ui::shell::strings as page;
@@ -23,6 +22,7 @@ use crate::ui::state::AppState;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::table::view::state;
+use crate::ui::widgets::buttons::close_button;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
 /// Maximum number of the cluster's parts that an entry lists.
@@ -40,7 +40,7 @@ pub fn document_title(state: &AppState) -> Option<Phrase> {
 /// The reference as a full page.
 pub fn reference_page(app: &App) -> Html {
     html! {
-        <main key="reference" class="reference-page" id="main" tabindex="-1">{ close(app, Msg::Refer(None)) }{ reference(app) }</main>
+        <main key="reference" class="reference-page" id="main" tabindex="-1">{ close_button(app, Msg::Refer(None)) }{ reference(app) }</main>
     }
 }
 

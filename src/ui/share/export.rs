@@ -18,8 +18,8 @@ use crate::redact::aliases::HideOptions;
 use crate::teach::drill::sheet::Made;
 use crate::ui::context::App;
 use crate::ui::diagram::file::svg;
+use crate::ui::share::address::summary_link;
 use crate::ui::share::export_strings as strings;
-use crate::ui::share::view::line;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::clipboard::copy;
 
@@ -130,7 +130,7 @@ pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
             let (client, hide) = (&app.services.client, app.state.hide);
             let incident = app.state.shown_incident().map_or(0, |(at, _)| at);
             let Ok(shared) = client.share(false, hide).await else { return };
-            if let Ok(text) = client.summary(incident, app.lang(), hide, &line(&app, &shared)).await {
+            if let Ok(text) = client.summary(incident, app.lang(), hide, &summary_link(&app, &shared)).await {
                 copy(&app, &text, name.into());
             }
         });

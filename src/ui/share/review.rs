@@ -15,8 +15,8 @@ use crate::redact::masks::Masks;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::share::strings as share;
-use crate::ui::shell::document::element;
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::dom::element;
 use crate::ui::widgets::focus::focus;
 
 /// The id of the field for text to mask.

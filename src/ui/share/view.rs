@@ -1,26 +1,23 @@
 //! The share dialog: a link with its length and a QR code, the masking options, and files.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
 use crate::link::excerpt::Detail;
-use crate::link::{COMFORTABLE, Handover};
+use crate::link::Handover;
 use crate::redact::aliases::{AliasKind, HideOptions, Replacement};
 use crate::ui::context::App;
 use crate::ui::drill::strings as drill;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::incidents::headline_strings;
 use crate::ui::lesson::strings as lesson;
-use crate::ui::route::Route;
+use crate::ui::share::address::address;
 use crate::ui::share::export::hands_over;
 use crate::ui::share::review::ShareReview;
 use crate::ui::share::strings as share;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::view::View;
 use crate::ui::state::{Overlay, Run};
-use crate::ui::widgets::link_field::{link_field, whole};
+use crate::ui::widgets::link_field::link_field;
 use crate::ui::widgets::modal::modal;
 
 /// Maximum number of replacements listed. The most frequent come first.
@@ -53,26 +50,6 @@ pub fn share_overlay(app: &App) -> Html {
         </>
     };
     modal(app, "share", share::SHARE, content)
-}
-
-/// The link to share, and whether it is a full URL. A page opened from a file has only the fragment.
-fn address(app: &App, shared: &Handover) -> (Rc<str>, bool) {
-    let mut route = app.state.route();
-    if app.state.hide != HideOptions::default() || !app.services.client.masks().is_empty() {
-        // The selection and the search could reveal masked names.
-        route = Route { view: route.view, grouping: route.grouping, set: route.set, lang: route.lang, ..Route::default() };
-    }
-    whole(&Route { payload: Some(shared.payload.as_str().into()), ..route })
-}
-
-/// The last line of a summary: the link, or advice if it is too long. Empty if the page has no public URL.
-pub fn line(app: &App, shared: &Handover) -> String {
-    let (address, opens) = address(app, shared);
-    match (opens, address.len() > COMFORTABLE) {
-        (false, _) => String::new(),
-        (true, true) => app.t(headline_strings::LONG).to_owned(),
-        (true, false) => address.to_string(),
-    }
 }
 
 fn link(app: &App, shared: &Handover) -> Html {

@@ -2,7 +2,6 @@
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::base::i18n::Lang;
@@ -14,10 +13,6 @@ use crate::ui::state::view::View;
 use crate::ui::theme::Theme;
 
 const DARK: &str = "(prefers-color-scheme: dark)";
-
-pub fn element(id: &str) -> Option<Element> {
-    web_sys::window()?.document()?.get_element_by_id(id)
-}
 
 /// The first of the browser's languages that the page supports.
 pub fn preferred_lang() -> Lang {

@@ -9,12 +9,7 @@ use crate::ui::context::App;
 use crate::ui::route::Route;
 use crate::ui::start::shared::open_link;
 use crate::ui::state::msg::Msg;
-
-/// The route in the address bar.
-pub fn current() -> Route {
-    let fragment = web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
-    Route::parse(&fragment)
-}
+use crate::ui::widgets::dom::current_route;
 
 /// Updates the URL when the state changes, and the state when the user navigates.
 #[hook]
@@ -26,7 +21,7 @@ pub fn use_fragment(app: &App) {
             ["popstate", "hashchange"].map(|event| {
                 let app = app.clone();
                 EventListener::new(&window, event, move |_| {
-                    let route = current();
+                    let route = current_route();
                     // The user may have pasted another link into the address bar.
                     if let Some(payload) = &route.payload {
                         open_link(&app, payload);
@@ -43,7 +38,7 @@ pub fn use_fragment(app: &App) {
 /// Pushes a history entry when the selection or the reference entry changes, or a drill starts or ends. Other changes replace
 /// the current entry, as does completing a URL that named only a reference entry.
 fn write(route: &Route) {
-    let before = current();
+    let before = current_route();
     if before == *route {
         return;
     }

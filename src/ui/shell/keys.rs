@@ -2,7 +2,7 @@
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
-use web_sys::{Event, HtmlElement, KeyboardEvent};
+use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use crate::ui::context::App;
@@ -11,6 +11,7 @@ use crate::ui::state::Overlay;
 use crate::ui::state::msg::{Msg, Turn};
 use crate::ui::state::view::View;
 use crate::ui::whatif::state::WhatIfMsg;
+use crate::ui::widgets::dom::in_text_field;
 use crate::ui::widgets::focus::focus;
 
 /// Listens for Esc, Ctrl+Z, `n`, `p`, `/`, `?` and the digits that switch views.
@@ -52,10 +53,4 @@ pub fn use_keys(app: &App) {
         });
         move || drop(listener)
     });
-}
-
-/// Whether the event's target is a form field or editable content.
-pub fn in_text_field(event: &Event) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
-    target.is_some_and(|element| matches!(element.tag_name().as_str(), "INPUT" | "TEXTAREA" | "SELECT") || element.is_content_editable())
 }

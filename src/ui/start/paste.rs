@@ -13,10 +13,10 @@ use crate::link::contents::NAME;
 use crate::ui::context::App;
 use crate::ui::drill::effects::{paste_into_prompt, play_payload};
 use crate::ui::input::{Input, Origin};
-use crate::ui::shell::keys::in_text_field;
 use crate::ui::shell::strings as page;
 use crate::ui::start::shared::{note, note_file};
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::dom::in_text_field;
 
 #[wasm_bindgen]
 extern "C" {

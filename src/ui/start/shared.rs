@@ -18,8 +18,8 @@ use crate::ui::context::App;
 use crate::ui::drill::effects::{of, play_payload};
 use crate::ui::drill::state::DrillMsg;
 use crate::ui::input::Origin;
-use crate::ui::shell::fragment::current;
 use crate::ui::state::msg::{Msg, Opened};
+use crate::ui::widgets::dom::current_route;
 
 #[wasm_bindgen]
 extern "C" {
@@ -32,7 +32,7 @@ extern "C" {
 pub fn use_shared(app: &App) {
     let app = app.clone();
     use_effect_with((), move |()| {
-        let route = current();
+        let route = current_route();
         let payload = route.payload.clone().or_else(|| {
             // A restored session takes precedence over the embedded payload.
             let embedded: Rc<str> = embedded().into();

@@ -8,7 +8,6 @@ use crate::export::telling::{highlights, pieces};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::incidents::strings as incidents;
-use crate::ui::lesson::class_rows::cells;
 use crate::ui::shell::strings as page;
 use crate::ui::sources::strings as sources;
 use crate::ui::state::msg::Msg;
@@ -120,4 +119,9 @@ pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes:
             }
         </>
     }
+}
+
+/// Splits a row into cells at runs of two or more spaces.
+pub fn cells(line: &str) -> Vec<&str> {
+    line.split("  ").map(str::trim).filter(|it| !it.is_empty()).collect()
 }

@@ -5,8 +5,8 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::ui::ids::REFERENCE_HEADING;
-use crate::ui::shell::document::element;
 use crate::ui::state::Overlay;
+use crate::ui::widgets::dom::element;
 use crate::ui::widgets::modal;
 
 /// Focuses the element with this id, if there is one.

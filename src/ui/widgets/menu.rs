@@ -6,7 +6,7 @@ use web_sys::{Element, EventTarget, Node};
 use yew::prelude::*;
 
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::shell::document::element;
+use crate::ui::widgets::dom::element;
 use crate::ui::widgets::focus::focus;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::ui::ids::incident_heading;
-use crate::ui::shell::document::element;
 use crate::ui::state::AppState;
 use crate::ui::state::view::View;
+use crate::ui::widgets::dom::element;
 
 /// Scrolls to the chosen incident when it changes or its column appears.
 #[hook]

@@ -1,8 +1,9 @@
-//! Severity and confidence, always shown by text as well as by colour.
+//! Severity, confidence and trend, always shown by text as well as by colour.
 
 use yew::prelude::*;
 
 use crate::base::i18n::Text;
+use crate::compare::comparison::Trend;
 use crate::diagnose::finding::{Confidence, Severity};
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
@@ -44,4 +45,13 @@ pub fn severity_mark(app: &App, severity: Severity) -> Html {
 
 pub fn confidence_tag(app: &App, confidence: Confidence) -> Html {
     html! { <span class="tag">{ app.t(confidence_text(confidence)) }</span> }
+}
+
+/// The CSS class for a trend.
+pub fn trend_class(trend: Trend) -> &'static str {
+    match trend {
+        Trend::Worse => "is-broken",
+        Trend::Better => "is-ok",
+        Trend::Neutral => "is-info",
+    }
 }

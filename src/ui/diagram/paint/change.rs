@@ -6,9 +6,9 @@ use crate::base::i18n::Lang;
 use crate::layout::geometry::Rect;
 use crate::layout::measure::ems;
 use crate::layout::scene::{Part, Shape};
-use crate::ui::compare::view::trend_class;
-use crate::ui::diagram::changes::Mark;
+use crate::ui::diagram::mark::Mark;
 use crate::ui::diagram::paint::svg::{rect, text_at};
+use crate::ui::widgets::severity::trend_class;
 
 const SIZE: f32 = 12.6;
 const HEIGHT: f32 = 17.0;
