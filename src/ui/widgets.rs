@@ -25,6 +25,8 @@ pub mod modal;
 #[cfg(feature = "web")]
 pub mod prose;
 #[cfg(feature = "web")]
+pub(crate) mod resize;
+#[cfg(feature = "web")]
 pub mod room;
 #[cfg(feature = "web")]
 pub mod scroll;

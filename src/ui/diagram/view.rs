@@ -1,11 +1,8 @@
 //! The interactive diagram: handles pointers, the wheel, keys and focus.
 
 use gloo_timers::callback::Timeout;
+use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
-
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 
 use crate::export::edge_purposes::line_at;
 use crate::layout::geometry::{Point, Size};
@@ -34,6 +31,7 @@ use crate::ui::diagram::raster::part_at;
 use crate::ui::diagram::steer::{self, Direction};
 use crate::ui::diagram::toolbar::{Move, toolbar};
 use crate::ui::widgets::focus::is_focus_lost;
+use crate::ui::widgets::resize::ResizeListener;
 use crate::ui::widgets::scroll::page_scrolls;
 
 const STEP: f32 = 1.25;
@@ -117,18 +115,8 @@ pub fn View(props: &ViewProps) -> Html {
                     _ => first_camera(&scene, window),
                 });
             };
-            // The observer fires once at the start, and then whenever the window or a panel changes the size.
-            let changed = Closure::<dyn Fn()>::new(measure);
-            let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
-            if let (Some(observer), Some(element)) = (&observer, element) {
-                observer.observe(&element);
-            }
-            move || {
-                if let Some(observer) = observer {
-                    observer.disconnect();
-                }
-                drop(changed);
-            }
+            let listener = ResizeListener::new(element, measure);
+            move || drop(listener)
         });
     }
     use_located_in_view(scene, located, &latest, &set);

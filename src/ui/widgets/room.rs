@@ -1,12 +1,11 @@
 //! Measures the space available to the architecture, so that the layout can fit it.
 
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{Element, ResizeObserver};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::context::App;
 use crate::ui::state::msg::Msg;
+use crate::ui::widgets::resize::ResizeListener;
 
 #[derive(Properties, PartialEq)]
 pub struct RoomProps {
@@ -30,22 +29,13 @@ pub fn Room(props: &RoomProps) -> Html {
         let element = room.cast::<Element>();
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the size of a window, not negative")]
         let scaled = move |pixels: i32| (pixels.max(0) as f32 / zoom) as u32;
-        let changed = Closure::<dyn Fn()>::new(move || {
+        let listener = ResizeListener::new(element, move || {
             // A hidden element, as in print, keeps its last size.
             if let Some(it) = room.cast::<Element>().filter(|it| it.client_width() > 0 && it.client_height() > reserved) {
                 app.send(Msg::Room(scaled(it.client_width()), scaled(it.client_height() - reserved)));
             }
         });
-        let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
-        if let (Some(observer), Some(element)) = (&observer, element) {
-            observer.observe(&element);
-        }
-        move || {
-            if let Some(observer) = observer {
-                observer.disconnect();
-            }
-            drop(changed);
-        }
+        move || drop(listener)
     });
     html! { <div class="room" ref={node}>{ props.children.clone() }</div> }
 }
