@@ -7,6 +7,7 @@ use crate::base::order::Map;
 /// Lines by source and 1-based number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lines {
+    /// A sorted vector, because the state is cloned for every message.
     by_place: Map<(u32, u32), Rc<str>>,
 }
 

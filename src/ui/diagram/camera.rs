@@ -38,7 +38,8 @@ impl Camera {
         let Some(anchor) = anchor else { return Self::fit(scene, window) };
         let width = scale_of(window.w, scene.w);
         let all = width.min(scale_of(window.h, scene.h));
-        let scale = clamp(if all >= START_MIN { all } else { width }, START_MIN, START_MAX);
+        let preferred = if all >= START_MIN { all } else { width };
+        let scale = preferred.clamp(START_MIN, START_MAX);
         let mut camera = Self::centered(scene, window, scale);
         let seen = window.h / scale;
         // An anchor taller than the viewport is shown from its top, where its name is.
@@ -68,7 +69,7 @@ impl Camera {
 
     /// Restores a camera from its position in the URL.
     pub fn of_look(scene: Size, window: Size, look: Look) -> Self {
-        let camera = Self { corner: Point::default(), scale: clamp(look.permille as f32 / 1000.0, 0.01, NEAREST), window };
+        let camera = Self { corner: Point::default(), scale: (look.permille as f32 / 1000.0).clamp(0.01, NEAREST), window };
         camera.around(scene, Point { x: look.x as f32, y: look.y as f32 })
     }
 

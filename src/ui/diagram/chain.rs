@@ -1,6 +1,7 @@
 //! Places the numbered steps of an incident's causal chain on a scene.
 
-use crate::base::order::Map;
+use std::collections::BTreeMap;
+
 use crate::layout::diagram::chips::heading_rect;
 use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Drawn, Part, Scene, Shape};
@@ -28,10 +29,7 @@ pub struct Step {
 /// The markers, as pairs of step index and location. A step that the scene does not show has none.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
     let wanted = steps.iter().flat_map(|it| it.about.iter().take(MOST * 4)).flatten();
-    let mut found: Map<&ObjectRef, Option<(usize, Located)>> = Map::new();
-    for object in wanted {
-        found.slot(object, || None);
-    }
+    let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.map(|object| (object, None)).collect();
     if found.is_empty() {
         return Vec::new();
     }

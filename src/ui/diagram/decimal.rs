@@ -2,20 +2,18 @@
 
 /// Rounds to one decimal place, and omits a trailing `.0`.
 pub fn tenths(value: f32) -> String {
-    #[expect(clippy::cast_possible_truncation, reason = "a coordinate is far below 2^27; one that were not would end there")]
-    let tenths = (value * 10.0).round() as i32;
-    let sign = if tenths < 0 { "-" } else { "" };
-    let (whole, rest) = (tenths.unsigned_abs() / 10, tenths.unsigned_abs() % 10);
-    if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
+    rounded(value, 10.0).to_string()
 }
 
 /// Rounds to exactly two decimal places.
 pub fn hundredths(value: f32) -> String {
-    #[expect(clippy::cast_possible_truncation, reason = "a coordinate is far below 2^24; one that were not would end there")]
-    let hundredths = (value * 100.0).round() as i32;
-    let sign = if hundredths < 0 { "-" } else { "" };
-    let (whole, rest) = (hundredths.unsigned_abs() / 100, hundredths.unsigned_abs() % 100);
-    format!("{sign}{whole}.{rest:02}")
+    format!("{:.2}", rounded(value, 100.0))
+}
+
+/// Rounds to a multiple of `1 / steps`. Going through an integer keeps `-0` and `NaN` out of the SVG.
+#[expect(clippy::cast_possible_truncation, reason = "coordinates are far below the limit, and the cast saturates")]
+fn rounded(value: f32, steps: f32) -> f64 {
+    f64::from((value * steps).round() as i32) / f64::from(steps)
 }
 
 #[cfg(test)]
@@ -23,12 +21,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prints_as_the_standard_library_does() {
-        for step in -4_000..4_000_i16 {
-            let value = f32::from(step) / 64.0 + 0.001;
-            let rounded = (value * 10.0).round() / 10.0;
-            assert_eq!(tenths(value), format!("{}", rounded + 0.0), "{value}");
-            assert_eq!(hundredths(value), format!("{:.2}", (value * 100.0).round() / 100.0 + 0.0), "{value}");
+    fn coordinates_are_rounded_and_have_no_negative_zero() {
+        for (value, one_place, two_places) in
+            [(12.0, "12", "12.00"), (0.25, "0.3", "0.25"), (-3.125, "-3.1", "-3.13"), (-0.001, "0", "0.00"), (f32::NAN, "0", "0.00")]
+        {
+            assert_eq!(tenths(value), one_place);
+            assert_eq!(hundredths(value), two_places);
         }
     }
 }

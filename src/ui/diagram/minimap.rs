@@ -36,7 +36,7 @@ pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point
         event.stop_propagation();
         let at = map.get_bounding_client_rect();
         #[expect(clippy::cast_possible_truncation, reason = "shares of a small picture")]
-        let share = |from: i32, start: f64, length: f64| clamp(((f64::from(from) - start) / length.max(1.0)) as f32, 0.0, 1.0);
+        let share = |from: i32, start: f64, length: f64| ((f64::from(from) - start) / length.max(1.0)).clamp(0.0, 1.0) as f32;
         on_go.emit(Point {
             x: share(event.client_x(), at.x(), at.width()) * size.w,
             y: share(event.client_y(), at.y(), at.height()) * size.h,

@@ -10,7 +10,7 @@ use crate::layout::scene::Shape;
 use crate::model::part::PartId;
 use crate::text;
 use crate::ui::diagram::ViewProps;
-use crate::ui::diagram::camera::{Camera, clamp};
+use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::chain::places;
 use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::entrance::{first_camera, first_part, is_large};
@@ -146,7 +146,7 @@ pub fn View(props: &ViewProps) -> Html {
             event.prevent_default();
             // Pixels per unit for each `deltaMode`: pixel, line and page.
             let unit = [1.0, 16.0, 400.0].get(event.delta_mode() as usize).copied().unwrap_or(1.0);
-            let factor = clamp(-px(event.delta_y()) * unit * 0.0016, -0.5, 0.5).exp();
+            let factor = (-px(event.delta_y()) * unit * 0.0016).clamp(-0.5, 0.5).exp();
             glide.emit(now);
             set.emit(now.zoomed(size, pixel(&canvas, &event), factor));
         })

@@ -1,6 +1,7 @@
 //! Builds the request for the architecture from its size, the open incident, the namespace filter and the opened chips.
 
-use crate::base::order;
+use std::collections::BTreeSet;
+
 use crate::layout::diagram::{DiagramRequest, close_chip};
 use crate::layout::request::{ONLY, Picture, only_namespace};
 use crate::model::object_ref::ObjectRef;
@@ -59,7 +60,7 @@ impl AppState {
             PartId::Node(name) => objects.push(ObjectRef::node(name.as_str())),
             _ => {}
         }
-        let (objects, incidents) = (order::set(objects), &analysis.brief.diagnosis.incidents);
+        let (objects, incidents) = (objects.into_iter().collect::<BTreeSet<_>>(), &analysis.brief.diagnosis.incidents);
         let touches = |at: &usize| {
             let mut findings = incidents.get(*at).into_iter().flat_map(|it| it.findings()).filter_map(|it| analysis.finding(it));
             findings.any(|it| it.objects().any(|id| objects.contains(id)))

@@ -1,9 +1,10 @@
 //! The state of what-if: the chosen failures and the simulation clock.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::base::kind::Kind;
-use crate::base::order::{self, Map};
+use crate::base::order::Map;
 use crate::model::object_ref::ObjectRef;
 use crate::ui::diagram::changes::Marks;
 use crate::ui::diagram::fates::Fates;
@@ -103,7 +104,7 @@ fn failed_objects(course: &Course) -> Vec<ObjectRef> {
     let without_node = course.moments.iter().filter(|it| it.touched.iter().all(|(id, _)| id.kind != Kind::Node));
     let stopped = without_node.flat_map(|it| &it.touched).filter(|(_, fate)| matches!(fate, Fate::Stopped | Fate::CutOff));
     let stuck = touched().filter(|(_, fate)| *fate == Fate::Stuck).map(|(id, _)| id);
-    let mut seen = order::Set::default();
+    let mut seen = BTreeSet::new();
     let all = nodes.chain(stopped).map(|(id, _)| id).chain(&course.affected).chain(stuck);
     all.filter(|id| seen.insert(*id)).take(MAX_UNFOLDED).cloned().collect()
 }
