@@ -19,7 +19,6 @@ use crate::diagnose::diagnosis::Diagnosis;
 use crate::diagnose::finding::Severity;
 use crate::diagnose::typed_command::is_same_host;
 use crate::ingest::link_format::Payload;
-use crate::link::contents as link;
 use crate::link::excerpt::Detail;
 use crate::link::excerpt::kept::prompt_hosts;
 use crate::link::excerpt::plain::changes_texts;
@@ -76,23 +75,23 @@ fn shortened(session: &Session, report: &Report, notes: &Notes, whole: &Payload)
     let length = Some(whole.link_length(MOST)).filter(|it| *it > COMFORTABLE)?;
     // Rereading and packing the texts is slow, so skip it where it cannot help.
     let with = |detail| changes_texts(report, detail).then(|| of(session, report, notes, detail).parcel);
-    let brief = with(Detail::ReportSummary);
-    let measured = brief.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
+    let summarised = with(Detail::ReportSummary);
+    let measured = summarised.as_ref().filter(|it| !includes(it, whole)).map(|it| (it, it.link_length(MOST)));
     let shorter = measured.filter(|(it, short)| *short < length && same(&opened(it).diagnosis, &report.diagnosis));
     let (best, length) = shorter.unwrap_or((whole, length));
     let input = |parcel, detail| ShareInput { parcel, detail, replaced: Vec::new() };
     if length > COMFORTABLE && !report.diagnosis.incidents.is_empty() {
         let few = with(Detail::Incidents);
-        if let Some(parcel) = incidents::parcel(report, few.as_ref().or(brief.as_ref()).unwrap_or(whole), best, length) {
-            return Some(input(parcel, Detail::Incidents));
+        if let Some(payload) = incidents::payload(report, few.as_ref().or(summarised.as_ref()).unwrap_or(whole), best, length) {
+            return Some(input(payload, Detail::Incidents));
         }
     }
     shorter.map(|(it, _)| input(it.clone(), Detail::ReportSummary))
 }
 
 /// Whether a payload starts with all the texts of another, so that its link cannot be shorter.
-fn includes(parcel: &Payload, other: &Payload) -> bool {
-    parcel.texts.starts_with(&other.texts)
+fn includes(payload: &Payload, other: &Payload) -> bool {
+    payload.texts.starts_with(&other.texts)
 }
 
 /// The content of a shared file, which has no size limit.
@@ -144,16 +143,16 @@ pub(crate) fn masked_secrets(session: &Session) -> Vec<Replacement> {
 }
 
 fn of(session: &Session, report: &Report, notes: &Notes, detail: Detail) -> ShareInput {
-    ShareInput { parcel: link::parcel(report, notes, detail, |visit| session.walk(visit)), detail, replaced: Vec::new() }
+    ShareInput { parcel: contents::parcel(report, notes, detail, |visit| session.walk(visit)), detail, replaced: Vec::new() }
 }
 
 /// The report that the recipient of a payload will see.
-fn opened(parcel: &Payload) -> Report {
+fn opened(payload: &Payload) -> Report {
     let mut session = Session::default();
-    let notes = Notes::read(&parcel.notes, link::NAME);
+    let notes = Notes::read(&payload.notes, contents::NAME);
     session.correct(notes.corrections);
     session.dismiss(notes.dismissals);
-    session.add(link::NAME, parcel.loose_file());
+    session.add(contents::NAME, payload.loose_file());
     let mut opened = session.analyze();
     opened.select_cluster(notes.cluster);
     opened
@@ -161,9 +160,9 @@ fn opened(parcel: &Payload) -> Report {
 
 /// Whether two diagnoses report the same faults. Informational findings may differ.
 fn same(one: &Diagnosis, other: &Diagnosis) -> bool {
-    let said = |it: &Diagnosis| {
-        let wrong = it.findings.iter().filter(|finding| finding.severity > Severity::Info);
-        wrong.map(|finding| (finding.rule.clone(), finding.subject.clone(), finding.severity, finding.title.clone())).collect::<Vec<_>>()
+    let faults = |it: &Diagnosis| {
+        let serious = it.findings.iter().filter(|finding| finding.severity > Severity::Info);
+        serious.map(|finding| (finding.rule.clone(), finding.subject.clone(), finding.severity, finding.title.clone())).collect::<Vec<_>>()
     };
-    said(one) == said(other) && one.incidents.len() == other.incidents.len()
+    faults(one) == faults(other) && one.incidents.len() == other.incidents.len()
 }

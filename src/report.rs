@@ -64,7 +64,8 @@ pub fn stop_notices(sources: &[SourceReport]) -> impl Iterator<Item = &Phrase> {
 /// How one block of text was interpreted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockReport {
-    /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`, `top`, `answer` or `unknown`.
+    /// The format's id: `table`, `describe`, `objects`, `events`, `log`, `cluster-info`, `version`, `health`, `server-error`,
+    /// `top`, `answer` or `unknown`.
     pub format: String,
     /// Plural kind, where the block is about one.
     pub resource: Option<String>,
@@ -199,7 +200,7 @@ mod tests {
 
     #[test]
     fn a_command_is_answered_however_it_was_typed() {
-        let asked = "kubectl logs -n shop cart-1 --previous --tail=50";
+        let suggested = "kubectl logs -n shop cart-1 --previous --tail=50";
         for (command, is) in [
             ("kubectl logs -n shop cart-1 --previous --tail=50", true),
             ("k -n shop logs cart-1 -p", true),
@@ -207,7 +208,7 @@ mod tests {
             ("kubectl logs -n shop cart-1", false),
             ("kubectl logs -n shop cart-2 --previous", false),
         ] {
-            assert_eq!(answered(&typed(command), asked), is, "{command}");
+            assert_eq!(answered(&typed(command), suggested), is, "{command}");
         }
         assert!(answered(&typed("kubectl describe nodes"), "kubectl describe nodes | grep -A 12 -E '^(Name|Allocatable):'"));
         assert!(!answered(&typed("kubectl get pods"), ""));

@@ -57,26 +57,26 @@ impl Text {
 
     /// English.
     pub fn en(self) -> &'static str {
-        parted(self.0).0
+        split_languages(self.0).0
     }
 
     /// 简体中文.
     pub fn zh(self) -> &'static str {
-        parted(self.0).1
+        split_languages(self.0).1
     }
 
     /// Converts to an owned phrase.
     pub fn phrase(self) -> Phrase {
-        let (en, zh) = parted(self.0);
+        let (en, zh) = split_languages(self.0);
         Phrase { en: en.to_owned(), zh: zh.to_owned() }
     }
 }
 
 /// Separates the parts that the macros join.
-const MARK: char = '\u{1f}';
+const SEPARATOR: char = '\u{1f}';
 
-fn parted(both: &str) -> (&str, &str) {
-    both.split_once(MARK).unwrap_or_default()
+fn split_languages(both: &str) -> (&str, &str) {
+    both.split_once(SEPARATOR).unwrap_or_default()
 }
 
 /// A text with values filled in, in both languages; made by [`phrase!`](crate::phrase).
@@ -98,11 +98,11 @@ impl Phrase {
 
     /// Fills in a template; [`phrase!`](crate::phrase) expands to this. `joined` holds the two templates, then the names of `values`.
     pub fn from_template(joined: &str, values: &[&dyn Display]) -> Self {
-        let mut parts = joined.split(MARK);
+        let mut parts = joined.split(SEPARATOR);
         let (en, zh) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
         let english = |value: &dyn Display| value.to_string();
         let chinese = |value: &dyn Display| format!("{value:#}");
-        Self { en: filled(en, &parts, values, english), zh: filled(zh, &parts, values, chinese) }
+        Self { en: fill_template(en, &parts, values, english), zh: fill_template(zh, &parts, values, chinese) }
     }
 
     /// A name that is the same in both languages.
@@ -113,7 +113,7 @@ impl Phrase {
 }
 
 /// Replaces each `{name}`; the macro has checked that there is a value for it.
-fn filled(template: &str, names: &Split<'_, char>, values: &[&dyn Display], shown: fn(&dyn Display) -> String) -> String {
+fn fill_template(template: &str, names: &Split<'_, char>, values: &[&dyn Display], shown: fn(&dyn Display) -> String) -> String {
     let mut out = String::with_capacity(template.len() + 16);
     let mut rest = template;
     let mut is_singular = false;

@@ -61,8 +61,8 @@ fn order(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<u
         for pair in sorted.chunks(width * 2) {
             let (mut left, mut right) = pair.split_at(width.min(pair.len()));
             // Runs that are already in order need no merging.
-            let mixed = matches!((left.last(), right.first()), (Some(a), Some(b)) if compare(*a, *b) == Ordering::Greater);
-            while let (true, [a, after_a @ ..], [b, after_b @ ..]) = (mixed, left, right) {
+            let needs_merge = matches!((left.last(), right.first()), (Some(a), Some(b)) if compare(*a, *b) == Ordering::Greater);
+            while let (true, [a, after_a @ ..], [b, after_b @ ..]) = (needs_merge, left, right) {
                 if compare(*b, *a) == Ordering::Less {
                     merged.push(*b);
                     right = after_b;

@@ -4,16 +4,16 @@ use crate::base::i18n::{Lang, Phrase, Text};
 use crate::compare::comparison::{Chapter, Comparison, Difference, KnownBy, SameCluster, Trend, Turn};
 use crate::diagnose::finding::Evidence;
 use crate::export::clean::printable;
-use crate::export::composer::{Composer, SPOKEN_CHARS};
+use crate::export::composer::{Composer, MAX_PROSE_CHARS};
 use crate::export::document::{Block, Command, Quotation};
 use crate::export::line::Quote;
 use crate::export::words;
 use crate::phrase;
 
 /// How many objects of one trend are listed.
-const MOST_LISTED: usize = 40;
+const MAX_LISTED: usize = 40;
 /// How many of them with their lines.
-const MOST_PROVED: usize = 12;
+const MAX_WITH_EVIDENCE: usize = 12;
 
 /// The whole comparison; `names` are those of the older and the newer text.
 pub fn compose_comparison(it: &Comparison, names: (&str, &str), lang: Lang, quote: Quote<'_>) -> Vec<Block> {
@@ -40,7 +40,7 @@ pub fn compose_comparison(it: &Comparison, names: (&str, &str), lang: Lang, quot
     }
     for unseen in &it.unseen {
         page.item(0, &unseen.what);
-        let command = Command { node: None, command: printable(&unseen.command, SPOKEN_CHARS), purpose: String::new() };
+        let command = Command { node: None, command: printable(&unseen.command, MAX_PROSE_CHARS), purpose: String::new() };
         page.blocks.push(Block::Commands(vec![command]));
     }
     page.blocks
@@ -72,10 +72,10 @@ pub fn order_phrase(known_by: KnownBy, (older, newer): (&str, &str)) -> Phrase {
 
 impl Composer<'_> {
     fn chapter(&mut self, chapter: &Chapter) {
-        let (word, said) = (chapter.fate.label().get(self.lang), self.translate(&chapter.headline));
+        let (word, headline_text) = (chapter.fate.label().get(self.lang), self.translate(&chapter.headline));
         self.blocks.push(Block::Label(match self.lang {
-            Lang::En => format!("{word}: {said}"),
-            Lang::Zh => format!("{word}：{said}"),
+            Lang::En => format!("{word}: {headline_text}"),
+            Lang::Zh => format!("{word}：{headline_text}"),
         }));
         for (at, point) in chapter.points.iter().enumerate() {
             // For an unchanged incident, the cause is enough.
@@ -92,14 +92,14 @@ impl Composer<'_> {
             return;
         }
         self.label(trend.label());
-        for (at, it) in of.iter().take(MOST_LISTED).enumerate() {
+        for (at, it) in of.iter().take(MAX_LISTED).enumerate() {
             self.item(0, &it.phrase());
-            if at < MOST_PROVED {
+            if at < MAX_WITH_EVIDENCE {
                 self.lines(&it.before, &it.after);
             }
         }
-        if of.len() > MOST_LISTED {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = of.len() - MOST_LISTED));
+        if of.len() > MAX_LISTED {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = of.len() - MAX_LISTED));
         }
     }
 
@@ -119,6 +119,6 @@ impl Composer<'_> {
             Lang::Zh => "：",
         };
         let words = [side.get(self.lang), it.note.get(self.lang)];
-        printable(&words.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(between), SPOKEN_CHARS)
+        printable(&words.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(between), MAX_PROSE_CHARS)
     }
 }

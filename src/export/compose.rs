@@ -15,7 +15,7 @@ use crate::diagnose::verdict::Verdict;
 use crate::diagnose::{chain_steps, glance};
 use crate::export::clean::printable;
 use crate::export::compose::background::files;
-use crate::export::composer::{Composer, QUOTED_CHARS, SPOKEN_CHARS};
+use crate::export::composer::{Composer, MAX_QUOTED_CHARS, MAX_PROSE_CHARS};
 use crate::export::counts::{NodeCounts, pods_by_status};
 use crate::export::document::{Block, Command};
 use crate::export::line::Quote;
@@ -27,15 +27,15 @@ use crate::phrase;
 use crate::report::{BlockReport, Report, SourceReport, has_output_of};
 
 /// Quoted lines for one finding of an incident.
-const MOST_QUOTES: usize = 6;
+const MAX_QUOTES: usize = 6;
 /// Maximum number of consecutive effects of one rule that get a reason and evidence. Further ones only get their title.
-const MOST_ALIKE: usize = 3;
+const MAX_SIMILAR_EFFECTS: usize = 3;
 /// Quoted lines for one note.
-const MOST_QUOTES_OF_A_NOTE: usize = 2;
+const MAX_NOTE_QUOTES: usize = 2;
 /// Commands for an incident whose own commands were all run.
-const MOST_FURTHER_STEPS: usize = 2;
+const MAX_FURTHER_STEPS: usize = 2;
 /// Inputs and unrecognised lines that are listed one by one.
-const MOST_LISTED: usize = 20;
+const MAX_LISTED: usize = 20;
 
 /// The whole report.
 pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
@@ -62,7 +62,7 @@ pub fn compose(report: &Report, lang: Lang, quote: Quote<'_>) -> Vec<Block> {
 
 impl Composer<'_> {
     /// Each cluster under its title.
-    fn clusters(&mut self, report: &Report, mut tell: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
+    fn clusters(&mut self, report: &Report, mut write_cluster: impl FnMut(&mut Self, &Cluster, &Diagnosis)) {
         let all = report.clusters();
         let several = all.len() > 1;
         if several {
@@ -70,7 +70,7 @@ impl Composer<'_> {
         }
         for (cluster, diagnosis) in all {
             self.title(cluster, several);
-            tell(self, cluster, diagnosis);
+            write_cluster(self, cluster, diagnosis);
         }
     }
 
@@ -87,9 +87,9 @@ impl Composer<'_> {
             1 => facts.push(phrase!("1 node", "1 个节点")),
             n => facts.push(phrase!("{n} nodes", "{n} 个节点", n = n)),
         }
-        if let (Some(deciding), Some(working)) = (nodes.control_plane, nodes.worker) {
-            facts.push(phrase!("{n} control-plane", "控制平面 {n}", n = deciding));
-            facts.push(phrase!("{n} ‹worker|workers›", "工作节点 {n}", n = working));
+        if let (Some(control_planes), Some(workers)) = (nodes.control_plane, nodes.worker) {
+            facts.push(phrase!("{n} control-plane", "控制平面 {n}", n = control_planes));
+            facts.push(phrase!("{n} ‹worker|workers›", "工作节点 {n}", n = workers));
         }
         if let Some(ready) = nodes.ready {
             facts.push(phrase!("{n} Ready", "Ready {n}", n = ready));
@@ -163,7 +163,7 @@ impl Composer<'_> {
         for finding in notes.iter().filter_map(|at| diagnosis.findings.get(*at)) {
             self.statement(finding);
             self.paragraph(&finding.why);
-            self.quotes(finding.evidence.iter(), MOST_QUOTES_OF_A_NOTE);
+            self.quotes(finding.evidence.iter(), MAX_NOTE_QUOTES);
             self.paragraph(&finding.fix);
             self.diff(finding);
             self.commands(self.open_steps(diagnosis, finding.next.iter()).into_iter());
@@ -186,7 +186,7 @@ impl Composer<'_> {
             return;
         }
         self.heading(words::CHANGED);
-        for change in changes.iter().take(MOST_LISTED) {
+        for change in changes.iter().take(MAX_LISTED) {
             self.item(0, &change.phrase());
             let seen = [(&change.from, words::BEFORE), (&change.to, words::AFTER)];
             let quotations = seen.map(|(seen, note)| self.quotation(seen.span, note.get(self.lang).to_owned()));
@@ -198,7 +198,7 @@ impl Composer<'_> {
     fn incident(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
         let lines = chain_steps::lines(diagnosis, incident);
         let lines_of = |at: usize| lines.get(&at).into_iter().flatten();
-        self.root(incident, diagnosis, lines_of(incident.root), (MOST_QUOTES, usize::MAX));
+        self.root(incident, diagnosis, lines_of(incident.root), (MAX_QUOTES, usize::MAX));
         let mut alike = (0, "");
         for (at, effect) in chain_steps::effects(diagnosis, incident).enumerate() {
             let Some(finding) = diagnosis.findings.get(effect.finding) else { continue };
@@ -208,7 +208,7 @@ impl Composer<'_> {
             self.statement(finding);
             alike = if alike.1 == finding.rule { (alike.0 + 1, alike.1) } else { (0, finding.rule.as_str()) };
             // Evidence for the first few is enough.
-            if alike.0 >= MOST_ALIKE {
+            if alike.0 >= MAX_SIMILAR_EFFECTS {
                 continue;
             }
             let because = &effect.because;
@@ -216,7 +216,7 @@ impl Composer<'_> {
                 en: format!("{}: {}", words::WHY.en(), because.en),
                 zh: format!("{}：{}", words::WHY.zh(), because.zh),
             });
-            self.quotes(lines_of(effect.finding), MOST_QUOTES);
+            self.quotes(lines_of(effect.finding), MAX_QUOTES);
         }
         for (label, items) in [
             (words::HIT, &incident.hit),
@@ -239,14 +239,14 @@ impl Composer<'_> {
         incident: &Incident,
         diagnosis: &Diagnosis,
         lines: impl Iterator<Item = &'e Evidence>,
-        (most_quotes, most_steps): (usize, usize),
+        (max_quotes, max_steps): (usize, usize),
     ) {
         let Some(root) = diagnosis.findings.get(incident.root) else { return };
         let text = self.translate(&incident.headline);
         self.blocks.push(Block::Heading { severity: Some(incident.severity), text });
         self.statement(root);
         self.paragraph(&root.why);
-        self.quotes(lines, most_quotes);
+        self.quotes(lines, max_quotes);
         if !root.fix.get(self.lang).is_empty() {
             self.label(words::FIX);
             self.paragraph(&root.fix);
@@ -255,9 +255,9 @@ impl Composer<'_> {
         let mut steps = self.open_steps(diagnosis, incident.settle.iter().chain(&root.next));
         if steps.is_empty() && !incident.settle.is_empty() {
             steps = self.open_steps(diagnosis, glance::further_steps(diagnosis, incident).flatten());
-            steps.truncate(MOST_FURTHER_STEPS);
+            steps.truncate(MAX_FURTHER_STEPS);
         }
-        steps.truncate(most_steps);
+        steps.truncate(max_steps);
         if !steps.is_empty() {
             self.label(words::NEXT);
             self.commands(steps.into_iter());
@@ -267,8 +267,8 @@ impl Composer<'_> {
     fn statement(&mut self, finding: &Finding) {
         let tag = format!("{} · {}", finding.rule, words::confidence(finding.confidence).get(self.lang));
         let text = self.translate(&finding.title);
-        let said = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if *heading == text);
-        self.blocks.push(Block::Statement { severity: finding.severity, text: if said { String::new() } else { text }, tag });
+        let repeats_heading = matches!(self.blocks.last(), Some(Block::Heading { text: heading, .. }) if *heading == text);
+        self.blocks.push(Block::Statement { severity: finding.severity, text: if repeats_heading { String::new() } else { text }, tag });
     }
 
     fn quotes<'e>(&mut self, lines: impl Iterator<Item = &'e Evidence>, most: usize) {
@@ -310,22 +310,22 @@ impl Composer<'_> {
         };
         let node = match &step.place {
             Place::Kubectl => None,
-            Place::Node(name) => Some(printable(name, QUOTED_CHARS)),
+            Place::Node(name) => Some(printable(name, MAX_QUOTED_CHARS)),
         };
-        Command { node, command: printable(&step.command, SPOKEN_CHARS), purpose }
+        Command { node, command: printable(&step.command, MAX_PROSE_CHARS), purpose }
     }
 
     fn sources(&mut self, sources: &[SourceReport]) {
         self.heading(words::READ);
         let sources = files(sources);
-        for source in sources.iter().take(MOST_LISTED) {
+        for source in sources.iter().take(MAX_LISTED) {
             match (&source.problem, source.blocks.as_slice()) {
                 (Some(problem), _) => self.pair(0, &source.name, problem.get(self.lang)),
                 (None, []) => self.pair(0, &source.name, words::EMPTY.get(self.lang)),
                 (None, [block]) => self.block(0, &source.name, block),
                 (None, blocks) => {
                     self.item(0, &Phrase::untranslated(source.name.as_str()));
-                    for block in blocks.iter().take(MOST_LISTED) {
+                    for block in blocks.iter().take(MAX_LISTED) {
                         let (first, last) = block.lines;
                         let lines = if first == last {
                             phrase!("line {first}", "第 {first} 行", first = first)
@@ -348,7 +348,7 @@ impl Composer<'_> {
             (Some(command), Lang::Zh) => format!("（`{command}`）"),
         };
         self.pair(depth, place, &format!("{}{command}", block.taken_for.get(self.lang)));
-        for issue in block.issues.iter().take(MOST_LISTED) {
+        for issue in block.issues.iter().take(MAX_LISTED) {
             let line = phrase!("line {n}", "第 {n} 行", n = issue.line);
             self.pair(depth + 1, line.get(self.lang), issue.message.get(self.lang));
         }
@@ -361,12 +361,12 @@ impl Composer<'_> {
             Lang::En => format!("{what}: {about}"),
             Lang::Zh => format!("{what}：{about}"),
         };
-        self.blocks.push(Block::Item { depth, text: printable(&text, SPOKEN_CHARS) });
+        self.blocks.push(Block::Item { depth, text: printable(&text, MAX_PROSE_CHARS) });
     }
 
     fn rest(&mut self, all: usize) {
-        if all > MOST_LISTED {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - MOST_LISTED));
+        if all > MAX_LISTED {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all - MAX_LISTED));
         }
     }
 

@@ -11,9 +11,9 @@ use crate::export::line::Quote;
 use crate::report::SourceReport;
 
 /// Longest quoted line: a wide table fits, a log line of JSON is shortened.
-pub(super) const QUOTED_CHARS: usize = 300;
+pub(super) const MAX_QUOTED_CHARS: usize = 300;
 /// Longest running text. Only a name from a hostile paste is longer.
-pub(super) const SPOKEN_CHARS: usize = 2_000;
+pub(super) const MAX_PROSE_CHARS: usize = 2_000;
 
 /// The blocks so far, in one language.
 pub(super) struct Composer<'a> {
@@ -30,7 +30,7 @@ impl<'a> Composer<'a> {
     }
 
     pub fn translate(&self, phrase: &Phrase) -> String {
-        printable(phrase.get(self.lang), SPOKEN_CHARS)
+        printable(phrase.get(self.lang), MAX_PROSE_CHARS)
     }
 
     pub fn heading(&mut self, text: Text) {
@@ -56,8 +56,8 @@ impl<'a> Composer<'a> {
     /// The fix of a finding as a diff, if it has one.
     pub fn diff(&mut self, finding: &Finding) {
         let quotation = |hunk: &Hunk| {
-            let rows = hunk.rows().into_iter().map(|(sign, text)| printable(&format!("{sign} {text}"), SPOKEN_CHARS) + "\n");
-            Quotation { place: printable(&hunk.place(), QUOTED_CHARS), text: rows.collect(), note: String::new() }
+            let rows = hunk.rows().into_iter().map(|(sign, text)| printable(&format!("{sign} {text}"), MAX_PROSE_CHARS) + "\n");
+            Quotation { place: printable(&hunk.place(), MAX_QUOTED_CHARS), text: rows.collect(), note: String::new() }
         };
         let quotations: Vec<Quotation> = hunks(finding, self.quote).iter().map(quotation).collect();
         if !quotations.is_empty() {
@@ -68,7 +68,7 @@ impl<'a> Composer<'a> {
     /// The line at which a span begins; `note` is printable already.
     pub fn quotation(&self, span: Span, note: String) -> Quotation {
         let line = (self.quote)(span);
-        let place = printable(&format!("{}:{}", line.source, line.number), QUOTED_CHARS);
-        Quotation { place, text: printable(&shorten_quote(line.text.trim_end(), QUOTED_CHARS), QUOTED_CHARS), note }
+        let place = printable(&format!("{}:{}", line.source, line.number), MAX_QUOTED_CHARS);
+        Quotation { place, text: printable(&shorten_quote(line.text.trim_end(), MAX_QUOTED_CHARS), MAX_QUOTED_CHARS), note }
     }
 }

@@ -30,7 +30,7 @@ impl NodeCounts {
         Self {
             total,
             control_plane,
-            worker: control_plane.map(|deciding| total - deciding),
+            worker: control_plane.map(|control_planes| total - control_planes),
             ready: ready.filter(|_| total > 0).map(|all| all.into_iter().filter(|ready| *ready).count()),
         }
     }

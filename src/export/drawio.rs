@@ -8,7 +8,7 @@ use crate::layout::geometry::{Point, Rect};
 use crate::layout::scene::{Edge, Health, Part, Scene, Shape};
 
 /// Maximum number of squares drawn. If there are more, only their count is shown.
-const MOST_CELLS: usize = 2_000;
+const MAX_CELLS: usize = 2_000;
 
 /// The document.
 pub fn drawio(scene: &Scene, words: CaptionText<'_>, lang: Lang) -> String {
@@ -25,7 +25,7 @@ pub fn drawio(scene: &Scene, words: CaptionText<'_>, lang: Lang) -> String {
         let label: Vec<String> = lines(part, words, lang).iter().take(shown).map(|it| xml(it)).collect();
         let style = style(part, outline.has_children(at) || part.cells.is_some());
         vertex(&mut out, &format!("p{at}"), &parent, &label.join("&#10;"), &style, part.rect, origin);
-        for (i, (_, health)) in part.cells.iter().flat_map(|it| &it.of).enumerate().filter(|_| squares <= MOST_CELLS) {
+        for (i, (_, health)) in part.cells.iter().flat_map(|it| &it.of).enumerate().filter(|_| squares <= MAX_CELLS) {
             let Some(rect) = part.cells.as_ref().map(|it| it.rect(i)) else { continue };
             let style = format!("fillColor={0};strokeColor={0};", rank(*health));
             vertex(&mut out, &format!("p{at}c{i}"), &format!("p{at}"), "", &style, rect, corner(part.rect));

@@ -85,8 +85,8 @@ mod tests {
 
     #[test]
     fn a_line_says_who_and_why_and_where() {
-        let said = "kubectl → api:6443: all kubectl commands, over HTTPS; port 6443 (default; not shown in the text); broken";
-        assert_eq!(lines_of(&scene(), &PartId::Endpoint, Lang::En), [said]);
+        let expected = "kubectl → api:6443: all kubectl commands, over HTTPS; port 6443 (default; not shown in the text); broken";
+        assert_eq!(lines_of(&scene(), &PartId::Endpoint, Lang::En), [expected]);
         assert_eq!(lines_of(&scene(), &PartId::Quorum, Lang::En), [""; 0]);
     }
 

@@ -3,19 +3,19 @@
 use crate::base::visible::hides;
 
 /// Longest cluster name in a file name.
-const MOST: usize = 60;
+const MAX_NAME_CHARS: usize = 60;
 
 /// `porthole-prod-nodes.svg`, from the name of the cluster, what the file shows, and the extension. The first two may be empty. Safe in
 /// every file system.
-pub fn file_name(called: &str, what: &str, ending: &str) -> String {
+pub fn file_name(cluster_name: &str, what: &str, extension: &str) -> String {
     let safe = |c: char| if c.is_ascii_alphanumeric() || matches!(c, '.' | '_') || !c.is_ascii() && !hides(c) { c } else { '-' };
-    let called: String = called.chars().take(MOST).map(safe).collect();
+    let cluster_name: String = cluster_name.chars().take(MAX_NAME_CHARS).map(safe).collect();
     let mut name = "porthole".to_owned();
-    for piece in [called.trim_matches(['-', '.']), what].into_iter().filter(|it| !it.is_empty()) {
+    for piece in [cluster_name.trim_matches(['-', '.']), what].into_iter().filter(|it| !it.is_empty()) {
         name.push('-');
         name += piece;
     }
-    name + "." + ending
+    name + "." + extension
 }
 
 #[cfg(test)]

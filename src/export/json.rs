@@ -23,7 +23,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::report::{BlockReport, Report, SourceReport, stop_notices};
 
 /// Longest quoted line: a whole object can be on one line.
-const QUOTED_CHARS: usize = 2_000;
+const MAX_QUOTED_CHARS: usize = 2_000;
 
 /// The report in one language, ready to be serialised.
 pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a> {
@@ -75,7 +75,7 @@ pub fn json<'a>(report: &'a Report, lang: Lang, quote: Quote<'_>) -> Document<'a
 fn change<'a>(change: &'a Change, cluster: Option<usize>, quote: Quote<'_>) -> ChangeJson<'a> {
     let value = |seen: &'a Seen<String>| {
         let line = quote(seen.span);
-        ValueJson { value: &seen.value, source: line.source, line: line.number, text: line.text.chars().take(QUOTED_CHARS).collect() }
+        ValueJson { value: &seen.value, source: line.source, line: line.number, text: line.text.chars().take(MAX_QUOTED_CHARS).collect() }
     };
     ChangeJson { cluster, object: object(&change.object), field: &change.field, from: value(&change.from), to: value(&change.to) }
 }
@@ -152,7 +152,7 @@ fn finding<'a>(at: usize, cluster: Option<usize>, finding: &'a Finding, lang: La
 
 fn evidence<'a>(it: &'a Evidence, lang: Lang, quote: Quote<'_>) -> EvidenceJson<'a> {
     let line = quote(it.span);
-    EvidenceJson { source: line.source, line: line.number, text: line.text.chars().take(QUOTED_CHARS).collect(), note: it.note.get(lang) }
+    EvidenceJson { source: line.source, line: line.number, text: line.text.chars().take(MAX_QUOTED_CHARS).collect(), note: it.note.get(lang) }
 }
 
 /// Incidents of one cluster; `before` counts the findings of earlier clusters.

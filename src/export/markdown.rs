@@ -23,17 +23,17 @@ pub fn markdown(blocks: &[Block], lang: Lang) -> String {
 
 fn render(block: &Block, lang: Lang) -> String {
     match block {
-        Block::Title(text) => format!("**{}**", spoken(text)),
+        Block::Title(text) => format!("**{}**", inline(text)),
         Block::Heading { severity: Some(severity), text } => match lang {
-            Lang::En => format!("## {}: {}", words::severity(*severity).en(), spoken(text)),
-            Lang::Zh => format!("## {}：{}", words::severity(*severity).zh(), spoken(text)),
+            Lang::En => format!("## {}: {}", words::severity(*severity).en(), inline(text)),
+            Lang::Zh => format!("## {}：{}", words::severity(*severity).zh(), inline(text)),
         },
-        Block::Heading { severity: None, text } => format!("## {}", spoken(text)),
-        Block::Label(text) => format!("### {}", spoken(text)),
-        Block::Statement { text, tag, .. } if text.is_empty() => spoken(tag),
-        Block::Statement { text, tag, .. } => format!("**{}** · {}", spoken(text), spoken(tag)),
-        Block::Paragraph(text) => spoken(text),
-        Block::Item { depth, text } => format!("{}- {}", "  ".repeat(*depth), spoken(text)),
+        Block::Heading { severity: None, text } => format!("## {}", inline(text)),
+        Block::Label(text) => format!("### {}", inline(text)),
+        Block::Statement { text, tag, .. } if text.is_empty() => inline(tag),
+        Block::Statement { text, tag, .. } => format!("**{}** · {}", inline(text), inline(tag)),
+        Block::Paragraph(text) => inline(text),
+        Block::Item { depth, text } => format!("{}- {}", "  ".repeat(*depth), inline(text)),
         Block::Quotes(quotations) if quotations.iter().any(Quotation::is_diff) => fenced(
             "diff",
             &quotations.iter().map(|it| format!("@@ {} @@\n{}", it.place, it.text.trim_end())).collect::<Vec<_>>().join("\n"),
@@ -64,7 +64,7 @@ fn longest_run(text: &str) -> usize {
 }
 
 /// Running text: escaped, except for code between single backticks.
-fn spoken(text: &str) -> String {
+fn inline(text: &str) -> String {
     let parts: Vec<&str> = text.split('`').collect();
     let paired = parts.len() % 2 == 1 && longest_run(text) < 2;
     if !paired {
@@ -120,7 +120,7 @@ mod tests {
             ("an odd ` tick <b>", "an odd \\` tick &lt;b&gt;"),
             ("a ``` fence", "a \\`\\`\\` fence"),
         ] {
-            assert_eq!(spoken(text), shown);
+            assert_eq!(inline(text), shown);
         }
     }
 

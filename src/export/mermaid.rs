@@ -6,7 +6,7 @@ use crate::export::outline::{CaptionText, Look, Outline, lines, shape_look};
 use crate::layout::scene::{Health, Part, Scene, Shape};
 
 /// The default size limit of Mermaid, in characters.
-const MOST: usize = 50_000;
+const MAX_CHART_LEN: usize = 50_000;
 
 const CLASSES: &str = "\
   classDef ok fill:#ffffff,stroke:#8292ab,color:#14213d
@@ -20,7 +20,7 @@ const CLASSES: &str = "\
 pub fn mermaid(scene: &Scene, words: CaptionText<'_>, lang: Lang) -> String {
     let mut chart = Chart { outline: Outline::new(scene), words, lang, named_only: false, text: String::new() };
     chart.draw(scene);
-    if chart.text.len() > MOST {
+    if chart.text.len() > MAX_CHART_LEN {
         chart.named_only = true;
         chart.draw(scene);
     }
@@ -50,9 +50,9 @@ impl Chart<'_> {
                 continue;
             }
             let line = if matches!(edge.health, Health::Ok | Health::Look) { "-->" } else { "-.->" };
-            let said = edge.label.as_ref().map(|it| label(&(self.words)(it))).filter(|it| !it.is_empty());
-            let said = said.map(|it| format!("|\"{it}\"|")).unwrap_or_default();
-            self.text += &format!("  n{from} {line}{said} n{to}\n");
+            let caption = edge.label.as_ref().map(|it| label(&(self.words)(it))).filter(|it| !it.is_empty());
+            let caption = caption.map(|it| format!("|\"{it}\"|")).unwrap_or_default();
+            self.text += &format!("  n{from} {line}{caption} n{to}\n");
         }
         self.text += CLASSES;
         for (class, of) in
@@ -77,9 +77,9 @@ impl Chart<'_> {
         let shown = if self.named_only || self.outline.has_children(at) { 1 } else { usize::MAX };
         let lines: Vec<String> = lines(part, self.words, self.lang).iter().take(shown).map(|it| label(it)).collect();
         // An empty label is an error.
-        let said = if lines.is_empty() { " ".to_owned() } else { lines.join("<br/>") };
+        let caption = if lines.is_empty() { " ".to_owned() } else { lines.join("<br/>") };
         if self.outline.has_children(at) {
-            self.text += &format!("{indent}subgraph n{at}[\"{said}\"]\n");
+            self.text += &format!("{indent}subgraph n{at}[\"{caption}\"]\n");
             for inner in self.outline.inside.get(at).cloned().unwrap_or_default() {
                 self.part(inner, depth + 1);
             }
@@ -91,7 +91,7 @@ impl Chart<'_> {
             Shape::Gauge { .. } => ("{{", "}}"),
             _ => ("[", "]"),
         };
-        self.text += &format!("{indent}n{at}{open}\"{said}\"{close}\n");
+        self.text += &format!("{indent}n{at}{open}\"{caption}\"{close}\n");
     }
 }
 

@@ -63,8 +63,8 @@ pub fn lines(part: &Part, words: CaptionText<'_>, lang: Lang) -> Vec<String> {
         .collect();
     if let Some(cells) = &part.cells {
         let broken = cells.of.iter().filter(|(_, health)| *health == Health::Broken).count();
-        let said = phrase!("{all} total, {broken} failing", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
-        lines.push(said.get(lang).to_owned());
+        let counts = phrase!("{all} total, {broken} failing", "共 {all} 个，故障 {broken} 个", all = cells.of.len(), broken = broken);
+        lines.push(counts.get(lang).to_owned());
     }
     lines
 }

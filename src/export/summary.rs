@@ -12,9 +12,9 @@ use crate::report::{Report, answered, stop_notices};
 use crate::{phrase, text};
 
 /// Longer lines are truncated.
-const MOST: usize = 300;
+const MAX_LINE_CHARS: usize = 300;
 /// Number of sentences shown for the impact and for what still works.
-const TOLD: usize = 2;
+const MAX_SENTENCES: usize = 2;
 /// How many other incidents are named; the rest are counted.
 const MAX_OTHER_INCIDENTS: usize = 5;
 
@@ -41,18 +41,20 @@ pub fn summary(report: &Report, incident: usize, lang: Lang) -> String {
 
 fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> Vec<String> {
     let diagnosis = &report.diagnosis;
-    let line = |label: Text, said: &str| {
+    let line = |label: Text, value: &str| {
         let colon = if lang == Lang::Zh { "：" } else { ": " };
-        [label.get(lang), colon, said].concat()
+        [label.get(lang), colon, value].concat()
     };
-    let told = |phrases: &[Phrase]| plain(&phrases.iter().take(TOLD).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
+    let sentences = |phrases: &[Phrase]| plain(&phrases.iter().take(MAX_SENTENCES).map(|it| it.get(lang)).collect::<Vec<_>>().join(" "));
     let since = glance::first_sign(&report.cluster, diagnosis, incident).map(|it| it.get(lang).to_owned()).unwrap_or_default();
     let next = glance::next_steps(diagnosis, incident, &|command| answered(&report.sources, command));
     let next = next.first().map_or_else(
         || diagnosis.findings.get(incident.root).map(|it| plain(it.fix.get(lang))).unwrap_or_default(),
         |step| match &step.place {
             Place::Kubectl => format!("`{}`", printable(&step.command, usize::MAX)),
-            Place::Node(node) => format!("`{}` ({})", printable(&step.command, usize::MAX), printable(node_in_words(node).get(lang), MOST)),
+            Place::Node(node) => {
+                format!("`{}` ({})", printable(&step.command, usize::MAX), printable(node_in_words(node).get(lang), MAX_LINE_CHARS))
+            }
         },
     );
     let statements = statements_by_incident(&report.cluster, diagnosis).into_iter().nth(at).unwrap_or_default();
@@ -63,9 +65,9 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
     let is_minor = |phrase: &Phrase| matches!(topic(phrase), Some(Topic::Workload { is_minor: true, .. }));
     let works = incident.still_works.iter().enumerate().filter(|(place, phrase)| *place == 0 || !is_minor(phrase));
     let still_works: Vec<Phrase> = works.map(|(_, phrase)| phrase.clone()).collect();
-    let rows = [(SINCE, since), (words::HIT, told(&hit)), (words::STILL_WORKS, told(&still_works)), (NEXT, next)];
+    let rows = [(SINCE, since), (words::HIT, sentences(&hit)), (words::STILL_WORKS, sentences(&still_works)), (NEXT, next)];
     let mut lines = vec![plain(incident.headline.get(lang))];
-    lines.extend(rows.iter().filter(|(_, said)| !said.is_empty()).map(|(label, said)| line(*label, said)));
+    lines.extend(rows.iter().filter(|(_, value)| !value.is_empty()).map(|(label, value)| line(*label, value)));
     let others = diagnosis.incidents.iter().enumerate().filter(|(place, _)| *place != at);
     lines.extend(others.take(MAX_OTHER_INCIDENTS).map(|(_, other)| line(ALSO, &plain(other.headline.get(lang)))));
     let unnamed = diagnosis.incidents.len().saturating_sub(1 + MAX_OTHER_INCIDENTS);
@@ -77,5 +79,5 @@ fn of_incident(report: &Report, at: usize, incident: &Incident, lang: Lang) -> V
 
 /// Removes mentions and control characters from pasted text.
 fn plain(text: &str) -> String {
-    printable(text, MOST).replace(" @", " @\u{200B}")
+    printable(text, MAX_LINE_CHARS).replace(" @", " @\u{200B}")
 }

@@ -32,7 +32,7 @@ const STATES: &[&str] = &[
 ];
 
 /// Phrases that report a failure. The highlight extends to the end of the clause.
-const COMPLAINTS: &[&str] = &[
+const FAILURE_PHRASES: &[&str] = &[
     "couldn't ",
     "could not ",
     "cannot ",
@@ -66,16 +66,16 @@ const COMPLAINTS: &[&str] = &[
 ];
 
 /// A longer line is shortened.
-const LONG: usize = 260;
+const MAX_LINE_LEN: usize = 260;
 /// Bytes of context kept before the first highlight.
-const BEFORE: usize = 60;
+const CONTEXT_LEN: usize = 60;
 
 /// The ranges to highlight, in order and without overlaps.
 pub fn highlights(line: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = words(line).filter(|at| line.get(at.clone()).is_some_and(is_state)).collect();
     let lower = line.to_ascii_lowercase();
-    for complaint in COMPLAINTS {
-        found.extend(lower.find(complaint).map(|at| clause(line, at, at + complaint.len())));
+    for failure in FAILURE_PHRASES {
+        found.extend(lower.find(failure).map(|at| clause(line, at, at + failure.len())));
     }
     if found.is_empty() {
         // Fall back to the message field of a JSON log line.
@@ -99,7 +99,7 @@ pub fn highlights(line: &str) -> Vec<Range<usize>> {
 pub fn pieces(line: &str) -> Vec<(String, bool)> {
     let marks = highlights(line);
     let first = marks.first().map_or(0, |it| it.start);
-    let (from, to) = if line.len() <= LONG { (0, line.len()) } else { window(line, first) };
+    let (from, to) = if line.len() <= MAX_LINE_LEN { (0, line.len()) } else { window(line, first) };
     let mut pieces: Vec<(String, bool)> = Vec::new();
     let mut push = |at: Range<usize>, marked: bool| {
         if let Some(text) = line.get(at).filter(|it| !it.is_empty()) {
@@ -149,8 +149,8 @@ fn clause(line: &str, from: usize, to: usize) -> Range<usize> {
 
 /// The visible range of a long line whose first highlight starts at `first`.
 fn window(line: &str, first: usize) -> (usize, usize) {
-    let from = boundary(line, if first <= BEFORE * 2 { 0 } else { first - BEFORE });
-    (from, boundary(line, from + LONG))
+    let from = boundary(line, if first <= CONTEXT_LEN * 2 { 0 } else { first - CONTEXT_LEN });
+    (from, boundary(line, from + MAX_LINE_LEN))
 }
 
 /// The last character boundary at or before `at`.
@@ -190,7 +190,7 @@ mod tests {
         let pieces = pieces(&line);
         assert_eq!(pieces.first().map(|it| it.0.as_str()), Some("…"));
         assert!(pieces.iter().any(|(text, marked)| *marked && text.starts_with("refused")), "{pieces:?}");
-        assert!(pieces.iter().map(|it| it.0.len()).sum::<usize>() < LONG + 10);
+        assert!(pieces.iter().map(|it| it.0.len()).sum::<usize>() < MAX_LINE_LEN + 10);
     }
 
     #[test]

@@ -11,7 +11,7 @@ use crate::whatif::{Course, Fate, Loss, Moment};
 use crate::{phrase, text};
 
 /// Maximum number of single points of failure listed.
-const MOST: usize = 12;
+const MAX_POINTS: usize = 12;
 
 const WORKS: Text = text!("What still works", "仍然正常的");
 const ASSUMED: Text = text!("Assumptions (not shown in the input)", "以下为假设，文本中没有显示");
@@ -75,7 +75,7 @@ pub fn ranking(points: &[Point], tried: usize, lang: Lang) -> Vec<Block> {
         ),
     };
     let mut out = vec![Block::Title(title.get(lang).to_owned())];
-    for (at, point) in points.iter().take(MOST).enumerate() {
+    for (at, point) in points.iter().take(MAX_POINTS).enumerate() {
         let what = phrase!("{at}. If {what}", "{at}. {what}", at = at + 1, what = point.failure.phrase());
         out.push(Block::Heading { severity: None, text: what.get(lang).to_owned() });
         out.push(Block::Paragraph(point.outcome.get(lang).to_owned()));
@@ -83,7 +83,7 @@ pub fn ranking(points: &[Point], tried: usize, lang: Lang) -> Vec<Block> {
             out.push(item(&enough(point), lang));
         }
     }
-    if let Some(more) = points.len().checked_sub(MOST).filter(|it| *it > 0) {
+    if let Some(more) = points.len().checked_sub(MAX_POINTS).filter(|it| *it > 0) {
         out.push(Block::Paragraph(phrase!("{more} more", "另有 {more} 个", more = more).get(lang).to_owned()));
     }
     if let Some(first) = points.first() {
@@ -109,7 +109,7 @@ pub fn enough(point: &Point) -> Phrase {
 
 /// The timeline as JSON.
 pub fn course_json(course: &Course, lang: Lang) -> Value {
-    let say = |phrases: &[Phrase]| phrases.iter().map(|it| it.get(lang).to_owned()).collect::<Vec<_>>();
+    let translate = |phrases: &[Phrase]| phrases.iter().map(|it| it.get(lang).to_owned()).collect::<Vec<_>>();
     let run = |steps: &[Step]| steps.iter().map(|it| it.command.clone()).collect::<Vec<_>>();
     let moment = |it: &Moment| {
         json!({
@@ -129,8 +129,8 @@ pub fn course_json(course: &Course, lang: Lang) -> Value {
         "outcome": course.outcome.get(lang),
         "loss": loss_json(course.loss),
         "moments": course.moments.iter().map(moment).collect::<Vec<_>>(),
-        "still_works": say(&course.works),
-        "assumptions": say(&course.assumptions),
+        "still_works": translate(&course.works),
+        "assumptions": translate(&course.assumptions),
         "ask": run(&course.ask),
     })
 }

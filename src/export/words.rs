@@ -113,8 +113,8 @@ pub fn coverage(rules: u32, what: &Phrase) -> Phrase {
     if *what == Phrase::default() {
         return Phrase::default();
     }
-    let said = phrase!("Checked against {rules} rules", "已用 {rules} 条规则检查", rules = rules);
-    Phrase { en: format!("{}: {}", said.en, what.en), zh: format!("{}：{}", said.zh, what.zh) }
+    let checked = phrase!("Checked against {rules} rules", "已用 {rules} 条规则检查", rules = rules);
+    Phrase { en: format!("{}: {}", checked.en, what.en), zh: format!("{}：{}", checked.zh, what.zh) }
 }
 
 /// A one-line summary of the history.

@@ -27,12 +27,12 @@ pub fn wrap(text: &str, width: usize) -> Vec<String> {
     if !line.is_empty() {
         lines.push(line);
     }
-    keep_company(&mut lines);
+    avoid_orphan(&mut lines);
     lines
 }
 
 /// Avoids a single Chinese character on the last line.
-fn keep_company(lines: &mut [String]) {
+fn avoid_orphan(lines: &mut [String]) {
     let [.., before, last] = lines else { return };
     let movable = |c: char| wide(c) && !CLOSING.contains(c) && !OPENING.contains(c);
     let mut end = before.chars().rev();

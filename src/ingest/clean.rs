@@ -30,8 +30,8 @@ pub fn clean(line: &str, frame: &ViewerPrefix) -> Option<String> {
     if frame.stops && shown.contains('\t') {
         shown = expanded(&shown);
     }
-    if let Some(said) = failed(&shown) {
-        return Some(said);
+    if let Some(stderr) = failed(&shown) {
+        return Some(stderr);
     }
     let text = unquote(&shown, frame);
     let unboxed = unbox(unmarked(text));
@@ -203,10 +203,10 @@ fn unquote<'l>(line: &'l str, frame: &ViewerPrefix) -> &'l str {
 /// The end of a command's standard error in Ansible's report of a failure:
 /// `fatal: [node-1]: FAILED! => {…, "stderr": "…\nThe connection to the server …", "stderr_lines": […]}`.
 fn failed(line: &str) -> Option<String> {
-    let (_, said) = line.strip_prefix("fatal: [")?.split_once("\"stderr\": \"")?;
-    let said = said.split_once("\", \"").map_or(said, |(said, _)| said);
+    let (_, stderr) = line.strip_prefix("fatal: [")?.split_once("\"stderr\": \"")?;
+    let stderr = stderr.split_once("\", \"").map_or(stderr, |(stderr, _)| stderr);
     let advice = |it: &str| ["To see the stack trace", "[preflight] If you know"].iter().any(|begin| it.starts_with(begin));
-    let mut lines: Vec<&str> = said.split("\\n").filter(|it| !it.trim().is_empty() && !advice(it)).collect();
+    let mut lines: Vec<&str> = stderr.split("\\n").filter(|it| !it.trim().is_empty() && !advice(it)).collect();
     // An error may span several lines: the later ones are indented or start in mid-sentence.
     let first = lines.iter().rposition(|it| !it.starts_with([' ', ',']) && !it.starts_with("\\t"))?;
     lines.drain(..first);

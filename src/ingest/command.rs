@@ -158,8 +158,8 @@ impl Command {
         let typed = typed.trim();
         // If a line has several commands, use the one whose output is read.
         let several = simple(typed);
-        let told = |text: &&str| words(text).iter().find(|word| !is_wrapper(word)).is_some_and(|word| is_tool(word));
-        let one = several.iter().copied().find(told).or(several.first().copied()).unwrap_or_default();
+        let runs_tool = |text: &&str| words(text).iter().find(|word| !is_wrapper(word)).is_some_and(|word| is_tool(word));
+        let one = several.iter().copied().find(runs_tool).or(several.first().copied()).unwrap_or_default();
         let mut parts = shell::split(one, '|').into_iter();
         let words = words(parts.next().unwrap_or_default());
         Self { text: typed.to_owned(), words, pipes: parts.map(|pipe| pipe.trim().to_owned()).filter(|it| !it.is_empty()).collect(), span }

@@ -39,7 +39,7 @@ const UTF8_MARK: &[u8] = b"\xEF\xBB\xBF";
 pub const HEAD: usize = 64 * 1024;
 
 /// Percentage of control characters above which the bytes are not considered text.
-const MOST_ODD_PERCENT: usize = 10;
+const MAX_CONTROL_PERCENT: usize = 10;
 
 /// The encoding of a text by its first bytes, with the length of the byte-order mark; or why it is not text. `gb18030`: whether a decoder
 /// exists.
@@ -62,7 +62,7 @@ pub fn sniff(head: &[u8], gb18030: bool) -> Result<(Encoding, usize), Phrase> {
     let is_odd = |c: &char| c.is_control() && !matches!(c, '\n' | '\r' | '\t' | '\x1b' | '\x08' | '\x0c' | '\x07');
     let odd = if is_plain { 0 } else { text.chars().filter(is_odd).count() };
     let lost = usize::try_from(decoder.lost).unwrap_or(all);
-    if (odd + lost) * 100 > all * MOST_ODD_PERCENT {
+    if (odd + lost) * 100 > all * MAX_CONTROL_PERCENT {
         return Err(phrase!(
             "This file is binary or uses an unsupported encoding (supported: UTF-8, UTF-16, GB18030, Windows-1252). Save the output with \
             `kubectl … > out.txt` and open that file.",

@@ -25,14 +25,14 @@ const BEGINNINGS: [&str; 10] = [
     "##[section]",
 ];
 /// Maximum length in bytes.
-const LONGEST: usize = 160;
+const MAX_PREFIX_LEN: usize = 160;
 /// A prefix with this many characters does not repeat by chance.
-const TELLING: usize = 8;
+const MIN_DISTINCTIVE_LEN: usize = 8;
 /// Characters that frame a line, and so occur at its end as well.
-const AROUND: [char; 3] = ['"', '\'', '`'];
+const QUOTES: [char; 3] = ['"', '\'', '`'];
 
 /// The prefix of a diff: one character that says whether the line still exists.
-const DIFFERENCE: &str = "±";
+const DIFF_PREFIX: &str = "±";
 
 /// The characters before each line, with every number replaced by a single `0`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,16 +42,16 @@ impl LinePrefix {
     /// Detects the prefix of a text from its lines; blank ones are ignored.
     pub fn detect(text: &str, lines: &[&str]) -> Option<Self> {
         let differing = |line: &str| line.starts_with(['+', '-', ' ', '@']);
-        if lines.len() > 2 && lines.iter().any(|line| line.starts_with('+')) && share(lines, differing) > 94 {
-            return Some(Self(DIFFERENCE.to_owned()));
+        if lines.len() > 2 && lines.iter().any(|line| line.starts_with('+')) && percentage(lines, differing) > 94 {
+            return Some(Self(DIFF_PREFIX.to_owned()));
         }
         // Narrow the list first: a text contains few of them, and each is searched for on every line.
         let beginnings: Vec<&str> = BEGINNINGS.into_iter().filter(|it| memmem::find(text.as_bytes(), it.as_bytes()).is_some()).collect();
         lines.iter().enumerate().find_map(|(at, line)| {
             let margin = Self::before_output(line, &beginnings).or_else(|| Self::before_json(line, lines.get(at + 1)?))?;
             let next = lines.get(at + 1).is_some_and(|next| margin.strip(next).is_some());
-            let all = || share(lines, |line| margin.strip(line).is_some()) > 66;
-            (next && (margin.0.len() >= TELLING || all())).then_some(margin)
+            let all = || percentage(lines, |line| margin.strip(line).is_some()) > 66;
+            (next && (margin.0.len() >= MIN_DISTINCTIVE_LEN || all())).then_some(margin)
         })
     }
 
@@ -59,7 +59,7 @@ impl LinePrefix {
     fn before_output(line: &str, beginnings: &[&str]) -> Option<Self> {
         let at = beginnings.iter().filter_map(|begin| line.find(begin)).min()?;
         let (margin, output) = line.split_at_checked(at)?;
-        let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= LONGEST;
+        let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= MAX_PREFIX_LEN;
         // Framed tables also have these characters between their columns.
         let boxed = margin.contains(['|', '│']) && output.contains(['|', '│']);
         // Keys of managedFields: `f:apiVersion: {}`.
@@ -70,7 +70,7 @@ impl LinePrefix {
     /// The text before the opening brace of an object in JSON, whose first field is on the next line.
     fn before_json(line: &str, next: &str) -> Option<Self> {
         let margin = line.trim_ascii_end().strip_suffix('{')?;
-        let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= LONGEST;
+        let apart = margin.ends_with(|c: char| !c.is_alphanumeric()) && !margin.trim().is_empty() && margin.len() <= MAX_PREFIX_LEN;
         let prefix = apart.then(|| Self(pattern(margin)))?;
         let field = prefix.strip(next)?.trim_start();
         ["\"apiVersion\": ", "\"kind\": "].iter().any(|it| field.starts_with(it)).then_some(prefix)
@@ -78,7 +78,7 @@ impl LinePrefix {
 
     /// The line without the prefix; `None` if it does not have it.
     pub fn strip<'l>(&self, line: &'l str) -> Option<&'l str> {
-        if self.0 == DIFFERENCE {
+        if self.0 == DIFF_PREFIX {
             return Some(line.strip_prefix(['+', ' ']).filter(|it| !it.starts_with("++ ")).unwrap_or_default());
         }
         let mut rest = line;
@@ -94,7 +94,7 @@ impl LinePrefix {
                 rest.strip_prefix(sign)?
             };
         }
-        let around = self.0.chars().next_back().filter(|last| AROUND.contains(last));
+        let around = self.0.chars().next_back().filter(|last| QUOTES.contains(last));
         Some(around.map_or(rest, |sign| {
             let inner = rest.trim_end().trim_end_matches(',');
             inner.strip_suffix(sign).unwrap_or(rest)
@@ -116,7 +116,7 @@ fn pattern(margin: &str) -> String {
 }
 
 /// The percentage of lines that match.
-fn share(lines: &[&str], which: impl Fn(&str) -> bool) -> usize {
+fn percentage(lines: &[&str], which: impl Fn(&str) -> bool) -> usize {
     lines.iter().filter(|line| which(line)).count() * 100 / lines.len().max(1)
 }
 

@@ -18,14 +18,14 @@ mod weave;
 
 use flaw::Flaw;
 use named::Named;
-use squeeze::{expand, squeeze, store};
+use squeeze::{decompress_body, squeeze, store};
 use weave::{unweave, weave};
 
 /// The version and codec, which precede the dot in a link.
 pub const MARK: &str = "1d";
 
 /// Length of the checksum in bytes.
-const CHECK: usize = 3;
+const CHECKSUM_LEN: usize = 3;
 
 /// The contents of a link: named texts, and notes on how to display them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -42,14 +42,14 @@ impl Payload {
         self.pack_up_to(usize::MAX)
     }
 
-    /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `most` bytes.
-    fn pack_up_to(&self, most: usize) -> Vec<u8> {
+    /// Like [`Self::pack`], but stops with an incomplete result once the body exceeds `max_len` bytes.
+    fn pack_up_to(&self, max_len: usize) -> Vec<u8> {
         let plain = weave(self, false);
-        let mut body = squeeze(&plain, most);
+        let mut body = squeeze(&plain, max_len);
         // Which layout is smaller depends on how repetitive the text is.
         let woven = weave(self, true);
         if woven != plain {
-            let other = squeeze(&woven, most.min(body.len()));
+            let other = squeeze(&woven, max_len.min(body.len()));
             if other.len() < body.len() {
                 body = other;
             }
@@ -58,7 +58,7 @@ impl Payload {
     }
 
     /// Encodes the payload without compression, which is faster.
-    fn pack_loosely(&self) -> Vec<u8> {
+    fn pack_uncompressed(&self) -> Vec<u8> {
         framed(store(&weave(self, false)))
     }
 
@@ -66,12 +66,12 @@ impl Payload {
     pub fn open(bytes: &[u8]) -> Result<Self, Flaw> {
         let mut rest = bytes;
         let length = number::read(&mut rest).ok_or(Flaw::Cut { have: bytes.len(), of: None })?;
-        let of = bytes.len() - rest.len() + CHECK + length;
-        let body = rest.get(CHECK..CHECK.saturating_add(length)).ok_or(Flaw::Cut { have: bytes.len(), of: Some(of) })?;
-        if rest.get(..CHECK) != Some(&check(body)) {
+        let of = bytes.len() - rest.len() + CHECKSUM_LEN + length;
+        let body = rest.get(CHECKSUM_LEN..CHECKSUM_LEN.saturating_add(length)).ok_or(Flaw::Cut { have: bytes.len(), of: Some(of) })?;
+        if rest.get(..CHECKSUM_LEN) != Some(&checksum(body)) {
             return Err(Flaw::Altered);
         }
-        expand(body).and_then(|woven| unweave(&woven)).ok_or(Flaw::Altered)
+        decompress_body(body).and_then(|woven| unweave(&woven)).ok_or(Flaw::Altered)
     }
 }
 
@@ -79,7 +79,7 @@ impl Payload {
 fn framed(mut body: Vec<u8>) -> Vec<u8> {
     let mut packed = Vec::with_capacity(body.len() + 8);
     number::write(body.len(), &mut packed);
-    packed.extend_from_slice(&check(&body));
+    packed.extend_from_slice(&checksum(&body));
     packed.append(&mut body);
     packed
 }
@@ -90,7 +90,7 @@ pub fn fnv_1a(bytes: impl IntoIterator<Item = u8>) -> u32 {
 }
 
 /// The hash, XOR-folded to 24 bits as the FNV authors recommend.
-fn check(bytes: &[u8]) -> [u8; CHECK] {
+fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_LEN] {
     let hash = fnv_1a(bytes.iter().copied());
     let [a, b, c, _] = (hash >> 24 ^ hash & 0x00ff_ffff).to_le_bytes();
     [a, b, c]

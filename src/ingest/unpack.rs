@@ -8,7 +8,7 @@ mod gunzip;
 mod inflate;
 mod kind;
 mod name;
-mod parcel;
+mod payload;
 mod refusal;
 mod stream;
 mod tap;
@@ -63,7 +63,7 @@ pub(crate) fn unpack_with(
 ) -> Vec<Refused> {
     let mut meter = Meter::new(limits);
     meter.gb18030 = gb18030;
-    let mut walk = Walk { meter: &meter, visit, refused: Vec::new(), unlisted: 0, entries: 0, held: 0, broken_off: false };
+    let mut walk = Walk { meter: &meter, visit, refused: Vec::new(), unlisted: 0, entries: 0, held: 0, is_aborted: false };
     walk.input(name, origin);
     if meter.unreadable() {
         walk.refuse(name.to_owned(), Refusal::Unreadable);
@@ -93,19 +93,19 @@ struct Walk<'a> {
     entries: u32,
     /// Bytes of nested zips currently in memory.
     held: u64,
-    broken_off: bool,
+    is_aborted: bool,
 }
 
 impl Walk<'_> {
     /// Opens the top-level input, which supports the random access that a zip needs.
     fn input(&mut self, name: &str, origin: &dyn Origin) {
-        let (size, deepest) = (origin.size(), self.meter.limits.depth);
+        let (size, max_depth) = (origin.size(), self.meter.limits.depth);
         let mut tap = Tap::new(origin, self.meter);
         let mut peeked = Peeked::new(&mut tap);
         match kind(peeked.head()) {
-            Kind::Zip if deepest > 0 => self.zip(name, origin, 1),
+            Kind::Zip if max_depth > 0 => self.zip(name, origin, 1),
             // A self-extracting archive is a program followed by a zip.
-            Kind::Plain if deepest > 0 && zip_directory::stands_at_end(origin, self.meter) => self.zip(name, origin, 1),
+            Kind::Plain if max_depth > 0 && zip_directory::ends_with_zip(origin, self.meter) => self.zip(name, origin, 1),
             _ => self.open(name.to_owned(), &mut peeked, Some(size), 0, 0),
         }
     }
@@ -130,11 +130,11 @@ impl Walk<'_> {
 
     /// Opens content that is nested in `level` archives; `gzips` counts the gzip layers inside the innermost one.
     fn open(&mut self, path: String, content: &mut dyn Stream, size: Option<u64>, level: u8, gzips: u8) {
-        let deepest = self.meter.limits.depth;
+        let max_depth = self.meter.limits.depth;
         let mut peeked = Peeked::new(content);
         match kind(peeked.head()) {
-            Kind::Gzip if gzips >= deepest => self.refuse(path, Refusal::TooDeep(deepest)),
-            Kind::Tar | Kind::Zip if level >= deepest => self.refuse(path, Refusal::TooDeep(deepest)),
+            Kind::Gzip if gzips >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
+            Kind::Tar | Kind::Zip if level >= max_depth => self.refuse(path, Refusal::TooDeep(max_depth)),
             Kind::Gzip => {
                 let mut text = Gunzip::new(&mut peeked);
                 let mut guard = Guard::new(&mut text, self.meter, None);
@@ -145,13 +145,13 @@ impl Walk<'_> {
             }
             Kind::Tar => self.tar(&path, &mut peeked, level + 1),
             Kind::Zip => self.zip_in_stream(&path, &mut peeked, size, level + 1),
-            Kind::Payload => self.parcel(&path, &mut peeked),
+            Kind::Payload => self.payload(&path, &mut peeked),
             // If reading failed before the first byte, there is no file.
             Kind::Plain if peeked.failed => {}
             Kind::Plain => {
                 let path = (0..gzips).fold(path, without_gz);
                 if (self.visit)(Packed { path, content: &mut Content(&mut peeked), size }).is_break() {
-                    self.broken_off = true;
+                    self.is_aborted = true;
                 }
             }
         }
@@ -178,7 +178,7 @@ impl Walk<'_> {
         let limit = self.meter.limits.entries;
         if self.entries == limit {
             self.refuse(archive.to_owned(), Refusal::TooManyEntries(limit));
-            self.broken_off = true;
+            self.is_aborted = true;
             return false;
         }
         self.entries += 1;
@@ -187,7 +187,7 @@ impl Walk<'_> {
 
     /// Whether to stop.
     fn stopped(&self) -> bool {
-        self.broken_off || self.meter.exhausted()
+        self.is_aborted || self.meter.exhausted()
     }
 
     fn refuse(&mut self, path: String, why: Refusal) {

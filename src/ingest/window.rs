@@ -26,11 +26,11 @@ pub(crate) const AHEAD: usize = 32;
 /// How many bytes are read at a time.
 const CHUNK: usize = 256 * 1024;
 /// Longer lines are split into pieces.
-const LONGEST: usize = 64 * 1024;
+const MAX_LINE_LEN: usize = 64 * 1024;
 /// A damaged copy is repaired in one piece, up to this size.
 const MAX_REPAIRED: usize = 16 * 1024 * 1024;
 /// Texts are read up to this size, because offsets have 32 bits.
-const MOST: usize = u32::MAX as usize - 2 * CHUNK;
+const MAX_TEXT_LEN: usize = u32::MAX as usize - 2 * CHUNK;
 
 /// A text being read.
 pub struct Window<'a> {
@@ -127,21 +127,21 @@ impl<'a> Window<'a> {
     /// The lines ahead; empty only at the end of the text.
     pub fn look(&mut self) -> Lookahead<'_> {
         while self.lines.len() - self.head < AHEAD && self.split_line() {}
-        self.sight()
+        self.lookahead_view()
     }
 
-    fn sight(&self) -> Lookahead<'_> {
+    fn lookahead_view(&self) -> Lookahead<'_> {
         Lookahead { source: self.source, raw: &self.raw, base: self.base, lines: self.lines.get(self.head..).unwrap_or_default() }
     }
 
     /// The number of a line ahead.
     pub fn number(&self, at: usize) -> u32 {
-        self.sight().span(at).line
+        self.lookahead_view().span(at).line
     }
 
     /// A line ahead as a terminal would show it, with these secrets masked.
     pub fn masked(&self, at: usize, secrets: &[Found]) -> Cow<'_, str> {
-        let look = self.sight();
+        let look = self.lookahead_view();
         match masked(look.as_it_stands(at), look.span(at).start as usize, secrets) {
             Cow::Borrowed(_) => Cow::Borrowed(look.text(at)),
             Cow::Owned(line) => clean(&line, &self.frame).unwrap_or(line).into(),
@@ -189,10 +189,10 @@ impl<'a> Window<'a> {
 
     /// Reads more; returns whether there was any.
     pub fn read_more(&mut self) -> bool {
-        if self.ended || self.base + self.raw.len() >= MOST {
+        if self.ended || self.base + self.raw.len() >= MAX_TEXT_LEN {
             return false;
         }
-        self.let_go();
+        self.drop_consumed();
         // Double the unread part, so that an object larger than a chunk is only rescanned a logarithmic number of times.
         let wanted = CHUNK.max(self.raw.len() - self.split);
         let mut chunk = std::mem::take(&mut self.chunk);
@@ -208,7 +208,7 @@ impl<'a> Window<'a> {
     }
 
     /// Drops the text before the first line ahead once that is the larger part.
-    fn let_go(&mut self) {
+    fn drop_consumed(&mut self) {
         let gone = self.lines.get(self.head).map_or(self.split, |first| first.start - self.base);
         if gone > CHUNK && gone * 2 > self.raw.len() {
             self.raw.drain(..gone);
@@ -304,7 +304,7 @@ impl<'a> Window<'a> {
             let row = if self.frame.rows { row_end(self.raw.get(self.split..).unwrap_or_default()) } else { None };
             match row.or_else(|| memchr(b'\n', rest)) {
                 Some(at) => break (at, rest.get(at) == Some(&b'\n')),
-                None if rest.len() >= LONGEST => break (boundary(&self.raw, self.split + LONGEST) - self.split, false),
+                None if rest.len() >= MAX_LINE_LEN => break (boundary(&self.raw, self.split + MAX_LINE_LEN) - self.split, false),
                 None if !self.read_more() => {
                     let rest = self.raw.len() - self.split;
                     if rest == 0 {
@@ -338,7 +338,7 @@ fn row_end(text: &str) -> Option<usize> {
     let line = text.split('\n').next().unwrap_or_default();
     match line.find("<tr")? {
         at if line.get(..at).is_some_and(|before| before.trim().is_empty()) => {
-            Some(text.find(END)? + END.len()).filter(|end| *end < LONGEST)
+            Some(text.find(END)? + END.len()).filter(|end| *end < MAX_LINE_LEN)
         }
         at => Some(at),
     }

@@ -24,7 +24,7 @@ use crate::report::{BlockReport, Report};
 pub type Visit<'a> = dyn FnMut(u32, u32, &str) + 'a;
 
 /// A longer line of an object is JSON on one line.
-const LONG: usize = 1_000;
+const LONG_LINE_LEN: usize = 1_000;
 
 /// Begins the prompt of a command that ran on a node. The name of the real user is not shared.
 const HOST_PROMPT: &str = "root@";
@@ -120,7 +120,7 @@ impl<'a> Writer<'a> {
                     self.text.push(&format!("last message repeated {again} times"));
                 }
             }
-            "objects" if line.len() > LONG || self.text.spread.is_open() => {
+            "objects" if line.len() > LONG_LINE_LEN || self.text.spread.is_open() => {
                 let Text { spread, needless, objects, written, lines, .. } = &mut self.text;
                 spread.push(line, &mut |line| {
                     if needless.keeps(line) {
@@ -154,7 +154,7 @@ impl<'a> Writer<'a> {
 
     fn name(&self) -> String {
         let source = self.source.and_then(|at| self.report.sources.get(at as usize));
-        source.map(|it| it.name.strip_prefix(super::link::PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
+        source.map(|it| it.name.strip_prefix(super::contents::PREFIX).unwrap_or(&it.name).to_owned()).unwrap_or_default()
     }
 
     fn end(&mut self) {

@@ -5,78 +5,77 @@ use std::cmp::Reverse;
 use crate::base::i18n::Phrase;
 use crate::diagnose::incident::Incident;
 use crate::diagnose::render::impact::{Statement, Topic, statements_by_incident};
-use crate::explain::incident::{self as fault, Group, Item, State};
+use crate::explain::incident::{self, Group, Item, State};
 use crate::ingest::link_format::Payload;
-use crate::link::touched::parcels;
-use crate::link::{COMFORTABLE, MOST, includes, opened, same};
+use crate::link::{COMFORTABLE, MOST, includes, opened, same, touched};
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::workload::workload_name;
 use crate::report::Report;
 
 /// Maximum number of texts to try dropping. Each attempt analyses the remaining texts again.
-const TRIES: usize = 16;
+const MAX_DROP_ATTEMPTS: usize = 16;
 
 /// Reduces `all` to the incidents and related objects. `best` is the shortest payload so far, and `length` is the length of its link.
-pub fn parcel(report: &Report, all: &Payload, best: &Payload, length: usize) -> Option<Payload> {
-    let told = Told::of(report);
-    let remains = |parcel: &Payload| told.remains(&opened(parcel));
-    let mut parcels: Vec<Payload> = parcels(report, &told.pictures, &told.statements, all).collect();
-    parcels.sort_by_key(size);
-    parcels.dedup();
+pub fn payload(report: &Report, all: &Payload, best: &Payload, length: usize) -> Option<Payload> {
+    let view = IncidentView::of(report);
+    let remains = |payload: &Payload| view.remains(&opened(payload));
+    let mut candidates: Vec<Payload> = touched::candidates(report, &view.pictures, &view.statements, all).collect();
+    candidates.sort_by_key(size);
+    candidates.dedup();
     // A single text from which nothing was cut cannot be reduced.
-    parcels.retain(|it| best.texts.len() > 1 || !includes(it, best));
+    candidates.retain(|it| best.texts.len() > 1 || !includes(it, best));
     // Packing is slow, so stop at the first candidate that is too long.
-    let short = parcels.iter().take_while(|it| !includes(it, best) && fits(it, COMFORTABLE)).count();
-    let (short, long) = parcels.split_at(short);
+    let short = candidates.iter().take_while(|it| !includes(it, best) && fits(it, COMFORTABLE)).count();
+    let (short, long) = candidates.split_at(short);
     // Prefer the most detailed candidate that fits the safe URL length.
-    if let Some(parcel) = short.iter().rev().find(|it| remains(it)) {
-        return Some(parcel.clone());
+    if let Some(payload) = short.iter().rev().find(|it| remains(it)) {
+        return Some(payload.clone());
     }
     if length <= MOST {
         return None;
     }
-    let parcel = long.iter().take_while(|it| fits(&without(it, &longest(it)), MOST)).find(|it| remains(it))?;
-    without_needless(parcel.clone(), remains).filter(|it| fits(it, MOST))
+    let payload = long.iter().take_while(|it| fits(&without(it, &longest(it)), MOST)).find(|it| remains(it))?;
+    without_needless(payload.clone(), remains).filter(|it| fits(it, MOST))
 }
 
-fn fits(parcel: &Payload, most: usize) -> bool {
-    parcel.link_length(most) <= most
+fn fits(payload: &Payload, max_len: usize) -> bool {
+    payload.link_length(max_len) <= max_len
 }
 
 /// The names of the texts that may be left out, the longest first.
-fn longest(parcel: &Payload) -> Vec<String> {
-    let mut texts: Vec<_> = parcel.texts.iter().collect();
+fn longest(payload: &Payload) -> Vec<String> {
+    let mut texts: Vec<_> = payload.texts.iter().collect();
     texts.sort_by_key(|it| Reverse(it.text.len()));
-    texts.into_iter().take(TRIES).map(|it| it.name.clone()).collect()
+    texts.into_iter().take(MAX_DROP_ATTEMPTS).map(|it| it.name.clone()).collect()
 }
 
-fn without(parcel: &Payload, names: &[String]) -> Payload {
-    Payload { notes: parcel.notes.clone(), texts: parcel.texts.iter().filter(|it| !names.contains(&it.name)).cloned().collect() }
+fn without(payload: &Payload, names: &[String]) -> Payload {
+    Payload { notes: payload.notes.clone(), texts: payload.texts.iter().filter(|it| !names.contains(&it.name)).cloned().collect() }
 }
 
 /// The size of the texts before compression.
-fn size(parcel: &Payload) -> usize {
-    parcel.texts.iter().map(|it| it.text.len()).sum()
+fn size(payload: &Payload) -> usize {
+    payload.texts.iter().map(|it| it.text.len()).sum()
 }
 
 /// Drops texts that do not affect the incidents, longest first, until the link has a safe length. `None` once the rest cannot fit into any
 /// link.
-fn without_needless(mut parcel: Payload, remains: impl Fn(&Payload) -> bool) -> Option<Payload> {
-    let names = longest(&parcel);
+fn without_needless(mut payload: Payload, remains: impl Fn(&Payload) -> bool) -> Option<Payload> {
+    let names = longest(&payload);
     let mut untried = names.as_slice();
     while let Some((name, rest)) = untried.split_first() {
         untried = rest;
-        let less = without(&parcel, std::slice::from_ref(name));
+        let less = without(&payload, std::slice::from_ref(name));
         if remains(&less) {
-            parcel = less;
-            if fits(&parcel, COMFORTABLE) {
+            payload = less;
+            if fits(&payload, COMFORTABLE) {
                 break;
             }
-        } else if !fits(&without(&parcel, untried), MOST) {
+        } else if !fits(&without(&payload, untried), MOST) {
             return None;
         }
     }
-    Some(parcel)
+    Some(payload)
 }
 
 /// The sentences about an incident, except those that count all pods: a link has fewer.
@@ -90,7 +89,7 @@ fn topic_of<'a>(sentence: &Phrase, statements: &'a [Statement]) -> Option<&'a To
 }
 
 /// The incidents as the user sees them.
-struct Told<'a> {
+struct IncidentView<'a> {
     report: &'a Report,
     /// One for each incident.
     pictures: Vec<Vec<Group>>,
@@ -98,11 +97,11 @@ struct Told<'a> {
     statements: Vec<Vec<Statement>>,
 }
 
-impl<'a> Told<'a> {
+impl<'a> IncidentView<'a> {
     fn of(report: &'a Report) -> Self {
-        let mut pictures: Vec<Vec<Group>> = (0..report.diagnosis.incidents.len()).map(|at| fault::picture(report, at)).collect();
+        let mut pictures: Vec<Vec<Group>> = (0..report.diagnosis.incidents.len()).map(|at| incident::picture(report, at)).collect();
         for it in pictures.iter_mut().flatten() {
-            unplaced(&mut it.items);
+            strip_locations(&mut it.items);
         }
         Self { report, pictures, statements: statements_by_incident(&report.cluster, &report.diagnosis) }
     }
@@ -120,7 +119,7 @@ impl<'a> Told<'a> {
             };
             pods(opened) > 0 && pods(opened) == pods(self.report)
         };
-        let other = Told::of(opened);
+        let other = IncidentView::of(opened);
         let before = self.report.diagnosis.incidents.iter().zip(&self.statements);
         let mut pairs = before.zip(opened.diagnosis.incidents.iter().zip(&other.statements));
         let has_same_words = pairs.all(|((was, old), (is, new))| {
@@ -132,10 +131,10 @@ impl<'a> Told<'a> {
 }
 
 /// Removes line references, which change in an excerpt, and items that may have been dropped.
-fn unplaced(items: &mut Vec<Item>) {
+fn strip_locations(items: &mut Vec<Item>) {
     items.retain(|it| it.state != State::NotShown);
     for item in items {
         item.line = None;
-        unplaced(&mut item.then);
+        strip_locations(&mut item.then);
     }
 }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use qrcodegen::{QrCode, QrCodeEcc};
 
 /// The white border that readers need. Source: ISO/IEC 18004, section 5.3.8.
-const QUIET: i32 = 4;
+const QUIET_ZONE: i32 = 4;
 
 /// A QR code.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,12 +27,12 @@ pub fn qr(text: &str) -> Option<Qr> {
             let wide = i32::try_from(wide).unwrap_or_default();
             if wide > 0 {
                 // Writing to a String cannot fail.
-                let _ = write!(path, "M{} {}h{wide}v1h-{wide}z", x + QUIET, y + QUIET);
+                let _ = write!(path, "M{} {}h{wide}v1h-{wide}z", x + QUIET_ZONE, y + QUIET_ZONE);
             }
             x += wide.max(1);
         }
     }
-    Some(Qr { side: code.size() + 2 * QUIET, path })
+    Some(Qr { side: code.size() + 2 * QUIET_ZONE, path })
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ const READY_PODS_KEPT: usize = 2;
 
 /// Which pods are kept in addition to those directly involved in an incident.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Beside {
+enum Context {
     /// None.
     Nothing,
     /// All pods of workloads that lost several. Otherwise such a workload would appear to be down.
@@ -33,19 +33,19 @@ enum Beside {
 }
 
 /// Candidate payloads that keep different amounts of context. `pictures` and `statements` have one entry per incident.
-pub(super) fn parcels(
+pub(super) fn candidates(
     report: &Report,
     pictures: &[Vec<Group>],
     statements: &[Vec<Statement>],
     all: &Payload,
 ) -> impl Iterator<Item = Payload> {
-    let levels = [Beside::Nothing, Beside::Several, Beside::Counted, Beside::Workloads, Beside::System];
-    let mut distinct = Vec::from(levels.map(|beside| left_out(report, pictures, statements, beside)));
+    let levels = [Context::Nothing, Context::Several, Context::Counted, Context::Workloads, Context::System];
+    let mut distinct = Vec::from(levels.map(|context| left_out(report, pictures, statements, context)));
     distinct.dedup();
     distinct.into_iter().map(move |left_out| Payload { notes: all.notes.clone(), texts: cut(&all.texts, &left_out) })
 }
 
-fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], beside: Beside) -> LeftOut<'a> {
+fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<Statement>], context: Context) -> LeftOut<'a> {
     let (cluster, diagnosis) = (&report.cluster, &report.diagnosis);
     let mut objects: Vec<&ObjectRef> = Vec::new();
     let mut workloads: BTreeSet<String> = BTreeSet::new();
@@ -53,7 +53,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     for incident in &diagnosis.incidents {
         objects.extend(incident.findings().filter_map(|at| diagnosis.findings.get(at)).flat_map(|it| it.objects()));
     }
-    for statement in statements.iter().flatten().filter(|_| beside >= Beside::Counted) {
+    for statement in statements.iter().flatten().filter(|_| context >= Context::Counted) {
         if let Topic::Workload { name, .. } = &statement.topic {
             workloads.insert(name.clone());
         }
@@ -69,7 +69,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     let mut once: BTreeSet<String> = BTreeSet::new();
     for pod in near.clone() {
         let again = !once.insert(path(pod));
-        if beside >= Beside::Workloads || again && beside == Beside::Several {
+        if context >= Context::Workloads || again && context == Context::Several {
             workloads.insert(path(pod));
         }
     }
@@ -79,7 +79,7 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     let mut touched: BTreeSet<&ObjectRef> = near.clone().chain(others).chain(instead).map(|pod| &pod.id).collect();
     // Without a few ready pods, a workload that lost one would seem to be down, which changes the order of the incidents.
     let mut kept: BTreeMap<String, usize> = BTreeMap::new();
-    for pod in cluster.pods.values().filter(|pod| beside >= Beside::Counted && pod.is_ready() == Some(true)) {
+    for pod in cluster.pods.values().filter(|pod| context >= Context::Counted && pod.is_ready() == Some(true)) {
         let workload = path(pod);
         if once.contains(&workload) && !touched.contains(&pod.id) {
             let count = kept.entry(workload).or_default();
@@ -93,17 +93,17 @@ fn left_out<'a>(report: &'a Report, pictures: &[Vec<Group>], statements: &[Vec<S
     LeftOut {
         pods: order::set(cluster.pods.keys().map(|it| it.name.as_str()).filter(|it| !names.contains(it))),
         others: others_left_out(cluster, touched.iter().chain(&objects).copied()),
-        whole_system: beside == Beside::System,
+        whole_system: context == Context::System,
     }
 }
 
 /// Other namespaced objects whose names are unrelated to the kept ones. `shop/web` is related to `shop/web-5d4f-x7k2p`, and
 /// `shop/web-k8x2p` to `shop/web`.
 fn others_left_out<'a, 'b>(cluster: &'a Cluster, touched: impl Iterator<Item = &'b ObjectRef>) -> Set<(&'a str, &'a str)> {
-    let kin: BTreeSet<(&str, &str)> =
+    let related: BTreeSet<(&str, &str)> =
         touched.filter_map(path).flat_map(|(namespace, name)| names(name).map(move |it| (namespace, it))).collect();
     let others = cluster.others.keys().filter_map(path);
-    order::set(others.filter(|(namespace, name)| !names(name).take(2).any(|it| kin.contains(&(*namespace, it)))))
+    order::set(others.filter(|(namespace, name)| !names(name).take(2).any(|it| related.contains(&(*namespace, it)))))
 }
 
 fn path(id: &ObjectRef) -> Option<(&str, &str)> {

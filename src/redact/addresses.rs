@@ -18,14 +18,14 @@ const NAT: u32 = 0x0a00_0200;
 #[derive(Clone, Debug)]
 pub(super) struct Addresses {
     /// For each bit position and prefix, the first value seen for that bit. That value is mapped to zero.
-    turns: BTreeMap<(u32, u32), u32>,
+    first_bits: BTreeMap<(u32, u32), u32>,
     /// Public and IPv6 networks, numbered in order of appearance.
     networks: BTreeMap<u128, u32>,
 }
 
 impl Default for Addresses {
     fn default() -> Self {
-        let mut it = Self { turns: BTreeMap::new(), networks: BTreeMap::new() };
+        let mut it = Self { first_bits: BTreeMap::new(), networks: BTreeMap::new() };
         for [a, b] in COMMON {
             let number = u32::from_be_bytes([a, b, 0, 0]);
             it.keep(number, 16);
@@ -67,7 +67,7 @@ impl Addresses {
         for bit in from..bits.min(24) {
             let place = 31 - bit;
             let mine = number >> place & 1;
-            let first = *self.turns.entry((bit, number >> (place + 1))).or_insert(mine);
+            let first = *self.first_bits.entry((bit, number >> (place + 1))).or_insert(mine);
             alias = alias & !(1 << place) | (mine ^ first) << place;
         }
         Ipv4Addr::from(alias)
@@ -76,7 +76,7 @@ impl Addresses {
     /// Maps a network to itself, and so keeps other networks from being mapped to it.
     fn keep(&mut self, number: u32, bits: u32) {
         for bit in 8..bits {
-            self.turns.entry((bit, number >> (32 - bit))).or_insert(0);
+            self.first_bits.entry((bit, number >> (32 - bit))).or_default();
         }
     }
 

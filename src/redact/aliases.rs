@@ -108,14 +108,14 @@ impl Aliases {
     pub fn new(hide: HideOptions, names: Names) -> Self {
         let mut it = Self { hide, ..Self::default() };
         if hide.registries {
-            it.give(names.registries, AliasKind::Registry, "registry-", ".example");
+            it.assign(names.registries, AliasKind::Registry, "registry-", ".example");
         }
         if hide.hosts {
-            it.give(names.nodes, AliasKind::Host, "node-", "");
-            it.give(names.hosts, AliasKind::Host, "host-", ".example");
+            it.assign(names.nodes, AliasKind::Host, "node-", "");
+            it.assign(names.hosts, AliasKind::Host, "host-", ".example");
         }
         if hide.namespaces {
-            it.give(names.namespaces, AliasKind::Namespace, "ns-", "");
+            it.assign(names.namespaces, AliasKind::Namespace, "ns-", "");
         }
         if hide.addresses {
             let mut known: Vec<_> = names.addresses.iter().filter_map(|it| it.parse::<core::net::Ipv4Addr>().ok()).collect();
@@ -128,7 +128,7 @@ impl Aliases {
     }
 
     /// Numbers the names in sorted order, so that sorted lists stay sorted.
-    fn give(&mut self, mut names: Vec<String>, kind: AliasKind, before: &str, after: &str) {
+    fn assign(&mut self, mut names: Vec<String>, kind: AliasKind, before: &str, after: &str) {
         names.retain(|name| name.len() > 1 && !COMMON.contains(&format!(" {name} ")) && !self.names.contains_key(name));
         names.sort();
         names.dedup();

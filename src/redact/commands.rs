@@ -6,7 +6,7 @@ use crate::redact::program::{Argument, Program};
 use crate::redact::words::{command_end, word_of};
 
 /// Commands and flags that encode a secret or read one from standard input.
-const TAKERS: [&str; 17] = [
+const SECRET_CONSUMERS: [&str; 17] = [
     "base64",
     "-stdin",
     "/dev/stdin",
@@ -27,7 +27,7 @@ const TAKERS: [&str; 17] = [
 ];
 
 /// Commands whose last argument is a secret, each with its minimum number of arguments.
-const LAST: [(&str, usize); 7] = [
+const LAST_ARGUMENT_COMMANDS: [(&str, usize); 7] = [
     ("vault login ", 1),
     ("rabbitmqctl add_user ", 2),
     ("rabbitmqctl change_password ", 2),
@@ -53,13 +53,13 @@ pub(super) fn find(text: &str, finds: &mut Finds<'_>) -> bool {
         }
         from = arguments;
     }
-    for (command, least) in LAST {
+    for (command, min_args) in LAST_ARGUMENT_COMMANDS {
         if let Some(at) = text.find(command).map(|at| at + command.len()) {
-            last(text, at, least, finds);
+            last(text, at, min_args, finds);
         }
     }
     set(text, finds);
-    let passed = piped(text, finds) || here(text, finds);
+    let passed = piped(text, finds) || here_string(text, finds);
     passed && text.contains("base64")
 }
 
@@ -93,13 +93,13 @@ fn short_flags(text: &str, from: usize, end: usize, program: Program, finds: &mu
     }
 }
 
-/// Records the last argument, if there are at least `least`.
-fn last(text: &str, from: usize, least: usize, finds: &mut Finds<'_>) {
+/// Records the last argument, if there are at least `min_args`.
+fn last(text: &str, from: usize, min_args: usize, finds: &mut Finds<'_>) {
     // The command may be the last string of a list: `["sh", "-c", "vault login x"]`.
     let list_end = text.get(from..).and_then(|it| it.find("\"]")).map_or(text.len(), |at| from + at);
     let end = command_end(text, from).min(list_end);
     let words = words(text, from, end);
-    if words.len() >= least
+    if words.len() >= min_args
         && let Some((from, to)) = words.last().copied()
         && text.get(from..to).is_some_and(|it| !is_harmless_value(it) && !it.contains('=') && !it.starts_with('-'))
     {
@@ -116,10 +116,10 @@ fn set(text: &str, finds: &mut Finds<'_>) {
         let rest = rest.strip_prefix("-x ").or_else(|| rest.strip_prefix("-gx ")).unwrap_or(rest);
         let Some((key, value)) = rest.split_once(' ') else { continue };
         // `set token again` is prose.
-        let meant = key.contains(|c: char| !c.is_ascii_lowercase())
-            || text.get(..at).is_some_and(|it| it.as_bytes().last_chunk::<7>().is_some_and(|it| it.eq_ignore_ascii_case(b"config ")));
+        let is_command = key.contains(|c: char| !c.is_ascii_lowercase())
+            || text.get(..at).is_some_and(|it| it.as_bytes().last_chunk::<7>().is_some_and(|end| end.eq_ignore_ascii_case(b"config ")));
         let named = key.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-./:".contains(&it));
-        if let Some(kind) = secret_of_key(key).filter(|_| meant && named) {
+        if let Some(kind) = secret_of_key(key).filter(|_| is_command && named) {
             let (from, to) = word_of(text, text.len() - value.len());
             if text.get(from..to).is_some_and(|it| !is_harmless_value(it)) {
                 finds.push(from, to, kind);
@@ -133,14 +133,14 @@ fn piped(text: &str, finds: &mut Finds<'_>) -> bool {
     if !text.contains('|') {
         return false;
     }
-    let Some(last_taker) = TAKERS.iter().filter_map(|taker| text.rfind(taker)).max() else { return false };
+    let Some(last_consumer) = SECRET_CONSUMERS.iter().filter_map(|consumer| text.rfind(consumer)).max() else { return false };
     let mut any = false;
     for command in ["echo ", "printf "] {
         let mut from = 0;
         while let Some(at) = text.get(from..).and_then(|it| it.find(command)).map(|at| at + from + command.len()) {
             let end = command_end(text, at);
             from = at;
-            if last_taker <= end || text.as_bytes().get(end) != Some(&b'|') {
+            if last_consumer <= end || text.as_bytes().get(end) != Some(&b'|') {
                 continue;
             }
             for (from, to) in words(text, at, end) {
@@ -157,12 +157,12 @@ fn piped(text: &str, finds: &mut Finds<'_>) -> bool {
 }
 
 /// `base64 <<< x`. Returns whether a secret was found.
-fn here(text: &str, finds: &mut Finds<'_>) -> bool {
+fn here_string(text: &str, finds: &mut Finds<'_>) -> bool {
     let Some(at) = text.find("<<<") else { return false };
     let value = text.get(at + 3..).unwrap_or_default().trim_start();
     let (from, to) = word_of(text, text.len() - value.len());
-    let taken = text.get(..at).is_some_and(|it| TAKERS.iter().any(|taker| it.contains(taker)));
-    let any = taken && text.get(from..to).is_some_and(|it| !is_harmless_value(it));
+    let is_consumed = text.get(..at).is_some_and(|it| SECRET_CONSUMERS.iter().any(|consumer| it.contains(consumer)));
+    let any = is_consumed && text.get(from..to).is_some_and(|it| !is_harmless_value(it));
     if any {
         finds.push(from, to, Secret::Password);
     }

@@ -9,7 +9,7 @@ use crate::redact::hit::{Finds, Found};
 pub(super) struct Resolved {
     pub text: String,
     /// The offset after each escape, in the resolved and in the original text.
-    steps: Vec<(usize, usize)>,
+    offsets: Vec<(usize, usize)>,
 }
 
 /// The HTML entities that can affect the detection of a secret.
@@ -50,10 +50,10 @@ impl Resolved {
             out.text.push(character);
             from = at + length;
             done = from;
-            out.steps.push((out.text.len(), done));
+            out.offsets.push((out.text.len(), done));
         }
         out.text.push_str(text.get(done..).unwrap_or_default());
-        (!out.steps.is_empty()).then_some(out)
+        (!out.offsets.is_empty()).then_some(out)
     }
 
     /// Records matches in the resolved text at their original offsets.
@@ -64,14 +64,14 @@ impl Resolved {
     }
 
     fn place(&self, at: usize) -> usize {
-        let (here, there) = self
-            .steps
-            .partition_point(|(here, _)| *here <= at)
+        let (resolved_at, original_at) = self
+            .offsets
+            .partition_point(|(resolved_at, _)| *resolved_at <= at)
             .checked_sub(1)
-            .and_then(|it| self.steps.get(it))
+            .and_then(|it| self.offsets.get(it))
             .copied()
             .unwrap_or_default();
-        there + at - here
+        original_at + at - resolved_at
     }
 }
 

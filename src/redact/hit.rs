@@ -83,7 +83,7 @@ pub struct Tally {
 }
 
 /// Maximum number of lines listed per kind.
-const LINES: usize = 20;
+const MAX_LISTED_LINES: usize = 20;
 
 /// Counts secrets by kind, most sensitive first.
 pub fn tally(found: &[Found]) -> Vec<Tally> {
@@ -91,7 +91,7 @@ pub fn tally(found: &[Found]) -> Vec<Tally> {
     for it in found {
         if let Some(tally) = all.get_mut(it.kind as usize) {
             tally.count += 1;
-            if tally.lines.len() < LINES && tally.lines.last() != Some(&it.line) {
+            if tally.lines.len() < MAX_LISTED_LINES && tally.lines.last() != Some(&it.line) {
                 tally.lines.push(it.line);
             }
         }

@@ -16,7 +16,7 @@ use crate::redact::random::is_random;
 use crate::redact::triggers::{self, Triggers};
 
 /// Longer lines are only scanned near trigger words.
-const LONG: usize = 1_000;
+const LONG_LINE_LEN: usize = 1_000;
 
 /// The state of the JSON scanner. It carries over between lines, starting at the first line with a trigger word.
 #[derive(Clone, Debug, Default)]
@@ -50,10 +50,10 @@ impl Json {
     /// bytes consumed: all of them, unless the piece is not the `last` and ends in a string.
     pub fn find(&mut self, text: &str, quote: usize, last: bool, finds: &mut Finds<'_>) -> usize {
         let bytes = text.as_bytes();
-        let (mut at, mut calm) = (0, 0);
-        let mut ahead = (quote == 0 && text.len() > LONG).then(|| Triggers::new(text));
+        let (mut at, mut next_search) = (0, 0);
+        let mut ahead = (quote == 0 && text.len() > LONG_LINE_LEN).then(|| Triggers::new(text));
         while let Some(byte) = bytes.get(at) {
-            if at >= calm
+            if at >= next_search
                 && !self.open()
                 && let Some(triggers) = &mut ahead
             {
@@ -63,7 +63,7 @@ impl Json {
                     return text.len();
                 }
                 let next = next.unwrap_or(text.len());
-                calm = next + 1;
+                next_search = next + 1;
                 at = pass_strings(bytes, at, next);
                 self.key.clear();
                 continue;

@@ -42,13 +42,13 @@ const STEMS: &[(&str, Secret, bool)] = &[
 ];
 
 /// The last two letters of the stems.
-const ENDS: [[u8; 2]; 19] = [
+const STEM_ENDINGS: [[u8; 2]; 19] = [
     *b"th", *b"rd", *b"wd", *b"se", *b"ss", *b"et", *b"en", *b"er", *b"ie", *b"al", *b"ls", *b"ey", *b"ng", *b"ta", *b"on", *b"fg", *b"ig",
     *b"pw", *b"de",
 ];
 
 /// Prefixes of the variables that configure Kubernetes components. Their values are not secret and may explain a fault.
-const PARTS: [&str; 10] = [
+const COMPONENT_PREFIXES: [&str; 10] = [
     "CALICO_",
     "FELIX_",
     "CILIUM_",
@@ -62,11 +62,11 @@ const PARTS: [&str; 10] = [
 ];
 
 /// Keys that end in `secret` and name a Secret.
-const NAMING: [&str; 5] = ["pullsecret", "existingsecret", "tlssecret", "authsecret", "certsecret"];
+const SECRET_NAME_KEYS: [&str; 5] = ["pullsecret", "existingsecret", "tlssecret", "authsecret", "certsecret"];
 
 /// ConfigMap files that configure Kubernetes components. They stay readable because they explain many faults; anything in them that looks
 /// like a secret is still masked.
-const KEPT: [&str; 16] = [
+const SYSTEM_FILES: [&str; 16] = [
     "Corefile",
     "kubelet",
     "config.conf",
@@ -110,7 +110,7 @@ const REFERENCE_WORDS: [&str; 11] = ["name", "id", "uid", "ref", "file", "path",
 
 /// The kind of secret that a key indicates.
 pub(super) fn secret_of_key(key: &str) -> Option<Secret> {
-    if !ends_like_one(key) {
+    if !has_stem_ending(key) {
         return None;
     }
     // `initial-cluster-token` of etcd is a name.
@@ -122,8 +122,8 @@ pub(super) fn secret_of_key(key: &str) -> Option<Secret> {
 }
 
 /// A fast check that rules out nearly every key.
-fn ends_like_one(key: &str) -> bool {
-    key.as_bytes().last_chunk().is_some_and(|end: &[u8; 2]| ENDS.contains(&end.map(|it| it | 32)))
+fn has_stem_ending(key: &str) -> bool {
+    key.as_bytes().last_chunk().is_some_and(|end: &[u8; 2]| STEM_ENDINGS.contains(&end.map(|it| it | 32)))
 }
 
 /// A fast check whether the value at a path can be a secret. Called for every string of a cluster.
@@ -133,7 +133,7 @@ pub(super) fn may_be_secret(path: &str) -> bool {
     match bytes.first() {
         None => false,
         Some(b'e' | b'd' | b's' | b'b') if of_map() => true,
-        _ => ends_like_one(path) || bytes.ends_with(b".value") || parent_collection(path).is_some(),
+        _ => has_stem_ending(path) || bytes.ends_with(b".value") || parent_collection(path).is_some(),
     }
 }
 
@@ -165,7 +165,7 @@ fn begins_word(key: &str, at: usize) -> bool {
 /// The kind of secret, judged by both key and value.
 pub(super) fn secret(key: &str, value: &str) -> Option<Secret> {
     let Some(kind) = secret_of_key(key) else { return is_labelled_secret(key, value).then_some(Secret::Token) };
-    (!is_harmless_value(value) && !names(key, value)).then_some(kind)
+    (!is_harmless_value(value) && !names_secret_object(key, value)).then_some(kind)
 }
 
 /// Whether a name suggests that its value is a secret.
@@ -218,7 +218,7 @@ pub(super) fn entry(collection: Collection, key: &str, value: &str) -> Option<Se
         Collection::Data if is_system_file(key) && value.contains("\\n") => None,
         Collection::Data => (!is_harmless_value(value)).then_some(Secret::Data),
         Collection::Secrets => {
-            let is_reference = REFERENCES.iter().any(|it| ends_with_word(key, it)) || names(key, value);
+            let is_reference = REFERENCES.iter().any(|it| ends_with_word(key, it)) || names_secret_object(key, value);
             (!is_reference && !is_plain_value(value)).then_some(Secret::Password)
         }
     }
@@ -247,12 +247,12 @@ fn patched_collection(path: &str) -> Option<(Collection, &str)> {
 }
 
 /// Whether the value is the name of a Secret, for keys that can hold either a name or a secret.
-fn names(key: &str, value: &str) -> bool {
+fn names_secret_object(key: &str, value: &str) -> bool {
     let name = |it: &str| !it.is_empty() && it.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'));
     ends(key, "secret").is_some()
         && match value.split_once('/') {
             Some((namespace, it)) => name(namespace) && name(it),
-            None => name(value) && (key.contains("kubernetes.io/") || NAMING.iter().any(|end| ends(key, end).is_some())),
+            None => name(value) && (key.contains("kubernetes.io/") || SECRET_NAME_KEYS.iter().any(|end| ends(key, end).is_some())),
         }
 }
 
@@ -263,20 +263,20 @@ pub(super) fn is_harmless_value(value: &str) -> bool {
     value.len() < 2
         || matches!(value, "true" | "false" | "null" | "nil" | "none" | "no" | "yes" | "{}" | "[]" | "True" | "False" | "REDACTED")
         || matches!(value, "DATA+OMITTED" | "[REDACTED]" | "--- REDACTED ---")
-        || bytes.is_some_and(|it| it.bytes().all(|it| it.is_ascii_digit()))
+        || bytes.is_some_and(|count| count.bytes().all(|byte| byte.is_ascii_digit()))
         || value.bytes().all(|it| value.as_bytes().first() == Some(&it))
         || value.starts_with("0x")
-        || place_holder(value)
-        || of_shell(value)
+        || is_placeholder(value)
+        || is_shell_variable(value)
         || [".metadata.", ".spec.", ".status.", ".data."].iter().any(|it| value.starts_with(it))
         || path(value)
 }
 
 /// `<set to the key 'x' in secret 'y'>  Optional: false`, `(v1:metadata.name)`, `$(NAME)`, `{{ .Values.x }}`.
-fn place_holder(value: &str) -> bool {
+fn is_placeholder(value: &str) -> bool {
     let closed = |open: &str, close: &str| value.strip_prefix(open).and_then(|it| it.split_once(close));
     let words = |it: &str| {
-        it.bytes().all(|it| matches!(it, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\'' | b'.' | b'_' | b'-' | b'/' | b':'))
+        it.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\'' | b'.' | b'_' | b'-' | b'/' | b':'))
     };
     // Quotes and brackets may have been mangled: `&lt;set to the key ’x’ …`.
     value.trim_start_matches("&lt;").trim_start_matches('<').starts_with("set to the key ")
@@ -288,10 +288,10 @@ fn place_holder(value: &str) -> bool {
 }
 
 /// `$PASSWORD`, `$token`, or the start of `$(kubectl …)`, whose remainder is scanned separately.
-fn of_shell(value: &str) -> bool {
+fn is_shell_variable(value: &str) -> bool {
     let Some(name) = value.strip_prefix('$') else { return false };
     let upper = name.bytes().all(|it| matches!(it, b'A'..=b'Z' | b'0'..=b'9' | b'_'));
-    let cut = name.strip_prefix('(').is_some_and(|it| !it.contains(')') && it.bytes().all(|it| matches!(it, b'a'..=b'z' | b'-')));
+    let cut = name.strip_prefix('(').is_some_and(|it| !it.contains(')') && it.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'-')));
     upper || cut || secret_of_key(name).is_some() && name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'_'))
 }
 
@@ -319,13 +319,13 @@ pub(super) fn is_plain_value(value: &str) -> bool {
 pub(super) fn variable(name: &str, value: &str) -> Option<Secret> {
     match secret_of_key(name) {
         Some(kind) => (!is_harmless_value(value)).then_some(kind),
-        None => (!is_plain_value(value) && !PARTS.iter().any(|it| name.starts_with(it))).then_some(Secret::Env),
+        None => (!is_plain_value(value) && !COMPONENT_PREFIXES.iter().any(|it| name.starts_with(it))).then_some(Secret::Env),
     }
 }
 
 /// Whether a ConfigMap key is the configuration file of a Kubernetes component. In a Secret, such a value is one word of base64.
 pub(super) fn is_system_file(key: &str) -> bool {
-    KEPT.contains(&key)
+    SYSTEM_FILES.contains(&key)
 }
 
 /// The kind of secret at a path in an object: `data.password`, `spec.containers.0.env.0.value`, `env.DB_HOST`.

@@ -5,7 +5,7 @@ use memchr::{memchr, memchr2_iter};
 use crate::redact::escapes::Resolved;
 use crate::redact::hit::{Finds, Secret};
 use crate::redact::keys::{ends_with_word, is_harmless_value, secret, secret_of_key};
-use crate::redact::words::{extent, is_prose_about_flag, position, prose, word_of};
+use crate::redact::words::{extent, is_prose_about_flag, position, starts_sentence, word_of};
 use crate::redact::{assignments, commands, directives, inline, labels, shapes};
 
 /// State that carries over to the next line.
@@ -19,7 +19,7 @@ pub(super) struct Open {
     /// The text ends with a name whose value is a secret if it looks generated.
     pub label: bool,
     /// The text is a command that prints a secret in base64, or decodes one.
-    pub coded: bool,
+    pub prints_base64: bool,
 }
 
 /// Records every secret in a text.
@@ -60,10 +60,10 @@ fn plain(text: &str, finds: &mut Finds<'_>) -> Open {
         credentials(text, word, finds);
     }
     for word in ["password ", "passphrase "] {
-        told(text, word, finds);
+        quoted_password(text, word, finds);
     }
-    let coded = commands::find(text, finds);
-    Open { key: shapes::find(text, finds), flag, label, coded }
+    let prints_base64 = commands::find(text, finds);
+    Open { key: shapes::find(text, finds), flag, label, prints_base64 }
 }
 
 /// `password=x`, `"token": "x"`, `\"secret\":\"x\"`, `--from-literal=key=x`. Returns where the secret ends, if there is one.
@@ -86,10 +86,10 @@ fn pair(text: &str, at: usize, finds: &mut Finds<'_>) -> Option<usize> {
     }
     let (from, to) = if text.as_bytes().get(at) == Some(&b'=') { word_of(text, begins) } else { extent(text, begins) };
     // `password=x` and `"password": "x"` are assignments, but `token: x y z` may be a sentence.
-    let meant = from > begins || begins == at + 1;
+    let is_assignment = from > begins || begins == at + 1;
     let value = text.get(from..to).unwrap_or_default();
     let kind = if literal { Some(Secret::SecretData).filter(|_| !is_harmless_value(value)) } else { secret(key, value) };
-    let kind = kind.filter(|_| meant || !prose(value, text.get(to..).unwrap_or_default()))?;
+    let kind = kind.filter(|_| is_assignment || !starts_sentence(value, text.get(to..).unwrap_or_default()))?;
     let to = if ends_with_word(key, "cookie") { cookies_end(text, to) } else { to };
     finds.push(from, to, kind);
     Some(to)
@@ -133,7 +133,7 @@ fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
     while let Some(dash) = text.as_bytes().get(at..).and_then(|it| memchr(b'-', it)).map(|it| it + at) {
         at = dash + 1;
         let after = text.get(at..).unwrap_or_default();
-        let (flag, least) = match after.strip_prefix('-') {
+        let (flag, min_name_len) = match after.strip_prefix('-') {
             Some(flag) => (flag, 1),
             None if dash == 0 || text.get(..dash).is_some_and(|it| it.ends_with([' ', '"', '\''])) => (after, 5),
             None => continue,
@@ -141,11 +141,11 @@ fn flags(text: &str, finds: &mut Finds<'_>) -> bool {
         let name = flag.bytes().take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'-' | b'_' | b'.')).count();
         let (name, after) = flag.split_at_checked(name).unwrap_or_default();
         at = text.len() - after.len();
-        if name.len() < least || secret_of_key(name).is_none() {
+        if name.len() < min_name_len || secret_of_key(name).is_none() {
             continue;
         }
         if after.trim_start_matches([' ', '"', '\'', ',']).is_empty() {
-            return least == 1;
+            return min_name_len == 1;
         }
         let unquoted = after.trim_start_matches(['\\', '"', '\'']);
         let in_list = unquoted.len() < after.len() || list_start.is_some_and(|it| it < dash);
@@ -180,7 +180,7 @@ fn credentials(text: &str, word: &str, finds: &mut Finds<'_>) {
 }
 
 /// `with password "x"`.
-fn told(text: &str, word: &str, finds: &mut Finds<'_>) {
+fn quoted_password(text: &str, word: &str, finds: &mut Finds<'_>) {
     let mut from = 0;
     while let Some(at) = text.get(from..).and_then(|rest| position(rest, word)) {
         from += at + word.len();

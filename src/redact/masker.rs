@@ -15,7 +15,7 @@ use crate::redact::masker::area::Area;
 use crate::redact::program::{Argument, Program};
 use crate::redact::random::is_random;
 use crate::redact::siblings::Siblings;
-use crate::redact::words::prose;
+use crate::redact::words::starts_sentence;
 
 /// Scans a text line by line and tracks the constructs that span lines.
 #[derive(Clone, Debug, Default)]
@@ -47,11 +47,11 @@ pub struct Masker {
     /// The prompt of a command that prints a secret. Output is masked until the next prompt.
     output: Option<String>,
     /// The previous line was a command without a prompt that passed a secret to `base64`.
-    coded: bool,
+    prints_base64: bool,
     /// A table with secrets in a column.
     columns: Columns,
     /// Number of following lines to scan unconditionally.
-    watch: u8,
+    forced_lines: u8,
 }
 
 impl Masker {
@@ -78,12 +78,12 @@ impl Masker {
             program,
             heading,
             output,
-            coded,
+            prints_base64,
             columns,
-            watch,
+            forced_lines,
         } = self;
-        !(*inside || *key || *flag || *label || siblings.is_open() || *heading || *coded || columns.open())
-            && *watch == 0
+        !(*inside || *key || *flag || *label || siblings.is_open() || *heading || *prints_base64 || columns.open())
+            && *forced_lines == 0
             && !json.open()
             && expected.is_none()
             && area.is_none()
@@ -126,7 +126,7 @@ impl Masker {
     fn read(&mut self, line: &str, finds: &mut Finds<'_>) {
         let column = column(line);
         let content = line.get(column..).unwrap_or_default().trim_end();
-        self.watch = self.watch.saturating_sub(1);
+        self.forced_lines = self.forced_lines.saturating_sub(1);
         self.siblings.track_hunk(line);
         if content.is_empty() {
             self.output = None;
@@ -137,7 +137,7 @@ impl Masker {
             self.columns.line(line, finds);
         }
         let finds = &mut finds.within(column);
-        if std::mem::take(&mut self.coded) && base64(content) && content.bytes().any(|it| !it.is_ascii_lowercase()) {
+        if std::mem::take(&mut self.prints_base64) && base64(content) && content.bytes().any(|it| !it.is_ascii_lowercase()) {
             return finds.push(0, content.len(), Secret::Output);
         }
         if self.key && self.private_key(content, finds) || self.output.is_some() && self.printed(line, content, finds) {
@@ -147,7 +147,7 @@ impl Masker {
             match mask {
                 _ if column <= at => self.block = None,
                 Some(kind) => return finds.push(0, content.len(), kind),
-                None => return self.free(content, finds),
+                None => return self.scan_unstructured(content, finds),
             }
         }
         let expected = self.expected.take();
@@ -192,7 +192,7 @@ impl Masker {
             return;
         }
         self.begin(column, content, finds);
-        self.free(content, finds);
+        self.scan_unstructured(content, finds);
     }
 
     /// Finds a value that is a secret because of a name on an earlier line.
@@ -240,7 +240,7 @@ impl Masker {
         } else if prints_variables(content) {
             self.area = Some((column, Area::Printed));
         } else if content.contains("kubeadm") && content.contains("token") {
-            self.watch = 2;
+            self.forced_lines = 2;
         }
         self.expected = prints_collection(content);
         if has_named_columns(content) {
@@ -267,11 +267,11 @@ impl Masker {
     }
 
     /// Scans a line whose context does not make it a secret.
-    fn free(&mut self, content: &str, finds: &mut Finds<'_>) {
+    fn scan_unstructured(&mut self, content: &str, finds: &mut Finds<'_>) {
         if let Some(Pair { key, value, .. }) = leading_pair(content) {
             let (from, to) = whole(content, value);
             let text = content.get(from..to).unwrap_or_default();
-            let sentence = text.split_once(' ').is_some_and(|(word, rest)| prose(word, rest));
+            let sentence = text.split_once(' ').is_some_and(|(word, rest)| starts_sentence(word, rest));
             if let Some(kind) = secret(key, text).filter(|_| !sentence && !text.starts_with(['{', '|', '>'])) {
                 return finds.push(from, to, kind);
             }
@@ -282,11 +282,11 @@ impl Masker {
                 break;
             }
         }
-        let Open { key, flag, label, coded } = loose::find(content, finds);
+        let Open { key, flag, label, prints_base64 } = loose::find(content, finds);
         (self.key, self.flag, self.label) = (key, flag, label);
-        if coded {
+        if prints_base64 {
             self.output = typed(content).map(str::to_owned);
-            self.coded = self.output.is_none();
+            self.prints_base64 = self.output.is_none();
         }
     }
 
@@ -312,8 +312,8 @@ impl Masker {
         let prompt = self.output.as_deref().unwrap_or_default();
         // The value has no trailing newline, so the next prompt follows on the same line.
         let next = if prompt.is_empty() { None } else { content.find(prompt) };
-        let said = ["Error", "error", "NAME", "No resources", "Unable", "Warning"].iter().any(|it| content.starts_with(it));
-        if said || next.is_some() || line.contains("kubectl ") {
+        let is_message = ["Error", "error", "NAME", "No resources", "Unable", "Warning"].iter().any(|it| content.starts_with(it));
+        if is_message || next.is_some() || line.contains("kubectl ") {
             self.output = None;
             finds.push(0, next.unwrap_or(0), Secret::Output);
             return false;

@@ -63,7 +63,7 @@ impl Program {
     /// The program that an argument names, with or without its path.
     pub fn from_argument(argument: &str) -> Option<Self> {
         let name = argument.rsplit('/').next().filter(|it| !it.contains([' ', ':', '=']))?;
-        ALL.into_iter().find(|it| it.called(name))
+        ALL.into_iter().find(|it| it.has_name(name))
     }
 
     /// The first program at or after `from`, and the offset of its arguments.
@@ -79,7 +79,7 @@ impl Program {
                 let more = rest.get(program.name.len()..).unwrap_or_default();
                 let name = program.name.len()
                     + more.bytes().take_while(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-' | b'.')).count();
-                if program.called(rest.get(..name).unwrap_or_default()) {
+                if program.has_name(rest.get(..name).unwrap_or_default()) {
                     return Some((program, at + name));
                 }
             }
@@ -88,13 +88,13 @@ impl Program {
         None
     }
 
-    fn called(self, name: &str) -> bool {
+    fn has_name(self, name: &str) -> bool {
         let more = name.strip_prefix(self.name);
-        more.is_some_and(|it| it.is_empty() || self.name != "login" && it.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_'))
+        more.is_some_and(|it| it.is_empty() || self.name != "login" && it.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_'))
     }
 
     /// Whether the password may be a separate argument. `mysql -p shop` prompts for it, and `shop` is the database.
-    fn apart(self) -> bool {
+    fn takes_separate_argument(self) -> bool {
         !matches!(self.name, "mysql" | "mariadb")
     }
 
@@ -112,7 +112,7 @@ impl Program {
     pub fn argument(self, argument: &str) -> Argument {
         for flag in self.flags {
             match argument.strip_prefix(flag) {
-                Some("") if self.apart() => return Argument::Flag,
+                Some("") if self.takes_separate_argument() => return Argument::Flag,
                 // `--value=x`, `-p=x`, `-px`, but not `-port`.
                 Some(rest) if rest.starts_with('=') => return Argument::Attached(flag.len() + 1),
                 Some(rest) if !rest.is_empty() && self.attaches(flag) => return Argument::Attached(flag.len()),
@@ -121,7 +121,7 @@ impl Program {
         }
         // `curl -sSu jane:password`
         let letters = argument.strip_prefix('-').and_then(|it| it.strip_suffix('u'));
-        let joined = self.name == "curl" && letters.is_some_and(|it| it.len() < 6 && it.bytes().all(|it| it.is_ascii_alphabetic()));
+        let joined = self.name == "curl" && letters.is_some_and(|it| it.len() < 6 && it.bytes().all(|byte| byte.is_ascii_alphabetic()));
         if joined { Argument::Flag } else { Argument::Other }
     }
 }

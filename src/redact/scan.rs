@@ -7,7 +7,7 @@ use crate::redact::masker::Masker;
 use crate::redact::triggers::Triggers;
 
 /// Longer lines are scanned in parts, because a whole cluster can be one line of JSON.
-const LONGEST: usize = 1024 * 1024;
+const MAX_LINE_LEN: usize = 1024 * 1024;
 
 /// An incremental scan of one text.
 #[derive(Debug)]
@@ -30,7 +30,7 @@ impl Default for Scan {
 impl Scan {
     /// Scans the next chunk.
     pub fn push(&mut self, text: &str) {
-        let Some(last) = memrchr(b'\n', text.as_bytes()) else { return self.hold(text) };
+        let Some(last) = memrchr(b'\n', text.as_bytes()) else { return self.buffer(text) };
         let (whole, rest) = text.split_at_checked(last + 1).unwrap_or_default();
         let mut whole = whole;
         if !self.rest.is_empty()
@@ -44,7 +44,7 @@ impl Scan {
             whole = more;
         }
         self.lines(whole);
-        self.hold(rest);
+        self.buffer(rest);
     }
 
     /// Returns all secrets, in order.
@@ -54,9 +54,9 @@ impl Scan {
         self.found
     }
 
-    fn hold(&mut self, text: &str) {
+    fn buffer(&mut self, text: &str) {
         self.rest.push_str(text);
-        if self.rest.len() > LONGEST {
+        if self.rest.len() > MAX_LINE_LEN {
             let read = self.masker.part(&self.rest, self.at, self.line, &mut self.found);
             self.rest.drain(..read);
             self.at += read;
@@ -68,17 +68,17 @@ impl Scan {
         let bytes = text.as_bytes();
         let mut triggers = Triggers::new(text);
         // Always scan the first line: some trigger words start with a newline, which was in the previous chunk.
-        let (mut at, mut least) = (0, 1);
+        let (mut at, mut forced_lines) = (0, 1);
         while at < text.len() {
-            if least == 0 && self.masker.idle() {
+            if forced_lines == 0 && self.masker.idle() {
                 // A trigger word that starts with a newline refers to the following line.
                 let Some(next) = triggers.next(text, at.saturating_sub(1)) else { break };
-                least = 1 + u8::from(next >= at && bytes.get(next) == Some(&b'\n'));
+                forced_lines = 1 + u8::from(next >= at && bytes.get(next) == Some(&b'\n'));
                 let begins = bytes.get(at..next).and_then(|passed| memrchr(b'\n', passed)).map_or(at, |end| at + end + 1);
                 self.line += lines(bytes.get(at..begins).unwrap_or_default());
                 at = begins;
             }
-            least = least.saturating_sub(1);
+            forced_lines = forced_lines.saturating_sub(1);
             let end = bytes.get(at..).and_then(|rest| memchr(b'\n', rest)).map_or(text.len(), |end| at + end + 1);
             self.masker.find(text.get(at..end).unwrap_or_default(), self.at + at, self.line, &mut self.found);
             self.line += 1;

@@ -88,9 +88,9 @@ fn token(rest: &str) -> Option<(usize, Secret)> {
     if let Some(more) = rest.strip_prefix(PEM_IN_BASE64) {
         return (!more.starts_with(CERTIFICATE)).then(|| (run(b"+/="), Secret::PrivateKey));
     }
-    if let Some((prefix, least)) = PREFIXES.iter().find(|(prefix, _)| rest.starts_with(prefix)) {
+    if let Some((prefix, min_len)) = PREFIXES.iter().find(|(prefix, _)| rest.starts_with(prefix)) {
         let length = run(b".~");
-        return (length >= prefix.len() + least).then_some((length, Secret::Token));
+        return (length >= prefix.len() + min_len).then_some((length, Secret::Token));
     }
     if rest.starts_with("sk-") {
         // Names of objects can begin like this too.

@@ -72,23 +72,23 @@ fn path_and_query(url: &str, finds: &mut Finds<'_>) {
 
 /// Where the secret begins in `scheme://user:password` or `user:password` before `@tcp(`.
 fn login(word: &str, after: &str) -> Option<(usize, Secret)> {
-    let who = match word.rfind("://") {
+    let login_start = match word.rfind("://") {
         Some(scheme) => scheme + 3,
         None if ["tcp(", "unix(", "("].iter().any(|it| after.starts_with(it)) => word.rfind('=').map_or(0, |it| it + 1),
         // Errors about a malformed URL quote it: `postgresql//app:x@db`.
         None => word.find("//")? + 2,
     };
-    let login = word.get(who..)?;
+    let login = word.get(login_start..)?;
     match login.split_once(':') {
         // `https://host:8080/@scope` has a port before its path.
         Some((user, password)) if !user.contains('/') && !user.starts_with('[') => {
             let port = password.trim_start_matches(|c: char| c.is_ascii_digit());
             let path = port.len() < password.len() && port.starts_with('/');
-            (!path && !super::keys::is_harmless_value(password)).then_some((who + user.len() + 1, Secret::Password))
+            (!path && !super::keys::is_harmless_value(password)).then_some((login_start + user.len() + 1, Secret::Password))
         }
         // A token in place of a user.
         None => (login.len() >= 20 && login.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'_' | b'-')))
-            .then_some((who, Secret::Token)),
+            .then_some((login_start, Secret::Token)),
         _ => None,
     }
 }

@@ -41,28 +41,28 @@ pub(super) fn extent(text: &str, at: usize) -> (usize, usize) {
 }
 
 /// Whether `value` is the first word of a sentence: `invalid token: it has expired`.
-pub(super) fn prose(value: &str, rest: &str) -> bool {
+pub(super) fn starts_sentence(value: &str, rest: &str) -> bool {
     let word = value.trim_end_matches([':', ',', '.']);
     let plain = word.bytes().skip(1).all(|it| it.is_ascii_lowercase() || matches!(it, b'-' | b'/' | b'\''));
     plain && rest.trim_start().starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '"' | '`' | '('))
 }
 
 /// Words that follow a flag in prose: `--token is required`.
-const ABOUT: [&str; 18] = [
+const PROSE_WORDS: [&str; 18] = [
     "flag", "flags", "option", "is", "are", "was", "must", "may", "can", "cannot", "has", "and", "or", "to", "for", "not", "argument",
     "requires",
 ];
 
 /// Whether the word after a flag or a directive is prose and not its value.
 pub(super) fn is_prose_about_flag(word: &str) -> bool {
-    ABOUT.contains(&word.trim_end_matches([',', '.']))
+    PROSE_WORDS.contains(&word.trim_end_matches([',', '.']))
 }
 
 /// The extent of a shell word, which may have several parts: `'it'\''s'`, `a\ b`.
 pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
     let (from, to) = extent(text, at);
     let after = text.get(to..).unwrap_or_default();
-    let goes_on = if from > at {
+    let continues = if from > at {
         // `'a'"b"`, `'a'\''b'`, but not `"a","b"` or `\"a\"`.
         from == at + 1
             && after
@@ -71,7 +71,7 @@ pub(super) fn word_of(text: &str, at: usize) -> (usize, usize) {
     } else {
         text.get(from..to).is_some_and(|it| it.ends_with('\\')) && after.starts_with(' ')
     };
-    if goes_on { (from, unquoted_end(text, at, |c| c == ' ')) } else { (from, to) }
+    if continues { (from, unquoted_end(text, at, |c| c == ' ')) } else { (from, to) }
 }
 
 /// Where a simple command ends.

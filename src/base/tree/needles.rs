@@ -7,7 +7,7 @@ const PAIRS: usize = 1024;
 /// Length of the prefix of each word that is indexed.
 const WINDOW: usize = 4;
 /// Maximum number of words.
-const MOST: usize = 200;
+const MAX_WORDS: usize = 200;
 
 /// A set of words to search for. Each must have at least four bytes.
 #[derive(Debug)]
@@ -18,14 +18,14 @@ pub struct Needles {
     /// For each pair, the 1-based index of the first word whose window ends with it; 0 for none.
     first: [u8; PAIRS],
     /// For each word, the next word with the same pair.
-    next: [u8; MOST + 1],
+    next: [u8; MAX_WORDS + 1],
 }
 
 impl Needles {
     /// Builds the tables. Intended for `const` contexts.
     #[expect(clippy::indexing_slicing, clippy::cast_possible_truncation, reason = "computed by the compiler, which refuses a wrong list")]
     pub const fn new(words: &'static [&'static str]) -> Self {
-        let mut it = Self { words, shift: [WINDOW as u8 - 1; PAIRS], first: [0; PAIRS], next: [0; MOST + 1] };
+        let mut it = Self { words, shift: [WINDOW as u8 - 1; PAIRS], first: [0; PAIRS], next: [0; MAX_WORDS + 1] };
         let mut word = 0;
         while word < words.len() {
             let bytes = words[word].as_bytes();

@@ -61,7 +61,7 @@ impl Slice {
     }
 
     /// Whether the length may be `len`. Always true for a string in `scratch`.
-    pub(in crate::base::tree) fn may_have(self, len: usize) -> bool {
+    pub(in crate::base::tree) fn may_have_len(self, len: usize) -> bool {
         self.len as usize == len || self.len & RESOLVED != 0
     }
 

@@ -64,7 +64,7 @@ impl<'t> Value<'t> {
             let node = self.tree.nodes.get(next)?;
             // Most keys differ in length, and those that match usually have the same case.
             let matches = |have: &str| have == key || have.eq_ignore_ascii_case(key);
-            if node.key.may_have(key.len()) && matches(self.slice(node.key)) {
+            if node.key.may_have_len(key.len()) && matches(self.slice(node.key)) {
                 return Some(Self { node: next, ..self }).filter(|_| node.sort != Sort::Null);
             }
             next = node.after as usize;

@@ -10,19 +10,19 @@ mod document;
 mod flow;
 mod lines;
 mod literal;
+mod parser;
 mod plain;
 mod quoted;
-mod reading;
 mod scan;
 
 use crate::base::tree::node::Tree;
-use crate::base::tree::yaml::reading::Reading;
+use crate::base::tree::yaml::parser::Parser;
 
 /// Deeper containers are skipped, so that a paste cannot overflow the stack. No API object is nested this deeply.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 /// Maximum number of unparsed lines whose offsets are recorded. The rest are only counted.
-const MOST_UNREAD: usize = 20;
+const MAX_UNREAD_LINES: usize = 20;
 
 /// The lines that could not be parsed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub struct Outcome {
 /// key was cut off has an empty key.
 pub fn read(text: &str, line: usize, tree: &mut Tree) -> Outcome {
     tree.clear();
-    let mut reading = Reading::new(text, line, tree);
-    reading.document();
-    reading.outcome
+    let mut parser = Parser::new(text, line, tree);
+    parser.document();
+    parser.outcome
 }

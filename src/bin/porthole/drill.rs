@@ -17,7 +17,7 @@ use crate::{NOT_KUBECTL, analyze, fail, payload, print, session};
 
 /// Runs the drill until the user exits or standard input ends.
 pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
-    let drill = match given(paths, masks, lang) {
+    let drill = match load_drill(paths, masks, lang) {
         Ok(drill) => drill,
         Err(problem) => return fail(&problem, lang),
     };
@@ -25,7 +25,7 @@ pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
     if !exercise.is_playable() {
         return NOT_KUBECTL;
     }
-    let say = |text: &str| {
+    let write = |text: &str| {
         print(text, ColorChoice::Never, 0);
     };
     let briefing = exercise.briefing();
@@ -33,12 +33,12 @@ pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
         "Type kubectl commands, or: hint, answers, answer N, solution, exit.",
         "输入 kubectl 命令，或：hint、answers、answer N、solution、exit。"
     );
-    say(&format!("{}\n{}\n{}\n", briefing.title.get(lang), briefing.situation.get(lang), how.get(lang)));
-    let asks = io::stdin().is_terminal();
+    write(&format!("{}\n{}\n{}\n", briefing.title.get(lang), briefing.situation.get(lang), how.get(lang)));
+    let is_interactive = io::stdin().is_terminal();
     let mut hints = exercise.hints().into_iter();
     loop {
-        if asks {
-            say("$ ");
+        if is_interactive {
+            write("$ ");
         }
         let mut line = String::new();
         if !io::stdin().lock().read_line(&mut line).is_ok_and(|read| read > 0) {
@@ -48,27 +48,27 @@ pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
             ["exit" | "quit"] => return 0,
             ["hint"] => {
                 let hint = hints.next().unwrap_or_else(|| phrase!("No more hints.", "没有更多提示了。"));
-                say(&format!("{}\n", hint.get(lang)));
+                write(&format!("{}\n", hint.get(lang)));
             }
             ["answers"] => {
                 let all = briefing.choices.iter().enumerate();
-                all.for_each(|(at, it)| say(&format!("{}  {}\n", at + 1, it.get(lang))));
+                all.for_each(|(at, it)| write(&format!("{}  {}\n", at + 1, it.get(lang))));
             }
             ["answer", number] => {
                 let chosen = number.parse::<usize>().ok().and_then(|it| it.checked_sub(1)).filter(|it| *it < briefing.choices.len());
-                let said = chosen.map_or_else(
+                let feedback = chosen.map_or_else(
                     || phrase!("Choose a number from the `answers` list.", "请选择 `answers` 中的编号。"),
                     |it| exercise.judge(it).text().phrase(),
                 );
-                say(&format!("{}\n", said.get(lang)));
+                write(&format!("{}\n", feedback.get(lang)));
             }
-            ["solution"] => say(&solution(&exercise, lang)),
+            ["solution"] => write(&solution(&exercise, lang)),
             _ => {
                 let reply = exercise.ask(&line);
                 let note = reply.note.get(lang);
-                say(&reply.text);
+                write(&reply.text);
                 if !note.is_empty() {
-                    say(&format!("# {note}\n"));
+                    write(&format!("# {note}\n"));
                 }
             }
         }
@@ -76,10 +76,10 @@ pub fn drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> u8 {
 }
 
 /// Loads the drill from a link or a drill file, or builds one from the inputs.
-fn given(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<Drill, Phrase> {
+fn load_drill(paths: &[PathBuf], masks: &Masks, lang: Lang) -> Result<Drill, Phrase> {
     if let [one] = paths {
         let word = one.to_string_lossy();
-        let file = Some(one).filter(|it| it.extension().is_some_and(|it| it == "porthole"));
+        let file = Some(one).filter(|path| path.extension().is_some_and(|extension| extension == "porthole"));
         let in_file = || drill_of_file(&std::fs::read(file?).ok()?);
         if let Some(payload) = Some(payload(&word).to_owned()).filter(|it| is_drill(it)).or_else(in_file) {
             let mut drill = Drill::of_link(&payload).map_err(|flaw| flaw.phrase())?;

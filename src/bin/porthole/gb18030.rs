@@ -5,12 +5,12 @@ use porthole::ingest::decode::Gb18030;
 
 /// A decoder of GB18030.
 pub fn decoder() -> Box<dyn Gb18030> {
-    Box::new(Ours(GB18030.new_decoder_without_bom_handling()))
+    Box::new(StreamDecoder(GB18030.new_decoder_without_bom_handling()))
 }
 
-struct Ours(Decoder);
+struct StreamDecoder(Decoder);
 
-impl Gb18030 for Ours {
+impl Gb18030 for StreamDecoder {
     fn push(&mut self, bytes: &[u8], last: bool, out: &mut String) {
         let mut read = 0;
         loop {

@@ -178,27 +178,27 @@ fn payload(given: &str) -> &str {
 
 /// Prints the report of a link.
 fn open(options: &Diagnose, given: &str, lang: Lang) -> u8 {
-    let parcel = match Payload::of_link(payload(given)) {
-        Ok(parcel) => parcel,
+    let shared = match Payload::of_link(payload(given)) {
+        Ok(shared) => shared,
         Err(flaw) => return fail(&flaw.phrase(), lang),
     };
-    let notes = Notes::read(&parcel.notes, NAME);
+    let notes = Notes::read(&shared.notes, NAME);
     let mut session = Session::default();
-    session.add(NAME, parcel.file());
+    session.add(NAME, shared.file());
     session.correct(notes.corrections);
     let dismissals = notes.dismissals.into_iter().chain(options.dismissals.clone()).collect();
-    say(session, &Diagnose { dismissals, ..options.clone() }, lang)
+    print_report(session, &Diagnose { dismissals, ..options.clone() }, lang)
 }
 
 fn diagnose(options: &Diagnose, lang: Lang) -> u8 {
     match session(&options.paths) {
-        Ok(session) => say(session, options, lang),
+        Ok(session) => print_report(session, options, lang),
         Err(problem) => fail(&problem, lang),
     }
 }
 
 /// Analyses a session and prints the report.
-fn say(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
+fn print_report(mut session: Session, options: &Diagnose, lang: Lang) -> u8 {
     if let Some(what) = unknown_rule(options) {
         return fail(&what, lang);
     }
@@ -245,10 +245,10 @@ fn draw(options: &Draw, lang: Lang) -> u8 {
     };
     let report = analyze(&mut session, &options.masks, lang);
     let scene = layout(&report, &LayoutRequest { picture: options.view, ..LayoutRequest::default() });
-    let say = |caption: &_| caption_text(caption, lang);
+    let translate = |caption: &_| caption_text(caption, lang);
     let page = match options.format {
-        Drawing::Mermaid => mermaid(&scene, &say, lang),
-        Drawing::Drawio => drawio(&scene, &say, lang),
+        Drawing::Mermaid => mermaid(&scene, &translate, lang),
+        Drawing::Drawio => drawio(&scene, &translate, lang),
     };
     print(&page, ColorChoice::Never, verdict(&report, None))
 }

@@ -27,7 +27,7 @@ pub fn reach(options: &Diagnose, from: &str, to: &str, lang: Lang) -> u8 {
     };
     let answer = match reach::reach(&report.cluster, from, to) {
         Ok(answer) => answer,
-        Err(problem) => return fail(&Phrase::untranslated(say(&problem, lang)), lang),
+        Err(problem) => return fail(&Phrase::untranslated(translate(&problem, lang)), lang),
     };
     let code = match answer.outcome {
         Outcome::Passes => 0,
@@ -41,7 +41,7 @@ pub fn reach(options: &Diagnose, from: &str, to: &str, lang: Lang) -> u8 {
     }
 }
 
-fn say(phrase: &Phrase, lang: Lang) -> String {
+fn translate(phrase: &Phrase, lang: Lang) -> String {
     printable(phrase.get(lang), MAX_CHARS)
 }
 
@@ -52,30 +52,30 @@ fn line(hop: &Hop, session: &Session) -> Option<(String, u32, String)> {
 }
 
 fn blocks(answer: &Reach, session: &Session, lang: Lang) -> Vec<Block> {
-    let mut blocks = vec![Block::Title(say(&answer.title, lang))];
+    let mut blocks = vec![Block::Title(translate(&answer.title, lang))];
     for hop in &answer.hops {
         let label =
             phrase!("{stage}: {outcome}", "{stage}：{outcome}", stage = hop.stage.label().phrase(), outcome = hop.outcome.label().phrase());
-        blocks.extend([Block::Label(say(&label, lang)), Block::Paragraph(say(&hop.what, lang))]);
+        blocks.extend([Block::Label(translate(&label, lang)), Block::Paragraph(translate(&hop.what, lang))]);
         if let Some((source, number, text)) = line(hop, session) {
             blocks.push(Block::Quotes(vec![Quotation { place: format!("{source}:{number}"), text, note: String::new() }]));
         }
     }
-    blocks.push(Block::Label(say(&phrase!("Assumptions (not shown in the input)", "以下为假设，文本中没有显示"), lang)));
-    blocks.extend(answer.assumptions.iter().map(|it| Block::Item { depth: 0, text: say(it, lang) }));
+    blocks.push(Block::Label(translate(&phrase!("Assumptions (not shown in the input)", "以下为假设，文本中没有显示"), lang)));
+    blocks.extend(answer.assumptions.iter().map(|it| Block::Item { depth: 0, text: translate(it, lang) }));
     blocks
 }
 
 fn to_json(answer: &Reach, session: &Session, lang: Lang) -> Value {
     let hop = |it: &Hop| {
         let evidence = line(it, session).map(|(source, number, text)| json!({ "source": source, "line": number, "text": text }));
-        json!({ "stage": it.stage.id(), "outcome": it.outcome.id(), "what": say(&it.what, lang), "evidence": evidence })
+        json!({ "stage": it.stage.id(), "outcome": it.outcome.id(), "what": translate(&it.what, lang), "evidence": evidence })
     };
     json!({
         "schema": 1,
-        "title": say(&answer.title, lang),
+        "title": translate(&answer.title, lang),
         "outcome": answer.outcome.id(),
         "hops": answer.hops.iter().map(hop).collect::<Vec<_>>(),
-        "assumptions": answer.assumptions.iter().map(|it| say(it, lang)).collect::<Vec<_>>(),
+        "assumptions": answer.assumptions.iter().map(|it| translate(it, lang)).collect::<Vec<_>>(),
     })
 }

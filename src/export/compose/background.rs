@@ -2,7 +2,7 @@
 
 use crate::base::i18n::{Phrase, Text};
 use crate::diagnose::diagnosis::Resolved;
-use crate::export::compose::MOST_LISTED;
+use crate::export::compose::MAX_LISTED;
 use crate::export::composer::Composer;
 use crate::export::document::Block;
 use crate::export::words;
@@ -31,7 +31,7 @@ pub(super) enum Answer {
 impl Composer<'_> {
     /// Why reading stopped, under a heading. Everything that follows is about a part of the input only.
     pub(super) fn stop_notices(&mut self) {
-        for (at, notice) in stop_notices(self.inputs).take(MOST_LISTED).enumerate() {
+        for (at, notice) in stop_notices(self.inputs).take(MAX_LISTED).enumerate() {
             if at == 0 {
                 self.heading(INCOMPLETE);
             }
@@ -45,7 +45,7 @@ impl Composer<'_> {
         }
         self.heading(words::HISTORY);
         let quotations =
-            history.iter().take(MOST_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
+            history.iter().take(MAX_LISTED).map(|it| self.quotation(it.evidence.span, self.translate(&it.evidence.note))).collect();
         self.blocks.push(Block::Quotes(quotations));
         self.rest(history.len());
     }

@@ -18,18 +18,18 @@ use crate::phrase;
 use crate::report::Report;
 
 /// Maximum number of incidents shown in detail. Further ones only get their headline.
-const MOST_INCIDENTS: usize = 3;
+const MAX_DETAILED_INCIDENTS: usize = 3;
 /// Incidents that are listed at all; the rest are counted.
 const MAX_LISTED_INCIDENTS: usize = 10;
 /// Effects that are named.
-const MOST_EFFECTS: usize = 3;
+const MAX_EFFECTS: usize = 3;
 /// Quoted lines and commands of an incident.
-const MOST_LINES: usize = 2;
+const MAX_LINES: usize = 2;
 /// Notes, errors and gaps of a text without incidents.
-const MOST_OTHERS: usize = 3;
+const MAX_OTHERS: usize = 3;
 
 /// Maximum number of notes listed beside an incident. If there are more, they are only counted.
-const MOST_NOTES: usize = 2;
+const MAX_NOTES: usize = 2;
 
 /// The short report, and what the full one adds; empty if it adds nothing.
 pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Phrase) {
@@ -37,36 +37,36 @@ pub fn summary(report: &Report, lang: Lang, quote: Quote<'_>) -> (Vec<Block>, Ph
         return (compose(report, lang, quote), Phrase::default());
     }
     let mut page = Composer { inputs: &report.sources, ..Composer::new(lang, quote) };
-    let mut left = Left::default();
+    let mut omitted = Omitted::default();
     page.stop_notices();
     page.clusters(report, |page, cluster, diagnosis| {
-        page.short(cluster, diagnosis, &mut left);
-        page.few_changes(&cluster.changes, &mut left);
+        page.short(cluster, diagnosis, &mut omitted);
+        page.few_changes(&cluster.changes, &mut omitted);
     });
     let clusters = report.clusters();
     let fault = clusters.iter().any(|(_, it)| !it.incidents.is_empty());
     let gaps = clusters.iter().flat_map(|(_, it)| &it.not_judged).map(|gap| &gap.step.command).collect::<BTreeSet<_>>().len();
-    let shown = if fault { 0 } else { MOST_OTHERS };
+    let shown = if fault { 0 } else { MAX_OTHERS };
     page.gaps(&clusters, shown);
-    left.gaps = gaps.saturating_sub(shown);
+    omitted.gaps = gaps.saturating_sub(shown);
     let resolved: usize = clusters.iter().map(|(_, it)| it.history.len()).sum();
     if resolved > 0 {
         page.paragraph(&words::history(resolved));
     }
     let has_cause = clusters.iter().any(|(_, it)| it.incidents.first().is_some_and(|first| it.causes.contains(&first.root)));
-    left.issues = page.input_notices(if has_cause {
+    omitted.issues = page.input_notices(if has_cause {
         Answer::Cause
     } else if fault {
         Answer::Symptom
     } else {
         Answer::None
     });
-    (page.blocks, left.phrase())
+    (page.blocks, omitted.phrase())
 }
 
 /// How much the short report leaves out.
 #[derive(Default)]
-struct Left {
+struct Omitted {
     incidents: usize,
     causes: usize,
     notes: usize,
@@ -76,7 +76,7 @@ struct Left {
     changes: usize,
 }
 
-impl Left {
+impl Omitted {
     fn phrase(&self) -> Phrase {
         let all = [
             (self.incidents, phrase!("more incidents", "更多故障")),
@@ -96,25 +96,25 @@ impl Left {
 }
 
 impl Composer<'_> {
-    fn short(&mut self, cluster: &Cluster, diagnosis: &Diagnosis, left: &mut Left) {
+    fn short(&mut self, cluster: &Cluster, diagnosis: &Diagnosis, omitted: &mut Omitted) {
         let Diagnosis { incidents, findings, unexplained, .. } = diagnosis;
         let (posture, notes) = diagnosis.of_no_incident();
-        left.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
+        omitted.causes += incidents.iter().map(|it| it.alternatives.len()).sum::<usize>();
         if incidents.is_empty() {
             self.verdict(diagnosis);
-            self.unexplained(diagnosis, MOST_OTHERS);
-            self.notes(words::NOTES, notes.get(..notes.len().min(MOST_OTHERS)).unwrap_or_default(), diagnosis);
-            left.errors += unexplained.len().saturating_sub(MOST_OTHERS);
-            left.notes += notes.len().saturating_sub(MOST_OTHERS) + posture.len();
+            self.unexplained(diagnosis, MAX_OTHERS);
+            self.notes(words::NOTES, notes.get(..notes.len().min(MAX_OTHERS)).unwrap_or_default(), diagnosis);
+            omitted.errors += unexplained.len().saturating_sub(MAX_OTHERS);
+            omitted.notes += notes.len().saturating_sub(MAX_OTHERS) + posture.len();
             return;
         }
-        left.errors += unexplained.len();
-        let named = notes.len() <= MOST_NOTES;
-        left.notes += posture.len() + if named { 0 } else { notes.len() };
+        omitted.errors += unexplained.len();
+        let named = notes.len() <= MAX_NOTES;
+        omitted.notes += posture.len() + if named { 0 } else { notes.len() };
         let has_routes = cluster.graph.links().iter().any(|link| !cluster.graph.hosts(link).is_empty());
-        for incident in incidents.iter().take(MOST_INCIDENTS) {
+        for incident in incidents.iter().take(MAX_DETAILED_INCIDENTS) {
             let lines = findings.get(incident.root).into_iter().flat_map(|root| root.evidence.iter());
-            self.root(incident, diagnosis, lines, (MOST_LINES, MOST_LINES));
+            self.root(incident, diagnosis, lines, (MAX_LINES, MAX_LINES));
             self.effects(incident, diagnosis);
             // Where the text shows the hosts that users visit, the impact begins with them.
             if let Some(first) = incident.hit.first().filter(|_| has_routes) {
@@ -122,7 +122,7 @@ impl Composer<'_> {
                 self.item(0, first);
             }
         }
-        for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MOST_INCIDENTS).enumerate() {
+        for (at, incident) in incidents.iter().take(MAX_LISTED_INCIDENTS).skip(MAX_DETAILED_INCIDENTS).enumerate() {
             if at == 0 {
                 self.heading(words::FURTHER);
             }
@@ -130,7 +130,7 @@ impl Composer<'_> {
         }
         if incidents.len() > MAX_LISTED_INCIDENTS {
             self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = incidents.len() - MAX_LISTED_INCIDENTS));
-            left.incidents += incidents.len() - MAX_LISTED_INCIDENTS;
+            omitted.incidents += incidents.len() - MAX_LISTED_INCIDENTS;
         }
         if named && !notes.is_empty() {
             self.heading(words::NOTES);
@@ -141,27 +141,27 @@ impl Composer<'_> {
     }
 
     /// What differs between outputs of the same object, without the lines.
-    fn few_changes(&mut self, changes: &[Change], left: &mut Left) {
+    fn few_changes(&mut self, changes: &[Change], omitted: &mut Omitted) {
         if !changes.is_empty() {
             self.heading(words::CHANGED);
         }
-        for change in changes.iter().take(MOST_OTHERS) {
+        for change in changes.iter().take(MAX_OTHERS) {
             self.item(0, &change.phrase());
         }
-        left.changes += changes.len().saturating_sub(MOST_OTHERS);
+        omitted.changes += changes.len().saturating_sub(MAX_OTHERS);
     }
 
     /// Lists the titles of an incident's effects.
     fn effects(&mut self, incident: &Incident, diagnosis: &Diagnosis) {
         let all: Vec<_> = chain_steps::effects(diagnosis, incident).collect();
-        for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MOST_EFFECTS).enumerate() {
+        for (at, effect) in all.iter().filter_map(|it| diagnosis.findings.get(it.finding)).take(MAX_EFFECTS).enumerate() {
             if at == 0 {
                 self.label(words::EFFECTS);
             }
             self.item(0, &effect.title);
         }
-        if all.len() > MOST_EFFECTS {
-            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all.len() - MOST_EFFECTS));
+        if all.len() > MAX_EFFECTS {
+            self.item(0, &phrase!("… and {n} more", "……还有 {n} 项", n = all.len() - MAX_EFFECTS));
         }
     }
 }

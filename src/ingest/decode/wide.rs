@@ -1,7 +1,7 @@
 //! UTF-16, and where it begins and ends among other text. `>>` of Windows PowerShell appends it to a file of any encoding.
 
 /// Number of ASCII characters in a row that identify UTF-16.
-const TELLING: usize = 4;
+const MIN_ASCII_RUN: usize = 4;
 /// Number of bytes that are examined around a possible change of encoding.
 const SAMPLE: usize = 256;
 const MARK: u16 = 0xFEFF;
@@ -36,7 +36,7 @@ pub(super) fn find_start(bytes: &[u8], in_line: bool, last: bool) -> NarrowEnd {
         let from = zero.saturating_sub(SAMPLE).max(searched);
         searched = zero;
         let before = bytes.get(from..zero).unwrap_or_default();
-        let Some(after) = bytes.get(zero..zero + 2 * TELLING - 1) else {
+        let Some(after) = bytes.get(zero..zero + 2 * MIN_ASCII_RUN - 1) else {
             if last {
                 break;
             }

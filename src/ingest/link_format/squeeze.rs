@@ -4,17 +4,17 @@
 use flate2::{Compress, Compression, Decompress, FlushCompress, FlushDecompress, Status};
 
 /// Typical kubectl output. Frozen, because existing links depend on it. Common strings come last, where references are shorter.
-const WORDS: &[u8] = include_bytes!("words-1.txt");
+const DICTIONARY: &[u8] = include_bytes!("words-1.txt");
 /// Maximum size of a decompressed payload, which the page must be able to hold.
-const MOST: usize = 256 << 20;
+const MAX_PAYLOAD_LEN: usize = 256 << 20;
 /// How much the output buffer grows at a time.
 const STEP: usize = 64 << 10;
 
-/// Deflates the bytes. Stops with an incomplete result once the output exceeds `most` bytes.
-pub fn squeeze(bytes: &[u8], most: usize) -> Vec<u8> {
+/// Deflates the bytes. Stops with an incomplete result once the output exceeds `max_len` bytes.
+pub fn squeeze(bytes: &[u8], max_len: usize) -> Vec<u8> {
     let mut deflate = Compress::new(Compression::new(10), false);
-    drop(run(&mut deflate, WORDS, FlushCompress::Sync, usize::MAX));
-    run(&mut deflate, bytes, FlushCompress::Finish, most)
+    drop(run(&mut deflate, DICTIONARY, FlushCompress::Sync, usize::MAX));
+    run(&mut deflate, bytes, FlushCompress::Finish, max_len)
 }
 
 /// Writes the bytes as stored (uncompressed) deflate blocks.
@@ -36,27 +36,27 @@ fn push_stored(block: &[u8], is_last: bool, out: &mut Vec<u8>) {
     out.extend_from_slice(block);
 }
 
-fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress, most: usize) -> Vec<u8> {
+fn run(deflate: &mut Compress, bytes: &[u8], flush: FlushCompress, max_len: usize) -> Vec<u8> {
     let (mut out, mut rest) = (Vec::new(), bytes);
     loop {
-        out.reserve(STEP.min(most.saturating_add(1)));
+        out.reserve(STEP.min(max_len.saturating_add(1)));
         let (taken, room) = (deflate.total_in(), out.capacity());
         let ended = deflate.compress_vec(rest, &mut out, flush).is_ok_and(|status| status == Status::StreamEnd);
         let taken = usize::try_from(deflate.total_in() - taken).unwrap_or_default();
         rest = rest.get(taken..).unwrap_or_default();
         // A flush is complete when it leaves spare capacity.
-        if ended || out.len() > most || flush == FlushCompress::Sync && rest.is_empty() && out.len() < room {
+        if ended || out.len() > max_len || flush == FlushCompress::Sync && rest.is_empty() && out.len() < room {
             return out;
         }
     }
 }
 
 /// Inflates the bytes; `None` if they are malformed or the result is too large.
-pub fn expand(body: &[u8]) -> Option<Vec<u8>> {
+pub fn decompress_body(body: &[u8]) -> Option<Vec<u8>> {
     let mut inflate = Decompress::new(false);
     let mut out = Vec::new();
     let mut stored = Vec::new();
-    push_stored(WORDS, false, &mut stored);
+    push_stored(DICTIONARY, false, &mut stored);
     for bytes in [&stored, body] {
         let mut rest = bytes;
         loop {
@@ -66,9 +66,9 @@ pub fn expand(body: &[u8]) -> Option<Vec<u8>> {
             let taken = usize::try_from(inflate.total_in() - taken).ok()?;
             rest = rest.get(taken..)?;
             if status == Status::StreamEnd {
-                return Some(out.split_off(WORDS.len()));
+                return Some(out.split_off(DICTIONARY.len()));
             }
-            if out.len() > MOST {
+            if out.len() > MAX_PAYLOAD_LEN {
                 return None;
             }
             if taken == 0 && out.len() == given {

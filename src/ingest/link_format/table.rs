@@ -3,15 +3,15 @@
 use crate::ingest::link_format::number;
 
 /// The narrowest column of `kubectl get`, with its gap. Source: kubectl's `tabwriterMinWidth`.
-const NARROWEST: usize = 6;
+const MIN_COLUMN_WIDTH: usize = 6;
 /// The gap between the columns of `kubectl get`. Source: kubectl's `tabwriterPadding`.
-const GET: usize = 3;
+const GET_GAP: usize = 3;
 /// The gap between the columns of a table in a description.
-const DESCRIBE: usize = 2;
+const DESCRIBE_GAP: usize = 2;
 /// Minimum number of rows. Smaller tables are shorter as plain lines.
-const LEAST: usize = 4;
+const MIN_ROWS: usize = 4;
 /// Minimum number of rows for indented tables, as in `describe` output. The dictionary already has the common ones as plain lines.
-const LEAST_DESCRIBED: usize = 16;
+const MIN_INDENTED_ROWS: usize = 16;
 
 /// The layout of a table. Every column but the last has a width.
 struct Shape {
@@ -29,13 +29,13 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
         let Some(cells) = cut(line, &starts) else { break };
         rows.push(cells);
     }
-    let told = starts.windows(2).map(|pair| pair.iter().rev().copied().reduce(|next, from| next - from).unwrap_or_default()).collect();
+    let actual_widths = starts.windows(2).map(|pair| pair.iter().rev().copied().reduce(|next, from| next - from).unwrap_or_default()).collect();
     let indent = starts.first().copied().unwrap_or_default();
-    let gap = [GET, DESCRIBE].into_iter().find(|gap| widths(&rows, *gap) == told).unwrap_or_default();
-    if rows.len() < if indent == 0 { LEAST } else { LEAST_DESCRIBED } {
+    let gap = [GET_GAP, DESCRIBE_GAP].into_iter().find(|gap| widths(&rows, *gap) == actual_widths).unwrap_or_default();
+    if rows.len() < if indent == 0 { MIN_ROWS } else { MIN_INDENTED_ROWS } {
         return 0;
     }
-    let shape = Shape { indent, gap, widths: told };
+    let shape = Shape { indent, gap, widths: actual_widths };
     for number in [rows.len(), starts.len(), shape.indent, shape.gap] {
         number::write(number, out);
     }
@@ -55,10 +55,10 @@ pub fn write(lines: &[&str], out: &mut Vec<u8>) -> usize {
 pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
     let (count, columns) = (number::read(from)?, number::read(from)?);
     let (indent, gap) = (number::read(from)?, number::read(from)?);
-    let mut told = Vec::new();
+    let mut actual_widths = Vec::new();
     if gap == 0 {
         for _ in 1..columns {
-            told.push(number::read(from)?);
+            actual_widths.push(number::read(from)?);
         }
     }
     // Each cell takes at least one byte.
@@ -71,7 +71,7 @@ pub fn read(from: &mut &[u8], text: &mut String) -> Option<()> {
             row.push(super::weave::line(from)?);
         }
     }
-    let widths = if gap == 0 { told } else { widths(&rows, gap) };
+    let widths = if gap == 0 { actual_widths } else { widths(&rows, gap) };
     for row in rows {
         let begun = text.len();
         pad(text, indent);
@@ -137,7 +137,7 @@ fn cut<'a>(line: &'a str, starts: &[usize]) -> Option<Vec<&'a str>> {
 /// The widths that kubectl would give all columns but the last.
 fn widths(rows: &[Vec<&str>], gap: usize) -> Vec<usize> {
     let columns = rows.first().map_or(0, Vec::len);
-    let narrowest = if gap == GET { NARROWEST } else { 0 };
+    let narrowest = if gap == GET_GAP { MIN_COLUMN_WIDTH } else { 0 };
     let widest = |column: usize| rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.chars().count()).max();
     (0..columns.saturating_sub(1)).map(|column| (widest(column).unwrap_or_default() + gap).max(narrowest)).collect()
 }

@@ -8,13 +8,13 @@ const END: u8 = 0;
 const TABLE: u8 = 1;
 const KEYED: u8 = 2;
 /// Minimum number of lines for the keyed encoding.
-const FEW: usize = 64;
+const MIN_KEYED_LINES: usize = 64;
 
 /// Serialises a payload. `by_key` groups the values of each key.
-pub fn weave(parcel: &Payload, by_key: bool) -> Vec<u8> {
+pub fn weave(payload: &Payload, by_key: bool) -> Vec<u8> {
     let mut out = Vec::new();
-    word(&parcel.notes, &mut out);
-    for it in &parcel.texts {
+    word(&payload.notes, &mut out);
+    for it in &payload.texts {
         word(&it.name, &mut out);
         let text = plain(&it.text);
         let lines: Vec<&str> = text.lines().collect();
@@ -37,7 +37,7 @@ pub fn weave(parcel: &Payload, by_key: bool) -> Vec<u8> {
 
 /// The inverse of [`weave`]; `None` if the data is malformed.
 pub fn unweave(mut from: &[u8]) -> Option<Payload> {
-    let mut parcel = Payload { notes: read_word(&mut from)?, texts: Vec::new() };
+    let mut payload = Payload { notes: read_word(&mut from)?, texts: Vec::new() };
     while !from.is_empty() {
         let mut it = Named { name: read_word(&mut from)?, text: String::new() };
         loop {
@@ -56,9 +56,9 @@ pub fn unweave(mut from: &[u8]) -> Option<Payload> {
                 }
             }
         }
-        parcel.texts.push(it);
+        payload.texts.push(it);
     }
-    Some(parcel)
+    Some(payload)
 }
 
 /// Consumes a line and returns it without its newline.
@@ -70,7 +70,7 @@ pub fn line<'a>(from: &mut &'a [u8]) -> Option<&'a str> {
 }
 
 fn between(lines: &[&str], by_key: bool, out: &mut Vec<u8>) {
-    if by_key && lines.len() >= FEW {
+    if by_key && lines.len() >= MIN_KEYED_LINES {
         out.push(KEYED);
         return keyed::write(lines, out);
     }

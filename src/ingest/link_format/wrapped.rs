@@ -11,7 +11,7 @@ const IN_LINK: &str = "#d=";
 /// The signature of a file. The version mark and a newline follow.
 const FILE: &[u8] = b"porthole ";
 /// Prefixes that identify a URL.
-const ADDRESSES: [&[u8]; 4] = [b"http://", b"https://", b"file://", IN_LINK.as_bytes()];
+const URL_PREFIXES: [&[u8]; 4] = [b"http://", b"https://", b"file://", IN_LINK.as_bytes()];
 
 impl Payload {
     /// Encodes for a link: `1d.` followed by base64url.
@@ -19,11 +19,11 @@ impl Payload {
         format!("{MARK}.{}", letters::encode(&self.pack()))
     }
 
-    /// The length of [`Self::link`], or `most + 1` if it is longer. Packing stops as soon as that is certain.
-    pub(crate) fn link_length(&self, most: usize) -> usize {
+    /// The length of [`Self::link`], or `max_len + 1` if it is longer. Packing stops as soon as that is certain.
+    pub(crate) fn link_length(&self, max_len: usize) -> usize {
         // Four characters encode three bytes.
-        let packed = self.pack_up_to(most.div_ceil(4) * 3);
-        (MARK.len() + 1 + letters::encode(&packed).len()).min(most + 1)
+        let packed = self.pack_up_to(max_len.div_ceil(4) * 3);
+        (MARK.len() + 1 + letters::encode(&packed).len()).min(max_len + 1)
     }
 
     /// Encodes for the link of a drill.
@@ -60,7 +60,7 @@ impl Payload {
 
     /// Encodes as an uncompressed file, for immediate use where size does not matter.
     pub(crate) fn loose_file(&self) -> Vec<u8> {
-        [FILE, MARK.as_bytes(), b"\n", &self.pack_loosely()].concat()
+        [FILE, MARK.as_bytes(), b"\n", &self.pack_uncompressed()].concat()
     }
 
     /// Decodes a file, or a link that was saved or pasted as text.
@@ -102,7 +102,7 @@ pub fn is_parcel(head: &[u8]) -> bool {
     let text = head.trim_ascii_start();
     let text = text.strip_prefix(b"<").unwrap_or(text);
     head.starts_with(FILE)
-        || ADDRESSES.iter().any(|begin| text.starts_with(begin))
+        || URL_PREFIXES.iter().any(|begin| text.starts_with(begin))
             && memchr::memmem::find(text, IN_LINK.as_bytes()).is_some_and(|at| !text.get(..at).unwrap_or_default().contains(&b'\n'))
 }
 

@@ -8,11 +8,11 @@ use crate::ingest::repair::section::yaml_key;
 use crate::ingest::repair::{GUESSED, Line};
 
 /// kubectl folds a scalar once its line is about this long, excluding indentation.
-const FOLDED: usize = 56;
+const MIN_FOLDED_LEN: usize = 56;
 /// Deeper nesting means that the guesses went wrong.
 const MAX_DEPTH: usize = 32;
 /// How many lines ahead are searched for a second use of a key.
-const LOOK: usize = 24;
+const LOOKAHEAD_LINES: usize = 24;
 
 /// Restores indentation that was removed, halved or replaced by tabs.
 pub(super) fn restore(lines: &mut [Line<'_>]) {
@@ -87,7 +87,7 @@ impl<'t> Map<'t> {
     }
 
     fn add(&mut self, key: &'t str) {
-        if self.fields.is_none() || self.keys.len() > 4 * LOOK {
+        if self.fields.is_none() || self.keys.len() > 4 * LOOKAHEAD_LINES {
             self.keys.clear();
         }
         self.keys.push(key);
@@ -155,7 +155,7 @@ impl<'t> Nesting<'t> {
             None => Pending::Key(key),
             Some('|' | '>') => Pending::Block,
             Some(quote @ ('"' | '\'')) if value.len() == 1 || !value.ends_with(quote) => Pending::Quoted(quote),
-            _ if text.len() >= FOLDED && value.contains(' ') => Pending::Folded,
+            _ if text.len() >= MIN_FOLDED_LEN && value.contains(' ') => Pending::Folded,
             _ => Pending::Nothing,
         };
         (self.depth().saturating_sub(if item.is_some() { 2 } else { 0 }), is_guess)
@@ -197,7 +197,7 @@ impl<'t> Nesting<'t> {
         let top = self.open.len().saturating_sub(1);
         let in_free_map = self.open.last().is_some_and(|map| map.is_free);
         // A label may be called `name`, in which case the object's own name follows later.
-        let plain_keys = below.iter().take(LOOK).map_while(|text| yaml_key(text).filter(|(_, value)| !value.is_empty()));
+        let plain_keys = below.iter().take(LOOKAHEAD_LINES).map_while(|text| yaml_key(text).filter(|(_, value)| !value.is_empty()));
         let comes_again = in_free_map && !value.is_empty() && plain_keys.into_iter().any(|(other, _)| other == key);
         // `status: "True"` is the field of a condition, and `status:` that of an object.
         let is_section = key == "status" && matches!(value, "" | "{}");

@@ -40,9 +40,9 @@ pub struct Meter {
     /// Decodes the names that Chinese Windows writes into a zip.
     pub gb18030: Option<MakeGb18030>,
     /// Bytes read from the input, or from a zip in memory.
-    taken: Cell<u64>,
+    consumed: Cell<u64>,
     /// Bytes produced by decoders.
-    given: Cell<u64>,
+    produced: Cell<u64>,
     over: Cell<bool>,
     unreadable: Cell<bool>,
 }
@@ -50,12 +50,12 @@ pub struct Meter {
 impl Meter {
     pub fn new(limits: Limits) -> Self {
         let none = || Cell::new(0);
-        Self { limits, gb18030: None, taken: none(), given: none(), over: Cell::new(false), unreadable: Cell::new(false) }
+        Self { limits, gb18030: None, consumed: none(), produced: none(), over: Cell::new(false), unreadable: Cell::new(false) }
     }
 
     /// Counts bytes that were read.
     pub fn count_bytes(&self, count: usize) {
-        self.taken.set(self.taken.get().saturating_add(count as u64));
+        self.consumed.set(self.consumed.get().saturating_add(count as u64));
     }
 
     /// Notes that the input itself cannot be read any further.
@@ -73,16 +73,16 @@ impl Meter {
     }
 
     /// Counts bytes that a decoder produced; returns whether a limit was exceeded.
-    fn give(&self, count: usize) -> bool {
-        self.given.set(self.given.get().saturating_add(count as u64));
-        self.over.set(self.over.get() || self.given.get() > self.limits.total);
+    fn count_produced(&self, count: usize) -> bool {
+        self.produced.set(self.produced.get().saturating_add(count as u64));
+        self.over.set(self.over.get() || self.produced.get() > self.limits.total);
         self.over.get()
     }
 }
 
 /// The size and checksum that a zip declares for an entry.
 #[derive(Clone, Copy)]
-pub struct Promise {
+pub struct Declared {
     pub size: u64,
     pub crc: u32,
 }
@@ -91,33 +91,33 @@ pub struct Promise {
 pub struct Guard<'a> {
     decoder: &'a mut dyn Stream,
     meter: &'a Meter,
-    promise: Option<Promise>,
+    declared: Option<Declared>,
     crc: Crc,
     begun: u64,
-    given: u64,
+    produced: u64,
     /// Why it ended early. Faults of the layers below are reported there.
     pub fault: Option<Refusal>,
 }
 
 impl<'a> Guard<'a> {
-    pub fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, promise: Option<Promise>) -> Self {
-        Self { decoder, meter, promise, crc: Crc::new(), begun: meter.taken.get(), given: 0, fault: None }
+    pub fn new(decoder: &'a mut dyn Stream, meter: &'a Meter, declared: Option<Declared>) -> Self {
+        Self { decoder, meter, declared, crc: Crc::new(), begun: meter.consumed.get(), produced: 0, fault: None }
     }
 
     /// Checks the limits after a read. At the end of the stream, when `bytes` is empty, also verifies size and checksum.
     fn check(&mut self, bytes: &[u8]) -> Option<Refusal> {
         let limits = &self.meter.limits;
-        self.given += bytes.len() as u64;
-        if self.meter.give(bytes.len()) {
+        self.produced += bytes.len() as u64;
+        if self.meter.count_produced(bytes.len()) {
             return Some(Refusal::TooLarge(limits.total));
         }
-        let taken = (self.meter.taken.get() - self.begun).saturating_add(limits.spare);
-        if self.given > taken.saturating_mul(limits.ratio) {
+        let consumed = (self.meter.consumed.get() - self.begun).saturating_add(limits.spare);
+        if self.produced > consumed.saturating_mul(limits.ratio) {
             return Some(Refusal::Bomb(limits.ratio));
         }
-        let promise = self.promise.as_ref()?;
+        let declared = self.declared.as_ref()?;
         self.crc.update(bytes);
-        let kept = !bytes.is_empty() || promise.size == self.given && promise.crc == self.crc.sum();
+        let kept = !bytes.is_empty() || declared.size == self.produced && declared.crc == self.crc.sum();
         (!kept).then_some(Refusal::Damaged(Damage::Corrupt))
     }
 }

@@ -5,7 +5,7 @@ use flate2::{Decompress, FlushDecompress, Status};
 use super::stream::{Fault, Stream};
 
 /// How many bytes are requested from the stream below at a time.
-const AT_A_TIME: usize = 32 << 10;
+const CHUNK_LEN: usize = 32 << 10;
 
 /// The compressed bytes, in chunks.
 pub struct Pieces<'a> {
@@ -17,7 +17,7 @@ pub struct Pieces<'a> {
 
 impl<'a> Pieces<'a> {
     pub fn new(stream: &'a mut dyn Stream) -> Self {
-        Self { stream, piece: vec![0; AT_A_TIME], have: 0, at: 0 }
+        Self { stream, piece: vec![0; CHUNK_LEN], have: 0, at: 0 }
     }
 
     /// The next bytes; empty only at the end.

@@ -4,10 +4,10 @@
 use crate::ingest::decode::{MakeGb18030, is_gb18030};
 
 /// Maximum length of a name, in bytes.
-const LONGEST: usize = 4096;
+const MAX_NAME_LEN: usize = 4096;
 
 /// Maximum length of a name in a message, in characters.
-const SHOWN: usize = 200;
+const MAX_SHOWN_CHARS: usize = 200;
 
 /// What a name in an archive refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub fn name(name: &str) -> Name {
     }
     let drive = matches!(name.as_bytes(), [letter, b':', ..] if letter.is_ascii_alphabetic());
     // A backslash is allowed in a name, but counts as a separator in these checks.
-    if name.len() > LONGEST || name.contains('\0') || name.starts_with(['/', '\\']) || drive || name.split(['/', '\\']).any(|it| it == "..")
+    if name.len() > MAX_NAME_LEN || name.contains('\0') || name.starts_with(['/', '\\']) || drive || name.split(['/', '\\']).any(|it| it == "..")
     {
         return Name::Trick;
     }
@@ -49,7 +49,7 @@ pub fn name(name: &str) -> Name {
 /// A refused name that can safely be shown in a message.
 pub fn printable_name(name: &str) -> String {
     let mut out = String::new();
-    match name.char_indices().nth(SHOWN).and_then(|(end, _)| name.get(..end)) {
+    match name.char_indices().nth(MAX_SHOWN_CHARS).and_then(|(end, _)| name.get(..end)) {
         Some(begin) => {
             push(&mut out, begin);
             out.push('…');
@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn names_are_files_or_nothing_or_tricks() {
-        let long = "x".repeat(LONGEST + 1);
+        let long = "x".repeat(MAX_NAME_LEN + 1);
         for trick in ["../a", "a/../b", "a/..", "..\\a", "/etc/passwd", "\\\\host\\a", "C:/a", "c:\\a", "a\0b", &long] {
             assert_eq!(name(trick), Name::Trick, "{trick:?}");
         }
@@ -131,6 +131,6 @@ mod tests {
     #[test]
     fn a_long_name_is_shown_by_its_beginning() {
         assert_eq!(printable_name("a\0b"), "a\u{FFFD}b");
-        assert_eq!(printable_name(&"日".repeat(5000)).chars().count(), SHOWN + 1);
+        assert_eq!(printable_name(&"日".repeat(5000)).chars().count(), MAX_SHOWN_CHARS + 1);
     }
 }

@@ -25,8 +25,8 @@ pub trait Stream {
         let mut scratch = [0; 4096];
         let mut left = count;
         while left > 0 {
-            let most = usize::try_from(left).unwrap_or(usize::MAX).min(scratch.len());
-            let read = self.read(scratch.get_mut(..most).unwrap_or_default())?;
+            let max_count = usize::try_from(left).unwrap_or(usize::MAX).min(scratch.len());
+            let read = self.read(scratch.get_mut(..max_count).unwrap_or_default())?;
             if read == 0 {
                 break;
             }
@@ -59,11 +59,11 @@ pub fn read_until_full(from: &mut dyn Stream, into: &mut [u8]) -> (usize, Result
 }
 
 /// Reads at most that many bytes, as far as they exist and fit into memory; `expected` is the likely number.
-pub fn read_all(from: &mut dyn Stream, most: u64, expected: u64) -> Vec<u8> {
+pub fn read_all(from: &mut dyn Stream, max_count: u64, expected: u64) -> Vec<u8> {
     let mut bytes = Vec::new();
     // Reserving avoids growth by doubling. If it fails, a smaller size may still fit.
-    let _ = bytes.try_reserve_exact(usize::try_from(expected.min(most)).unwrap_or_default());
-    let mut part = Part::new(from, most);
+    let _ = bytes.try_reserve_exact(usize::try_from(expected.min(max_count)).unwrap_or_default());
+    let mut part = Part::new(from, max_count);
     let mut scratch = [0; 4096];
     // A fault has already been noted, and the bytes before it are valid.
     while let Ok(read) = part.read(&mut scratch)
@@ -103,21 +103,21 @@ impl<'a> Part<'a> {
 
 impl Stream for Part<'_> {
     fn read(&mut self, into: &mut [u8]) -> Result<usize, Fault> {
-        let most = usize::try_from(self.left).unwrap_or(usize::MAX).min(into.len());
-        if most == 0 {
+        let max_count = usize::try_from(self.left).unwrap_or(usize::MAX).min(into.len());
+        if max_count == 0 {
             return Ok(0);
         }
-        let read = self.stream.read(into.get_mut(..most).unwrap_or_default())?;
+        let read = self.stream.read(into.get_mut(..max_count).unwrap_or_default())?;
         self.left = self.left.saturating_sub(read as u64);
         self.cut |= read == 0;
         if self.cut { Err(Fault::Noted) } else { Ok(read) }
     }
 
     fn skip(&mut self, count: u64) -> Result<u64, Fault> {
-        let most = count.min(self.left);
-        let skipped = self.stream.skip(most)?;
+        let max_count = count.min(self.left);
+        let skipped = self.stream.skip(max_count)?;
         self.left = self.left.saturating_sub(skipped);
-        self.cut |= skipped < most;
+        self.cut |= skipped < max_count;
         if self.cut { Err(Fault::Noted) } else { Ok(skipped) }
     }
 }

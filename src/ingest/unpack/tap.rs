@@ -8,7 +8,7 @@ use crate::ingest::decode::MakeGb18030;
 use crate::ingest::origin::Origin;
 
 /// Size of the read-ahead buffer. Each read of a browser file is slow, regardless of its size.
-const AT_A_TIME: usize = 64 << 10;
+const CHUNK_LEN: usize = 64 << 10;
 
 /// An origin's bytes from a position on.
 pub struct Tap<'a> {
@@ -57,7 +57,7 @@ impl Stream for Tap<'_> {
         }
         if self.waiting().is_empty() {
             let left = usize::try_from(self.size.saturating_sub(self.at)).unwrap_or(usize::MAX);
-            self.ahead = read_at(self.origin, self.meter, self.at, AT_A_TIME.max(into.len()).min(left));
+            self.ahead = read_at(self.origin, self.meter, self.at, CHUNK_LEN.max(into.len()).min(left));
             self.from = self.at;
             if self.meter.exhausted() {
                 return Err(Fault::Noted);

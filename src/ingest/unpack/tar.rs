@@ -10,7 +10,7 @@ use super::tar_header::{Pax, header, pax, text};
 use super::{File, Walk};
 
 /// Maximum size of a long name or of pax records. Valid names are far shorter.
-const LONGEST_NOTE: u64 = 64 << 10;
+const MAX_METADATA_LEN: u64 = 64 << 10;
 
 impl Walk<'_> {
     /// Passes on the files of a tar.
@@ -52,8 +52,8 @@ impl Walk<'_> {
             }
             let mut part = Part::new(stream, size);
             match header.kind {
-                b'x' | b'X' => notes = pax(&read_all(&mut part, LONGEST_NOTE, size)),
-                b'L' => long_name = Some(text(&read_all(&mut part, LONGEST_NOTE, size)).to_vec()),
+                b'x' | b'X' => notes = pax(&read_all(&mut part, MAX_METADATA_LEN, size)),
+                b'L' => long_name = Some(text(&read_all(&mut part, MAX_METADATA_LEN, size)).to_vec()),
                 b'g' | b'K' => {}
                 kind => {
                     let Pax { path: pax_name, sparse, .. } = std::mem::take(&mut notes);

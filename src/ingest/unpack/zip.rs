@@ -21,8 +21,8 @@ impl Walk<'_> {
     /// Passes on the files of a zip.
     pub(super) fn zip(&mut self, path: &str, origin: &dyn Origin, level: u8) {
         let directory = Directory::find(origin, self.meter);
-        let most = self.meter.limits.entries;
-        let found = directory.and_then(|it| it.overlaps(origin, self.meter, most).map(|shared| (it, shared)));
+        let max_count = self.meter.limits.entries;
+        let found = directory.and_then(|it| it.overlaps(origin, self.meter, max_count).map(|shared| (it, shared)));
         match found {
             Some((directory, shared)) => self.zip_by_directory(path, origin, &directory, &shared, level),
             None if self.stopped() => {}
@@ -82,9 +82,9 @@ impl Walk<'_> {
                 inflated = Inflate::new(&mut part);
                 &mut inflated
             };
-            let promise = (!record.open_ended).then_some(record.promise);
-            let mut guard = Guard::new(content, self.meter, promise);
-            let size = promise.map(|it| it.size);
+            let declared = (!record.open_ended).then_some(record.declared);
+            let mut guard = Guard::new(content, self.meter, declared);
+            let size = declared.map(|it| it.size);
             self.entry(File { archive, name: &record.name, size, level }, &mut guard);
             fault = guard.fault;
             if part.cut {

@@ -37,7 +37,7 @@ const COMMENT: u64 = 0xFFFF;
 const TRIES: usize = 8;
 
 /// Whether the file ends in a zip without a comment, whatever its first bytes are.
-pub fn stands_at_end(origin: &dyn Origin, meter: &Meter) -> bool {
+pub fn ends_with_zip(origin: &dyn Origin, meter: &Meter) -> bool {
     let end = origin.size().checked_sub(END_LENGTH as u64);
     let ends = end.is_some_and(|at| read_at(origin, meter, at, END_LENGTH).starts_with(END));
     ends && Directory::find(origin, meter).is_some_and(|it| it.count > 0)
@@ -81,12 +81,12 @@ impl Directory {
         Some(Self { from, until, count, wide, shift })
     }
 
-    /// For each record, up to `most`, whether it overlaps an earlier one in the file. `None` if the records are invalid.
-    pub fn overlaps(&self, origin: &dyn Origin, meter: &Meter, most: u32) -> Option<Vec<bool>> {
+    /// For each record, up to `max_count`, whether it overlaps an earlier one in the file. `None` if the records are invalid.
+    pub fn overlaps(&self, origin: &dyn Origin, meter: &Meter, max_count: u32) -> Option<Vec<bool>> {
         let mut tap = Tap::new(origin, meter);
         tap.go(self.from);
         let mut spans = Vec::new();
-        while tap.place() < self.until && spans.len() <= most as usize {
+        while tap.place() < self.until && spans.len() <= max_count as usize {
             let record = Record::central(&mut tap)?;
             let at = record.at.saturating_add(self.shift);
             // At least the header, whose fields may have other lengths than here.

@@ -2,7 +2,7 @@
 
 use flate2::Crc;
 
-use super::guard::Promise;
+use super::guard::Declared;
 use super::name::{decoded, decoded_gbk};
 use super::stream::{Stream, little_endian, read_until_full};
 use super::tap::Tap;
@@ -16,7 +16,7 @@ pub struct Record {
     /// The compression method.
     pub method: u16,
     /// Checksum and uncompressed size.
-    pub promise: Promise,
+    pub declared: Declared,
     /// Compressed size.
     pub packed: u64,
     /// The offset of its local header, from the central directory.
@@ -83,7 +83,7 @@ impl Record {
             name: unicode_name(&name, &extra).or_else(|| decoded_gbk(&name, tap.gb18030()?)).unwrap_or_else(|| decoded(&name)),
             flags: short(2),
             method: short(4),
-            promise: Promise { size, crc: u32::try_from(little_endian(fields, 10, 4)).unwrap_or_default() },
+            declared: Declared { size, crc: u32::try_from(little_endian(fields, 10, 4)).unwrap_or_default() },
             packed,
             at,
             link: false,

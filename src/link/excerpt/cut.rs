@@ -42,7 +42,7 @@ pub fn cut(texts: &[Named], left_out: &LeftOut<'_>) -> Vec<Named> {
         let mut rest = it.text.as_str();
         while !rest.is_empty() {
             let begins_part =
-                |at: &usize| ["\n$ ", "\nroot@", "\n```\n"].iter().any(|it| rest.get(*at..).is_some_and(|rest| rest.starts_with(it)));
+                |at: &usize| ["\n$ ", "\nroot@", "\n```\n"].iter().any(|start| rest.get(*at..).is_some_and(|tail| tail.starts_with(start)));
             let end = memchr::memchr_iter(b'\n', rest.as_bytes()).find(begins_part);
             let (part, more) = rest.split_at(end.map_or(rest.len(), |at| at + 1));
             output(part, left_out, &mut text);

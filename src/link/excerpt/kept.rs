@@ -12,7 +12,7 @@ use crate::report::Report;
 pub struct Kept {
     cited: BTreeSet<(u32, u32)>,
     /// Log lines, with the number of their repetitions.
-    said: BTreeMap<(u32, u32), u64>,
+    log_lines: BTreeMap<(u32, u32), u64>,
     /// See [`prompt_hosts`].
     hosts: Vec<((u32, u32), Option<String>)>,
 }
@@ -22,7 +22,7 @@ impl Kept {
     pub fn new(report: &Report) -> Self {
         let place = |span: Span| (span.source.0, span.line);
         let mut cited = Vec::new();
-        let mut said = Vec::new();
+        let mut log_lines = Vec::new();
         for (cluster, diagnosis) in report.clusters() {
             let findings = diagnosis.findings.iter().chain(diagnosis.dismissed.iter().map(|it| &it.finding));
             for finding in findings {
@@ -30,14 +30,14 @@ impl Kept {
                 cited.extend(finding.edits().iter().map(|it| place(it.span)));
             }
             for fact in &cluster.logs {
-                said.push((place(fact.span), 0));
+                log_lines.push((place(fact.span), 0));
                 // The first and last line are enough; the others are the same.
                 if fact.last_span != fact.span {
-                    said.push((place(fact.last_span), fact.count.saturating_sub(2)));
+                    log_lines.push((place(fact.last_span), fact.count.saturating_sub(2)));
                 }
             }
         }
-        Self { cited: cited.into_iter().collect(), said: said.into_iter().collect(), hosts: prompt_hosts(report) }
+        Self { cited: cited.into_iter().collect(), log_lines: log_lines.into_iter().collect(), hosts: prompt_hosts(report) }
     }
 
     /// The node on which the command above a line ran.
@@ -53,7 +53,7 @@ impl Kept {
 
     /// The number of repetitions of a log line; `None` if it was not recognised.
     pub fn repetitions(&self, source: u32, line: u32) -> Option<u64> {
-        self.said.get(&(source, line)).copied()
+        self.log_lines.get(&(source, line)).copied()
     }
 }
 

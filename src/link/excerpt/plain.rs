@@ -60,15 +60,15 @@ impl Plain {
 
 /// Pods without findings, except static control-plane pods, whose flags are explained.
 fn pods(report: &Report) -> impl Iterator<Item = &Pod> {
-    let said = report.diagnosis.by_object();
+    let index = report.diagnosis.by_object();
     let is_static = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static);
-    report.cluster.pods.values().filter(move |pod| said.findings_about(&pod.id).next().is_none() && !is_static(pod))
+    report.cluster.pods.values().filter(move |pod| index.findings_about(&pod.id).next().is_none() && !is_static(pod))
 }
 
 /// Healthy worker nodes.
 fn nodes(report: &Report) -> impl Iterator<Item = &Node> {
-    let said = report.diagnosis.by_object();
-    let is_well = move |node: &Node| said.findings_about(&node.id).all(|it| it.severity == Severity::Info);
+    let index = report.diagnosis.by_object();
+    let is_well = move |node: &Node| index.findings_about(&node.id).all(|it| it.severity == Severity::Info);
     report.cluster.nodes.values().filter(move |node| !node.is_control_plane() && is_well(node))
 }
 

@@ -34,7 +34,7 @@ impl Masker {
             self.name.clear();
             if is_flow_variable(content) {
                 inline::find_in_variable(content, finds);
-                return self.free(content, finds);
+                return self.scan_unstructured(content, finds);
             }
         }
         let found = if area == Area::Printed {
@@ -82,7 +82,7 @@ impl Masker {
             };
             endpoints::push(name, text, from, kind, finds);
         } else if !text.is_empty() {
-            self.free(content, finds);
+            self.scan_unstructured(content, finds);
         }
         // A comment may quote an earlier value.
         finds.push(to - comment.len(), to, kind.unwrap_or(Secret::Env));
@@ -99,7 +99,7 @@ impl Masker {
         } else if let Some(name) = name {
             self.area = Some((0, Area::Described(is_system_file(name))));
         } else if shown {
-            self.free(content, finds);
+            self.scan_unstructured(content, finds);
         } else if !content.bytes().all(|it| matches!(it, b'-' | b'=')) {
             let from = leading_pair(content)
                 .filter(|it| content.get(it.key.len() + 1..it.value).is_some_and(|gap| gap.len() > 1))

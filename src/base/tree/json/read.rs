@@ -4,7 +4,7 @@ use crate::base::tree::json::{Fault, blank, skip, strings};
 use crate::base::tree::node::{Slice, Sort, Tree};
 
 /// Deeper containers are skipped, so that a paste cannot overflow the stack. No API object is nested this deeply.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 /// Selects values that are skipped instead of parsed.
 #[derive(Clone, Copy, Debug, Default)]
@@ -17,12 +17,12 @@ pub struct Filter {
 /// an error, the tree holds everything before it.
 pub fn read(text: &str, from: usize, line: usize, filter: Filter, tree: &mut Tree) -> Result<(usize, usize), Fault> {
     tree.clear();
-    let mut reading = Reading { text, bytes: text.as_bytes(), at: from, line, filter, tree };
-    reading.value(Slice::default(), DEEPEST)?;
-    Ok((reading.at, reading.line))
+    let mut parser = Parser { text, bytes: text.as_bytes(), at: from, line, filter, tree };
+    parser.value(Slice::default(), MAX_DEPTH)?;
+    Ok((parser.at, parser.line))
 }
 
-struct Reading<'a> {
+struct Parser<'a> {
     text: &'a str,
     bytes: &'a [u8],
     at: usize,
@@ -31,7 +31,7 @@ struct Reading<'a> {
     tree: &'a mut Tree,
 }
 
-impl Reading<'_> {
+impl Parser<'_> {
     #[inline(always)]
     fn peek(&self) -> Option<u8> {
         self.bytes.get(self.at).copied()
@@ -50,20 +50,20 @@ impl Reading<'_> {
         }
     }
 
-    fn value(&mut self, key: Slice, deepest: usize) -> Result<(), Fault> {
+    fn value(&mut self, key: Slice, depth_left: usize) -> Result<(), Fault> {
         match self.peek().ok_or(Fault::Cut)? {
             b'"' => {
                 let value = self.string()?;
                 self.tree.open(key, value, Sort::Text, self.line);
             }
-            open @ (b'{' | b'[') if deepest > 0 => {
+            open @ (b'{' | b'[') if depth_left > 0 => {
                 let sort = if open == b'{' { Sort::Map } else { Sort::List };
                 let node = self.tree.open(key, Slice::new(self.at, self.at), sort, self.line);
-                let read = if open == b'{' { self.map(deepest - 1) } else { self.list(deepest - 1) };
+                let read = if open == b'{' { self.map(depth_left - 1) } else { self.list(depth_left - 1) };
                 self.tree.close(node, self.at);
                 read?;
             }
-            b'{' | b'[' => self.pass(key)?,
+            b'{' | b'[' => self.skip_value(key)?,
             _ => {
                 let end = skip::scalar(self.bytes, self.at)?;
                 let word = self.text.get(self.at..end).unwrap_or_default();
@@ -75,7 +75,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    fn map(&mut self, deepest: usize) -> Result<(), Fault> {
+    fn map(&mut self, depth_left: usize) -> Result<(), Fault> {
         self.at += 1;
         loop {
             self.blank();
@@ -100,17 +100,17 @@ impl Reading<'_> {
             }
             self.blank();
             // Comparing the length first rules out most keys.
-            if self.filter.skip.iter().any(|it| key.may_have(it.len()) && self.tree.characters(key, self.text) == *it) {
-                self.pass(key)?;
+            if self.filter.skip.iter().any(|it| key.may_have_len(it.len()) && self.tree.characters(key, self.text) == *it) {
+                self.skip_value(key)?;
             } else {
-                self.value(key, deepest)?;
+                self.value(key, depth_left)?;
             }
             self.comma();
         }
         Ok(())
     }
 
-    fn list(&mut self, deepest: usize) -> Result<(), Fault> {
+    fn list(&mut self, depth_left: usize) -> Result<(), Fault> {
         self.at += 1;
         loop {
             self.blank();
@@ -118,7 +118,7 @@ impl Reading<'_> {
                 b']' => break self.at += 1,
                 b',' => self.at += 1,
                 _ => {
-                    self.value(Slice::default(), deepest)?;
+                    self.value(Slice::default(), depth_left)?;
                     self.comma();
                 }
             }
@@ -126,7 +126,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    fn pass(&mut self, key: Slice) -> Result<(), Fault> {
+    fn skip_value(&mut self, key: Slice) -> Result<(), Fault> {
         let (end, lines) = skip::skip(self.bytes, self.at)?;
         self.tree.open(key, Slice::new(self.at, end), Sort::Skipped, self.line);
         self.at = end;

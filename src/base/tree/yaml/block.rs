@@ -1,61 +1,61 @@
 //! Block-style maps and lists, which are structured by indentation.
 
 use crate::base::tree::node::{Slice, Sort};
-use crate::base::tree::yaml::reading::{Kind, Name, Reading};
+use crate::base::tree::yaml::parser::{Kind, Name, Parser};
 
-impl Reading<'_> {
-    /// Parses the value at `at`, which has been scanned. Its lines are indented by at least `least`.
-    pub(super) fn block(&mut self, name: Name, least: usize, deepest: usize) {
+impl Parser<'_> {
+    /// Parses the value at `at`, which has been scanned. Its lines are indented by at least `min_indent`.
+    pub(super) fn block(&mut self, name: Name, min_indent: usize, depth_left: usize) {
         match self.kind {
-            Kind::Dash | Kind::Key { .. } if deepest == 0 => self.pass(name, least),
-            Kind::Dash => self.list(name, deepest - 1),
+            Kind::Dash | Kind::Key { .. } if depth_left == 0 => self.skip_block(name, min_indent),
+            Kind::Dash => self.list(name, depth_left - 1),
             Kind::Key { .. } => {
                 let node = self.open(name, Sort::Map);
-                self.entries(deepest - 1);
+                self.entries(depth_left - 1);
                 self.close(node);
             }
-            Kind::Other | Kind::End => self.value(name, least, deepest, false),
+            Kind::Other | Kind::End => self.value(name, min_indent, depth_left, false),
         }
     }
 
     /// Parses a value that starts on its own line. Stray text among keys or items (`[snip]`) is recorded as unparsed.
-    pub(super) fn own(&mut self, name: Name, least: usize, deepest: usize) {
+    pub(super) fn value_on_own_line(&mut self, name: Name, min_indent: usize, depth_left: usize) {
         while let Kind::Other = self.kind {
             let (nodes, scratch, from) = (self.tree.nodes.len(), self.tree.scratch.len(), self.start);
             let before = self.at;
-            self.block(name, least, deepest);
+            self.block(name, min_indent, depth_left);
             self.ensure_progress(before);
             let container = self.tree.nodes.get(nodes).is_some_and(|node| matches!(node.sort, Sort::Map | Sort::List));
-            if matches!(self.kind, Kind::End) || self.indent < least || container && least == 0 {
+            if matches!(self.kind, Kind::End) || self.indent < min_indent || container && min_indent == 0 {
                 return;
             }
             self.tree.nodes.truncate(nodes);
             self.tree.scratch.truncate(scratch);
-            self.miss_all(from, self.start);
+            self.record_all_unparsed(from, self.start);
         }
-        self.block(name, least, deepest);
+        self.block(name, min_indent, depth_left);
     }
 
     /// Parses the map entries whose keys are in the current column.
-    pub(super) fn entries(&mut self, deepest: usize) {
+    pub(super) fn entries(&mut self, depth_left: usize) {
         let mut column = Column::new(self);
         loop {
-            self.settle(usize::MAX);
+            self.skip_stray_lines(usize::MAX);
             let before = self.at;
             match self.kind {
-                Kind::Key { from, to, value } if column.holds(self.indent) => {
+                Kind::Key { from, to, value } if column.accepts(self.indent) => {
                     let (begin, line) = (self.start, self.line);
                     if let Some(key) = self.key(from, to) {
                         // An explicit key (`? key`) may have ended on a later line.
                         self.at = value.max(self.at);
                         self.last = self.at;
-                        self.value(Name::new(key, line), column.at + 1, deepest, true);
+                        self.value(Name::new(key, line), column.at + 1, depth_left, true);
                     } else {
-                        self.note(begin);
-                        self.arrive();
+                        self.record_unparsed(begin);
+                        self.seek_content();
                     }
                 }
-                Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.miss(),
+                Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.skip_unparsed(),
                 _ => return,
             }
             self.ensure_progress(before);
@@ -63,18 +63,18 @@ impl Reading<'_> {
     }
 
     /// Parses the list items whose dashes are in the current column.
-    pub(super) fn list(&mut self, name: Name, deepest: usize) {
+    pub(super) fn list(&mut self, name: Name, depth_left: usize) {
         let node = self.open(name, Sort::List);
         let mut column = Column::new(self);
         loop {
-            self.settle(usize::MAX);
+            self.skip_stray_lines(usize::MAX);
             let before = self.at;
             match self.kind {
-                Kind::Dash if column.holds(self.indent) => {
+                Kind::Dash if column.accepts(self.indent) => {
                     self.last = self.at + 1;
-                    self.behind(Name::default(), column.at + 1, deepest);
+                    self.inline_value(Name::default(), column.at + 1, depth_left);
                 }
-                Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.miss(),
+                Kind::Key { .. } | Kind::Dash if self.indent > column.at => self.skip_unparsed(),
                 _ => break,
             }
             self.ensure_progress(before);
@@ -83,64 +83,64 @@ impl Reading<'_> {
     }
 
     /// Parses the value after the dash or colon at `at`, where a nested map or list may start.
-    fn behind(&mut self, name: Name, least: usize, deepest: usize) {
-        self.at = self.blanks(self.at + 1);
+    fn inline_value(&mut self, name: Name, min_indent: usize, depth_left: usize) {
+        self.at = self.skip_blanks(self.at + 1);
         self.indent = self.at - self.start;
         self.scan();
-        self.block(name, least, deepest);
+        self.block(name, min_indent, depth_left);
     }
 
     /// Parses the value of a key or item, at `at` or on the following lines. A list may have the same indentation as its key.
-    fn value(&mut self, name: Name, least: usize, deepest: usize, of_key: bool) {
-        let (hole, line) = (self.last, self.line);
+    fn value(&mut self, name: Name, min_indent: usize, depth_left: usize, of_key: bool) {
+        let (null_at, line) = (self.last, self.line);
         self.at = self.properties(self.at);
-        if !self.bare() {
-            return self.single(name, least, deepest);
+        if !self.is_rest_empty() {
+            return self.single(name, min_indent, depth_left);
         }
         self.next();
-        let level = of_key && self.indent + 1 == least;
+        let level = of_key && self.indent + 1 == min_indent;
         // After an explicit key (`? key`), the colon starts the next line.
-        if level && matches!(self.kind, Kind::Other) && self.peek() == Some(b':') && self.parts(self.at + 1) {
+        if level && matches!(self.kind, Kind::Other) && self.peek() == Some(b':') && self.is_separator(self.at + 1) {
             self.last = self.at + 1;
-            return self.behind(name, least, deepest);
+            return self.inline_value(name, min_indent, depth_left);
         }
-        self.settle(least);
-        let level = of_key && self.indent + 1 == least && matches!(self.kind, Kind::Dash);
-        if matches!(self.kind, Kind::End) || self.indent < least && !level {
-            self.nothing(name, hole, line);
+        self.skip_stray_lines(min_indent);
+        let level = of_key && self.indent + 1 == min_indent && matches!(self.kind, Kind::Dash);
+        if matches!(self.kind, Kind::End) || self.indent < min_indent && !level {
+            self.null_value(name, null_at, line);
         } else {
-            self.own(name, least - usize::from(level), deepest);
+            self.value_on_own_line(name, min_indent - usize::from(level), depth_left);
         }
     }
 
     /// Parses a scalar or a flow-style container.
-    fn single(&mut self, name: Name, least: usize, deepest: usize) {
+    fn single(&mut self, name: Name, min_indent: usize, depth_left: usize) {
         let next = self.bytes.get(self.at + 1);
         match self.peek() {
-            Some(b'[') => self.bracketed(name, least, deepest),
+            Some(b'[') => self.bracketed(name, min_indent, depth_left),
             // `{{` starts a template expression.
-            Some(b'{') if next != Some(&b'{') => self.bracketed(name, least, deepest),
+            Some(b'{') if next != Some(&b'{') => self.bracketed(name, min_indent, depth_left),
             Some(b'"' | b'\'') => {
                 let (begin, line) = (self.start, name.line.unwrap_or(self.line));
-                let (value, closed) = self.quoted(least.max(1));
+                let (value, closed) = self.quoted(min_indent.max(1));
                 self.tree.open(name.key, value, Sort::Text, line);
                 if closed {
                     self.finish();
                 } else {
-                    self.note(begin);
-                    self.arrive();
+                    self.record_unparsed(begin);
+                    self.seek_content();
                 }
             }
             Some(b'|' | b'>') => match self.header() {
-                Some(header) => self.literal(name, least, header),
-                None => self.plain(name, least),
+                Some(header) => self.literal(name, min_indent, header),
+                None => self.plain(name, min_indent),
             },
-            _ => self.plain(name, least),
+            _ => self.plain(name, min_indent),
         }
     }
 
     /// Adds a null value.
-    pub(super) fn nothing(&mut self, name: Name, at: usize, line: usize) {
+    pub(super) fn null_value(&mut self, name: Name, at: usize, line: usize) {
         self.tree.open(name.key, Slice::new(at, at), Sort::Null, name.line.unwrap_or(line));
     }
 
@@ -156,22 +156,22 @@ impl Reading<'_> {
     }
 
     /// Skips a map or list that is nested too deeply.
-    fn pass(&mut self, name: Name, least: usize) {
+    fn skip_block(&mut self, name: Name, min_indent: usize) {
         let node = self.open(name, Sort::Skipped);
         loop {
             self.last = self.end;
             self.next();
-            if matches!(self.kind, Kind::End) || self.indent < least {
+            if matches!(self.kind, Kind::End) || self.indent < min_indent {
                 break;
             }
         }
         self.close(node);
     }
 
-    /// Skips lines that are neither keys nor items and are indented by less than `least`.
-    pub(super) fn settle(&mut self, least: usize) {
-        while matches!(self.kind, Kind::Other) && self.indent < least {
-            self.miss();
+    /// Skips lines that are neither keys nor items and are indented by less than `min_indent`.
+    pub(super) fn skip_stray_lines(&mut self, min_indent: usize) {
+        while matches!(self.kind, Kind::Other) && self.indent < min_indent {
+            self.skip_unparsed();
         }
     }
 }
@@ -185,12 +185,12 @@ struct Column {
 }
 
 impl Column {
-    fn new(reading: &Reading<'_>) -> Self {
-        Self { at: reading.indent, open: reading.line == reading.first, count: 0 }
+    fn new(parser: &Parser<'_>) -> Self {
+        Self { at: parser.indent, open: parser.line == parser.first, count: 0 }
     }
 
     /// Whether an entry with this indentation belongs to the container.
-    fn holds(&mut self, indent: usize) -> bool {
+    fn accepts(&mut self, indent: usize) -> bool {
         if self.open && self.count == 1 && indent > self.at {
             self.at = indent;
         }

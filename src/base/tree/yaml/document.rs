@@ -1,25 +1,25 @@
 //! Parses the top level of a document or fragment.
 
 use crate::base::tree::node::{Node, Slice, Sort, to_u32};
-use crate::base::tree::yaml::DEEPEST;
-use crate::base::tree::yaml::reading::{Kind, Name, Reading};
+use crate::base::tree::yaml::MAX_DEPTH;
+use crate::base::tree::yaml::parser::{Kind, Name, Parser};
 
-impl Reading<'_> {
+impl Parser<'_> {
     pub(super) fn document(&mut self) {
         if !self.begin() {
             return;
         }
-        self.own(Name::default(), 0, DEEPEST);
+        self.value_on_own_line(Name::default(), 0, MAX_DEPTH);
         loop {
-            self.settle(usize::MAX);
+            self.skip_stray_lines(usize::MAX);
             if matches!(self.kind, Kind::End) {
                 break;
             }
             let before = self.at;
-            self.go_on();
+            self.outer_level();
             self.ensure_progress(before);
         }
-        self.miss_all(self.rest, self.bytes.len());
+        self.record_all_unparsed(self.rest, self.bytes.len());
     }
 
     /// Moves to the first line with content; `false` if there is none.
@@ -27,13 +27,13 @@ impl Reading<'_> {
         while self.step() {
             let base = self.indent;
             if self.marker() {
-                self.at = self.blanks(self.at + 3);
+                self.at = self.skip_blanks(self.at + 3);
                 self.indent = self.at - self.start;
             }
-            if self.at < self.end && !self.remark() && !self.directive() {
+            if self.at < self.end && !self.is_ignorable() && !self.directive() {
                 self.base = Some(base);
                 self.first = self.line;
-                self.arrive();
+                self.seek_content();
                 return true;
             }
         }
@@ -46,14 +46,14 @@ impl Reading<'_> {
     }
 
     /// Parses keys or items that follow the root. They belong to an outer level of a document whose beginning was cut off.
-    fn go_on(&mut self) {
+    fn outer_level(&mut self) {
         self.base = self.base.map(|base| base.min(self.indent));
         if self.tree.nodes.first().is_none_or(|root| root.sort != Sort::Map) {
             self.enclose();
         }
         match self.kind {
-            Kind::Dash => self.list(Name::default(), DEEPEST - 1),
-            _ => self.entries(DEEPEST - 1),
+            Kind::Dash => self.list(Name::default(), MAX_DEPTH - 1),
+            _ => self.entries(MAX_DEPTH - 1),
         }
         self.close(0);
     }

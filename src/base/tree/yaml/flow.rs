@@ -2,138 +2,138 @@
 
 use crate::base::tree::node::{Slice, Sort};
 use crate::base::tree::yaml::plain;
-use crate::base::tree::yaml::reading::{Name, Reading};
+use crate::base::tree::yaml::parser::{Name, Parser};
 
 /// Why a flow-style value could not be parsed completely.
-pub(super) enum Broken {
+pub(super) enum FlowError {
     /// The current byte is invalid.
     Here,
     /// The value is unclosed: the current line is not part of it, or the text has ended.
     Before,
 }
 
-impl Reading<'_> {
+impl Parser<'_> {
     /// Parses the flow-style map or list at `at` as the value of a key or item.
-    pub(super) fn bracketed(&mut self, name: Name, least: usize, deepest: usize) {
+    pub(super) fn bracketed(&mut self, name: Name, min_indent: usize, depth_left: usize) {
         let begin = self.start;
-        match self.container(name, least, deepest) {
+        match self.container(name, min_indent, depth_left) {
             Ok(()) => self.finish(),
-            Err(Broken::Here) => self.miss(),
-            Err(Broken::Before) => {
-                self.note(begin);
-                self.arrive();
+            Err(FlowError::Here) => self.skip_unparsed(),
+            Err(FlowError::Before) => {
+                self.record_unparsed(begin);
+                self.seek_content();
             }
         }
     }
 
-    fn container(&mut self, name: Name, least: usize, deepest: usize) -> Result<(), Broken> {
+    fn container(&mut self, name: Name, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
         let map = self.peek() == Some(b'{');
-        let sort = match deepest {
+        let sort = match depth_left {
             0 => Sort::Skipped,
             _ if map => Sort::Map,
             _ => Sort::List,
         };
         let node = self.open(name, sort);
-        let read = match deepest {
-            0 => self.pass_brackets(least),
-            _ if map => self.pairs(least, deepest - 1),
-            _ => self.items(least, deepest - 1),
+        let read = match depth_left {
+            0 => self.skip_brackets(min_indent),
+            _ if map => self.pairs(min_indent, depth_left - 1),
+            _ => self.items(min_indent, depth_left - 1),
         };
         self.close(node);
         read
     }
 
-    fn pass_brackets(&mut self, least: usize) -> Result<(), Broken> {
+    fn skip_brackets(&mut self, min_indent: usize) -> Result<(), FlowError> {
         let mut depth = 0_usize;
         loop {
-            match self.token(least)? {
+            match self.token(min_indent)? {
                 b'[' | b'{' => depth += 1,
                 b']' | b'}' => depth -= 1,
                 _ => {}
             }
-            self.pass_byte();
+            self.consume_byte();
             if depth == 0 {
                 return Ok(());
             }
         }
     }
 
-    fn pairs(&mut self, least: usize, deepest: usize) -> Result<(), Broken> {
-        self.pass_byte();
+    fn pairs(&mut self, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
+        self.consume_byte();
         let mut last = 0;
         loop {
-            match self.next_token(least, &mut last)? {
+            match self.next_token(min_indent, &mut last)? {
                 b'}' => break,
                 b',' => self.at += 1,
-                b'?' if self.parts(self.at + 1) => self.at += 1,
-                b']' | b'[' | b'{' => return Err(Broken::Here),
+                b'?' if self.is_separator(self.at + 1) => self.at += 1,
+                b']' | b'[' | b'{' => return Err(FlowError::Here),
                 _ => {
                     let line = self.line;
-                    let (key, _, end) = self.scalar(least);
+                    let (key, _, end) = self.scalar(min_indent);
                     end?;
-                    self.pair(key, line, least, deepest)?;
+                    self.pair(key, line, min_indent, depth_left)?;
                 }
             }
         }
-        self.pass_byte();
+        self.consume_byte();
         Ok(())
     }
 
-    fn items(&mut self, least: usize, deepest: usize) -> Result<(), Broken> {
-        self.pass_byte();
+    fn items(&mut self, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
+        self.consume_byte();
         let mut last = 0;
         loop {
-            match self.next_token(least, &mut last)? {
+            match self.next_token(min_indent, &mut last)? {
                 b']' => break,
                 b',' => self.at += 1,
-                b'}' => return Err(Broken::Here),
-                _ => self.element(Name::default(), true, least, deepest)?,
+                b'}' => return Err(FlowError::Here),
+                _ => self.element(Name::default(), true, min_indent, depth_left)?,
             }
         }
-        self.pass_byte();
+        self.consume_byte();
         Ok(())
     }
 
     /// Parses the colon and the value after `key`.
-    fn pair(&mut self, key: Slice, line: usize, least: usize, deepest: usize) -> Result<(), Broken> {
+    fn pair(&mut self, key: Slice, line: usize, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
         let name = Name::new(key, line);
-        let hole = if key.is_empty() { key.at as usize } else { self.last };
-        match self.token(least) {
+        let null_at = if key.is_empty() { key.at as usize } else { self.last };
+        match self.token(min_indent) {
             Ok(b':') => {
-                self.pass_byte();
-                self.element(name, false, least, deepest)
+                self.consume_byte();
+                self.element(name, false, min_indent, depth_left)
             }
             other => {
-                self.nothing(name, hole, line);
+                self.null_value(name, null_at, line);
                 other.map(|_| ())
             }
         }
     }
 
     /// Parses a map value or a list item.
-    fn element(&mut self, name: Name, item: bool, least: usize, deepest: usize) -> Result<(), Broken> {
-        let (hole, line) = (if item { self.at } else { self.last }, self.line);
-        let token = self.token(least).and_then(|_| {
+    fn element(&mut self, name: Name, item: bool, min_indent: usize, depth_left: usize) -> Result<(), FlowError> {
+        let (null_at, line) = (if item { self.at } else { self.last }, self.line);
+        let token = self.token(min_indent).and_then(|_| {
             self.at = self.properties(self.at);
-            self.token(least)
+            self.token(min_indent)
         });
         match token {
-            Ok(b'[' | b'{') => return self.container(name, least, deepest),
+            Ok(b'[' | b'{') => return self.container(name, min_indent, depth_left),
             Ok(b',' | b']' | b'}') | Err(_) => {
-                self.nothing(name, hole, line);
+                self.null_value(name, null_at, line);
                 return token.map(|_| ());
             }
             Ok(_) => {}
         }
         let (at, line) = (self.at, self.line);
-        let (value, sort, end) = self.scalar(least);
+        let (value, sort, end) = self.scalar(min_indent);
         // `[a: 1]`: an item that is a map with one key.
         if item && end.is_ok() && self.at < self.end && self.peek() == Some(b':') {
-            if deepest == 0 {
-                return Err(Broken::Here);
+            if depth_left == 0 {
+                return Err(FlowError::Here);
             }
             let node = self.tree.open(name.key, Slice::new(at, at), Sort::Map, line);
-            let read = self.pair(value, line, least, deepest - 1);
+            let read = self.pair(value, line, min_indent, depth_left - 1);
             self.close(node);
             return read;
         }
@@ -142,16 +142,16 @@ impl Reading<'_> {
     }
 
     /// Parses a quoted or plain scalar. The result is an error if the closing quote is missing or nothing follows.
-    fn scalar(&mut self, least: usize) -> (Slice, Sort, Result<(), Broken>) {
+    fn scalar(&mut self, min_indent: usize) -> (Slice, Sort, Result<(), FlowError>) {
         if !matches!(self.peek(), Some(b'"' | b'\'')) {
-            return self.word(least);
+            return self.word(min_indent);
         }
-        let (value, closed) = self.quoted(least);
-        let end = if closed { self.token(least).map(|_| ()) } else { Err(Broken::Before) };
+        let (value, closed) = self.quoted(min_indent);
+        let end = if closed { self.token(min_indent).map(|_| ()) } else { Err(FlowError::Before) };
         (value, Sort::Text, end)
     }
 
-    fn word(&mut self, least: usize) -> (Slice, Sort, Result<(), Broken>) {
+    fn word(&mut self, min_indent: usize) -> (Slice, Sort, Result<(), FlowError>) {
         let (from, begin) = (self.at, self.tree.scratch.len());
         let to = self.word_end();
         self.at = to;
@@ -159,9 +159,9 @@ impl Reading<'_> {
         let mut folded = false;
         loop {
             let line = self.start;
-            let token = self.token(least);
-            let goes_on = self.start != line && matches!(token, Ok(byte) if !matches!(byte, b',' | b']' | b'}' | b'[' | b'{' | b':'));
-            if !goes_on {
+            let token = self.token(min_indent);
+            let continues = self.start != line && matches!(token, Ok(byte) if !matches!(byte, b',' | b']' | b'}' | b'[' | b'{' | b':'));
+            if !continues {
                 let word = self.text.get(from..to).unwrap_or_default();
                 let (value, sort) =
                     if folded { (self.tree.resolve(begin, from), Sort::Text) } else { (Slice::new(from, to), plain::plain_sort(word)) };
@@ -187,7 +187,7 @@ impl Reading<'_> {
         while at < self.end {
             match self.bytes.get(at) {
                 Some(b',' | b'[' | b']' | b'{' | b'}') => break,
-                Some(b':') if self.parts(at + 1) || matches!(self.bytes.get(at + 1), Some(b',' | b'[' | b']' | b'{' | b'}')) => break,
+                Some(b':') if self.is_separator(at + 1) || matches!(self.bytes.get(at + 1), Some(b',' | b'[' | b']' | b'{' | b'}')) => break,
                 Some(b'#') if to < at => break,
                 Some(b' ' | b'\t') => {}
                 _ => to = at + 1,
@@ -197,30 +197,30 @@ impl Reading<'_> {
         to
     }
 
-    /// The next byte after whitespace, comments and newlines. Brackets and commas may be indented by less than `least`.
-    fn token(&mut self, least: usize) -> Result<u8, Broken> {
+    /// The next byte after whitespace, comments and newlines. Brackets and commas may be indented by less than `min_indent`.
+    fn token(&mut self, min_indent: usize) -> Result<u8, FlowError> {
         loop {
-            self.at = self.blanks(self.at);
+            self.at = self.skip_blanks(self.at);
             match self.peek() {
-                Some(b'#') if self.at < self.end && (self.at == self.start || self.parts(self.at - 1)) => {}
+                Some(b'#') if self.at < self.end && (self.at == self.start || self.is_separator(self.at - 1)) => {}
                 Some(byte) if self.at < self.end => return Ok(byte),
                 _ => {}
             }
             if !self.step()
-                || self.at < self.end && self.indent < least && !matches!(self.peek(), Some(b']' | b'}' | b',' | b'[' | b'{' | b'#'))
+                || self.at < self.end && self.indent < min_indent && !matches!(self.peek(), Some(b']' | b'}' | b',' | b'[' | b'{' | b'#'))
             {
-                return Err(Broken::Before);
+                return Err(FlowError::Before);
             }
         }
     }
 
     /// The token of a loop's next step; `last` is the offset of the previous one. A step that consumed nothing is an error.
-    fn next_token(&mut self, least: usize, last: &mut usize) -> Result<u8, Broken> {
-        let token = self.token(least)?;
-        if std::mem::replace(last, self.at) < self.at { Ok(token) } else { Err(Broken::Here) }
+    fn next_token(&mut self, min_indent: usize, last: &mut usize) -> Result<u8, FlowError> {
+        let token = self.token(min_indent)?;
+        if std::mem::replace(last, self.at) < self.at { Ok(token) } else { Err(FlowError::Here) }
     }
 
-    fn pass_byte(&mut self) {
+    fn consume_byte(&mut self) {
         self.at += 1;
         self.last = self.at;
     }

@@ -1,7 +1,7 @@
 //! Block scalars: literal (`|`) and folded (`>`).
 
 use crate::base::tree::node::Sort;
-use crate::base::tree::yaml::reading::{Name, Reading};
+use crate::base::tree::yaml::parser::{Name, Parser};
 
 /// The indicators of a block scalar.
 #[derive(Clone, Copy, Default)]
@@ -14,7 +14,7 @@ pub(super) struct Header {
     indent: Option<usize>,
 }
 
-impl Reading<'_> {
+impl Parser<'_> {
     /// Parses the header at `at`; `None` if this is plain text that starts with `|` or `>`.
     pub(super) fn header(&self) -> Option<Header> {
         let mut header = Header { folded: self.peek() == Some(b'>'), ..Header::default() };
@@ -25,7 +25,7 @@ impl Reading<'_> {
                 b'-' => header.strip = true,
                 digit @ b'1'..=b'9' => header.indent = Some(usize::from(digit - b'0')),
                 b' ' | b'\t' => {
-                    at = self.blanks(at);
+                    at = self.skip_blanks(at);
                     return (self.bytes.get(at) == Some(&b'#')).then_some(header);
                 }
                 _ => return None,
@@ -36,10 +36,10 @@ impl Reading<'_> {
     }
 
     /// Parses the block scalar whose header is at `at`.
-    pub(super) fn literal(&mut self, name: Name, least: usize, header: Header) {
+    pub(super) fn literal(&mut self, name: Name, min_indent: usize, header: Header) {
         let (at, line) = (self.at, name.line.unwrap_or(self.line));
         let begin = self.tree.scratch.len();
-        let mut indent = header.indent.map(|more| least.saturating_sub(1) + more);
+        let mut indent = header.indent.map(|more| min_indent.saturating_sub(1) + more);
         // `breaks` counts the newlines since the last text. Lines that are indented `deeper` are never folded.
         let (mut breaks, mut empty, mut deeper) = (0, true, false);
         self.last = self.end;
@@ -52,7 +52,7 @@ impl Reading<'_> {
                 continue;
             }
             let column = *indent.get_or_insert(spaces);
-            if spaces < column.max(least) {
+            if spaces < column.max(min_indent) {
                 break;
             }
             let was = deeper;
@@ -75,6 +75,6 @@ impl Reading<'_> {
         }
         let value = self.tree.resolve(begin, at);
         self.tree.open(name.key, value, Sort::Text, line);
-        self.arrive();
+        self.seek_content();
     }
 }

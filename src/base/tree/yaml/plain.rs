@@ -1,13 +1,13 @@
 //! Plain (unquoted) scalars.
 
 use crate::base::tree::node::{Slice, Sort};
-use crate::base::tree::yaml::reading::{Name, Reading};
+use crate::base::tree::yaml::parser::{Name, Parser};
 
-impl Reading<'_> {
-    /// Parses the plain scalar at `at`, including continuation lines, which are indented by at least `least`.
-    pub(super) fn plain(&mut self, name: Name, least: usize) {
+impl Parser<'_> {
+    /// Parses the plain scalar at `at`, including continuation lines, which are indented by at least `min_indent`.
+    pub(super) fn plain(&mut self, name: Name, min_indent: usize) {
         let (from, line) = (self.at, name.line.unwrap_or(self.line));
-        let to = self.cut(from);
+        let to = self.plain_end(from);
         let begin = self.tree.scratch.len();
         let (mut folded, mut last) = (false, to);
         loop {
@@ -17,13 +17,13 @@ impl Reading<'_> {
                 self.next();
                 break;
             }
-            let Some(blank) = self.further(least) else { break };
+            let Some(blank) = self.continuation(min_indent) else { break };
             if !folded {
                 self.push(from, to);
                 folded = true;
             }
             self.fold(blank);
-            last = self.cut(self.at);
+            last = self.plain_end(self.at);
             self.push(self.at, last);
         }
         if folded {
@@ -37,13 +37,13 @@ impl Reading<'_> {
 
     /// Advances to the next non-blank line. If it continues a plain scalar, returns the number of blank lines skipped. A line with a key
     /// never continues a scalar, but a line with a dash does.
-    fn further(&mut self, least: usize) -> Option<usize> {
+    fn continuation(&mut self, min_indent: usize) -> Option<usize> {
         let mut blank = 0;
         while self.step() {
             if self.at < self.end {
-                let text = self.indent >= least && self.peek() != Some(b'#') && !self.dots() && self.colon(self.at).is_none();
+                let text = self.indent >= min_indent && self.peek() != Some(b'#') && !self.dots() && self.colon(self.at).is_none();
                 if !text {
-                    self.arrive();
+                    self.seek_content();
                 }
                 return text.then_some(blank);
             }

@@ -3,12 +3,12 @@
 use memchr::{memchr, memchr2};
 
 use crate::base::tree::node::Slice;
-use crate::base::tree::yaml::reading::Reading;
+use crate::base::tree::yaml::parser::Parser;
 
-impl Reading<'_> {
-    /// Parses the quoted scalar at `at` and moves past its closing quote. Returns `false` if a line that is indented by less than `least`
-    /// comes first, and stops at that line.
-    pub(super) fn quoted(&mut self, least: usize) -> (Slice, bool) {
+impl Parser<'_> {
+    /// Parses the quoted scalar at `at` and moves past its closing quote. Returns `false` if a line that is indented by less than
+    /// `min_indent` comes first, and stops at that line.
+    pub(super) fn quoted(&mut self, min_indent: usize) -> (Slice, bool) {
         let quote = self.peek().unwrap_or_default();
         let from = self.at + 1;
         let begin = self.tree.scratch.len();
@@ -42,7 +42,7 @@ impl Reading<'_> {
             } else if byte.is_some() && stop + 1 < self.eol {
                 self.at = self.escape(stop + 1);
                 kept = self.tree.scratch.len();
-            } else if !self.wrap(byte.is_some(), kept, least) {
+            } else if !self.wrap(byte.is_some(), kept, min_indent) {
                 let text = if first { Slice::new(from, self.last) } else { self.tree.resolve(begin, from) };
                 return (text, false);
             }
@@ -50,7 +50,7 @@ impl Reading<'_> {
     }
 
     /// Continues a quoted scalar on the next line. Inserts a space unless the line ended in a backslash (`joined`).
-    fn wrap(&mut self, joined: bool, kept: usize, least: usize) -> bool {
+    fn wrap(&mut self, joined: bool, kept: usize, min_indent: usize) -> bool {
         if !joined {
             let added = self.tree.scratch.get(kept..).unwrap_or_default();
             let len = kept + added.trim_end_matches([' ', '\t']).len();
@@ -60,7 +60,7 @@ impl Reading<'_> {
         let mut blank = 0;
         while self.step() {
             if self.at < self.end {
-                if self.indent < least {
+                if self.indent < min_indent {
                     return false;
                 }
                 if blank > 0 || !joined {

@@ -2,20 +2,20 @@
 
 use memchr::memchr;
 
-use crate::base::tree::yaml::reading::{Kind, Reading};
+use crate::base::tree::yaml::parser::{Kind, Parser};
 
-impl Reading<'_> {
+impl Parser<'_> {
     /// Sets `kind` for the token at `at`.
     pub(super) fn scan(&mut self) {
         let from = self.properties(self.at);
         let key = |from, to| Kind::Key { from, to, value: to + 1 };
         self.kind = match self.bytes.get(from) {
             _ if from >= self.end => Kind::Other,
-            Some(b'-') if from == self.at && self.parts(from + 1) => Kind::Dash,
+            Some(b'-') if from == self.at && self.is_separator(from + 1) => Kind::Dash,
             // YAML printers use an explicit key (`? key`) for keys over 128 bytes.
-            Some(b'?') if self.parts(from + 1) => {
-                let from = self.blanks(from + 1);
-                if from < self.end { Kind::Key { from, to: self.cut(from), value: self.end } } else { Kind::Other }
+            Some(b'?') if self.is_separator(from + 1) => {
+                let from = self.skip_blanks(from + 1);
+                if from < self.end { Kind::Key { from, to: self.plain_end(from), value: self.end } } else { Kind::Other }
             }
             Some(b'#' | b'[' | b'{' | b'|' | b'>') => Kind::Other,
             Some(b'"' | b'\'') => match self.quoted_key(from) {
@@ -32,7 +32,7 @@ impl Reading<'_> {
         let mut at = 0;
         loop {
             at += memchr(b':', line.get(at..)?)?;
-            if self.parts(from + at + 1) {
+            if self.is_separator(from + at + 1) {
                 break;
             }
             at += 1;
@@ -57,24 +57,24 @@ impl Reading<'_> {
             }
             at += 1;
         }
-        let colon = self.blanks(at + 1);
-        (self.bytes.get(colon) == Some(&b':') && self.parts(colon + 1)).then_some((at + 1, colon))
+        let colon = self.skip_blanks(at + 1);
+        (self.bytes.get(colon) == Some(&b':') && self.is_separator(colon + 1)).then_some((at + 1, colon))
     }
 
     /// Skips whitespace, anchors and tags.
     pub(super) fn properties(&self, from: usize) -> usize {
-        let mut at = self.blanks(from);
+        let mut at = self.skip_blanks(from);
         while at < self.end && matches!(self.bytes.get(at), Some(b'&' | b'!')) {
-            while !self.parts(at) {
+            while !self.is_separator(at) {
                 at += 1;
             }
-            at = self.blanks(at);
+            at = self.skip_blanks(at);
         }
         at
     }
 
     /// The end of the plain scalar at `from` on this line, excluding any comment.
-    pub(super) fn cut(&self, from: usize) -> usize {
+    pub(super) fn plain_end(&self, from: usize) -> usize {
         let line = self.bytes.get(from..self.end).unwrap_or_default();
         hash(line).map_or(self.end, |at| from + line.get(..at).unwrap_or_default().trim_ascii_end().len())
     }

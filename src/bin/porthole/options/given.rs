@@ -65,7 +65,7 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
         view: Picture::default(),
         drawing: Drawing::Mermaid,
     };
-    while let Some(argument) = parser.next().map_err(said)? {
+    while let Some(argument) = parser.next().map_err(usage_error)? {
         match argument {
             Short('h') | Long("help") => given.help = true,
             Long("verbose") => given.report.verbose = true,
@@ -80,8 +80,8 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
             }
             Long("key") => given.key = true,
             Long("set") => given.set = number(&mut parser)?,
-            Long("if") => given.failures.push(parser.value().map_err(said)?.to_string_lossy().into_owned()),
-            Long("hide") => given.hide = hidden(&parser.value().map_err(said)?)?,
+            Long("if") => given.failures.push(parser.value().map_err(usage_error)?.to_string_lossy().into_owned()),
+            Long("hide") => given.hide = hidden(&parser.value().map_err(usage_error)?)?,
             Long("mask") => given.report.masks.add(&mask(&mut parser)?),
             Long("review") => given.review = true,
             Long("view") => given.view = choice(&mut parser, "--view", &VIEWS)?,
@@ -90,7 +90,7 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
                     Some(choice(&mut parser, "--fail-on", &[("warning", Severity::Warning), ("critical", Severity::Critical)])?);
             }
             Long("dismiss") => {
-                let value = parser.value().map_err(said)?.to_string_lossy().into_owned();
+                let value = parser.value().map_err(usage_error)?.to_string_lossy().into_owned();
                 let (rule, reason) = value.split_once('=').unwrap_or((&value, ""));
                 given.report.dismissals.push(Dismissal { rule: rule.to_owned(), subject: None, reason: reason.to_owned() });
             }
@@ -101,7 +101,7 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
             Value(word) => given.words.push(word),
             // In `porthole explain --etcd-servers`, the flag is the name to explain.
             Long(name) if given.words.first().is_some_and(|word| word == "explain") => given.words.push(format!("--{name}").into()),
-            other => return Err(said(other.unexpected())),
+            other => return Err(usage_error(other.unexpected())),
         }
     }
     Ok(given)
@@ -109,7 +109,7 @@ pub fn read(arguments: &[OsString], lang: &mut Lang) -> Result<Given, Phrase> {
 
 /// The value of `--set`.
 fn number(parser: &mut lexopt::Parser) -> Result<u32, Phrase> {
-    let given = parser.value().map_err(said)?;
+    let given = parser.value().map_err(usage_error)?;
     given.to_str().and_then(|it| it.parse().ok()).ok_or_else(|| {
         phrase!("--set expects a number, not \"{given}\"", "--set 的取值是一个数字，而不是 \"{given}\"", given = given.to_string_lossy())
     })
@@ -117,7 +117,7 @@ fn number(parser: &mut lexopt::Parser) -> Result<u32, Phrase> {
 
 /// The value of `--mask`. An empty one is refused, because it usually comes from an unset shell variable.
 fn mask(parser: &mut lexopt::Parser) -> Result<String, Phrase> {
-    let text = parser.value().map_err(said)?.to_string_lossy().into_owned();
+    let text = parser.value().map_err(usage_error)?.to_string_lossy().into_owned();
     if text.trim().is_empty() {
         return Err(phrase!("--mask requires a non-empty value", "--mask 需要一段文本，但给出的值为空"));
     }
@@ -156,7 +156,7 @@ const VIEWS: [(&str, Picture); 5] = [
 
 /// One of the values that an option takes.
 fn choice<T: Copy>(parser: &mut lexopt::Parser, option: &str, choices: &[(&str, T)]) -> Result<T, Phrase> {
-    let given = parser.value().map_err(said)?;
+    let given = parser.value().map_err(usage_error)?;
     if let Some((_, value)) = choices.iter().find(|(name, _)| given == *name) {
         return Ok(*value);
     }
@@ -171,7 +171,7 @@ fn choice<T: Copy>(parser: &mut lexopt::Parser, option: &str, choices: &[(&str, 
 }
 
 /// A usage error, in both languages.
-fn said(error: lexopt::Error) -> Phrase {
+fn usage_error(error: lexopt::Error) -> Phrase {
     match error {
         lexopt::Error::UnexpectedOption(option) => {
             phrase!("unknown option {option}; see: porthole --help", "没有 {option} 这个选项；参见：porthole --help", option = option,)

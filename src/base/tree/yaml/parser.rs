@@ -1,9 +1,9 @@
 //! The state of the YAML parser: the current line and the tree being built.
 
 use crate::base::tree::node::{Slice, Sort, Tree};
-use crate::base::tree::yaml::{MOST_UNREAD, Outcome};
+use crate::base::tree::yaml::{MAX_UNREAD_LINES, Outcome};
 
-pub(super) struct Reading<'a> {
+pub(super) struct Parser<'a> {
     pub(super) text: &'a str,
     pub(super) bytes: &'a [u8],
     pub(super) tree: &'a mut Tree,
@@ -19,9 +19,9 @@ pub(super) struct Reading<'a> {
     pub(super) eol: usize,
     pub(super) end: usize,
     pub(super) next: usize,
-    /// Number of newlines before the current line, and before the next (`ahead`).
+    /// Number of newlines before the current line, and before the next (`next_line`).
     pub(super) line: usize,
-    pub(super) ahead: usize,
+    pub(super) next_line: usize,
     /// One past the last byte that went into the tree.
     pub(super) last: usize,
     /// The line on which the document began.
@@ -31,7 +31,7 @@ pub(super) struct Reading<'a> {
     /// The offset at which the document ends.
     pub(super) rest: usize,
     /// The start of the last line that was recorded as unparsed.
-    noted: Option<usize>,
+    last_unparsed: Option<usize>,
 }
 
 /// The token at the current position.
@@ -61,7 +61,7 @@ impl Name {
     }
 }
 
-impl<'a> Reading<'a> {
+impl<'a> Parser<'a> {
     pub(super) fn new(text: &'a str, line: usize, tree: &'a mut Tree) -> Self {
         Self {
             text,
@@ -76,12 +76,12 @@ impl<'a> Reading<'a> {
             end: 0,
             next: 0,
             line,
-            ahead: line,
+            next_line: line,
             last: 0,
             first: line,
             base: None,
             rest: text.len(),
-            noted: None,
+            last_unparsed: None,
         }
     }
 
@@ -118,13 +118,13 @@ impl<'a> Reading<'a> {
     }
 
     /// Records the line at `start` as unparsed, unless it or a later line is already recorded.
-    pub(super) fn note(&mut self, start: usize) {
-        if self.noted.is_some_and(|noted| start <= noted) {
+    pub(super) fn record_unparsed(&mut self, start: usize) {
+        if self.last_unparsed.is_some_and(|last_unparsed| start <= last_unparsed) {
             return;
         }
-        self.noted = Some(start);
+        self.last_unparsed = Some(start);
         self.outcome.unread_lines += 1;
-        if self.outcome.unread.len() < MOST_UNREAD {
+        if self.outcome.unread.len() < MAX_UNREAD_LINES {
             self.outcome.unread.push(start);
         }
     }
