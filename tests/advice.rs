@@ -64,7 +64,7 @@ fn advice_says_what_it_must() {
     assert!(wrong.is_empty(), "{wrong}");
 }
 
-/// Words by which anyone sees that a command changes something. Not the list of the product: what it does not know, this may.
+/// Words that show that a command makes changes. This list is independent of the product's, so that it can catch gaps in that one.
 const CHANGING: &[&str] = &[
     " annotate ",
     " apply ",
@@ -136,7 +136,7 @@ fn what_changes_something_is_marked() {
     assert!(marked > 50, "few commands that change something: {marked}");
 }
 
-/// Whether a shell would take `mark` for more than a part of a word.
+/// Whether `mark` occurs unquoted and unescaped, so that a shell would expand it.
 fn is_bare(command: &str, mark: &str) -> bool {
     let (mut quoted, mut rest) = (false, command);
     while let Some(c) = rest.chars().next() {
@@ -153,7 +153,7 @@ fn is_bare(command: &str, mark: &str) -> bool {
     false
 }
 
-/// The text with `mark` behind every such word. The columns of tables stay where they are.
+/// Appends `mark` to every occurrence of `word`, and keeps the columns of tables aligned.
 fn spoiled(text: &str, word: &str, mark: &str) -> String {
     let inside = |c: char| c.is_alphanumeric() || "-_".contains(c);
     let (mut out, mut rest) = (String::new(), text);
@@ -165,7 +165,7 @@ fn spoiled(text: &str, word: &str, mark: &str) -> String {
     out + rest
 }
 
-/// Every word that a command took from the text, made one that a shell would run.
+/// Appends a shell variable to each word that a command copied from the input, and checks that the command quotes it.
 #[test]
 fn no_word_of_a_text_is_run() {
     const MARK: &str = "$x";
@@ -177,7 +177,7 @@ fn no_word_of_a_text_is_run() {
             let of_text =
                 |it: &&str| it.len() > 3 && !it.starts_with('-') && text.contains(it) && !["kubectl", "pods", "nodes"].contains(it);
             for word in words.filter(of_text) {
-                // Once for each place in a command that a rule makes.
+                // Try each position in a rule's command only once.
                 if !tried.insert((path.parent().unwrap().to_owned(), command.replace(word, MARK))) {
                     continue;
                 }

@@ -11,10 +11,10 @@ use porthole::ui::worker::state::{AnalysisOptions, WorkerState};
 
 use crate::support::fixture::{Cases, fixture};
 
-/// From so many inputs on that offer a command, samples of its answers must be there.
+/// A command that at least this many rule inputs suggest needs sample output in `tests/answers/`.
 const OFTEN: usize = 8;
 
-/// A first output with its answers: what each does to the conversation, and its text.
+/// A first paste with its answers, each as the expected outcome and the text.
 struct Sitting {
     title: String,
     first: String,
@@ -48,7 +48,7 @@ fn diagnosis(text: String) -> Diagnosis {
     session.analyze().diagnosis
 }
 
-/// Names of one kind, the short one first, as `shape` leaves them.
+/// Short and long names of resource kinds, after `shape` has removed the final `s`.
 const ALIKE: &[(&str, &str)] = &[
     ("svc", "service"),
     ("deploy", "deployment"),
@@ -104,7 +104,7 @@ fn every_answer_is_read_and_moves_the_conversation() {
         let offered = commands(&diagnosis(it.first.clone()));
         for (wanted, text) in &it.answers {
             let typed = text.lines().next().and_then(|it| it.strip_prefix("$ ")).unwrap();
-            // The same again tells whether it is over.
+            // Repeating the first command is allowed too: it shows whether the fault is over.
             if !offered.contains(typed) && !it.first.contains(typed) {
                 writeln!(wrong, "{}: does not offer {typed}\n  but {offered:#?}", it.title).unwrap();
             }

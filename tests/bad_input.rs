@@ -1,4 +1,4 @@
-//! Input that cannot be used, or only in part: each says what was seen, where, and what to run instead.
+//! Input that is unusable or only partly usable. The report says what was found, where, and what to run instead.
 
 use crate::support::read;
 

@@ -1,4 +1,4 @@
-//! Lines of a dump or bundle that look like faults and are none, each beside a similar input that is one.
+//! Harmless lines in a dump or bundle that look like faults. Each test also has a similar input that is a real fault.
 
 use porthole::session::Session;
 

@@ -1,4 +1,4 @@
-//! The catalogue of meanings: every entry is whole, is found by its samples, and steals no other entry's.
+//! The catalogue: every entry is complete, matches its own samples, and does not match those of another entry.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,18 +9,18 @@ use porthole::diagnose::rules::RULES;
 
 use crate::support::catalogue::{FOLDER, areas, definitions, parse};
 
-/// Slots that the page fills from the object and its place.
+/// Slots that are filled from the affected object rather than from a pattern.
 const OF_OBJECT: &[&str] = &["object", "pod", "in", "all", "name", "namespace", "node"];
 
-/// Entries for what no wording knows: the code names them.
+/// Entries without patterns, which the code selects by id.
 const WITHOUT_WORDING: &[&str] = &["own-state", "program-gives-up", "command-ends-in-error", "log-keeps-repeating"];
 
-/// Fails with every breach at once, a line each.
+/// Fails with all violations at once, one per line.
 fn none(breaches: Vec<String>) {
     assert!(breaches.is_empty(), "\n  {}\n", breaches.join("\n  "));
 }
 
-/// What `check` says against the entries, with their ids.
+/// Runs `check` on every entry and reports the violations with the entry's id.
 fn each(check: impl Fn(&Entry) -> Vec<String>) {
     none(
         entries()
@@ -92,7 +92,7 @@ fn every_entry_speaks_both_languages() {
     let whole = |it: &EntryText| [it.title, it.why, it.fix].iter().filter(|text| !text.is_empty()).count();
     each(|entry| {
         let mut breaches = Vec::new();
-        // Noise that frightens nobody needs no words; whatever is an alarm does.
+        // Only a harmless entry may have no texts.
         let (en, zh) = (whole(&entry.en), whole(&entry.zh));
         if en != zh || en != 3 && !(entry.harm == Harm::None && en == 0) {
             breaches.push(format!("{en} texts in English, {zh} in Chinese; 3 each: title, why, fix"));
@@ -118,7 +118,7 @@ fn every_entry_speaks_both_languages() {
 fn every_slot_that_is_used_is_in_every_wording() {
     each(|entry| {
         let texts = [entry.en, entry.zh].into_iter().flat_map(|it| [it.title, it.why, it.fix]);
-        // A command of which a value is not known is left out.
+        // A command needs its slots in only one pattern, because it is omitted when a value is unknown.
         let used: BTreeSet<&str> = texts.flat_map(|text| slots(text).filter(|(_, other)| !other).map(|(name, _)| name)).collect();
         let known = |says: &'static str, name: &str| slot_names(says).contains(&name);
         let missing = entry.says.iter().flat_map(|says| {

@@ -1,4 +1,4 @@
-//! `porthole diagnose`: its inputs, its report in every form, its exit codes.
+//! `porthole diagnose`: inputs, output formats and exit codes.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -154,7 +154,7 @@ fn a_broken_archive_is_named_as_one_and_the_rest_is_read() {
     assert!(out(&alone).contains("archive is truncated"), "{}", out(&alone));
 }
 
-/// What a console of Chinese Windows writes: the same report as from UTF-8, and its Chinese can be read.
+/// A console on Chinese Windows writes GBK. The report must be the same as for UTF-8.
 #[test]
 fn gbk_is_read() {
     let text = "C:\\>rem 查看节点状态\r\nC:\\>kubectl get nodes\r\nNAME     STATUS     ROLES           AGE   VERSION\r\ncp-1     \

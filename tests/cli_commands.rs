@@ -82,7 +82,7 @@ fn a_link_says_the_same_as_the_files() {
         report["sources"].take();
         for finding in report["findings"].as_array_mut().expect("findings") {
             for line in finding["evidence"].as_array_mut().expect("evidence") {
-                // What no one reads in a text is not in the link, so its lines have other numbers.
+                // A link omits the lines that no rule reads, so line numbers differ.
                 line["line"].take();
                 line["source"].take();
             }

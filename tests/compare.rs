@@ -48,7 +48,7 @@ impl Both {
         compare(&self.reports[0], &self.reports[1], false)
     }
 
-    /// What a terminal shows, in both languages.
+    /// The terminal's report, in both languages.
     fn told(&self) -> String {
         let quote = |span: Span| {
             let of = &self.sessions[usize::from(span.source.0 as usize >= self.reports[0].sources.len())];
@@ -106,7 +106,7 @@ fn the_texts_tell_which_is_older_whatever_the_order() {
     assert_eq!(what(&right), what(&wrong));
 }
 
-/// As the page does it: one desk, the other text beside it, either of them shown; and back to one.
+/// Follows the page's calls: add a second side to the worker, show either side, then remove it again.
 #[test]
 fn a_desk_shows_either_side_and_quotes_both() {
     let mut desk = WorkerState::default();
@@ -150,7 +150,6 @@ fn crossed<T: Wire>(value: &impl Wire) -> T {
     wire::decode(&encode(value)).unwrap()
 }
 
-/// Everything there is to read: nothing of it differs from itself.
 #[test]
 fn a_text_does_not_differ_from_itself() {
     let mut files = Vec::new();
@@ -170,7 +169,7 @@ fn a_text_does_not_differ_from_itself() {
     }
 }
 
-/// Pods by name, with READY and STATUS: a list without ages, so that nothing tells the order.
+/// A list of pods that all have the same age, so that two lists cannot be ordered by time.
 fn list(pods: &[(u8, bool)]) -> Texts {
     let mut text = "$ kubectl get pods -n shop\nNAME   READY   STATUS   RESTARTS   AGE\nanchor   1/1   Running   0   3d\n".to_owned();
     let mut seen = [false; 12];
@@ -199,7 +198,7 @@ proptest! {
                     other => other,
                 };
                 let fields: Vec<_> = it.fields.iter().map(|it| if mirror { (&it.name, &it.to, &it.from) } else { (&it.name, &it.from, &it.to) }).collect();
-                // Whether it is good that something came or went is not the same both ways.
+                // The trend of an object that appears or disappears is not symmetric.
                 let trend = (it.fate == ObjectChange::Changed).then_some(match it.trend {
                     Trend::Better if mirror => Trend::Worse,
                     Trend::Worse if mirror => Trend::Better,

@@ -1,4 +1,4 @@
-//! The architecture fits its room and shows the incident, for every input that the tests have.
+//! The architecture diagram fits its viewport and shows the incident, for every test input.
 
 use std::path::Path;
 
@@ -13,7 +13,7 @@ use crate::drawn::many::many;
 use crate::support::fixture::{Cases, fixture};
 use crate::support::{corpus, read, session};
 
-/// A laptop, a large screen, a phone and the board of a class.
+/// Viewport sizes: a laptop, a large screen, a phone and the board in class mode.
 const ROOMS: [(u32, u32); 4] = [(1005, 656), (1500, 968), (390, 650), (612, 448)];
 
 const SHOP: &str = "apiVersion: networking.k8s.io/v1
@@ -83,7 +83,7 @@ fn lines(scene: &Scene, health: Health) -> Vec<String> {
     all
 }
 
-/// What is wrong with the diagram of a report in each room.
+/// The layout errors of a report's diagram, in all viewports.
 fn faults(name: &str, report: &Report) -> Vec<String> {
     let root = report.diagnosis.incidents.first().map(|it| &report.diagnosis.findings[it.root]);
     let mut found = Vec::new();
@@ -194,7 +194,7 @@ fn moved_pods_are_named_inside_the_node_that_could_take_them() {
     assert!(chips.iter().all(|it| it.health == Health::Unknown), "a predicted pod has no state");
 }
 
-/// A Deployment with one container, which has these further fields.
+/// A Deployment with one container, to which `fields` is appended.
 fn deployment(name: &str, fields: &str) -> String {
     format!(
         "---

@@ -17,7 +17,7 @@ use porthole::teach::drill::sheet::Sheet;
 
 use crate::support::fixture::Cases;
 
-/// What a command prints, and after `~` what is said beside it.
+/// The output of a command, followed by the simulator's note on a `~` line.
 fn printed(answer: &Answer) -> String {
     let note = if answer.note.en.is_empty() { String::new() } else { format!("~ {}\n", answer.note.en) };
     answer.text() + &note

@@ -1,4 +1,4 @@
-//! A paste whose every name and message tries to become more than text: for a reader of Markdown, and for a shell.
+//! Names and messages in a paste must not become Markdown or shell syntax.
 
 use porthole::base::i18n::Lang;
 use porthole::base::visible::{hides, reveal_hidden};
@@ -12,7 +12,7 @@ use porthole::session::Session;
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
 
-/// Every way out that a name could try, some beside others.
+/// Names that try to break out of plain text.
 const HOSTILE: &[&str] = &[
     "<img src=x onerror=alert(1)>",
     "</script><script>alert(1)</script>",
@@ -33,7 +33,7 @@ const HOSTILE: &[&str] = &[
     "'\"&",
 ];
 
-/// A node that is not ready, a pod that crashes and an event, all of that name.
+/// A NotReady node, a crashing pod and an event, with `name` in every field.
 fn paste(name: &str) -> String {
     let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
         "status": {"conditions": [{"type": "Ready", "status": "False", "reason": name, "message": name}]}});

@@ -1,4 +1,4 @@
-//! The example texts: neutral names, the lesson's facts, and columns that still stand under their headers.
+//! The built-in examples have neutral names, aligned columns, and the same facts as the recording in `tests/corpus/seed/`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,7 +6,7 @@ use std::path::Path;
 
 use porthole::teach::examples::{EXAMPLES, Example};
 
-/// Words of the cluster that the lesson was recorded on; none may be shown to a visitor.
+/// Words from the cluster on which the lesson was recorded. Users must not see them.
 const VENDOR_WORDS: [&str; 9] = ["sangfor", "xos", "platos", "po1", "paas", "novalocal", "10.107.", "hnbk692u", "92530656e308a8"];
 
 fn lesson() -> &'static Example {

@@ -1,4 +1,4 @@
-//! The facts of the lesson's cluster, and of what is left of it when an output is missing.
+//! The overview of the lesson's cluster, with all outputs and with some missing.
 
 use crate::support::seed::{SEED, report};
 

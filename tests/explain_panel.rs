@@ -1,4 +1,4 @@
-//! What is told about each part of the lesson's cluster, and of every part of it that is left when an output is missing.
+//! The explanation of each part of the lesson's cluster, with all outputs and with some missing.
 
 use crate::support::prose;
 use crate::support::seed::{SEED, report};
@@ -12,7 +12,7 @@ use porthole::model::object_ref::ObjectRef;
 use porthole::model::part::{PartId, Section};
 use porthole::report::Report;
 
-/// The parts that a picture of the report could hold.
+/// All parts that a diagram of the report could contain.
 fn parts(report: &Report) -> Vec<PartId> {
     let mut parts = vec![PartId::Kubectl, PartId::Endpoint, PartId::Quorum, PartId::NotShown];
     for pod in report.cluster.pods.values() {
@@ -68,7 +68,7 @@ fn every_part_of_every_cut_is_told_in_both_languages() {
             let what = format!("{part:?} of {cut:?}");
             assert!(!it.title.en.is_empty() && !it.title.zh.is_empty() && !it.subtitle.en.is_empty(), "{what}");
             for sentence in it.state.iter().chain(&it.what_if) {
-                // What the user's own text says is quoted as it is; our words around it are held to the rules.
+                // Sentences that quote a warning from the input are exempt from the style checks.
                 if !sentence.en.starts_with("A warning") {
                     prose::check_sentences(&what, &sentence.en, &sentence.zh);
                 }
@@ -170,7 +170,6 @@ fn what_was_placed_by_counting_is_said_to_be() {
     assert!(english(&it).contains("one Pod per node is assumed"));
 }
 
-/// What one text yields.
 fn report_of(text: &str) -> Report {
     let mut session = porthole::session::Session::default();
     session.add("paste", text.as_bytes().to_vec());

@@ -1,4 +1,4 @@
-//! What is handed on, from reports built by hand: a hostile paste stays text, what is not known stays null.
+//! Exports of hand-built reports: hostile names stay plain text, and unknown values are null.
 
 use porthole::base::i18n::{Lang, Phrase};
 use porthole::base::kind::Kind;
@@ -20,7 +20,7 @@ use porthole::model::pod::Pod;
 use porthole::report::{BlockReport, IssueReport, Report, SourceReport};
 use serde_json::{Value, json as value};
 
-/// A name that tries every way out: a fence, a tag, a table cell, a link, a mention, a line break, a terminal command.
+/// A name with a code fence, a tag, a table cell, a link, a mention, a line break and a terminal control sequence.
 const HOSTILE: &str = "x```\n</code><script>alert(1)</script>|[a](javascript:b) @everyone `y` \u{1b}]0;z\u{7}";
 
 fn phrase() -> Phrase {

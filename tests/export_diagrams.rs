@@ -1,4 +1,4 @@
-//! Pictures for other programs: a hostile paste stays text in each of them, and what is drawn is there.
+//! Exports to Mermaid, draw.io and SVG: hostile names stay plain text, and all parts are present.
 
 mod well_formed;
 
@@ -17,7 +17,7 @@ use well_formed::{Element, read};
 
 use crate::support::seed::report;
 
-/// Every way out that a name could try.
+/// Names that try to break out of plain text.
 const HOSTILE: &[&str] = &[
     "</script><script>alert(1)</script>",
     "]]><![CDATA[<b>",
@@ -32,7 +32,7 @@ const HOSTILE: &[&str] = &[
     "%name% {{x}} $$y$$",
 ];
 
-/// Characters that no drawing may hold as they are.
+/// Characters that must never appear unescaped.
 const HIDDEN: [char; 8] = ['\u{202e}', '\u{202c}', '\u{200b}', '\u{feff}', '\u{1b}', '\u{0}', '\u{9b}', '\r'];
 
 fn part(name: &str, parent: Option<usize>, shape: Shape) -> Part {
@@ -152,7 +152,7 @@ fn the_lesson_is_drawn_with_what_is_missing() {
     let elements = read(&drawio(&scene, &|it| caption_text(it, Lang::Zh), Lang::Zh)).expect("well-formed XML");
     let edges = elements.iter().filter(|it| it.attributes.iter().any(|(name, _)| name == "edge")).count();
     assert_eq!(edges, scene.edges.len());
-    // The places of boxes inside boxes add up to the scene's own.
+    // The relative positions of nested boxes add up to their positions in the scene.
     let of = |id: &str| elements.iter().position(|it| it.attributes.contains(&("id".to_owned(), id.to_owned())));
     let get =
         |at: usize, name: &str| elements[at].attributes.iter().find(|(it, _)| it == name).map(|(_, it)| it.clone()).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! What is told first: a few lines for the incident channel, whom an incident hits, and what is called a cause.
+//! The summary for an incident channel: its lines, the impact, and which findings count as causes.
 
 use porthole::base::i18n::Lang;
 use porthole::diagnose::glance::{impact, next_steps};

@@ -17,7 +17,7 @@ use porthole::parse::table::kinds::printed;
 use crate::support::fixture::{Case, Cases};
 use crate::support::prose;
 
-/// Takes down the records that mean something here.
+/// Collects the relevant records as line number and description.
 #[derive(Default)]
 struct Noted(Vec<(u32, String)>);
 
@@ -50,7 +50,7 @@ fn blocks(text: &str) -> (Vec<Read>, Noted) {
     (read, noted)
 }
 
-/// A text's blocks, a line each, and below each what was read in it.
+/// One line per block, followed by the block's records and issues.
 fn told(text: &str) -> String {
     let (read, noted) = blocks(text);
     let mut out = String::new();
@@ -167,7 +167,7 @@ fn what_is_none_of_these() {
     check("none.txt");
 }
 
-/// No table of kubectl is taken for that of another program.
+/// A kubectl table must never be mistaken for another program's.
 #[test]
 fn tables_of_kubectl_are_its_own() {
     for it in printed() {
@@ -186,7 +186,6 @@ fn tables_of_kubectl_are_its_own() {
     }
 }
 
-/// What each block is taken for is said in both languages.
 #[test]
 fn words_are_bilingual() {
     for name in ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "foreign.txt"] {
@@ -202,7 +201,7 @@ fn words_are_bilingual() {
     }
 }
 
-/// Lines as they stand in the cases, in any order and cut anywhere.
+/// Lines from the fixtures, shuffled and truncated at random.
 fn any_lines() -> impl Strategy<Value = String> {
     let files = ["version.txt", "health.txt", "rollout.txt", "can_i.txt", "names.txt", "foreign.txt", "none.txt", "manifests.txt"];
     let text: Vec<String> = files

@@ -1,5 +1,5 @@
-//! One fault, one verdict, in every form that shows it. `tests/forms/` has what kubectl 1.34 prints of one small cluster: a Deployment with
-//! a native sidecar and an evicted pod, a StatefulSet whose pod crashes, a failed Job, a claim, an autoscaler and an Ingress.
+//! A fault gets the same verdict in every output format. `tests/forms/` has the output of kubectl 1.34 for one small cluster: a Deployment
+//! with a native sidecar and an evicted pod, a StatefulSet whose pod crashes, a failed Job, a claim, an autoscaler and an Ingress.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -67,7 +67,7 @@ fn one_cluster_in_every_form() {
     }
 }
 
-/// Two forms of one moment differ in nothing.
+/// Two formats of the same state must not look like a change over time.
 #[test]
 fn forms_show_no_change() {
     for a in FORMS {

@@ -1,4 +1,4 @@
-//! The gallery: each story's fault is what the diagnosis names first, and typed commands find it.
+//! The gallery: the diagnosis names each story's fault first, and the drill's commands reveal it.
 
 use std::fs;
 use std::path::Path;
@@ -25,12 +25,12 @@ fn gallery() -> Vec<Story> {
     all.into_iter().chain(lesson()).collect()
 }
 
-/// What the diagnosis says first.
+/// The root finding of the first incident.
 fn first(report: &Report) -> Option<&Finding> {
     report.diagnosis.findings.get(report.diagnosis.incidents.first()?.root)
 }
 
-/// What is wrong with a story; empty if nothing is.
+/// The problems of a story, if any.
 fn flaws(story: &Story) -> Vec<String> {
     let report = support::read(&story.outputs);
     let mut flaws = Vec::new();

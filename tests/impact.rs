@@ -1,8 +1,8 @@
-//! What an incident does, in words: who is hit, what goes on, and what the next failure would do.
+//! The impact of an incident: what is affected, what still works, and what one more failure would do.
 
 use crate::support::read;
 
-/// Of the first incident: hit, still works, at risk.
+/// The affected, still working and at-risk sentences of the first incident.
 fn told(text: &str) -> [Vec<String>; 3] {
     let diagnosis = read(text).diagnosis;
     let first = &diagnosis.incidents[0];

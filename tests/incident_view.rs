@@ -1,4 +1,4 @@
-//! What the view of a fault shows of texts that the tests of the rules have: each step, link and pod with its state.
+//! The incident view for the inputs of rules: the state of each step, hop and pod.
 
 use porthole::explain::incident::selection::groups_about;
 use porthole::explain::incident::{Form, Group, Item, State, picture};
@@ -8,7 +8,7 @@ use porthole::session::Session;
 
 use crate::support::read;
 
-/// The picture of the first incident in a text of `tests/rules/`.
+/// The view of the first incident in a file of `tests/rules/`.
 fn groups(path: &str) -> Vec<Group> {
     let text = std::fs::read(format!("{}/tests/rules/{path}.txt", env!("CARGO_MANIFEST_DIR"))).expect("a text of a rule");
     of(&text)
@@ -28,7 +28,7 @@ fn sign(it: &Item) -> char {
     }
 }
 
-/// The items of a form as signs and names, with what stands behind each.
+/// The items of one form as state sign and name, with their follow-on items in parentheses.
 fn told(groups: &[Group], form: Form) -> String {
     fn one(it: &Item) -> String {
         let then: Vec<String> = it.then.iter().map(one).collect();
@@ -47,18 +47,18 @@ fn a_pod_shows_how_far_its_start_got() {
         ("sched-insufficient/fires-gpus-taken", "+X......"),
         ("mount-missing-secret-cm/fires-configmap", "++X....."),
         ("pod-sandbox-failed/fires-untold", "+++X...."),
-        // No node is shown, but a kubelet complains.
+        // No node is shown, but the kubelet reported the error.
         ("pod-sandbox-failed/fires-tail-without-indentation", "+++X...."),
         ("init-blocking/fires-table", "++++X...."),
         ("config-error/fires-secret-absent", "+++++X.."),
         ("exit-137-oom/fires-described", "++++++X."),
         ("liveness-failing/fires-timeout", "+++++++X"),
         ("liveness-failing/fires-many-times", "+++++++!"),
-        // Events alone show their own steps.
+        // Events alone only prove the steps that they mention.
         ("pod-sandbox-failed/fires-events-only", "???X????"),
         ("pod-sandbox-failed/fires-assigned", "?+?X????"),
         ("sched-insufficient/fires-message-alone", "?X??????"),
-        // So does the state of a container.
+        // The same holds for the state of a container.
         ("exit-137-oom/fires-two-lines", "??????X?"),
     ] {
         let groups = groups(path);
@@ -78,7 +78,7 @@ fn what_is_missing_is_marked() {
         web-conf  ConfigMap  Optional: false\n    Environment:\n      A:  <set to the key 'b' in secret 'smtp'>  Optional: false\n      \
         C:  <set to the key 'd' of config map 'late'>  Optional: false\nEvents:\n  Type  Reason  Age  From  Message\n  \
         ----  ------  ----  ----  -------\n  Warning  Failed  10s (x16 over 6m)  kubelet  Error: couldn't find key b in Secret apps/smtp\n";
-    // Variables from whole objects are read first; whether a later one is there nobody has looked.
+    // The kubelet resolves `envFrom` first and stops at the first error, so a later reference is unchecked.
     let cards = told(&of(described.as_bytes()), Form::Cards);
     assert!(cards.starts_with("+example.org/mailer:1, Xsmtp, ?late, +web-conf"), "{cards}");
 }
@@ -107,7 +107,6 @@ fn a_way_shows_its_broken_link_and_how_to_test_the_others() {
     }
 }
 
-/// Whatever the incident, there is something to see.
 #[test]
 fn no_incident_is_without_a_picture() {
     for folder in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rules")).expect("the texts of the rules") {

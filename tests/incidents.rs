@@ -1,4 +1,4 @@
-//! What follows from what: small inputs and the chains that they must give, cause first.
+//! How findings are linked into incidents: small inputs and their expected chains, cause first.
 
 use porthole::diagnose::diagnosis::Diagnosis;
 
@@ -9,7 +9,7 @@ fn diagnosis(text: &str) -> Diagnosis {
     read(text).diagnosis
 }
 
-/// Each incident as `root > effect < its cause, …` with rule and object.
+/// Each incident as `root > effect (from cause) …`, with rule and object name.
 fn chains(text: &str) -> Vec<String> {
     let diagnosis = diagnosis(text);
     let name = |at: usize| format!("{} {}", diagnosis.findings[at].rule, diagnosis.findings[at].subject.name);

@@ -1,4 +1,4 @@
-//! Diagnosis as a conversation: what is pasted next confirms, explains or refutes, and what is set aside hides nothing.
+//! Later pastes confirm, explain or refute earlier findings. Dismissing a finding does not hide its effects.
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::follow_up::Outcome;
@@ -17,7 +17,7 @@ const ETCD_MISSING: &str = "$ kubectl get nodes\n\
     kube-apiserver-cp-2   1/1     Running            0              90d\n\
     kube-apiserver-cp-3   0/1     CrashLoopBackOff   90 (1m ago)    90d\n";
 
-/// The desk after each paste: rules of the incidents' roots, and what became of earlier statements.
+/// A worker and the pastes that it has received so far.
 struct Sitting {
     desk: WorkerState,
     texts: Vec<(&'static str, String)>,
@@ -35,7 +35,7 @@ impl Sitting {
         self.answers()
     }
 
-    /// As the page does it: everything again whenever the inputs change. Outcome, what is said now, the deciding source.
+    /// Reads all pastes again, as the page does. Returns the outcome, the new statement and the deciding source of each answer.
     fn answers(&mut self) -> Vec<(Outcome, String, u32)> {
         self.desk.clear();
         for (name, text) in &self.texts {
@@ -105,7 +105,7 @@ fn what_was_repaired_is_over_whatever_was_pasted_in_between() {
     ];
     for (how, repaired) in repaired {
         for between in [&[][..], &[described], &[described, log]] {
-            // With their prompts, and as most people copy them: the table alone.
+            // With the prompt line, and without it, as most people copy a table.
             for prompt in [true, false] {
                 let shown = |text: &str| if prompt { text.to_owned() } else { text.split_once('\n').unwrap().1.to_owned() };
                 let mut sitting = Sitting::begin(&shown(&broken));
@@ -175,7 +175,7 @@ fn what_is_set_aside_is_listed_with_its_reason_and_marks_nothing() {
     assert_eq!(roots(&mut desk, Vec::new()).0, before, "taken back");
 }
 
-/// Pods that hang together are one incident before the node is known, and after.
+/// Pods that hang at the same time are one incident, both before and after their node is known to be lost.
 #[test]
 fn pods_of_a_lost_node_are_one_incident_after_each_output() {
     let text = |name: &str| std::fs::read_to_string(format!("tests/corpus/real/04-node-notready/{name}.txt")).unwrap();
@@ -213,6 +213,6 @@ fn an_answer_in_a_word_is_a_line_of_the_trail_and_a_no_names_another_cause() {
     assert!(matches!(no.as_slice(), [(Outcome::Unseen, now, 1)] if now.starts_with("Also possible: ")), "{no:?}");
     let yes = sitting.paste("third", &format!("$ {command}\nPorthole: yes\n"));
     assert_eq!(yes.first().map(|(outcome, _, source)| (*outcome, *source)), Some((Outcome::Seen, 2)));
-    // An answer to nothing that was asked says nothing.
+    // An answer to a command that was never suggested is ignored.
     assert_eq!(sitting.paste("fourth", "$ uptime\nPorthole: no\n").len(), 2);
 }

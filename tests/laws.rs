@@ -123,7 +123,7 @@ fn background_noise_about_other_objects_does_not_change_the_first_incident() {
     });
 }
 
-/// Innermost errors, each with words that an answer about it has in its title or explanation.
+/// Innermost errors, each with words of which the title or explanation must contain one.
 const CAUSES: [(&str, &[&str]); 8] = [
     ("dial tcp: lookup quay.example.net on 10.96.0.10:53: no such host", &["quay.example.net"]),
     ("x509: certificate signed by unknown authority", &["CA", "authority"]),
@@ -176,7 +176,7 @@ fn renaming_objects_does_not_change_the_diagnosis() {
         [("shop", "when"), ("shop", "stop"), ("cart", "e401"), ("cart", "hang"), ("web", "404"), ("web", "err")];
     let inputs: Vec<_> = faults().into_iter().filter(|(_, text)| text.contains("shop")).collect();
     check(&inputs, select(&NAMES[..]), |text, (from, to)| {
-        // In a manifest, an unquoted number is no name, and the API server refuses it.
+        // In a manifest, an unquoted number is not a valid name, and the API server rejects it.
         if to.parse::<u32>().is_ok() && text.contains("apiVersion:") && !text.contains("status:") {
             return None;
         }

@@ -1,4 +1,4 @@
-//! The lesson over every cluster of the corpus: each question has one answer, that of the recording, and each step something to say.
+//! The lesson for every cluster in the corpus: each question has one right answer, which matches the recording, and no step is empty.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -17,10 +17,10 @@ use serde_json::Value;
 use crate::support::prose;
 use crate::support::seed::{SEED, report};
 
-/// Recordings of more clusters, with what is so in each; not part of the repository.
+/// More recorded clusters with their known facts. They are not part of the repository, and are skipped if absent.
 const MORE: &str = "../shared/corpus";
 
-/// The largest text that is read here.
+/// Larger files are skipped.
 const MOST_BYTES: u64 = 3_000_000;
 
 fn right<'a>(questions: &'a [Question], id: &str) -> Option<&'a str> {
@@ -194,7 +194,7 @@ fn a_service_is_shown_with_the_pods_that_answer_for_it() {
     assert_eq!((shop.covered.len(), shop.run), (3, None));
 }
 
-/// Both languages are sentences, where names do not stand for them.
+/// Checks that the phrase is a well-formed sentence in both languages.
 fn said(what: &str, text: &Phrase) {
     prose::check_sentences(what, &text.en, &text.zh);
 }
@@ -225,7 +225,7 @@ fn check_question(session: &Session, what: &str, it: &Question) {
 
 fn known(what: &str, name: &str) {
     assert!(!handbook::explain(name, Lang::En).is_empty(), "{what}: nobody explains {name:?}");
-    // The page leads to it by this word.
+    // The page links to the entry by this name.
     let entry = entry(name).expect("what is explained has an entry");
     assert!(!entry.name.en.is_empty() && !entry.name.zh.is_empty(), "{what}: {name:?} has no name");
 }
@@ -250,7 +250,7 @@ fn check_steps(what: &str, steps: &[Step]) {
     }
 }
 
-/// What a recording is known to hold, as far as a question asks for it.
+/// Checks the right answers against the recording's `truth.json`.
 fn agrees(what: &str, truth: &Value, report: &Report, all: &[Question]) {
     let roles = truth["nodes"]["roles"].as_object();
     if let (Some(roles), Some(said)) = (roles, right(all, "node-roles")) {
@@ -272,7 +272,7 @@ fn agrees(what: &str, truth: &Value, report: &Report, all: &[Question]) {
         |what: &str| truth["nodes"][what].as_object().into_iter().flatten().filter_map(|(word, n)| Some((word.as_str(), n.as_u64()?)));
     let lost = counts("ready").filter(|(word, _)| word.starts_with("NotReady")).map(|(_, n)| n).sum::<u64>();
     let total = truth["nodes"]["total"].as_u64();
-    // One recording was counted when all nodes had been lost.
+    // In one recording, `truth.json` counts all nodes as lost.
     if total.is_some_and(|total| lost < total) {
         assert!(lost == 1 || right(all, "node-not-ready").is_none(), "{what}: {lost} nodes are not ready");
         assert_eq!(right(all, "all-lost"), None, "{what}: {lost} nodes are not ready");
@@ -302,7 +302,7 @@ fn texts(folder: &Path) -> Vec<PathBuf> {
     files
 }
 
-/// Every cluster: several texts of one, or a text that stands alone.
+/// Each cluster with all its files, and each file of the repository's corpus on its own.
 fn clusters() -> Vec<(String, Vec<PathBuf>)> {
     let mut found = Vec::new();
     for root in ["tests/corpus", MORE] {
@@ -334,7 +334,7 @@ fn every_question_has_one_answer_in_every_cluster() {
         let report = session.analyze();
         check_steps(&what, &steps(&report));
         let (mut sets, mut many) = (BTreeSet::new(), false);
-        // A text alone is there for what it lacks.
+        // A single file only tests missing data, so one seed is enough.
         let seeds = if files.len() > 1 { &[0, 1, 2, 77][..] } else { &[0] };
         for &seed in seeds {
             let all = every_question(&report, seed);

@@ -1,4 +1,4 @@
-//! The lesson's cluster through each layer, and what happens when parts of it are missing, shuffled or pasted twice.
+//! The lesson's cluster at each stage of the pipeline, and with outputs missing, shuffled or pasted twice.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use crate::support::{blocks, line, seed, session, story};
 use porthole::report::Report;
 
-/// Findings as lines with the lines that prove them: all that must not depend on how the text came.
+/// The findings with their evidence lines, and the incidents. None of this may depend on the order of the inputs.
 fn facts(inputs: &[(String, Vec<u8>)]) -> Vec<String> {
     let mut session = session(inputs);
     let report = session.analyze();

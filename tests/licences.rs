@@ -1,11 +1,11 @@
-//! The notices that travel with the page and with the terminal program: of every crate that is linked into them, with terms.
+//! The third-party notices of the page and the terminal program list every linked crate with its licence terms.
 
 use std::collections::BTreeSet;
 use std::process::Command;
 
 use porthole::base::licences::{Line, PAGE, PROGRAM, lines};
 
-/// The crates of other people that a feature links, as `name version`. Nothing is downloaded that a build would not download.
+/// The third-party crates that a feature links, as `name version`. Downloads nothing that a build would not.
 fn linked(feature: &str, target: &[&str]) -> BTreeSet<String> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--locked", "--package", "porthole", "--no-default-features", "--features", feature]);

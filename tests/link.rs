@@ -1,4 +1,4 @@
-//! What is shared gives the same report where it is opened, and is short.
+//! Shared links and files are short, and give the same report when they are opened.
 
 use porthole::diagnose::dismissal::Dismissal;
 use porthole::diagnose::finding::Finding;
@@ -13,12 +13,12 @@ use porthole::session::Session;
 
 pub type Inputs = Vec<(String, Vec<u8>)>;
 
-/// A quoted line, the same for a field in YAML and in JSON: where both were pasted, either may be quoted.
+/// Normalises a quoted line so that a field looks the same in YAML and JSON. If both were pasted, either may be quoted.
 fn plain(line: &str) -> String {
     line.trim().trim_end_matches(',').replace('"', "")
 }
 
-/// All that a reader is told of what is found, with the lines that prove it.
+/// The findings and incidents as text, with their evidence lines if `quoted` is set.
 fn told(session: &Session, report: &Report, quoted: bool) -> Vec<String> {
     let quotes = |it: &Finding| it.evidence.iter().map(|it| plain(&session.line_text(it.span).2)).collect::<Vec<_>>();
     let quotes = |it: &Finding| if quoted { quotes(it) } else { Vec::new() };
@@ -46,7 +46,7 @@ pub fn read(inputs: &Inputs) -> (Session, Report) {
     (session, report)
 }
 
-/// Ten clusters as kubectl printed them, and every paste on which a rule speaks or causes are told.
+/// The recorded clusters, and the fixtures of rules and incidents that contain a fault.
 fn cases() -> Vec<(String, Inputs)> {
     let mut cases: Vec<(String, Inputs)> = vec![("the lesson".to_owned(), crate::support::seed())];
     for (name, bytes) in crate::support::corpus("real") {
@@ -78,7 +78,7 @@ fn a_link_gives_the_same_report() {
         if further.parcel.texts != shared.parcel.texts {
             changes.push(name);
         }
-        // What arrives is what a terminal would show: without colours, frames and quote marks, and not on one line.
+        // A link carries cleaned text, without colours, frames or quote marks, so the quotes of mangled pastes differ.
         let quoted = !name.ends_with("mangled");
         let (before, after) = (told(&session, &report, quoted), told(&again, &same, quoted));
         if before != after {
@@ -92,7 +92,7 @@ fn a_link_gives_the_same_report() {
     assert!(differ.is_empty(), "{} of {} differ\n{}", differ.len(), cases.len(), differ.join(""));
 }
 
-/// Letters as Kubernetes draws them for names, the same ones every time.
+/// A seeded generator of name suffixes, in the alphabet that Kubernetes uses.
 pub struct Names(pub u64);
 
 impl Names {
@@ -124,7 +124,7 @@ pub fn aligned(command: &str, rows: &[Vec<String>]) -> Vec<u8> {
     format!("$ {command}\n{lines}").into_bytes()
 }
 
-/// 20 nodes and 300 pods, ten workloads of which are in trouble each in their own way.
+/// A cluster of 20 nodes and 300 pods, with various faults in eleven workloads.
 fn company() -> Inputs {
     let mut names = Names(7);
     let nodes: Vec<String> =
@@ -257,13 +257,13 @@ fn what_was_set_aside_and_corrected_goes_along() {
 fn the_lesson_fits_a_qr_code() {
     let (session, report) = read(&crate::support::seed());
     let link = for_link(&session, &report, &Notes::default(), HideOptions::default()).parcel.link();
-    // With the address of a page before it.
+    // Leaves room for the page's address.
     assert!(link.len() <= 1_120, "{} characters", link.len());
 }
 
 #[test]
 fn no_secret_is_handed_on() {
-    // Stands in every planted secret.
+    // Every planted secret contains this.
     const MARK: &str = "leak";
     let folder = std::path::Path::new("tests/secrets");
     for entry in std::fs::read_dir(folder).expect("planted secrets") {

@@ -1,4 +1,4 @@
-//! Texts that are packed come out as they were; what was cut or changed on the way is said to be so.
+//! The link format: texts survive a round trip, and truncation or alteration is detected.
 
 use porthole::ingest::link_format::Payload;
 use porthole::ingest::link_format::flaw::Flaw;
@@ -10,7 +10,7 @@ fn parcel(texts: &[String]) -> Payload {
     Payload { notes: "notes\nof two lines".to_owned(), texts: texts.collect() }
 }
 
-/// A table as kubectl aligns it, perhaps with a column that is wider than its cells need.
+/// A table aligned as by kubectl, sometimes with columns that are wider than their cells.
 fn table() -> impl Strategy<Value = String> {
     let cell = "[a-z0-9/节点-]{0,12}( [a-z]{1,5})?";
     (prop::collection::vec(prop::collection::vec(cell, 4), 1..12), 0_usize..3, 2_usize..4).prop_map(|(mut rows, wider, gap)| {
@@ -57,10 +57,10 @@ proptest! {
     fn one_letter_that_changed_is_noticed(at in any::<prop::sample::Index>(), to in "[A-Za-z0-9_-]") {
         let whole = parcel(&["some text\nof two lines\n".repeat(9)]);
         let mut link = whole.link();
-        // Beyond the mark, which has answers of its own.
+        // Skip the format marker, which has its own errors.
         let at = 3 + at.index(link.len() - 3);
         link.replace_range(at..=at, &to);
-        // The last letter may hold bits that mean nothing.
+        // The last character may contain padding bits.
         prop_assert!(Payload::of_link(&link).map_or(true, |it| it == whole));
     }
 }

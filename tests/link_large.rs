@@ -1,4 +1,4 @@
-//! A cluster too large for a link gets one with its incidents.
+//! If a cluster is too large for a link, the link carries only its incidents.
 
 use porthole::base::i18n::Phrase;
 use porthole::base::kind::Kind;
@@ -16,7 +16,7 @@ fn headlines(report: &Report) -> Vec<Phrase> {
     report.diagnosis.incidents.iter().map(|it| it.headline.clone()).collect()
 }
 
-/// 500 nodes and 8,000 pods, and three control planes. Node w-137 is lost, and the pods of one workload crash; perhaps w-2 has no etcd.
+/// 500 nodes, three of them control planes, and 8,000 pods. Node w-137 is lost, and one workload crashes. Unless `whole`, w-2 has no etcd.
 fn large(whole: bool) -> Inputs {
     let row = |cells: &str| cells.split('|').map(str::to_owned).collect::<Vec<_>>();
     let mut names = Names(11);
@@ -68,14 +68,14 @@ fn a_cluster_too_large_for_a_link_gets_one_with_its_incidents() {
     assert_eq!(headlines(&same), headlines(&report));
     let (kept, all) = cut_lines(&same.sources).expect("the reader is told that lines were left out");
     assert!(kept < 1_000 && all == 8_013, "{kept} of {all}");
-    // What is left out is not missing.
+    // Omitted pods must not count as missing.
     assert!(!same.cluster.scope.covers_all(&Kind::Pod));
-    // Handed on, it still says so.
+    // The notice survives being shared again.
     let further = for_link(&again, &same, &Notes::default(), HideOptions::default());
     assert_eq!(cut_lines(&opened(&further).1.sources), Some((kept, all)));
 }
 
-/// What else its people paste: every node described, and the Services.
+/// More outputs of the same cluster: the description of every node, and the Services.
 fn more_of_the_large() -> Inputs {
     let mut names = Names(13);
     let mut nodes = "$ kubectl describe nodes\n".to_owned();

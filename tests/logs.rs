@@ -20,7 +20,7 @@ use porthole::parse::record::{LogLine, Record};
 
 use crate::support::fixture::Cases;
 
-/// Takes down the lines of logs.
+/// Collects log records as line number, signal and description.
 #[derive(Default)]
 struct Lines(Vec<(u32, &'static str, String)>);
 
@@ -28,7 +28,7 @@ impl Sink for Lines {
     fn begin(&mut self, _at: Span, _context: &Context) {}
 
     fn record(&mut self, record: Record<'_>) {
-        // What somebody writes between the outputs is no log.
+        // Prose between the outputs is not a log.
         if let Record::Log(it) = record
             && it.of.program != Some(PEOPLE)
         {
@@ -37,7 +37,7 @@ impl Sink for Lines {
     }
 }
 
-/// A line in a line: level, signature, whose it is, when, what.
+/// Formats level, signal, origin, time and message on one line.
 fn told(it: &LogLine<'_>) -> String {
     let place: Vec<&str> = [it.of.namespace, it.of.name, it.of.program].into_iter().flatten().collect();
     let signature = if it.signature.is_empty() { "-" } else { it.signature };
@@ -46,10 +46,10 @@ fn told(it: &LogLine<'_>) -> String {
     format!("{:?} {signature} [{}] {at} {message}", it.level, place.join("/"))
 }
 
-/// What a text was taken for, and its lines that mean something.
+/// Parses a text into blocks and log records.
 fn look(path: &str, text: &str) -> (Vec<Read>, Lines) {
     let mut bytes = text.as_bytes();
-    // A text of nothing but broken characters is refused as a whole.
+    // A text that consists only of invalid characters is rejected.
     let Ok(mut window) = Window::new(SourceId(0), &mut bytes, None, usize::MAX) else { return (Vec::new(), Lines::default()) };
     let mut lines = Lines::default();
     let read = read(&mut window, path, &[], &mut lines);
@@ -101,7 +101,7 @@ fn blocks_begin_and_end_where_they_should() {
     assert!(wrong.is_empty(), "{wrong}");
 }
 
-/// The signature of the one line of a container's log.
+/// The signal that `text` matches as a line in the log of `container`.
 fn signature_in(container: &str, text: &str) -> &'static str {
     let (space, pod) = if container == "app" { ("shop", "web-1") } else { ("kube-system", container) };
     let of = format!("logs for container {container} of pod {space}/{pod}-x ====");
@@ -166,7 +166,7 @@ fn one_program_does_not_speak_for_another() {
     let etcd = "{\"level\":\"warn\",\"ts\":\"2026-11-23T20:11:02.1Z\",\"caller\":\"x/y.go:1\",\"msg\":\"apply request took too long\"}";
     assert_eq!(signature_in("etcd", etcd), "etcd-slow-fsync");
     assert_eq!(signature_in("app", etcd), "");
-    // Where nothing tells whose line it is, its words have to do; what runs all parts in one process says what they say.
+    // If the program is unknown, the words alone decide. k3s logs for every component.
     let (_, lines) = look("paste", &format!("{etcd}\n{etcd}\n"));
     assert_eq!(lines.0[0].1, "etcd-slow-fsync");
     let (_, lines) = look("paste", &format!("Nov 23 20:11:02 server-1 k3s[912]: {etcd}\n"));
@@ -240,7 +240,7 @@ proptest! {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 60, ..ProptestConfig::default() })]
 
-    /// What kubectl prints is no log, wherever it is cut.
+    /// kubectl output is never mistaken for a log, wherever it is truncated.
     #[test]
     fn tables_and_descriptions_are_no_logs(pods in proptest::collection::vec(("[a-z]{3,9}-[a-z0-9]{5}", 0..3_u32, 1..400_u32), 1..9), from in 0..6_usize, to in 4..40_usize) {
         let mut text = String::from("NAMESPACE     NAME            READY   STATUS    RESTARTS   AGE\n");

@@ -1,5 +1,5 @@
-//! All tests of the library and the terminal program, in one crate: it links once. A file a subject, its inputs in the folder of that name;
-//! `cargo nextest run NAME::` runs one.
+//! All integration tests, in one crate so that they link once. Each file has one subject, and its fixtures are in the folder of the same
+//! name. `cargo nextest run NAME::` runs one file. `support/fixture.rs` describes the fixture format.
 #![allow(
     clippy::unwrap_used,
     clippy::expect_used,
@@ -12,7 +12,7 @@
 )]
 
 mod support;
-/// What the tests of several pictures share.
+/// Helpers for the tests of diagrams.
 #[path = "scene"]
 mod drawn {
     pub mod clusters;

@@ -1,4 +1,4 @@
-//! Outputs as people paste them, against the outputs they were made from: the same objects are read, or fewer where the paste lost some.
+//! Outputs that were damaged by copying give the same objects as the originals, or fewer if text was lost.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ fn read(name: &str, bytes: Vec<u8>) -> BTreeMap<String, u32> {
     counts
 }
 
-/// Words of a mangling that lost text.
+/// Words in the description of a mangling which mean that text was lost.
 const LOSSY: &[&str] = &["cut", "truncated", "only", "empty", "missing", "columns are lost"];
 
 #[test]
@@ -41,7 +41,7 @@ fn pastes_read_like_their_sources() {
             }
         }
         let lossy = LOSSY.iter().any(|word| mangling.contains(word))
-            // Sentences of what was cut are read as such.
+            // The remains of a truncated output may be read as a log.
             && got.iter().all(|(resource, rows)| resource == "log" || want.get(resource).is_some_and(|most| rows <= most));
         assert!(got == want || lossy, "{name} ({mangling}): read {got:?}, its source has {want:?}");
         compared += 1;
@@ -49,7 +49,7 @@ fn pastes_read_like_their_sources() {
     assert!(compared > 85, "{compared}");
 }
 
-/// States survive as well, not only counts: of a sample, cell by cell.
+/// Compares a sample cell by cell, not only by counts.
 #[test]
 fn cells_survive() {
     let pods = |path: &str| {
@@ -79,7 +79,7 @@ fn cells_survive() {
     }
 }
 
-/// A text as a terminal of this width shows it. `copied` is what the copy makes of each row of the screen.
+/// Wraps a text like a terminal of this width. `copied` transforms each screen row as copying it would.
 pub fn wrapped(text: &str, width: usize, copied: impl Fn(&str) -> String) -> String {
     each_line(text, |_, line| {
         let characters: Vec<char> = line.chars().collect();
@@ -105,7 +105,7 @@ fn mailed(text: &str, width: usize) -> String {
     })
 }
 
-/// One pod that was killed for lack of memory, in the form that the file name says.
+/// One pod that was OOMKilled, in the format that the file name gives.
 fn crashing_pod(file: &str) -> String {
     std::fs::read_to_string(format!("tests/copies/{file}")).unwrap()
 }

@@ -1,4 +1,4 @@
-//! Guided paths to their last paste: the answer to a suggested command closes the case, or the search widens.
+//! Following the suggested commands: their output either settles the incident or widens the search.
 
 use porthole::base::i18n::Lang;
 use porthole::diagnose::diagnosis::Diagnosis;
@@ -37,7 +37,7 @@ const DESCRIPTION: &str = "$ kubectl describe pod -n pay gate-5d8f7c6b9-2x4kz\nN
     Status:           Running\nContainers:\n  gate:\n    State:          Waiting\n      Reason:       CrashLoopBackOff\n    \
     Last State:     Terminated\n      Reason:       Error\n      Exit Code:    2\n    Ready:          False\n    Restart Count:  12\n";
 
-/// The output of [`CHECK`] behind a prompt.
+/// The output of [`CHECK`], after a prompt line.
 fn check(prompt: &str, has_manifest: bool, used: u8) -> String {
     let etcd = if has_manifest { "-rw------- 1 root root 2398 May  4 08:12 etcd.yaml\n" } else { "" };
     format!(

@@ -1,4 +1,4 @@
-//! Every format as kubectl prints it: what each block of the recorded outputs is taken for, and what the cluster is afterwards.
+//! Recorded kubectl output: the format of each block, and the cluster that is built from it.
 
 use crate::support::{blocks, corpus, read, session};
 use porthole::parse::correction::{CorrectedFields, Correction};
@@ -40,7 +40,7 @@ fn what_kubectl_says_instead_of_output() {
     insta::assert_snapshot!(blocks(&report));
 }
 
-/// One cluster as tables, JSON, YAML, a dump's folder and its stream: the same nodes and pods, with the same states.
+/// One cluster as tables, JSON, YAML, a dump folder and a dump stream has the same nodes and pods, in the same states.
 #[test]
 fn one_cluster_in_every_form() {
     let all = corpus("real/14-k3s-single");
@@ -104,7 +104,7 @@ fn two_clusters_are_kept_apart_whatever_their_order() {
             assert!(cluster.pods.values().all(|pod| pod.node.as_ref().unwrap().value.starts_with(side)));
         }
     }
-    // One cluster in two pastes stays one: the second list has a node that the first has.
+    // Two node lists that share a node belong to one cluster.
     let again = read(format!("{east}\n{}", nodes(["east-1", "east-2", "east-4"])));
     assert!(again.others.is_empty() && again.cluster.nodes.len() == 4);
 }
@@ -181,7 +181,7 @@ fn secrets_are_never_kept() {
     }
 }
 
-/// The report on one text, with what the user says of the block that begins at a line.
+/// Analyses a text with the user's corrections, each given with the first line of its block.
 fn told(text: &str, said: &[(u32, CorrectedFields)]) -> Report {
     let mut session = Session::default();
     session.add("paste", text.as_bytes().to_vec());
@@ -193,13 +193,13 @@ fn told(text: &str, said: &[(u32, CorrectedFields)]) -> Report {
 fn what_the_user_says_of_a_block_counts() {
     let say = CorrectedFields::default;
     let own = |it: &str| Some(it.to_owned());
-    // The kind: rows that look like nothing Porthole knows become what they are said to be.
+    // The kind: unrecognised rows become objects of the given kind.
     let text = "web-1   one   two\nweb-2   three   four\n";
     assert!(!read(text).understood());
     let report = told(text, &[(1, CorrectedFields { resource: own("configmaps"), ..say() })]);
     let names: Vec<_> = report.cluster.others.keys().map(|id| (id.kind.plural().to_owned(), id.name.clone())).collect();
     assert_eq!(names, [("configmaps".to_owned(), "web-1".to_owned()), ("configmaps".to_owned(), "web-2".to_owned())]);
-    // The namespace of a table that prints none, and of one that a command names differently.
+    // The namespace: set for a table that has none, and overriding the one in the command.
     let pods = "NAME    READY   STATUS    RESTARTS   AGE\nweb-1   1/1     Running   0          5m\n";
     let namespace = |report: &Report| report.cluster.pods.keys().next().and_then(|id| id.namespace.clone());
     assert_eq!(namespace(&told(pods, &[])), None);
@@ -207,15 +207,15 @@ fn what_the_user_says_of_a_block_counts() {
     let asked = format!("$ kubectl get pods -n other\n{pods}");
     assert_eq!(namespace(&told(&asked, &[])), own("other"));
     assert_eq!(namespace(&told(&asked, &[(2, CorrectedFields { namespace: own("shop"), ..say() })])), own("shop"));
-    // The time: which of two outputs is the newer.
+    // Without a correction, the later of two outputs wins.
     let later = pods.replace("Running  ", "Error    ").replace("1/1", "0/1");
     let both = format!("{later}\n{pods}");
     let status = |report: &Report| report.cluster.pods.values().next().and_then(|pod| pod.status.clone()).unwrap().value;
     assert_eq!(status(&told(&both, &[])), "Running", "the later one of a text");
-    // Left out.
+    // An ignored block.
     let report = told(&both, &[(4, CorrectedFields { ignored: true, ..say() })]);
     assert_eq!((status(&report), report.cluster.changes.len()), ("Error".to_owned(), 0));
-    // The cluster, by a name of the user's own, or by that of a node.
+    // The cluster, given as a new name or as the name of one of its nodes.
     let nodes = "NAME    STATUS   ROLES    AGE   VERSION\nnode-1   Ready    <none>   9d    v1.33.1\n";
     let report = told(&format!("{nodes}\n{pods}"), &[(4, CorrectedFields { cluster: own("prod"), ..say() })]);
     let seen: Vec<_> = report.clusters().iter().map(|(it, _)| (it.name.clone(), it.nodes.len(), it.pods.len())).collect();

@@ -1,4 +1,4 @@
-//! Masking: no planted secret survives, and what is none stays.
+//! Masking removes every planted secret and leaves everything else unchanged.
 
 use std::path::{Path, PathBuf};
 
@@ -6,7 +6,7 @@ use porthole::redact::masker::Masker;
 use porthole::redact::{self, MASK};
 use proptest::prelude::*;
 
-/// The texts of `tests/secrets/`: every secret in them has `LEAK` in its value, and what begins with `KEEP-` is none.
+/// The files in `tests/secrets/`. Every secret contains `LEAK`, and words that start with `KEEP-` must not be masked.
 fn planted() -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/secrets");
     let mut files: Vec<PathBuf> = std::fs::read_dir(folder).unwrap().map(|it| it.unwrap().path()).collect();
@@ -24,7 +24,7 @@ fn leaks(text: &str) -> Vec<&str> {
     text.lines().filter(|line| line.to_ascii_lowercase().contains("leak")).collect()
 }
 
-/// Line by line, as a page that shows one after the other would.
+/// Masks the text one line at a time.
 fn by_line(text: &str) -> String {
     let mut masker = Masker::default();
     text.split_inclusive('\n').map(|line| masker.line(line).into_owned()).collect()
@@ -141,7 +141,7 @@ labels: {app: token-service, env: prod}
     }
 }
 
-/// Words that matter to the masker, between others.
+/// Random sequences of tokens that the masker reacts to.
 fn pieces() -> impl Strategy<Value = String> {
     let words = [
         "data:",

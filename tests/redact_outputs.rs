@@ -1,4 +1,4 @@
-//! Every way out of the program, tried with planted secrets; and what is found out about a masked text, which is the same.
+//! No output contains a planted secret, and masking does not change the diagnosis.
 
 use std::path::Path;
 
@@ -34,7 +34,7 @@ fn files(folder: &str) -> Vec<(String, String)> {
     paths.iter().filter_map(read).collect()
 }
 
-/// Where a planted secret shows in what left by one way.
+/// The context of the first planted secret in an output, if there is one.
 fn leak(way: &str, out: &[u8]) -> Option<String> {
     let out = String::from_utf8_lossy(out);
     let at = out.to_ascii_lowercase().find("leak")?;
@@ -84,7 +84,7 @@ fn no_planted_secret_leaves_by_any_way() {
         session.add("paste", planted.clone().into_bytes());
         let report = session.analyze();
         assert!(session.tallies().iter().any(|it| !it.is_empty()), "{name}: the page can warn");
-        // All that pictures, tables, files and links are made of.
+        // Diagrams, tables, files and links are all made from these two.
         out.push(("report".to_owned(), format!("{report:#?}").into_bytes()));
         out.push(("lines".to_owned(), session.lines(0, 1, u32::MAX).join("\n").into_bytes()));
         let quote = |span| {
@@ -118,7 +118,7 @@ fn no_planted_secret_leaves_by_any_way() {
     assert!(leaks.is_empty(), "\n{}\n", leaks.join("\n"));
 }
 
-/// Findings as lines, without the places.
+/// The findings as lines, without their evidence.
 fn findings(text: &str) -> Vec<String> {
     crate::support::read(text).diagnosis.findings.iter().map(crate::support::line).collect()
 }
@@ -133,7 +133,7 @@ fn a_masked_text_tells_the_same() {
     for folder in folders {
         for (name, text) in files(&folder) {
             let masked = redact::mask_text(&text);
-            // A fault inside a value goes with the value.
+            // A fault inside a masked value is lost with that value.
             if masked.hits.is_empty() || name.contains("-in-masked-value") {
                 continue;
             }
@@ -151,7 +151,7 @@ fn a_masked_text_tells_the_same() {
 /// Names and bytes.
 type Inputs = Vec<(String, Vec<u8>)>;
 
-/// Sees all inputs of a folder as one sitting: the findings as lines, the cluster's names.
+/// Analyses the inputs together, and returns the findings as lines and the names in the cluster.
 fn sitting(inputs: &[(String, Vec<u8>)]) -> (Vec<String>, Names) {
     let report = crate::support::session(inputs).analyze();
     (report.diagnosis.findings.iter().map(crate::support::line).collect(), Names::of(&report.cluster))
@@ -169,7 +169,7 @@ fn a_text_with_other_names_tells_the_same() {
         );
     }
     let (mut differ, mut replaced) = (Vec::new(), 0);
-    // Aliases are for text; archives and UTF-16 are read before.
+    // Aliases apply to decoded text, so skip archives and UTF-16.
     for (name, inputs) in cases.into_iter().filter(|(_, inputs)| inputs.iter().all(|(_, bytes)| !bytes.contains(&0))) {
         let (before, names) = sitting(&inputs);
         let mut aliases = Aliases::new(hide, names);

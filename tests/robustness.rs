@@ -1,11 +1,11 @@
-//! What holds for every input: nothing panics, spans point into the text, tables say what was put in.
+//! Properties of arbitrary input: nothing panics, spans are valid, and generated tables are read back unchanged.
 
 use proptest::prelude::*;
 
 use crate::support::{line, read, seed, session};
 use porthole::session::Session;
 
-/// Analyses and checks that every span of the report lies in its text, on character boundaries.
+/// Analyses the inputs, and checks that all evidence is non-empty and all blocks are in order and in range.
 fn checked(inputs: &[(String, Vec<u8>)]) {
     let mut session = session(inputs);
     let report = session.analyze();

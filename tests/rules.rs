@@ -54,7 +54,7 @@ fn every_rule_gives_its_verdict_and_stays_silent() {
     assert!(wrong.is_empty(), "\n{wrong}");
 }
 
-/// Entries of the catalogue that took the place of rules keep their inputs.
+/// A catalogue entry that replaced a rule keeps that rule's folder.
 #[test]
 fn every_folder_is_a_rule_or_a_meaning_and_every_file_a_case() {
     let ids: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).collect();

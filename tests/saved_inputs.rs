@@ -1,4 +1,4 @@
-//! What a page stores of its inputs gives the same report when it is read again.
+//! Inputs that the page has saved give the same report when they are loaded again.
 
 use std::io::Write as _;
 
@@ -14,7 +14,7 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
     encoder.finish().unwrap()
 }
 
-/// The inputs as the page has them after it was loaded again: what was storable, packed by the browser.
+/// The inputs as the page has them after a reload: their storable form, compressed by the browser.
 fn again(session: &Session, inputs: &[(String, Vec<u8>)]) -> Vec<(String, Vec<u8>)> {
     let stored = |at: usize| gzip(&storable(session, at).expect("it is small"));
     inputs.iter().enumerate().map(|(at, (name, _))| (name.clone(), stored(at))).collect()

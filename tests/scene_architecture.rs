@@ -1,4 +1,4 @@
-//! The architecture without a limit on its height, for clusters of any size.
+//! The architecture diagram with unlimited height, for clusters of any size.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ use porthole::model::scope::Scope;
 use porthole::model::topology::{EtcdLayout, Topology};
 use porthole::report::Report;
 
-/// Control planes and workers.
+/// Numbers of control-plane nodes and workers.
 const SIZES: &[(usize, usize)] =
     &[(0, 1), (1, 0), (1, 1), (1, 2), (1, 3), (2, 0), (3, 0), (3, 3), (3, 9), (5, 2), (12, 0), (3, 47), (12, 38), (3, 48), (3, 497)];
 
@@ -66,7 +66,7 @@ fn among_many_nodes_no_fault_is_hidden() {
     for (i, name) in report.cluster.nodes.keys().enumerate().filter(|(i, _)| ill(*i)) {
         assert_eq!(part(&scene, &PartId::Node(name.clone())).health, Health::Broken, "{i}: a card with its name");
     }
-    // What runs on nodes that are too small for it is told once for all.
+    // When nodes are too small to show their agents, one part represents all of them.
     assert_eq!(part(&scene, &PartId::Product("calico-node".to_owned())).objects.len(), 403);
 }
 

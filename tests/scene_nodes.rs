@@ -1,4 +1,4 @@
-//! What the picture of all nodes keeps, for clusters of any size and every grouping; and one picture in full.
+//! The nodes diagram, for clusters of any size and every grouping.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,11 +33,11 @@ fn by_parent(scene: &Scene) -> BTreeMap<Option<usize>, Vec<&Part>> {
     all
 }
 
-/// Inside parents, apart from siblings, squares inside, texts that fit, identities once.
+/// Checks that parts and squares are inside their parents, siblings do not overlap, texts fit, and ids are unique.
 fn check(scene: &Scene) {
     for (parent, mut children) in by_parent(scene) {
         let within = parent.map(|it| &scene.parts[it]);
-        // By rows: only what starts before the other ends can overlap it.
+        // Sorted by top edge, a part can only overlap those that start above its bottom edge.
         children.sort_by(|a, b| a.rect.y.total_cmp(&b.rect.y));
         for (i, part) in children.iter().enumerate() {
             assert!(part.rect.w > 0.0 && part.rect.h > 0.0, "{:?} has no size", part.id);
@@ -99,7 +99,7 @@ fn nodes(scene: &Scene) -> Vec<&str> {
 #[test]
 fn every_size_and_grouping_keeps_the_rules() {
     for size in SIZES {
-        // The largest is slow to build in a test; `bench` has it in full.
+        // The largest cluster has fewer pods to keep the test fast. `bench` has the full size.
         let report = many(size, if size > 1_000 { 6 } else { 30 });
         for grouping in Grouping::ALL {
             let scene = draw(&report, grouping);
@@ -164,7 +164,7 @@ fn groups_fold_and_open() {
     check(&folded);
     let bars = folded.parts.iter().filter(|it| matches!(it.shape, Shape::Meter { .. }) && it.parent == Some(0)).count();
     assert_eq!((bars, nodes(&folded).len() < nodes(&open).len()), (1, true));
-    // A pool a node: more groups than a reader could look through begin folded.
+    // With one pool per node there are too many groups, so they start folded.
     let mut pools = many(80, 3);
     for (i, node) in pools.cluster.nodes.values_mut().enumerate() {
         node.labels.insert("eks.amazonaws.com/nodegroup".to_owned(), format!("pool-{i}"));

@@ -1,4 +1,4 @@
-//! What the timeline keeps, for texts of any size; and one timeline in full.
+//! The timeline, for inputs of any size.
 
 use crate::drawn::print;
 use crate::support::read;
@@ -47,7 +47,7 @@ fn check(scene: &Scene) {
     for pair in lanes.windows(2) {
         assert!(pair[0].rect.bottom() < pair[1].rect.y, "lanes in order, apart");
     }
-    // Of one lane: instants from left to right, and no mark on another.
+    // Within a lane, marks are in time order and do not overlap.
     let marks = of_shape(scene, Shape::Mark);
     for (i, mark) in marks.iter().enumerate() {
         let lane = &scene.parts[mark.parent.expect("a lane")];

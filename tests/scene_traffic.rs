@@ -1,4 +1,4 @@
-//! The picture of traffic: what it keeps at any size, and each link that can be broken.
+//! The traffic diagram, for clusters of any size and for each link that can be broken.
 
 use crate::drawn::invariants;
 use crate::drawn::pasted;
@@ -34,7 +34,7 @@ fn edge<'a>(scene: &'a Scene, from: &PartId, to: &PartId) -> &'a Edge {
     scene.edges.iter().find(|it| it.from == *from && it.to == *to).unwrap_or_else(|| panic!("no edge {from:?} → {to:?}"))
 }
 
-/// The line from a Service to what is behind it, and that.
+/// The edge from a Service to its endpoints, and the part for those endpoints.
 fn behind<'a>(scene: &'a Scene, service: &str) -> (&'a Edge, &'a Part) {
     let set = of(Kind::Endpoints, service);
     (edge(scene, &of(Kind::Service, service), &set), part(scene, &set))

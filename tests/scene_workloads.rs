@@ -1,4 +1,4 @@
-//! The picture of workloads: what it keeps at any size, and small cases.
+//! The workloads diagram, for clusters of any size and for small cases.
 
 use crate::drawn::invariants;
 use crate::drawn::pasted;
@@ -44,7 +44,7 @@ fn every_size_keeps_the_rules() {
         let scene = draw(&report, &[]);
         check(&scene, PARTS_CAP + 20);
         assert_eq!(scene, draw(&report, &[]), "not deterministic");
-        // Unfolded, every pod is there once.
+        // When all groups are open, every pod appears exactly once.
         let folded = |part: &&Part| part.captions.contains(&Caption::Fold(true));
         let all: Vec<PartId> = scene.parts.iter().filter(folded).map(|it| it.id.clone()).collect();
         if namespaces <= 60 {

@@ -1,4 +1,4 @@
-//! Finding objects by what is known of them, and explanations by the words of the documentation.
+//! Searching for objects by their fields, and for explanations by Kubernetes terms.
 
 use porthole::base::i18n::Lang;
 use porthole::explain::find::find;

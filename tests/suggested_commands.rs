@@ -1,5 +1,5 @@
-//! Every suggested command goes through kubectl's own parser: no flag that it does not know, no argument that is missing. It need not reach
-//! a cluster. `make test` installs kubectl; on a machine without one only the way to the commands is tried.
+//! kubectl's own parser accepts every suggested command: no unknown flag and no missing argument. No cluster is needed. `make test`
+//! installs kubectl; without it, the commands are only collected.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 use crate::support::fixture::fixture;
 use porthole::session::Session;
 
-/// Debian's kubectl is of 1.20. What came later, with the release that has it.
+/// Debian ships kubectl 1.20. These commands and flags are newer, and are listed with the release that added them.
 const NEWER: &[(&str, &str)] = &[
     ("kubectl events", "1.26"),
     ("kubectl auth whoami", "1.28"),
@@ -19,7 +19,7 @@ const NEWER: &[(&str, &str)] = &[
     ("--profile=", "1.27"),
 ];
 
-/// What kubectl says of a command that it cannot take, before it asks any server.
+/// Parts of the errors with which kubectl rejects a command before it contacts a server.
 const REFUSES: &[&str] = &[
     "unknown flag",
     "unknown shorthand",
@@ -35,7 +35,7 @@ const REFUSES: &[&str] = &[
     "syntax error",
 ];
 
-/// The calls of kubectl in a command line, each without what it is piped into.
+/// The kubectl invocations in a command line, without pipes and redirections.
 fn calls(command: &str) -> Vec<String> {
     let (mut parts, mut quote) = (vec![String::new()], None);
     for c in command.chars() {
@@ -50,12 +50,12 @@ fn calls(command: &str) -> Vec<String> {
         }
         parts.last_mut().unwrap().push(c);
     }
-    // What another call answers stands in place of a word.
+    // Skip invocations that contain a command substitution.
     let whole = |it: &String| it.starts_with("kubectl ") && !it.ends_with(['$', '"']) && !it.contains("$(");
     parts.into_iter().map(|it| it.trim().to_owned()).filter(whole).collect()
 }
 
-/// A call without its names: those that differ in nothing else are one.
+/// An invocation without its names and values, so that similar ones are tried only once.
 fn shape(call: &str) -> String {
     let told = |word: &&str| word.starts_with('-') || word.chars().all(|c| c.is_ascii_lowercase() || c == ',');
     call.split_whitespace().filter(told).map(|word| word.split('=').next().unwrap_or(word)).collect::<Vec<_>>().join(" ")
@@ -82,7 +82,7 @@ fn kubectl_takes_every_suggested_command() {
     }
     let mut wrong = String::new();
     for (call, place) in tried.values().filter(|(call, _)| !NEWER.iter().any(|(words, _)| call.contains(words))) {
-        // The shell undoes the quoting, as for whoever types it. No server listens there.
+        // Run it through a shell, which removes the quoting as it would for a user. No server listens on that port.
         let line = format!("{call} --server=http://127.0.0.1:9 --request-timeout=1s");
         let ran = Command::new("sh").args(["-c", &line]).env("KUBECONFIG", "/dev/null").stdin(Stdio::null()).output().unwrap();
         let said = String::from_utf8_lossy(&ran.stderr);

@@ -1,4 +1,4 @@
-//! The tables of every kind, column by column, as the API server's printers make them: each cell is found again, and the kind is told.
+//! The tables of every kind, as the API server prints them: every cell is read back, and the kind is recognised.
 
 use std::io::Read;
 
@@ -43,7 +43,7 @@ fn print(columns: &[&str], cells: &[Vec<String>]) -> String {
     std::iter::once(line(columns)).chain(rows).map(|line| line + "\n").collect()
 }
 
-/// What may stand in a column: enough for each kind's printer.
+/// A plausible value for a column of this kind's table.
 fn sample(kind: &str, column: &str, n: usize) -> String {
     match column {
         "NAMESPACE" => format!("team-{n}"),
@@ -90,7 +90,7 @@ fn every_kind_and_column() {
     let mut kinds = 0;
     for kind in facts["kinds"].as_array().unwrap() {
         let name = kind["kind"].as_str().unwrap();
-        // Answers of the API server itself, never a list.
+        // These are API responses that are never listed.
         if matches!(name, "status" | "scale") {
             continue;
         }
@@ -143,7 +143,7 @@ fn found(text: &str) -> Vec<Vec<String>> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// A generated table, and what people's tools make of it: the same cells.
+    /// A generated table gives the same cells after indenting, quoting, squeezing or conversion to Markdown.
     #[test]
     fn a_table_gives_its_cells_back(cells in pods(), margin in 0usize..9) {
         let text = print(&PODS, &cells);
@@ -169,13 +169,13 @@ proptest! {
             })
             .collect();
         let got = found(&wrapped);
-        // A name that is cut just where a column ends may look whole; no row may be lost or made up.
+        // A row that wraps exactly at the end of a column may look complete, so only the row count and the names are compared.
         prop_assert_eq!(got.len(), cells.len(), "{}", wrapped);
         let names = |rows: &[Vec<String>]| rows.iter().map(|row| row[1].clone()).collect::<Vec<_>>();
         prop_assert_eq!(names(&got), names(&cells), "{}", wrapped);
     }
 
-    /// Cut anywhere: every whole row before the cut is there, and none that is not.
+    /// Wherever a table is truncated, all complete rows before that point are read.
     #[test]
     fn what_stands_before_a_cut_is_read(cells in pods(), share in 0.0f64..1.0) {
         let text = print(&PODS, &cells);

@@ -1,4 +1,4 @@
-//! The rows of the table: sorted, filtered, by ranges, and fast where there are many.
+//! The table view: sorting, filtering and paging.
 
 use crate::support::seed::{SEED, report};
 use porthole::base::kind::Kind;

@@ -1,11 +1,11 @@
-//! Every text of the product in both languages: the literals of `text!` and `phrase!` all over `src/`.
+//! Checks both languages of every `text!` and `phrase!` in `src/`.
 
 use std::collections::BTreeSet;
 
 use crate::support::prose::is_han;
 use crate::support::source::{Source, sources};
 
-/// Names that are lower-case words and yet the same in every language.
+/// Lower-case names that are not translated.
 const NAMES: [&str; 13] = [
     "operator",
     "etcd",
@@ -30,14 +30,14 @@ struct Pair {
     zh: String,
 }
 
-/// The pairs of a file, or what is wrong with a call. Unit tests are left out: they try the macros on anything.
+/// The texts in a file, or an error for each malformed call. Unit tests are skipped because they use arbitrary strings.
 fn pairs(source: &Source) -> Vec<Result<Pair, String>> {
     let code = source.product_code();
     let mut found = Vec::new();
     for (at, name) in ["text!", "phrase!"].iter().flat_map(|name| code.match_indices(*name)) {
         let before = code[..at].chars().next_back();
         let opens = code[at + name.len()..].trim_start();
-        // `text!($en…)` is what a macro of ours takes.
+        // `text!($en…)` is part of a macro definition.
         if before.is_some_and(|c| c.is_alphanumeric() || c == '_') || !opens.starts_with(['(', '[', '{']) || opens.starts_with("($") {
             continue;
         }
@@ -47,7 +47,7 @@ fn pairs(source: &Source) -> Vec<Result<Pair, String>> {
             found.push(Err(format!("{place}: two literals expected")));
             continue;
         };
-        // The code between is blanked apart from the marks of the literals themselves.
+        // Between the two offsets, the first literal is blank apart from its quotes.
         let lead = code[at + name.len()..*first].trim();
         let between = code[*first..*second].trim_matches(|c: char| c == '"' || c.is_whitespace());
         if lead.len() == 1 && between == "," {
@@ -82,7 +82,7 @@ fn only_names(text: &str) -> bool {
     })
 }
 
-/// `{name}` and `{name:…}`, as written, without the format.
+/// The placeholders `{name}` and `{name:…}`, without their format specifier.
 fn placeholders(text: &str) -> BTreeSet<String> {
     let text = text.replace("{{", "  ").replace("}}", "  ");
     let inside =

@@ -1,4 +1,4 @@
-//! A paste ends anywhere, and its outputs come in any order, some twice: what was there is read all the same.
+//! Pastes that are truncated, reordered or repeated.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ fn file(name: &str) -> String {
     String::from_utf8(bytes).unwrap()
 }
 
-/// The objects of a report that have a place in its text.
+/// The ids of all objects in a report.
 fn objects(report: &Report) -> BTreeSet<String> {
     let pods = report.cluster.pods.values().map(|it| it.id.to_string());
     let nodes = report.cluster.nodes.values().map(|it| it.id.to_string());
@@ -21,8 +21,8 @@ fn objects(report: &Report) -> BTreeSet<String> {
     pods.chain(nodes).chain(others).collect()
 }
 
-/// Cuts a text at every `step`th byte; each object that had ended before the cut must be there.
-/// `ends` finds where objects end: the first byte that they do not need.
+/// Truncates a text at every `step`th byte, and checks that all objects that end before the cut are read. `ends` returns the offset after
+/// each object.
 fn check(name: &str, step: usize, ends: impl Fn(&str) -> Vec<usize>) {
     let text = file(name);
     let ends = ends(&text);
@@ -36,7 +36,7 @@ fn check(name: &str, step: usize, ends: impl Fn(&str) -> Vec<usize>) {
     }
 }
 
-/// Where each object but the first begins, by the sign before it: there the one before is over. The end of the text ends the last.
+/// The end of each object: the next occurrence of `begin`, or the end of the text.
 fn next_begins(text: &str, begin: &str) -> Vec<usize> {
     let begins = text.match_indices(begin).map(|(at, _)| at).skip(1);
     begins.chain([text.len()]).collect()
@@ -69,7 +69,7 @@ fn outputs() -> Vec<String> {
     ]
 }
 
-/// What is known of every pod and node, and what is found wrong.
+/// The state of every pod and node, and the findings.
 fn story(report: &Report) -> BTreeSet<String> {
     let pods = report.cluster.pods.values().map(|pod| {
         let ready = pod.ready.as_ref().map(|it| (it.value.ready, it.value.total));

@@ -1,4 +1,4 @@
-//! What a person sees first: the verdict on small pastes, and the first line of the answer. `tests/verdicts.txt` has the pastes.
+//! The verdict and the first line of the answer, for the small pastes in `tests/verdicts.txt`.
 
 use porthole::diagnose::diagnosis::Diagnosis;
 use porthole::diagnose::verdict::Verdict;

@@ -31,7 +31,7 @@ use porthole::whatif::{Course, DrainVerdict, Fate, Moment, course, drain_verdict
 use crate::support;
 use crate::support::fixture::Cases;
 
-/// What a case says, line by line, against what the product says.
+/// Compares the simulation with the expectations of a case, and returns the differences.
 fn differences(cluster: &Cluster, course: &Course, wanted: &[&str]) -> Vec<String> {
     let mut wrong = Vec::new();
     let mut moments = course.moments.iter();
@@ -79,7 +79,7 @@ fn is_moment(moment: &Moment, when: &str, rest: &str) -> bool {
     same_time && moment.what.en.contains(what) && moment.act.en.contains(act) && act.is_empty() == moment.act.en.is_empty()
 }
 
-/// `shop/db-0 stuck`: the last that any moment says of it.
+/// Checks an expectation such as `shop/db-0 stuck` against the last moment that mentions the object.
 fn has_ended(course: &Course, wanted: &str) -> bool {
     let Some((object, fate)) = wanted.split_once(' ') else { return false };
     let is_it = |path: String| path == object || path.ends_with(&format!("/{object}"));

@@ -1,14 +1,13 @@
-//! A strict little reader of XML without namespaces, comments or declarations: it takes less than XML allows.
+//! A strict parser for a subset of XML, without namespaces, comments or declarations.
 
 /// A start tag.
 pub struct Element {
-    /// Its name.
     pub name: String,
     /// Names and unescaped values.
     pub attributes: Vec<(String, String)>,
 }
 
-/// The start tags of a document in their order; what is wrong with it otherwise.
+/// Returns the start tags in document order, or the first syntax error.
 pub fn read(text: &str) -> Result<Vec<Element>, String> {
     let mut elements = Vec::new();
     let mut open: Vec<String> = Vec::new();
@@ -40,7 +39,7 @@ pub fn read(text: &str) -> Result<Vec<Element>, String> {
     if open.is_empty() && rest.is_empty() { Ok(elements) } else { Err(format!("not closed: {open:?} {rest}")) }
 }
 
-/// Up to the end of the tag, quotes observed.
+/// Splits at the `>` that ends the tag, skipping quoted values.
 fn cut(tag: &str) -> Result<(&str, &str), String> {
     let mut quoted = false;
     for (at, c) in tag.char_indices() {

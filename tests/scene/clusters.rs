@@ -134,7 +134,7 @@ pub fn lesson() -> Report {
     report
 }
 
-/// A healthy cluster listed over all namespaces and wide: so many control planes and workers, 20 pods on each node.
+/// A healthy cluster with complete, wide lists. `members` is the number of control-plane nodes, and each node has 20 more pods.
 pub fn cluster(members: usize, workers: usize) -> Report {
     let mut report = Report::default();
     endpoint(&mut report);

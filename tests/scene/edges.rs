@@ -1,10 +1,10 @@
-//! What the lines of every picture keep.
+//! Invariants of the edges in every diagram.
 
 use porthole::layout::geometry::{Point, Rect};
 use porthole::layout::scene::{Scene, Shape};
 use porthole::model::part::PartId;
 
-/// They begin and end on the borders of their parts, run upright or level, and cross no card of others.
+/// Edges start and end on the borders of their parts, are horizontal or vertical, and cross no other card.
 pub fn edges(scene: &Scene) {
     assert_eq!(line_faults(scene), [""; 0]);
 }

@@ -1,4 +1,4 @@
-//! What every picture by namespace keeps.
+//! Invariants of the parts in a diagram.
 
 use super::edges;
 
@@ -7,7 +7,7 @@ use porthole::layout::geometry::Rect;
 use porthole::layout::scene::{Scene, Shape};
 use porthole::model::part::PartId;
 
-/// Parts inside their parents, siblings apart, edges on borders, identities once.
+/// Checks that parts are inside their parents, siblings do not overlap, edges end on borders, and ids are unique.
 pub fn check(scene: &Scene, most: usize) {
     assert!(scene.parts.len() <= most, "{} parts", scene.parts.len());
     let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
@@ -34,7 +34,7 @@ pub fn check(scene: &Scene, most: usize) {
     edges(scene);
 }
 
-/// What is wrong with an architecture: parts outside their parents or on top of each other, and lines through parts.
+/// The layout errors of an architecture diagram: parts outside their parents or overlapping, and edges through parts.
 pub fn check_diagram(scene: &Scene) -> Vec<String> {
     let whole = Rect { x: 0.0, y: 0.0, w: scene.size.w, h: scene.size.h };
     let mut found = Vec::new();
@@ -44,7 +44,7 @@ pub fn check_diagram(scene: &Scene) -> Vec<String> {
             found.push(format!("{:?} at {:?} is not inside {around:?}", part.id, part.rect));
         }
         for other in &scene.parts[at + 1..] {
-            // Bands hold other parts, and the quorum and the labels of lines lie across them.
+            // Bands contain other parts, and the quorum and edge labels may overlap them.
             let is_covered = (part.shape == Shape::Band) == (other.shape == Shape::Band) && other.parent != Some(at);
             if part.id == other.id || is_covered && part.rect.overlaps(other.rect) {
                 found.push(format!("{:?} overlaps {:?}", part.id, other.id));

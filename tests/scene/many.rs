@@ -10,7 +10,7 @@ fn seen<T>(value: T) -> Seen<T> {
     Seen::new(value, Span::default())
 }
 
-/// So many nodes, about so many pods on each. Every tenth node has no labels.
+/// A cluster with `nodes` nodes and about `pods` pods on each. Every tenth node has no labels.
 pub fn many(nodes: usize, pods: usize) -> Report {
     let mut report = Report::default();
     let mut all = Vec::with_capacity(nodes * pods);
@@ -30,7 +30,7 @@ pub fn many(nodes: usize, pods: usize) -> Report {
         }
         node.fields.insert("status.allocated.cpu".to_owned(), seen(format!("{}m", 9_000 + i * 1_500)));
         report.cluster.nodes.insert(name.clone(), node);
-        // Not all alike: from half to one and a half of the number.
+        // Vary the count between 50% and 150%.
         for k in 0..pods / 2 + (i * 7) % (pods + 1) {
             let mut pod = Pod::new(ObjectRef::pod(Some(["shop", "batch", "kube-system"][k % 3]), format!("app-{k:02}-7759b56654-{i:05}")));
             let broken = (i + k) % 97 == 0;

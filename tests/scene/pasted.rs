@@ -1,9 +1,9 @@
-//! Texts of clusters of any size.
+//! Generated kubectl output for clusters of any size.
 
 use std::fmt::Write;
 
-/// So many namespaces, each with so many Deployments of so many pods, every 7th Deployment of the first with a pod that fails,
-/// and a Service before each.
+/// `deployments` is per namespace and `pods` per Deployment. Each Deployment has a Service, and every seventh in the first namespace has a
+/// failing pod.
 pub fn cluster(namespaces: usize, deployments: usize, pods: usize) -> String {
     let (mut workloads, mut listed) =
         (String::from("$ kubectl get deployments -A\nNAMESPACE NAME READY UP-TO-DATE AVAILABLE AGE\n"), String::new());

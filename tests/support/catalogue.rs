@@ -1,4 +1,4 @@
-//! The catalogue as it is written, samples included, through the reader that the build uses.
+//! The catalogue's source files, including samples, parsed by the same code as in the build script.
 
 #[path = "../../src/catalogue/schema.rs"]
 mod schema;
@@ -18,7 +18,6 @@ pub(crate) fn areas() -> Vec<(String, Vec<Definition>)> {
     paths.iter().map(|path| (path.file_stem().unwrap().to_string_lossy().into_owned(), read(path))).collect()
 }
 
-/// All entries.
 pub(crate) fn definitions() -> impl Iterator<Item = Definition> {
     areas().into_iter().flat_map(|(_, definitions)| definitions)
 }

@@ -1,4 +1,4 @@
-//! What several test files need: texts → report, and a report as lines a person can review.
+//! Shared helpers: analysing inputs, and formatting reports for comparison.
 
 pub mod catalogue;
 pub mod fixture;
@@ -31,7 +31,6 @@ pub fn read(text: impl AsRef<[u8]>) -> Report {
     session.analyze()
 }
 
-/// A session over some inputs.
 pub fn session<'a>(inputs: impl IntoIterator<Item = &'a (String, Vec<u8>)>) -> Session {
     let mut session = Session::default();
     for (name, bytes) in inputs {
@@ -40,7 +39,7 @@ pub fn session<'a>(inputs: impl IntoIterator<Item = &'a (String, Vec<u8>)>) -> S
     session
 }
 
-/// One finding in a line: what must not depend on how the text came.
+/// A finding on one line, without anything that depends on the order or format of the input.
 pub fn line(finding: &Finding) -> String {
     format!("{:?} {:?} {} {}: {}", finding.severity, finding.confidence, finding.rule, finding.subject, finding.title.en)
 }
@@ -94,7 +93,7 @@ pub fn story(session: &Session, report: &Report) -> String {
     out
 }
 
-/// What each block of a report was taken for, a line each.
+/// The format and issues of each block in a report, one per line.
 pub fn blocks(report: &Report) -> String {
     let mut out = String::new();
     for source in &report.sources {
@@ -118,7 +117,7 @@ pub fn blocks(report: &Report) -> String {
     out
 }
 
-/// All files below a folder of the tests' corpus, by path.
+/// All files below a folder of `tests/corpus/`, sorted by path and without `#= ` lines.
 pub fn corpus(folder: &str) -> Vec<(String, Vec<u8>)> {
     fn walk(path: &Path, name: &str, found: &mut Vec<(String, Vec<u8>)>) {
         let mut entries: Vec<_> = std::fs::read_dir(path).unwrap().map(|it| it.unwrap().path()).collect();

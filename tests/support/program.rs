@@ -29,12 +29,11 @@ pub fn porthole() -> Command {
     command
 }
 
-/// The result of a run with these arguments.
 pub fn run<S: AsRef<std::ffi::OsStr>>(arguments: &[S]) -> Output {
     porthole().args(arguments).output().expect("the program starts")
 }
 
-/// The same with an input on standard input.
+/// Runs the program with `input` on standard input.
 pub fn fed(arguments: &[&str], input: &[u8]) -> Output {
     let mut child =
         porthole().args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
@@ -42,7 +41,7 @@ pub fn fed(arguments: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("the program ends")
 }
 
-/// What it printed.
+/// Standard output as text.
 pub fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("UTF-8")
 }
@@ -55,7 +54,7 @@ pub fn diagnose(more: &[&str], paths: &[String]) -> Output {
     run(&arguments)
 }
 
-/// Its report as JSON.
+/// Runs `porthole diagnose` and parses its JSON report.
 pub fn json(more: &[&str], paths: &[String]) -> Value {
     let output = diagnose(&[&["--format", "json"], more].concat(), paths);
     assert_eq!(output.status.code(), Some(0), "{}", String::from_utf8_lossy(&output.stderr));

@@ -1,4 +1,4 @@
-//! Checks on texts in two languages, for the tests of everything that is written here.
+//! Style checks for bilingual texts.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ fn code(text: &str) -> BTreeSet<&str> {
     text.split('`').skip(1).step_by(2).collect()
 }
 
-/// Panics unless both are trimmed, non-empty, Chinese where Chinese is due, punctuated as the language wants it, and name the same things.
+/// Checks that both texts are trimmed and non-empty, use the script and punctuation of their language, and quote the same identifiers.
 pub fn check(what: &str, en: &str, zh: &str) {
     for text in [en, zh] {
         assert!(!text.trim().is_empty() && text.trim() == text, "{what}: {text:?}");
@@ -34,7 +34,7 @@ pub fn check(what: &str, en: &str, zh: &str) {
     }
 }
 
-/// The same for whole sentences: each ends as a sentence does.
+/// Like [`check`], and also requires final punctuation.
 pub fn check_sentences(what: &str, en: &str, zh: &str) {
     check(what, en, zh);
     assert!(en.ends_with(['.', '?', '!']), "{what}: {en:?}");

@@ -6,7 +6,7 @@ use porthole::session::Session;
 /// The four outputs of the lesson.
 pub const SEED: [&str; 4] = ["get-pods-kube-system", "get-nodes-wide", "cluster-info", "describe-pod-kube-apiserver"];
 
-/// What these outputs of the lesson yield.
+/// Analyses the given outputs of the lesson.
 pub fn report(inputs: &[&str]) -> Report {
     let mut session = Session::default();
     for name in inputs {

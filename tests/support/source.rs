@@ -1,15 +1,14 @@
-//! Rust source, read just well enough to check house rules: code apart from comments and string literals.
+//! A minimal Rust lexer for the tests that scan source files. It separates code from comments and string literals.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A source file.
 pub struct Source {
     /// Path from the package's root, with `/`.
     pub path: String,
-    /// As it stands.
+    /// The unmodified contents.
     pub text: String,
-    /// The same with comments and the content of literals blanked; lines and offsets are kept.
+    /// The contents with comments and literals blanked out. Lines and offsets are preserved.
     pub code: String,
     /// String literals outside comments: offset of the opening quote, and the value.
     pub literals: Vec<(usize, String)>,
@@ -28,7 +27,7 @@ impl Source {
         self.text[..at].matches('\n').count() + 1
     }
 
-    /// The code without its unit tests, which stand at the end of a file.
+    /// The code without its unit tests, which are at the end of the file.
     pub fn product_code(&self) -> &str {
         let end = self.code.find("#[cfg(test)]\nmod ").unwrap_or(self.code.len());
         &self.code[..end]
@@ -85,7 +84,7 @@ fn split(text: &str) -> (String, Vec<(usize, String)>) {
             at += c.len_utf8();
             continue;
         };
-        // Quotes stay, so that an empty place in the code is seen to be a literal.
+        // Keep the quotes, so that a blanked literal can be told from a blanked comment.
         let quoted = !rest.starts_with('/');
         for (offset, byte) in bytes[at..end].iter().enumerate() {
             let edge = quoted && (offset == 0 || at + offset + 1 == end);

@@ -1,14 +1,14 @@
-//! Faults of wording that only show once the values are filled in.
+//! Wording errors that only appear once the values are filled in.
 
 use porthole::export::document::Block;
 
 const PLACEHOLDERS: [&str; 4] = ["NODE", "POD", "CONTAINER", "NAMESPACE"];
 const COUNTED: &str = "pods nodes lines times restarts replicas containers members claims volumes workloads events objects outputs \
     minutes seconds hours days runs jobs endpoints namespaces incidents notes files addresses ports";
-/// A title that ends in one of these has lost its end.
+/// A title that ends in one of these words is incomplete.
 const DANGLING: [&str; 9] = ["the", "a", "an", "and", "or", "because", "its", "than", "that"];
 
-/// What is wrong with the English sentences of a report.
+/// The wording errors in the English sentences of a report.
 pub fn breaches(blocks: &[Block]) -> Vec<String> {
     let mut found = Vec::new();
     for block in blocks {
@@ -24,7 +24,7 @@ pub fn breaches(blocks: &[Block]) -> Vec<String> {
     found
 }
 
-/// The first fault of one text.
+/// The first wording error in a text.
 pub fn breach(text: &str, is_title: bool) -> Option<&'static str> {
     let prose = text.split('`').step_by(2).collect::<Vec<_>>().join("code");
     let words: Vec<&str> = prose.split_whitespace().map(|it| it.trim_matches(['(', ')', ',', '.', ':', ';'])).collect();

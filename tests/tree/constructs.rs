@@ -1,4 +1,4 @@
-//! Every construct that kubectl prints or people write, and what is left over.
+//! The YAML constructs that kubectl prints or people write, and lines that cannot be parsed.
 
 use super::support::*;
 
@@ -113,10 +113,10 @@ fn lines_that_fit_nowhere() {
 #[test]
 fn a_part_of_a_document() {
     check(&[
-        // Copied from behind the indentation of the first line.
+        // The copy starts after the indentation of the first line.
         ("kind: Pod\n    spec:\n      a: 1\n    b: 2", r#"{kind="Pod", spec={a=1}, b=2}"#),
         ("- name: x\n      image: y\n    - name: z\n      image: w", r#"[{name="x", image="y"}, {name="z", image="w"}]"#),
-        // From the middle on: the levels above come one by one.
+        // The copy starts in the middle, so the outer levels appear one by one.
         (
             "      reason: r\n    - type: Ready\n  hostIP: 1.2.3.4\nstatus:\n  a: b",
             r#"{reason="r", =[{type="Ready"}], hostIP="1.2.3.4", status={a="b"}}"#,

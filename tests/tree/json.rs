@@ -1,4 +1,4 @@
-//! JSON against `serde_json`, the judge: the same values, the same ends, in one piece or many.
+//! The JSON parser agrees with `serde_json`, whether the text arrives whole or in chunks.
 
 use porthole::base::tree::json::documents::{Documents, Step};
 use porthole::base::tree::json::{Filter, read, skip};
@@ -6,7 +6,7 @@ use porthole::base::tree::{Sort, Tree, Value};
 use proptest::prelude::*;
 use serde_json::{Map, Value as Judge, json};
 
-/// A tree as the judge holds it.
+/// Converts a tree to a `serde_json` value.
 fn judged(value: Value<'_>) -> Judge {
     match value.sort() {
         Sort::Map => Judge::Object(value.children().map(|child| (child.key().to_owned(), judged(child))).collect()),
@@ -44,7 +44,7 @@ fn printed(value: &Judge, pretty: bool) -> String {
     if pretty { serde_json::to_string_pretty(value).unwrap() } else { value.to_string() }
 }
 
-/// The objects in a text that comes in pieces.
+/// Parses a text in chunks that end at `cuts`, and returns each object with its line.
 fn objects(text: &str, cuts: &[usize]) -> Vec<(Judge, usize)> {
     let mut documents = Documents::new(0, 0);
     let (mut have, mut from, mut gone_lines) = (String::new(), 0, 0);
@@ -84,7 +84,6 @@ proptest! {
         prop_assert_eq!(skip::skip(text.as_bytes(), 0).unwrap(), (text.len(), text.matches('\n').count()));
     }
 
-    /// Every place is that of its value, on its line.
     #[test]
     fn places_show_their_values(value in any_json()) {
         let text = printed(&json!({ "value": value }), true);
@@ -101,7 +100,7 @@ proptest! {
         }
     }
 
-    /// A stream of documents and lists, cut anywhere: the same objects, on the same lines.
+    /// A stream of documents or a list gives the same objects on the same lines, however it is chunked.
     #[test]
     fn pieces_give_the_objects_of_the_whole(
         items in proptest::collection::vec(any_json(), 0..5),
@@ -123,7 +122,6 @@ proptest! {
         prop_assert_eq!(objects(&text, &cuts), whole);
     }
 
-    /// Cut anywhere, what is read is a beginning of the whole.
     #[test]
     fn a_cut_value_keeps_what_came_before(value in any_json(), share in 0.0f64..1.0) {
         let text = printed(&json!({ "a": "first", "value": value, "z": "last" }), true);

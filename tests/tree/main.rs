@@ -1,4 +1,4 @@
-//! JSON and YAML as trees: every construct that kubectl prints or people write, what is left over, and that nothing before a cut is lost.
+//! The JSON and YAML parsers: valid constructs, invalid lines and truncated input.
 
 mod constructs;
 mod json;

@@ -1,11 +1,11 @@
-//! A sample, and trees as text.
+//! A sample document, and helpers to print and check trees.
 
 use std::fmt::Write;
 
 use porthole::base::tree::yaml::{Outcome, read};
 use porthole::base::tree::{Sort, Tree, Value};
 
-/// From `kubectl get nodes -o yaml` of a recorded cluster, with a text in every style added.
+/// From `kubectl get nodes -o yaml` of a recorded cluster, with a scalar in every style added.
 pub const SAMPLE: &str = r#"apiVersion: v1
 items:
 - apiVersion: v1
@@ -54,7 +54,8 @@ pub fn tree_of(text: &str) -> (Tree, Outcome) {
     (tree, outcome)
 }
 
-/// `{key=value}`, `[item]`, `"text"`, `plain`, `~`, `…` for what was passed over; then `?` and the lines that were not understood.
+/// Prints `{key=value}`, `[item]`, `"text"`, `plain`, `~` for null and `…` for a skipped value, then `?N` for each line that was not
+/// parsed.
 pub fn printed(text: &str) -> String {
     let (tree, outcome) = tree_of(text);
     let mut out = String::new();
@@ -100,7 +101,7 @@ pub fn check(cases: &[(&str, &str)]) {
     }
 }
 
-/// Places lie inside the text, on the lines they say, in order; a scalar that was not copied ends its place.
+/// Checks that spans are inside the text, in order and on the right line, and that a borrowed scalar is at the end of its span.
 pub fn places_hold(text: &str) {
     fn holds(text: &str, value: Value<'_>, from: usize) {
         let place = value.place();

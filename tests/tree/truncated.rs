@@ -1,4 +1,4 @@
-//! Nothing before a cut is lost, every place holds its value, and time grows with the length alone.
+//! Truncated, interrupted and very long YAML.
 
 use super::support::*;
 use porthole::base::tree::yaml::Outcome;
@@ -29,7 +29,7 @@ fn nothing_before_a_cut_is_lost() {
         if let Some(root) = tree.root(text) {
             leaves(root, "", &mut left);
         }
-        // The last one that began before the cut may be a part of itself.
+        // The last value that starts before the cut may be incomplete.
         let begun = all.iter().filter(|(_, leaf)| leaf.place().start < cut).count();
         for (before, after) in all.iter().take(begun.saturating_sub(1)).zip(left.iter().map(Some).chain(std::iter::repeat(None))) {
             let Some(after) = after else { panic!("{} is lost, cut at {cut}", before.0) };
@@ -51,7 +51,7 @@ fn a_line_of_words_costs_no_other_line() {
         let mut left = Vec::new();
         leaves(tree.root(&text).expect("a root"), "", &mut left);
         assert_eq!(left.len(), all.len(), "{text}");
-        // A text of several lines ends at the words.
+        // The inserted line may end one multi-line scalar early.
         let others = all.iter().zip(&left).filter(|(before, after)| (&before.0, before.1.str()) != (&after.0, after.1.str()));
         assert!(others.count() <= 1, "{text}");
     }

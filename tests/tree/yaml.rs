@@ -1,4 +1,4 @@
-//! The same values as `serde_yaml_ng` and `serde_json` give, and a tree whatever the text.
+//! The YAML parser agrees with `serde_yaml_ng`, and returns a tree for any text.
 
 use std::fmt::Write;
 
@@ -8,7 +8,7 @@ use porthole::base::tree::{Sort, Value};
 use proptest::prelude::*;
 use serde_json::Value as Json;
 
-/// Whether the tree says what the judge says. Numbers stand as written.
+/// Whether the tree equals the reference value. The tree keeps numbers as text.
 fn same(value: Value<'_>, json: &Json) -> bool {
     match json {
         Json::Null => value.sort() == Sort::Null,
@@ -36,14 +36,14 @@ fn agree(text: &str, json: &Json) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// Texts that a printer must take care with.
+/// Strings that need quoting or escaping.
 fn words() -> impl Strategy<Value = String> {
     prop_oneof![
         "[a-z]{1,8}",
         "[ -~]{0,20}",
         r#"[-:#'"\[\]{}|>&*!? \n\t\\.a0~é节]{0,16}"#,
         "(true|null|1e3|0644|yes|---|- a|a: b| #|~|\\.\\.\\.)",
-        // What libyaml takes for line ends, YAML does not.
+        // libyaml treats these as line breaks, but YAML 1.2 does not.
         "[\\PC--[\u{85}\u{2028}\u{2029}]]{0,12}"
     ]
 }
@@ -65,7 +65,7 @@ fn values() -> impl Strategy<Value = Json> {
     })
 }
 
-/// A text in one of the styles in which it may stand behind a key, with its further lines indented by `deep`.
+/// A scalar in one of the styles that can follow a key, with continuation lines indented by `deep`.
 fn styled(words: &[String], style: u8, deep: usize) -> String {
     let wrap = format!("\n{}", " ".repeat(deep));
     match style % 8 {
@@ -80,7 +80,7 @@ fn styled(words: &[String], style: u8, deep: usize) -> String {
     }
 }
 
-/// A document as kubectl or a person writes it: lists in both indentations, texts in every style, comments between.
+/// A document as kubectl or a person writes it: both list indentations, every scalar style, and comments.
 fn documents() -> impl Strategy<Value = String> {
     let field = (prop::collection::vec("[a-z][a-z0-9/.-]{0,8}[a-z]", 1..6), any::<u8>());
     let item = prop::collection::vec(field, 1..5);

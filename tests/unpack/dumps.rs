@@ -1,4 +1,4 @@
-//! A dump is the same cluster whether it comes as a folder, as an archive of any kind, or as the stream that kubectl prints.
+//! A dump gives the same cluster as a folder and in every archive format.
 
 use std::path::Path;
 

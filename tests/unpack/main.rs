@@ -1,5 +1,5 @@
-//! Archives: what is in them, what is refused of them, and that none of them ends the reading of anything else.
-//! The crates `tar`, `zip` and `flate2` make the archives; what ours lists is what theirs list.
+//! Unpacking archives: their contents, the entries that are refused, and recovery from damage. The crates `tar`, `zip` and `flate2` create
+//! the archives and serve as the reference.
 
 mod dumps;
 mod properties;

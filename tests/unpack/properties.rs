@@ -1,4 +1,4 @@
-//! The same files as the crates `tar` and `zip` find, and no panic whatever the bytes.
+//! The unpacker finds the same files as the crates `tar` and `zip`, and never panics.
 
 use std::io::{self, Cursor, Read};
 
@@ -8,14 +8,14 @@ use zip::CompressionMethod::{Deflated, Stored};
 use super::support::*;
 use porthole::ingest::unpack::Limits;
 
-/// Few files with names of few letters, and bytes that pack well or not at all.
+/// A few files with short or very long names, and with random or highly compressible contents.
 fn some_files() -> impl Strategy<Value = Vec<(String, Vec<u8>)>> {
     let name = prop_oneof!["[ab]{1,3}(/[ab]{1,3}){0,3}", "[a-c日]{1,9}/(n/){30,60}[a-z]{1,120}\\.log"];
     let bytes = prop_oneof![
         proptest::collection::vec(any::<u8>(), 0..1500),
         (any::<u8>(), 0_usize..5000).prop_map(|(byte, count)| vec![byte; count])
     ];
-    // A number makes names differ, and is no archive's first byte.
+    // The number makes names unique, and the leading space keeps the contents from looking like an archive.
     let unlike = |(at, (name, bytes)): (usize, (String, Vec<u8>))| (format!("{at}{name}"), [vec![b' '], bytes].concat());
     proptest::collection::vec((name, bytes), 0..8).prop_map(move |files| files.into_iter().enumerate().map(unlike).collect())
 }
@@ -24,7 +24,7 @@ fn borrowed(files: &[(String, Vec<u8>)]) -> Vec<(&str, &[u8])> {
     files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect()
 }
 
-/// What ours finds, in the form of the judges.
+/// The names and contents that the unpacker finds.
 fn found(bytes: &[u8]) -> Vec<(String, Vec<u8>)> {
     let (files, refused) = look("x", &bytes.to_vec(), Limits::default());
     assert_eq!(refused, []);

@@ -1,4 +1,4 @@
-//! What is shown of whole archives of every kind.
+//! Intact archives in every format.
 
 use std::io::{self, Cursor, Write};
 use std::ops::ControlFlow;
@@ -16,7 +16,7 @@ fn a_plain_file_is_shown_as_it_is() {
     // Neither a name nor a word in the text makes an archive.
     let about_tar = format!("{}ustar\0 is the magic", " ".repeat(257)).replace('\0', " ");
     assert_eq!(listed("about.tar.gz", about_tar.as_bytes()), [format!("about.tar.gz: {about_tar}")]);
-    // What is not opened is left to the reader of texts.
+    // Unsupported formats are passed on unchanged, for the decoder to report.
     for sign in [&b"\x28\xB5\x2F\xFD zstd"[..], b"\xFD7zXZ\0", b"BZh9", b"7z\xBC\xAF\x27\x1C", b"Rar!\x1A\x07"] {
         let files = look("packed", &sign.to_vec(), Limits::default()).0;
         assert_eq!((files.len(), &*files[0].bytes), (1, sign));
@@ -51,19 +51,19 @@ fn tars_of_every_age_are_read() {
     assert_eq!(listed("x.tgz", &gz(&tar_of(files))), below("x.tgz"));
 
     let mut builder = tar::Builder::new(Vec::new());
-    // ustar keeps a long folder apart.
+    // ustar stores a long directory in a separate field.
     let mut ustar = tar::Header::new_ustar();
     ustar.set_path(format!("{}/{}", "f".repeat(120), "n".repeat(90))).unwrap();
     ustar.set_size(1);
     ustar.set_cksum();
     builder.append(&ustar, &b"u"[..]).unwrap();
-    // The oldest has no magic.
+    // The V7 format has no magic number.
     let mut old = tar::Header::new_old();
     old.set_path("old.txt").unwrap();
     old.set_size(3);
     old.set_cksum();
     builder.append(&old, &b"old"[..]).unwrap();
-    // pax outdoes the header, for one file.
+    // A pax record overrides the header of the next file.
     builder.append_pax_extensions([("mtime", &b"1.5"[..]), ("path", "路径/p.json".as_bytes()), ("size", b"4")]).unwrap();
     builder.append(&raw_header(b"short", tar::EntryType::Regular, 4), &b"pax\n"[..]).unwrap();
     builder.append(&raw_header(b"global", tar::EntryType::XGlobalHeader, 13), &b"13 path=lost\n"[..]).unwrap();
@@ -74,7 +74,7 @@ fn tars_of_every_age_are_read() {
     let bytes = builder.into_inner().unwrap();
     let prefixed = format!("x/{}/{}: u", "f".repeat(120), "n".repeat(90));
     assert_eq!(listed("x", &bytes), [&prefixed, "x/old.txt: old", "x/路径/p.json: pax\n", "x/binary-size: ok"]);
-    // Alone the oldest is known by its checksum, and one may follow another.
+    // On its own, a V7 header is recognised by its checksum. Archives may be concatenated.
     assert_eq!(listed("x", &[&bytes[1024..2048], &[0; 1024], &tar_of(TWO)].concat())[..2], ["x/old.txt: old", &two("x")[0]]);
 }
 
@@ -92,7 +92,7 @@ fn what_is_no_file_of_a_tar_is_passed_over() {
     for name in ["__MACOSX/a", "x/.DS_Store", "x/._a.txt"] {
         builder.append_data(&mut raw_header(b"", tar::EntryType::Regular, 1), name, &b"j"[..]).unwrap();
     }
-    // GNU's sparse file, with one more block of holes; pax's; and a type that nobody knows.
+    // A GNU sparse file with an extension block, a pax sparse file, and an unknown type.
     let mut sparse = raw_header(b"sparse", tar::EntryType::GNUSparse, 3);
     sparse.as_gnu_mut().unwrap().isextended = [1];
     sparse.set_cksum();
@@ -124,7 +124,7 @@ fn zips_of_every_kind_are_read() {
     writer.start_file("日志\\a.txt", options(Stored)).unwrap();
     writer.write_all(b"n").unwrap();
     assert_eq!(listed("z", &writer.finish().unwrap().into_inner()), ["z/日志/a.txt: n"]);
-    // Bytes before and after it.
+    // Extra bytes before or after the archive.
     let unpacks_itself = [b"MZ a program\0", &zip_of(TWO, options(Deflated))[..]].concat();
     assert_eq!(listed("z.exe", &unpacks_itself), two("z.exe"));
     assert_eq!(listed("z", &[&zip_of(TWO, options(Deflated))[..], b"\r\n"].concat()), two("z"));
@@ -137,7 +137,7 @@ fn zips_of_every_kind_are_read() {
     assert_eq!(listed("z", &gbk), ["z/\u{FFFD}\u{FFFD}\u{FFFD}\u{FFFD}.txt: x"]);
 }
 
-/// A zip64 with a file behind a gap of five gigabytes, and a tar with a file of nine: only what is in between lacks.
+/// A virtual file that is all zeros apart from `pieces`, for archives of several gigabytes.
 struct Gap {
     pieces: Vec<(u64, Vec<u8>)>,
     size: u64,
@@ -205,13 +205,13 @@ fn archives_in_archives_are_opened() {
     let outer = gz(&tar_of(&[("first.txt", b"1"), ("z.zip", &zip), ("in.tar", &inner), ("last.json.gz", &gz(b"{}"))]));
     let all = ["/first.txt: 1", "/z.zip/in.tar.gz/deep.log: deep", "/z.zip/z.txt: z", "/in.tar/deep.log: deep", "/last.json: {}"];
     assert_eq!(listed("b.tgz", &outer), all.map(|it| format!("b.tgz{it}")));
-    // Three deep and no more; the gzip around one does not count.
+    // At most three levels are opened. The gzip around an archive does not count as a level.
     let four = [&inner[..]; 3].iter().fold(inner.clone(), |inside, _| gz(&tar_of(&[("a.tgz", &inside), ("b.txt", b"b")])));
     let shown = ["x/a.tgz/a.tgz/b.txt", "x/a.tgz/b.txt", "x/b.txt"];
     assert_eq!(refused("x", &four, &shown), because("x/a.tgz/a.tgz/a.tgz", Refusal::TooDeep(3)));
     let layers = (0..5).fold(b"x".to_vec(), |inside, _| gz(&inside));
     assert_eq!(refused("x", &layers, &[]), because("x", Refusal::TooDeep(3)));
-    // A zip in a stream is held as a whole.
+    // A zip inside a stream has to be held in memory.
     let limits = Limits { held: zip.len() as u64 - 1, ..Limits::default() };
     for archive in [tar_of(&[("z.zip", &zip), ("b.txt", b"b")]), tar_of(&[("z.zip", &gz(&zip)), ("b.txt", b"b")])] {
         let (files, refused) = look("x", &archive, limits);

@@ -1,4 +1,4 @@
-//! What is damaged, too large or not to be trusted: named, and the rest is shown.
+//! Damaged, oversized and unsafe entries are reported, and the rest of the archive is still read.
 
 use std::cell::Cell;
 use std::io::{self, Cursor};
@@ -24,7 +24,7 @@ fn whatever_is_cut_off_what_came_before_is_shown() {
     for (kind, bytes) in archives {
         let (all, refused) = look("x", &bytes, Limits::default());
         assert_eq!(refused, [], "{kind}");
-        // Before that it is no tar yet; zeros at the end of one say nothing.
+        // A shorter input is not recognised as an archive. Losing the zeros at the end of a tar is harmless.
         let shortest = if kind == "tar" { 512 } else { 4 };
         for length in shortest..bytes.len() {
             let (files, refused) = look("x", &bytes[..length].to_vec(), Limits::default());
@@ -32,7 +32,7 @@ fn whatever_is_cut_off_what_came_before_is_shown() {
             assert_eq!(refused.is_empty(), harmless, "{kind} of {length} bytes: {refused:?}");
             assert!(files.len() <= all.len());
             for (cut, full) in files.iter().zip(&all) {
-                // Of so few bytes nobody can tell that they are a tar's.
+                // Fewer than 512 bytes cannot be recognised as a nested tar.
                 let unknown = !cut.whole && cut.bytes.len() < 512 && full.path.starts_with(&cut.path);
                 let same = cut.path == full.path && full.bytes.starts_with(&cut.bytes);
                 assert!(unknown || same, "{kind} of {length} bytes: {cut:?}");
@@ -76,7 +76,7 @@ fn bombs_are_left_alone() {
     assert_eq!(worded(refused), because("zeros.gz", bomb));
     assert_eq!(read, 0, "the copy ends in an error");
 
-    // A small one beside good files, with limits as small.
+    // A small bomb between normal files, with limits scaled down to match.
     let limits = Limits { spare: 1 << 10, ..Limits::default() };
     let zeros = vec![0; 4 << 20];
     let names = |files: &[Shown]| files.iter().map(|it| (it.path.clone(), it.whole)).collect::<Vec<_>>();
@@ -89,11 +89,11 @@ fn bombs_are_left_alone() {
     }
     let (files, refused) = look("x", &zip_of(&[("bomb", &zeros), ("z.txt", b"z")], options(Deflated)), limits);
     assert_eq!((names(&files).len(), files[1].whole, refused), (2, true, because("x/bomb", bomb)));
-    // Layers that are modest by themselves are none in sum.
+    // The ratios of nested layers multiply.
     let (_, refused) = look("x", &gz(&gz(&some.repeat(64))), limits);
     assert_eq!(refused, because("x", bomb));
 
-    // Honest, but more than was asked for.
+    // Not a bomb, but larger than the total limit.
     let limits = Limits { total: 100_000, ..Limits::default() };
     let text: Vec<u8> = (0..60_000_u32).flat_map(|n| n.wrapping_mul(2_654_435_761).to_le_bytes()).take(90_000).collect();
     let files: &Files<'_> = &[("a", &text), ("b", &text), ("c", &text)];
@@ -159,12 +159,12 @@ fn what_a_zip_keeps_to_itself_is_named() {
     for method in [1, 9, 12, 14, 93, 95, 98] {
         assert_eq!(refused("x", &changed(10, method), &open), because("x/a.txt", Refusal::UnknownMethod(u16::from(method))));
     }
-    // A checksum or a size that is wrong, and a place where no file is.
+    // A wrong checksum, a wrong size, and an offset at which there is no file.
     for at in [16, 24] {
         assert_eq!(refused("x", &changed(at, 99), &["x/a.txt", "x/b.txt"]), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
     }
     assert_eq!(refused("x", &changed(43, 99), &open), because("x/a.txt", Refusal::Damaged(Damage::Corrupt)));
-    // Both records point at the first file; a first file that reaches over the second.
+    // Both records point at the first file. Then the first file extends over the second.
     let second = last(&zip, b"PK\x01\x02");
     let mut overlapping = zip.clone();
     overlapping[second + 42..second + 46].fill(0);
@@ -197,7 +197,7 @@ fn a_visitor_may_stop_and_need_not_read() {
     }
 }
 
-/// Bytes that come one by one, and at some place no more.
+/// An input that returns one byte at a time, and fails from offset `until` on.
 struct Poor {
     bytes: Vec<u8>,
     until: Cell<u64>,

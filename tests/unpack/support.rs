@@ -1,4 +1,4 @@
-//! Making archives, and listing what is shown of them.
+//! Helpers to create archives and list their contents.
 
 use std::io::{Cursor, Write};
 use std::ops::ControlFlow;
@@ -11,7 +11,7 @@ use zip::write::{SimpleFileOptions, StreamWriter};
 use porthole::base::i18n::Lang;
 use porthole::ingest::origin::Origin;
 use porthole::ingest::unpack::{Limits, Packed, Refusal, Refused, unpack};
-/// A file as it was shown.
+/// An unpacked file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shown {
     pub path: String,
@@ -21,7 +21,7 @@ pub struct Shown {
     pub whole: bool,
 }
 
-/// Everything that an input shows and refuses.
+/// Unpacks an input, and returns its files and refusals.
 pub fn look(name: &str, origin: &dyn Origin, limits: Limits) -> (Vec<Shown>, Vec<(String, Refusal)>) {
     let mut files = Vec::new();
     let refused = unpack(name, origin, limits, &mut |file: Packed<'_>| {
@@ -33,7 +33,7 @@ pub fn look(name: &str, origin: &dyn Origin, limits: Limits) -> (Vec<Shown>, Vec
     (files, worded(refused))
 }
 
-/// The refusals, each of which has words in both languages with every value filled in.
+/// Checks that each refusal has a complete message in both languages, and returns path and reason.
 pub fn worded(refused: Vec<Refused>) -> Vec<(String, Refusal)> {
     let list = refused.into_iter().map(|it| {
         let phrase = it.why.phrase();
@@ -47,7 +47,7 @@ pub fn worded(refused: Vec<Refused>) -> Vec<(String, Refusal)> {
     list.collect()
 }
 
-/// What is shown, as lines of text: for archives of which nothing is refused.
+/// The files as `path: contents`. Nothing may be refused.
 pub fn listed(name: &str, bytes: &[u8]) -> Vec<String> {
     let (files, refused) = look(name, &bytes.to_vec(), Limits::default());
     assert_eq!(refused, [], "nothing is refused");
@@ -60,7 +60,7 @@ pub fn line(file: &Shown) -> String {
     format!("{}: {}", file.path, String::from_utf8_lossy(&file.bytes))
 }
 
-/// What is refused, for archives that show these files all the same.
+/// The refusals of an archive, which must still yield the files in `shown`.
 pub fn refused(name: &str, bytes: &[u8], shown: &[&str]) -> Vec<(String, Refusal)> {
     let (files, refused) = look(name, &bytes.to_vec(), Limits::default());
     assert_eq!(files.iter().map(|it| it.path.as_str()).collect::<Vec<_>>(), shown);
@@ -112,7 +112,7 @@ pub fn zip_of(files: &Files<'_>, options: SimpleFileOptions) -> Vec<u8> {
     writer.finish().unwrap().into_inner()
 }
 
-/// A zip as a program writes it that does not know sizes before it has written the files.
+/// A zip written as a stream, with each file's sizes after its data.
 pub fn streamed_zip(files: &Files<'_>) -> Vec<u8> {
     let mut writer = zip::ZipWriter::new_stream(Vec::new());
     for (name, bytes) in files {
@@ -128,7 +128,7 @@ pub fn two(name: &str) -> Vec<String> {
     vec![format!("{name}/pods.json: {{\"kind\":\"PodList\"}}"), format!("{name}/logs/a.log: started\nstopped\n")]
 }
 
-/// Where a sign stands for the last time.
+/// The offset of the last occurrence of `sign`.
 pub fn last(bytes: &[u8], sign: &[u8]) -> usize {
     bytes.windows(sign.len()).rposition(|it| it == sign).expect("the sign")
 }
