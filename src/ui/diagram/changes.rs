@@ -1,7 +1,6 @@
 //! The marks that a comparison or a what-if puts on the parts of a scene.
 
 use crate::base::i18n::Phrase;
-use crate::base::order;
 use crate::compare::comparison::{Difference, ObjectChange, Trend};
 use crate::layout::scene::Part;
 use crate::model::object_ref::ObjectRef;
@@ -101,6 +100,7 @@ fn words(trend: Trend, fate: ObjectChange, count: usize) -> Phrase {
 mod tests {
     use super::*;
     use crate::base::i18n::Lang;
+    use crate::base::order::Map;
     use crate::layout::canvas::Canvas;
     use crate::layout::card::Card;
     use crate::layout::geometry::Rect;
@@ -153,7 +153,7 @@ mod tests {
         canvas.add(None, Rect::default(), Shape::Chip, &Card { objects: vec![pod.clone()], ..Card::new(id, Vec::new()) });
         let scene = canvas.finish();
         let is_ahead = |fate: Fate| {
-            let mut of = order::Map::new();
+            let mut of = Map::new();
             of.insert(pod.clone(), fate);
             Marks::of_fates(Fates::new(of, false)).is_ahead(&scene.parts[0])
         };

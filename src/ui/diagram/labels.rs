@@ -4,6 +4,7 @@ use crate::base::i18n::{Lang, Text};
 use crate::base::strings::truncate;
 use crate::base::visible::reveal_for_page;
 use crate::export::captions::{caption_text, quorum};
+use crate::export::edge_purposes::node_of;
 use crate::layout::measure::SHOWN_CHARS;
 use crate::layout::nodes::tile::is_line;
 use crate::layout::scene::{Caption, Drawn, Health, Part, Scene, Shape};
@@ -102,16 +103,4 @@ pub fn presence(drawn: Drawn) -> Option<Text> {
         Drawn::Absent => Some(text!("expected, absent", "缺失（本应存在）")),
         Drawn::NotShown => Some(text!("not shown", "未展示")),
     }
-}
-
-/// The name of the node that encloses a part.
-pub fn node_of<'a>(scene: &'a Scene, part: &Part) -> Option<&'a str> {
-    let mut at = part.parent;
-    while let Some(parent) = at.and_then(|i| scene.parts.get(i)) {
-        if let PartId::Node(name) = &parent.id {
-            return Some(name);
-        }
-        at = parent.parent;
-    }
-    None
 }
