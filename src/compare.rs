@@ -28,17 +28,17 @@ pub fn compare(first: &Report, second: &Report, turned: bool) -> Comparison {
     let one = Side::new(one, &first.sources, 0);
     let other = Side::new(other, &second.sources, beyond);
     let (mut older, mut newer) = if swapped { (other, one) } else { (one, other) };
-    let mut res = Comparison { swapped, known_by, kin, ..Comparison::default() };
+    let mut comparison = Comparison { swapped, known_by, kin, ..Comparison::default() };
     if kin == SameCluster::Different {
-        res.headline = words::different_clusters(&older.cluster.label(), &newer.cluster.label());
-        return res;
+        comparison.headline = words::different_clusters(&older.cluster.label(), &newer.cluster.label());
+        return comparison;
     }
     older.fill_namespaces(&newer);
     newer.fill_namespaces(&older);
-    (res.differences, res.unseen) = objects::differences(&older, &newer);
-    res.story = story::chapters(&older, &newer);
-    (res.trend, res.headline) = headline(&res);
-    res
+    (comparison.differences, comparison.unseen) = objects::differences(&older, &newer);
+    comparison.story = story::chapters(&older, &newer);
+    (comparison.trend, comparison.headline) = headline(&comparison);
+    comparison
 }
 
 /// The most important change: that of an incident if there is one, otherwise that of an object.

@@ -200,15 +200,15 @@ pub fn course(cluster: &Cluster, failures: &[Failure]) -> Course {
     };
     // The sort below is stable. List the node failure first, unless the whole control plane stops.
     if situation.control.writes() {
-        nodes::tell(&situation, &lost, &mut course);
-        control_plane::tell(&situation, &mut course);
+        nodes::describe(&situation, &lost, &mut course);
+        control_plane::describe(&situation, &mut course);
     } else {
-        control_plane::tell(&situation, &mut course);
-        nodes::tell(&situation, &lost, &mut course);
+        control_plane::describe(&situation, &mut course);
+        nodes::describe(&situation, &lost, &mut course);
     }
-    drain::tell(&situation, &mut course);
-    parts::tell(&situation, &mut course);
-    pod::tell(&situation, &mut course);
+    drain::describe(&situation, &mut course);
+    parts::describe(&situation, &mut course);
+    pod::describe(&situation, &mut course);
     loss::keeps(&situation, &lost, &mut course);
     course.moments.sort_by_key(|it| (it.from, it.to));
     let steps = course.moments.iter_mut().flat_map(|it| &mut it.run).chain(&mut course.ask);

@@ -15,13 +15,13 @@ use crate::model::node::Node;
 use crate::model::pod::Pod;
 
 /// Maximum number of lines quoted for each side.
-const MOST_LINES: usize = 3;
+const MAX_LINES: usize = 3;
 
 /// The difference between two observations of an object, without fields that always change.
 pub(super) fn changed(old: AnyObject<'_>, new: AnyObject<'_>) -> Option<Difference> {
     let (changes, trend) = match (old, new) {
         (AnyObject::Pod(old), AnyObject::Pod(new)) => (pod(old, new), trend_of_pod(old, new)),
-        (AnyObject::Node(old), AnyObject::Node(new)) => (node(old, new), trend(standing(old), standing(new))),
+        (AnyObject::Node(old), AnyObject::Node(new)) => (node(old, new), trend(node_health(old), node_health(new))),
         (AnyObject::Other(old), AnyObject::Other(new)) => (other(old, new), trend_of_other(old, new)),
         _ => return None,
     };
@@ -48,7 +48,7 @@ pub(super) fn lines(spans: impl Iterator<Item = Span>) -> Vec<Evidence> {
     let mut found: Vec<Evidence> = Vec::new();
     for span in spans {
         let same = |it: &Evidence| (it.span.source, it.span.line) == (span.source, span.line);
-        if found.len() < MOST_LINES && !found.iter().any(same) {
+        if found.len() < MAX_LINES && !found.iter().any(same) {
             found.push(Evidence { span, note: Phrase::default() });
         }
     }
@@ -122,9 +122,9 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
         note("ROLES", was, is);
     }
     // Without taints, quote the line of the node.
-    let taints = |it: &Node| {
-        let all = it.taints.as_ref()?;
-        let place = all.first().map_or_else(|| AnyObject::Node(it).line(), |it| it.span);
+    let taints = |node: &Node| {
+        let all = node.taints.as_ref()?;
+        let place = all.first().map_or_else(|| AnyObject::Node(node).line(), |it| it.span);
         let mut names: Vec<&str> = all.iter().map(|it| it.value.as_str()).collect();
         names.sort();
         Some(Seen::new(if names.is_empty() { "<none>".to_owned() } else { names.join(",") }, place))
@@ -136,7 +136,7 @@ fn node(old: &Node, new: &Node) -> Vec<Change> {
 }
 
 /// A node's health as a sort key, where greater is better: ready, schedulable, fewer bad conditions.
-fn standing(node: &Node) -> Option<(bool, bool, usize)> {
+fn node_health(node: &Node) -> Option<(bool, bool, usize)> {
     let ready = node.is_ready()?;
     let cordoned = node.status.as_ref().is_some_and(|it| it.value.contains("SchedulingDisabled"));
     let trouble = node.conditions.iter().filter(|(kind, it)| *kind != "Ready" && it.value.status == "True").count();
@@ -144,29 +144,29 @@ fn standing(node: &Node) -> Option<(bool, bool, usize)> {
 }
 
 /// Columns and fields about usage, which always change, or that repeat the state of the pods.
-const RESTLESS: &str = " CPU(cores) CPU(%) CPU% MEMORY(bytes) MEMORY(%) MEMORY% TARGETS LAST-SEEN metadata.uid ";
+const VOLATILE_FIELDS: &str = " CPU(cores) CPU(%) CPU% MEMORY(bytes) MEMORY(%) MEMORY% TARGETS LAST-SEEN metadata.uid ";
 
 fn other(old: &Other, new: &Other) -> Vec<Change> {
     if matches!(new.id.kind, Kind::EndpointSlice | Kind::Event) {
         return Vec::new();
     }
-    let told = |it: &Change| {
-        let field = it.field.as_str();
+    let is_relevant = |change: &Change| {
+        let field = change.field.as_str();
         let empty = |value: &str| matches!(value, "" | "<none>");
         let addresses = matches!(field, "ENDPOINTS" | "Endpoints");
-        !RESTLESS.split(' ').any(|it| it == field)
+        !VOLATILE_FIELDS.split(' ').any(|it| it == field)
             && !field.starts_with("metadata.annotations.")
             && !field.starts_with("Annotations")
-            && (!addresses || empty(&it.from.value) != empty(&it.to.value))
+            && (!addresses || empty(&change.from.value) != empty(&change.to.value))
     };
-    let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(told).collect();
+    let mut changes: Vec<Change> = object_changes(old, new).into_iter().filter(is_relevant).collect();
     changes.sort_by_key(|it| !matches!(it.field.as_str(), "READY" | "STATUS" | "Status" | "status.phase"));
     changes
 }
 
 /// By its missing replicas, else by its STATUS.
 fn trend_of_other(old: &Other, new: &Other) -> Trend {
-    let lacks = |it: &Other| it.replicas().map(|it| it.wanted.saturating_sub(it.ready));
+    let lacks = |object: &Other| object.replicas().map(|it| it.wanted.saturating_sub(it.ready));
     if let Some((was, is)) = lacks(old).zip(lacks(new)) {
         return trend(is, was);
     }

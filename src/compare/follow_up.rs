@@ -12,7 +12,7 @@ use crate::report::{ANSWER, Report, SourceReport, answered};
 pub struct Conversation {
     /// The texts that were read: names and digests, in order.
     texts: Vec<(String, u64)>,
-    said: Option<Diagnosis>,
+    previous: Option<Diagnosis>,
     rounds: Vec<Round>,
 }
 
@@ -20,18 +20,18 @@ impl Conversation {
     /// Records a report. If `texts` extends the previous texts, the new ones start a round of answers. Unrelated texts reset the rounds.
     pub fn add_report(&mut self, texts: Vec<(String, u64)>, report: &Report) {
         let more = texts.len() > self.texts.len() && texts.starts_with(&self.texts);
-        match &self.said {
-            Some(said) if more && report.others.is_empty() => {
+        match &self.previous {
+            Some(previous) if more && report.others.is_empty() => {
                 let first_new = u32::try_from(self.texts.len()).unwrap_or(u32::MAX);
-                let mut answers = follow_up(said, &report.cluster, &report.diagnosis, first_new);
-                answers.extend(by_hand(said, &report.sources, self.texts.len(), &self.rounds));
+                let mut answers = follow_up(previous, &report.cluster, &report.diagnosis, first_new);
+                answers.extend(typed_answer(previous, &report.sources, self.texts.len(), &self.rounds));
                 self.rounds.push(Round { source: first_new, answers });
             }
             Some(_) if texts == self.texts => {}
             _ => self.rounds.clear(),
         }
         self.texts = texts;
-        self.said = Some(report.diagnosis.clone());
+        self.previous = Some(report.diagnosis.clone());
     }
 
     /// One round for each follow-up paste, in order.
@@ -57,14 +57,14 @@ pub fn as_output_of(command: &str, text: &str) -> String {
 }
 
 /// The user's typed answer, if one of the sources from `first_new` on contains one.
-fn by_hand(said: &Diagnosis, sources: &[SourceReport], first_new: usize, rounds: &[Round]) -> Option<Answer> {
+fn typed_answer(previous: &Diagnosis, sources: &[SourceReport], first_new: usize, rounds: &[Round]) -> Option<Answer> {
     let new = sources.get(first_new..)?;
-    let (at, block) = new.iter().enumerate().find_map(|(at, it)| Some((at, it.blocks.iter().find(|it| it.format == ANSWER)?)))?;
+    let (at, block) = new.iter().enumerate().find_map(|(at, report)| Some((at, report.blocks.iter().find(|it| it.format == ANSWER)?)))?;
     let source = SourceId(u32::try_from(first_new + at).ok()?);
     let (line, last) = block.lines;
     let line = Evidence { span: Span { source, line, last, ..Span::default() }, note: phrase!("your answer", "你的回答") };
     let denied = rounds.iter().flat_map(|it| &it.answers).filter(|it| it.outcome == Outcome::Unseen).count();
-    answered_by_hand(said, &|command| answered(new, command), block.rows > 0, line, denied)
+    answered_by_hand(previous, &|command| answered(new, command), block.rows > 0, line, denied)
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ use crate::model::query::workload::replica_set;
 
 /// Objects of one family that only one text has.
 #[derive(Default)]
-struct Rest<'a> {
+struct Unmatched<'a> {
     old: Vec<AnyObject<'a>>,
     new: Vec<AnyObject<'a>>,
     /// Number of objects that both texts have under the same name.
@@ -26,25 +26,25 @@ struct Rest<'a> {
 pub(super) fn differences(older: &Side<'_>, newer: &Side<'_>) -> (Vec<Difference>, Vec<OnlyInOne>) {
     let mut found = Vec::new();
     let mut unseen: BTreeMap<(bool, &Kind), (usize, Option<&str>)> = BTreeMap::new();
-    for (key, mut rest) in rests(older, newer, &mut found) {
-        let (kind, space, _) = key;
+    for (key, mut rest) in unmatched_by_family(older, newer, &mut found) {
+        let (kind, namespace, _) = key;
         // An object may exist on the other side unless a complete list omits it.
-        for (in_newer, other, things) in [(true, older, &mut rest.new), (false, newer, &mut rest.old)] {
-            if !things.is_empty() && other.list_of(kind, space).is_none() {
-                let slot = unseen.entry((in_newer, kind)).or_insert((0, space));
-                *slot = (slot.0 + things.len(), slot.1.filter(|it| Some(*it) == space));
-                things.clear();
+        for (in_newer, other, objects) in [(true, older, &mut rest.new), (false, newer, &mut rest.old)] {
+            if !objects.is_empty() && other.list_of(kind, namespace).is_none() {
+                let slot = unseen.entry((in_newer, kind)).or_insert((0, namespace));
+                *slot = (slot.0 + objects.len(), slot.1.filter(|it| Some(*it) == namespace));
+                objects.clear();
             }
         }
         if !rest.old.is_empty() || !rest.new.is_empty() {
-            found.extend(gone_or_come(older, newer, &key, &rest));
+            found.extend(added_or_removed(older, newer, &key, &rest));
         }
     }
     found.sort_by(|a: &Difference, b: &Difference| {
         let key = |it: &Difference| (it.trend, weight(it));
         key(a).cmp(&key(b)).then_with(|| a.objects.cmp(&b.objects))
     });
-    let unseen = unseen.iter().map(|((in_newer, kind), (count, space))| words::only_in_one(*in_newer, kind, *count, *space)).collect();
+    let unseen = unseen.iter().map(|((in_newer, kind), (count, namespace))| words::only_in_one(*in_newer, kind, *count, *namespace)).collect();
     (found, unseen)
 }
 
@@ -58,31 +58,31 @@ fn weight(it: &Difference) -> u8 {
 }
 
 /// Compares objects with the same name, and groups the others by family.
-fn rests<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> BTreeMap<Key<'a>, Rest<'a>> {
-    let mut rests: BTreeMap<Key<'a>, Rest<'a>> = BTreeMap::new();
+fn unmatched_by_family<'a>(older: &Side<'a>, newer: &Side<'a>, found: &mut Vec<Difference>) -> BTreeMap<Key<'a>, Unmatched<'a>> {
+    let mut families: BTreeMap<Key<'a>, Unmatched<'a>> = BTreeMap::new();
     for (family, old) in &older.by_family {
-        let mut rest = Rest::default();
-        for thing in old {
-            match newer.by_name.get(&older.key(thing.id())) {
+        let mut rest = Unmatched::default();
+        for object in old {
+            match newer.by_name.get(&older.key(object.id())) {
                 Some(new) => {
                     rest.kept += 1;
-                    found.extend(changed(*thing, *new));
+                    found.extend(changed(*object, *new));
                 }
-                None => rest.old.push(*thing),
+                None => rest.old.push(*object),
             }
         }
-        rests.insert(family.clone(), rest);
+        families.insert(family.clone(), rest);
     }
     for (family, new) in &newer.by_family {
         let missing = new.iter().copied().filter(|it| !older.by_name.contains_key(&newer.key(it.id()))).collect();
-        rests.entry(family.clone()).or_default().new = missing;
+        families.entry(family.clone()).or_default().new = missing;
     }
-    rests.retain(|_, rest| !rest.old.is_empty() || !rest.new.is_empty());
-    rests
+    families.retain(|_, rest| !rest.old.is_empty() || !rest.new.is_empty());
+    families
 }
 
 /// Objects of a family that appeared, vanished or were replaced.
-fn gone_or_come(older: &Side<'_>, newer: &Side<'_>, (kind, space, family): &Key<'_>, rest: &Rest<'_>) -> Option<Difference> {
+fn added_or_removed(older: &Side<'_>, newer: &Side<'_>, (kind, namespace, family): &Key<'_>, rest: &Unmatched<'_>) -> Option<Difference> {
     // Controllers create and delete these all the time.
     if matches!(kind, Kind::EndpointSlice | Kind::Event | Kind::Lease)
         || matches!(kind, Kind::ReplicaSet | Kind::Job) && rest.old.len() == rest.new.len()
@@ -102,32 +102,32 @@ fn gone_or_come(older: &Side<'_>, newer: &Side<'_>, (kind, space, family): &Key<
     let single = shown.first().filter(|_| shown.len() == 1 && fate != ObjectChange::Replaced);
     let changes = replaced(rest);
     let of_list = |side: &Side<'_>| {
-        let list = side.list_of(kind, *space);
+        let list = side.list_of(kind, *namespace);
         list.map(|it| Evidence { span: it.span, note: words::not_in_list() }).into_iter().collect()
     };
-    let of_things = |side: &Side<'_>, things: &[AnyObject<'_>]| {
-        if things.is_empty() { of_list(side) } else { lines(things.iter().map(|it| it.line())) }
+    let evidence_of = |side: &Side<'_>, objects: &[AnyObject<'_>]| {
+        if objects.is_empty() { of_list(side) } else { lines(objects.iter().map(|it| it.line())) }
     };
     Some(Difference {
         fate,
         trend: trend(older, newer, fate, rest),
-        name: words::name(kind, *space, single.map_or(family.as_str(), |it| it.id().name.as_str())),
+        name: words::name(kind, *namespace, single.map_or(family.as_str(), |it| it.id().name.as_str())),
         objects: rest.new.iter().chain(&rest.old).map(|it| it.id().clone()).collect(),
         what: words::added_or_removed(kind, fate, (rest.old.len(), rest.new.len(), rest.kept), &changes),
-        before: of_things(older, &rest.old),
-        after: of_things(newer, &rest.new),
+        before: evidence_of(older, &rest.old),
+        after: evidence_of(newer, &rest.new),
         fields: changes.into_iter().map(field).collect(),
     })
 }
 
 /// How the new pods of a workload differ from the old: by ReplicaSet after a rollout, and by image.
-fn replaced(rest: &Rest<'_>) -> Vec<Change> {
+fn replaced(rest: &Unmatched<'_>) -> Vec<Change> {
     let (Some(AnyObject::Pod(old)), Some(AnyObject::Pod(new))) = (rest.old.first(), rest.new.first()) else { return Vec::new() };
     let mut changes = images(old, new);
     if let Some((from, to)) = replica_set(old).zip(replica_set(new))
         && from != to
     {
-        let seen = |name: &str, thing: AnyObject<'_>| Seen::new(name.to_owned(), thing.line());
+        let seen = |name: &str, object: AnyObject<'_>| Seen::new(name.to_owned(), object.line());
         let (from, to) = (seen(from, AnyObject::Pod(old)), seen(to, AnyObject::Pod(new)));
         changes.push(Change { object: new.id.clone(), field: "ReplicaSet".to_owned(), from, to });
     }
@@ -135,17 +135,17 @@ fn replaced(rest: &Rest<'_>) -> Vec<Change> {
 }
 
 /// The trend: by missing objects, else by the number of healthy pods.
-fn trend(older: &Side<'_>, newer: &Side<'_>, fate: ObjectChange, rest: &Rest<'_>) -> Trend {
-    let missed = |side: &Side<'_>, things: &[AnyObject<'_>]| {
+fn trend(older: &Side<'_>, newer: &Side<'_>, fate: ObjectChange, rest: &Unmatched<'_>) -> Trend {
+    let missed = |side: &Side<'_>, objects: &[AnyObject<'_>]| {
         let grave = |id: &ObjectRef| side.diagnosis.findings_about(id).any(|(_, it)| it.severity >= Severity::Warning && it.subject == *id);
-        things.iter().any(|it| grave(it.id()))
+        objects.iter().any(|it| grave(it.id()))
     };
-    let ill = |things: &[AnyObject<'_>]| things.iter().filter(|it| it.is_well() == Some(false) && !words::is_finished_pod(**it)).count();
+    let count_unhealthy = |objects: &[AnyObject<'_>]| objects.iter().filter(|it| it.is_well() == Some(false) && !words::is_finished_pod(**it)).count();
     match fate {
-        ObjectChange::Appeared if ill(&rest.new) > 0 => Trend::Worse,
+        ObjectChange::Appeared if count_unhealthy(&rest.new) > 0 => Trend::Worse,
         ObjectChange::Appeared if missed(older, &rest.new) => Trend::Better,
         ObjectChange::Vanished if missed(newer, &rest.old) => Trend::Worse,
-        ObjectChange::Replaced => match (ill(&rest.old) * rest.new.len()).cmp(&(ill(&rest.new) * rest.old.len())) {
+        ObjectChange::Replaced => match (count_unhealthy(&rest.old) * rest.new.len()).cmp(&(count_unhealthy(&rest.new) * rest.old.len())) {
             std::cmp::Ordering::Less => Trend::Worse,
             std::cmp::Ordering::Greater => Trend::Better,
             std::cmp::Ordering::Equal => Trend::Neutral,

@@ -86,15 +86,15 @@ impl<'a> Side<'a> {
     }
 
     fn index(&mut self) {
-        let things = || {
+        let objects = || {
             let nodes = self.cluster.nodes.values().map(AnyObject::Node);
             nodes.chain(self.cluster.pods.values().map(AnyObject::Pod)).chain(self.cluster.others.values().map(AnyObject::Other))
         };
-        let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = things().map(|it| (self.key(it.id()), it)).collect();
+        let mut by_name: Vec<(Key<'a>, AnyObject<'a>)> = objects().map(|it| (self.key(it.id()), it)).collect();
         by_name.sort_by(|a, b| a.0.cmp(&b.0));
         let mut by_family: BTreeMap<Key<'a>, Vec<AnyObject<'a>>> = BTreeMap::new();
-        for (_, thing) in &by_name {
-            by_family.entry(self.family_key(thing.id())).or_default().push(*thing);
+        for (_, object) in &by_name {
+            by_family.entry(self.family_key(object.id())).or_default().push(*object);
         }
         self.by_name = by_name.into_iter().collect();
         self.by_family = by_family;
@@ -103,15 +103,15 @@ impl<'a> Side<'a> {
     /// Finds missing namespaces: the one in which the other text has most of these objects, if it has at least half.
     pub fn fill_namespaces(&mut self, other: &Self) {
         let mut homes: BTreeMap<&'a Kind, BTreeMap<Option<&'a str>, usize>> = BTreeMap::new();
-        let mut homeless: BTreeMap<&'a Kind, usize> = BTreeMap::new();
+        let mut without_namespace: BTreeMap<&'a Kind, usize> = BTreeMap::new();
         let mut places: Vec<(&'a Kind, &str, Option<&'a str>)> =
-            other.by_family.keys().map(|(kind, space, name)| (*kind, name.as_str(), *space)).collect();
+            other.by_family.keys().map(|(kind, namespace, name)| (*kind, name.as_str(), *namespace)).collect();
         places.sort();
-        for (kind, space, name) in self.by_family.keys() {
-            if space.is_some() || kind.namespaced() == Some(false) {
+        for (kind, namespace, name) in self.by_family.keys() {
+            if namespace.is_some() || kind.namespaced() == Some(false) {
                 continue;
             }
-            *homeless.entry(kind).or_default() += 1;
+            *without_namespace.entry(kind).or_default() += 1;
             let from = places.partition_point(|(of, it, _)| (*of, *it) < (*kind, name.as_str()));
             let same = places.get(from..).unwrap_or_default().iter().take_while(|(of, it, _)| of == kind && it == name);
             for (_, _, home) in same {
@@ -121,7 +121,7 @@ impl<'a> Side<'a> {
         for (kind, found) in &homes {
             let best = found.iter().max_by_key(|(_, count)| **count);
             if let Some((home, count)) = best
-                && count * 2 >= homeless.get(*kind).copied().unwrap_or_default()
+                && count * 2 >= without_namespace.get(*kind).copied().unwrap_or_default()
             {
                 self.homes.insert(kind, *home);
             }
@@ -131,12 +131,12 @@ impl<'a> Side<'a> {
         }
     }
 
-    fn space(&self, id: &'a ObjectRef) -> Option<&'a str> {
+    fn namespace(&self, id: &'a ObjectRef) -> Option<&'a str> {
         id.namespace.as_deref().or_else(|| self.homes.get(&id.kind).copied().flatten())
     }
 
     pub fn key(&self, id: &'a ObjectRef) -> Key<'a> {
-        (&id.kind, self.space(id), id.name.clone())
+        (&id.kind, self.namespace(id), id.name.clone())
     }
 
     /// The key of objects that a controller creates one after the other.
@@ -147,15 +147,15 @@ impl<'a> Side<'a> {
             Kind::Job => without_run(&id.name).to_owned(),
             _ => id.name.clone(),
         };
-        (&id.kind, self.space(id), name)
+        (&id.kind, self.namespace(id), name)
     }
 
     /// The complete list that would show an object of that kind and namespace.
-    pub fn list_of(&self, kind: &Kind, space: Option<&str>) -> Option<&'a Listing> {
+    pub fn list_of(&self, kind: &Kind, namespace: Option<&str>) -> Option<&'a Listing> {
         let scope = &self.cluster.scope;
-        scope.covering(kind, space).or_else(|| {
+        scope.covering(kind, namespace).or_else(|| {
             let home = self.homes.get(kind)?;
-            let here = |it: &&Listing| it.complete && it.kind == *kind && it.reach == Reach::Unknown && *home == space;
+            let here = |it: &&Listing| it.complete && it.kind == *kind && it.reach == Reach::Unknown && *home == namespace;
             scope.listings.iter().find(here)
         })
     }
@@ -185,8 +185,8 @@ impl<'a> Side<'a> {
     }
 
     /// Whether the text shows the object in full, not just as a row.
-    pub fn describes(&self, thing: AnyObject<'a>) -> bool {
-        thing.sightings().iter().filter_map(|it| self.block(*it)).any(|it| matches!(it.format.as_str(), "describe" | "objects"))
+    pub fn describes(&self, object: AnyObject<'a>) -> bool {
+        object.sightings().iter().filter_map(|it| self.block(*it)).any(|it| matches!(it.format.as_str(), "describe" | "objects"))
     }
 }
 

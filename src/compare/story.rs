@@ -12,7 +12,7 @@ use crate::diagnose::finding::{Evidence, Finding};
 use crate::diagnose::incident::Incident;
 
 /// How many objects the headline of a resolved incident names.
-const NAMED: usize = 3;
+const MAX_HEADLINE_OBJECTS: usize = 3;
 
 /// Both texts with their findings.
 struct Both<'a> {
@@ -26,27 +26,27 @@ struct Both<'a> {
 pub(super) fn chapters(older: &Side<'_>, newer: &Side<'_>) -> Vec<Chapter> {
     let both = Both { older, newer, was: Troubles::new(older), is: Troubles::new(newer) };
     let mut chapters = Vec::new();
-    let mut told: BTreeSet<usize> = BTreeSet::new();
+    let mut covered: BTreeSet<usize> = BTreeSet::new();
     for incident in &older.diagnosis.incidents {
-        chapters.extend(both.went_on(incident, &mut told));
+        chapters.extend(both.continued(incident, &mut covered));
     }
     for incident in &newer.diagnosis.incidents {
-        chapters.extend(both.began(incident, &told));
+        chapters.extend(both.began(incident, &covered));
     }
     chapters.sort_by_key(|it| (Reverse(it.severity), it.fate));
     chapters
 }
 
 impl<'a> Both<'a> {
-    /// How an incident of the older text changed. Adds the findings of the newer text that it covers to `told`.
-    fn went_on(&self, incident: &'a Incident, told: &mut BTreeSet<usize>) -> Option<Chapter> {
+    /// How an incident of the older text changed. Adds the findings of the newer text that it covers to `covered`.
+    fn continued(&self, incident: &'a Incident, covered: &mut BTreeSet<usize>) -> Option<Chapter> {
         let findings = |at: usize| self.older.diagnosis.findings.get(at);
         let mut points: Vec<Point> = Vec::new();
         // Objects that came back or recovered are clearer than findings that are gone.
-        let mut mended: Vec<Phrase> = Vec::new();
-        for (point, named) in incident.findings().filter_map(|at| self.old_point(findings(at)?, told)) {
+        let mut recoveries: Vec<Phrase> = Vec::new();
+        for (point, named) in incident.findings().filter_map(|at| self.old_point(findings(at)?, covered)) {
             if named {
-                mended.push(point.what.clone());
+                recoveries.push(point.what.clone());
             }
             // An object that recovered may have had several findings.
             if !points.iter().any(|it| (it.fate, &it.what) == (point.fate, &point.what)) {
@@ -54,13 +54,13 @@ impl<'a> Both<'a> {
             }
         }
         // Findings that have joined the incident.
-        let joined = self.newer.diagnosis.incidents.iter().find(|it| it.findings().any(|at| told.contains(&at)));
-        let grown: Vec<usize> = joined.into_iter().flat_map(Incident::findings).filter(|at| !told.contains(at)).collect();
+        let joined = self.newer.diagnosis.incidents.iter().find(|it| it.findings().any(|at| covered.contains(&at)));
+        let grown: Vec<usize> = joined.into_iter().flat_map(Incident::findings).filter(|at| !covered.contains(at)).collect();
         for at in grown {
             let finding = self.newer.diagnosis.findings.get(at)?;
             if self.was.counterpart(finding, self.newer).is_none() {
                 points.push(self.new_point(finding));
-                told.insert(at);
+                covered.insert(at);
             }
         }
         let root = points.first()?.fate;
@@ -75,8 +75,8 @@ impl<'a> Both<'a> {
         };
         let now = joined.map_or(&incident.headline, |it| &it.headline);
         let headline = match fate {
-            Turn::Over if mended.is_empty() => points.first()?.what.clone(),
-            Turn::Over => sentence(&mended),
+            Turn::Over if recoveries.is_empty() => points.first()?.what.clone(),
+            Turn::Over => sentence(&recoveries),
             Turn::Eased if root == Turn::Over => words::still_after(&points.first()?.what, now),
             _ => now.clone(),
         };
@@ -85,8 +85,8 @@ impl<'a> Both<'a> {
     }
 
     /// An incident that the older text does not have.
-    fn began(&self, incident: &'a Incident, told: &BTreeSet<usize>) -> Option<Chapter> {
-        if incident.findings().any(|at| told.contains(&at)) {
+    fn began(&self, incident: &'a Incident, covered: &BTreeSet<usize>) -> Option<Chapter> {
+        if incident.findings().any(|at| covered.contains(&at)) {
             return None;
         }
         let points: Vec<Point> =
@@ -96,12 +96,12 @@ impl<'a> Both<'a> {
     }
 
     /// How a finding of the older text changed, and whether the text names what happened to its subject.
-    fn old_point(&self, finding: &'a Finding, told: &mut BTreeSet<usize>) -> Option<(Point, bool)> {
+    fn old_point(&self, finding: &'a Finding, covered: &mut BTreeSet<usize>) -> Option<(Point, bool)> {
         let before = finding.evidence.iter().next().cloned();
         let objects = finding.objects().cloned().collect();
         if let Some(at) = self.is.counterpart(finding, self.older).or_else(|| self.is.closer(finding, self.older, &self.was)) {
             // Several findings may have become one.
-            told.insert(at);
+            covered.insert(at);
             let now = self.newer.diagnosis.findings.get(at)?;
             let fate = match now.severity.cmp(&finding.severity) {
                 Ordering::Greater => Turn::Grown,
@@ -115,13 +115,13 @@ impl<'a> Both<'a> {
             let what = words::not_shown(finding, command);
             return Some((Point { fate: Turn::NotShown, what, objects, before, after: None }, false));
         }
-        let (was, is) = (self.was.thing(&finding.subject, self.older), self.is.thing(&finding.subject, self.older));
+        let (was, is) = (self.was.matching_object(&finding.subject, self.older), self.is.matching_object(&finding.subject, self.older));
         // The line of the object itself is clearer than other evidence.
         let before = was.map(|it| Evidence { span: it.line(), note: Phrase::default() }).or(before);
         let after = finding.objects().find_map(|object| self.is.line(object, self.older)).or_else(|| self.newer.answer());
-        let mended = words::why_resolved(finding, was, is);
-        let named = mended.is_some();
-        Some((Point { fate: Turn::Over, what: mended.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
+        let recovery = words::why_resolved(finding, was, is);
+        let named = recovery.is_some();
+        Some((Point { fate: Turn::Over, what: recovery.unwrap_or_else(|| words::resolved(finding)), objects, before, after }, named))
     }
 
     fn new_point(&self, finding: &'a Finding) -> Point {
@@ -153,7 +153,7 @@ fn sentence(clauses: &[Phrase]) -> Phrase {
             all.push(clause);
         }
     }
-    all.truncate(NAMED);
+    all.truncate(MAX_HEADLINE_OBJECTS);
     let joined = |of: fn(&Phrase) -> &str, between: &str| all.iter().map(|it| of(it)).collect::<Vec<_>>().join(between);
     Phrase { en: joined(|it| &it.en, ", "), zh: joined(|it| &it.zh, "，") }
 }

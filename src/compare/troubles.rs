@@ -20,16 +20,16 @@ pub(super) struct Troubles<'a> {
 
 impl<'a> Troubles<'a> {
     pub fn new(side: &'a Side<'a>) -> Self {
-        let mut res = Self { side, by_rule: BTreeMap::new(), by_object: BTreeMap::new() };
+        let mut index = Self { side, by_rule: BTreeMap::new(), by_object: BTreeMap::new() };
         for (at, finding) in side.diagnosis.findings.iter().enumerate() {
             for object in finding.objects() {
-                res.by_rule.entry((&finding.rule, side.family_key(object))).or_default().push(at);
+                index.by_rule.entry((&finding.rule, side.family_key(object))).or_default().push(at);
             }
             if finding.severity >= Severity::Warning {
-                res.by_object.entry(side.family_key(&finding.subject)).or_insert(at);
+                index.by_object.entry(side.family_key(&finding.subject)).or_insert(at);
             }
         }
-        res
+        index
     }
 
     /// The index of the finding in this text that matches `finding` from the other side, `of`.
@@ -55,15 +55,15 @@ impl<'a> Troubles<'a> {
     /// Whether this text could show a finding of the other one: it has the kind of output that proved it there.
     pub fn could_show(&self, finding: &'a Finding, of: &Side<'a>) -> bool {
         let Some(block) = finding.evidence.iter().next().and_then(|it| of.block(it.span)) else { return true };
-        let thing = self.thing(&finding.subject, of);
+        let found = self.matching_object(&finding.subject, of);
         let own = |wanted: &dyn Fn(&BlockReport) -> bool| self.side.blocks().any(wanted);
         match block.format.as_str() {
             "server-error" => own(&|it| !matches!(it.format.as_str(), "server-error" | "unknown")),
             "table" | "describe" | "objects" if finding.subject.kind == Kind::Cluster => {
                 own(&|it| it.format == block.format && it.resource == block.resource)
             }
-            "table" | "top" => thing.is_some() || self.listed(&finding.subject, of),
-            "describe" | "objects" => match thing {
+            "table" | "top" => found.is_some() || self.listed(&finding.subject, of),
+            "describe" | "objects" => match found {
                 // A row also shows that it has recovered.
                 Some(it) => {
                     self.side.describes(it)
@@ -80,22 +80,22 @@ impl<'a> Troubles<'a> {
     }
 
     fn listed(&self, object: &'a ObjectRef, of: &Side<'a>) -> bool {
-        let (kind, space, _) = of.key(object);
-        self.side.list_of(kind, space).is_some()
+        let (kind, namespace, _) = of.key(object);
+        self.side.list_of(kind, namespace).is_some()
     }
 
     /// The same object in this text, or one that replaced it.
-    pub fn thing(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<AnyObject<'a>> {
+    pub fn matching_object(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<AnyObject<'a>> {
         self.side.find(&of.key(object), &of.family_key(object))
     }
 
     /// The line with the same object in this text, or the list that lacks it.
     pub fn line(&self, object: &'a ObjectRef, of: &Side<'a>) -> Option<Evidence> {
-        if let Some(thing) = self.thing(object, of) {
-            return Some(Evidence { span: thing.line(), note: Phrase::default() });
+        if let Some(found) = self.matching_object(object, of) {
+            return Some(Evidence { span: found.line(), note: Phrase::default() });
         }
-        let (kind, space, _) = of.key(object);
-        let list = self.side.list_of(kind, space)?;
+        let (kind, namespace, _) = of.key(object);
+        let list = self.side.list_of(kind, namespace)?;
         Some(Evidence { span: list.span, note: words::not_in_list() })
     }
 }

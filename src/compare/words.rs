@@ -10,22 +10,22 @@ use crate::model::object_ref::ObjectRef;
 use crate::{phrase, text};
 
 /// How many fields are named in a line.
-const MOST_FIELDS: usize = 4;
+const MAX_FIELDS: usize = 4;
 
 /// Whether it is a pod that has finished.
-pub(super) fn is_finished_pod(thing: AnyObject<'_>) -> bool {
-    matches!(thing, AnyObject::Pod(pod) if pod.is_over())
+pub(super) fn is_finished_pod(object: AnyObject<'_>) -> bool {
+    matches!(object, AnyObject::Pod(pod) if pod.is_over())
 }
 
 /// The headline for two different clusters.
 pub(super) fn different_clusters(older: &Phrase, newer: &Phrase) -> Phrase {
-    let said = phrase!("These outputs come from two different clusters", "这是两个不同集群的输出");
-    Phrase { en: format!("{}: {} and {}", said.en, older.en, newer.en), zh: format!("{}：{}、{}", said.zh, older.zh, newer.zh) }
+    let message = phrase!("These outputs come from two different clusters", "这是两个不同集群的输出");
+    Phrase { en: format!("{}: {} and {}", message.en, older.en, newer.en), zh: format!("{}：{}、{}", message.zh, older.zh, newer.zh) }
 }
 
 /// The name of an object; with its kind, unless it is a node or pod.
-pub(super) fn name(kind: &Kind, space: Option<&str>, name: &str) -> String {
-    let path = ObjectRef::path(space, name);
+pub(super) fn name(kind: &Kind, namespace: Option<&str>, name: &str) -> String {
+    let path = ObjectRef::path(namespace, name);
     if matches!(kind, Kind::Pod | Kind::Node) { path } else { format!("{kind} {path}") }
 }
 
@@ -36,11 +36,11 @@ pub(super) fn not_in_list() -> Phrase {
 
 /// `STATUS CrashLoopBackOff → Running · RESTARTS 31 → 33 (+2)`.
 pub(super) fn fields(changes: &[Change]) -> Phrase {
-    let mut told: Vec<String> = changes.iter().take(MOST_FIELDS).map(field).collect();
-    if changes.len() > MOST_FIELDS {
-        told.push(format!("+{}", changes.len() - MOST_FIELDS));
+    let mut parts: Vec<String> = changes.iter().take(MAX_FIELDS).map(field).collect();
+    if changes.len() > MAX_FIELDS {
+        parts.push(format!("+{}", changes.len() - MAX_FIELDS));
     }
-    Phrase::untranslated(told.join(" · "))
+    Phrase::untranslated(parts.join(" · "))
 }
 
 fn field(it: &Change) -> String {
@@ -55,7 +55,7 @@ fn field(it: &Change) -> String {
 pub(super) fn added_or_removed(kind: &Kind, fate: ObjectChange, (old, new, kept): (usize, usize, usize), changes: &[Change]) -> Phrase {
     let pods = *kind == Kind::Pod;
     let name = kind.name();
-    let mut said = match (fate, old, new) {
+    let mut message = match (fate, old, new) {
         (ObjectChange::Appeared, _, 1) if pods && kept > 0 => phrase!("one more pod", "多了 1 个 Pod"),
         (ObjectChange::Appeared, _, n) if pods && kept > 0 => phrase!("{n} more pods", "多了 {n} 个 Pod", n = n),
         (ObjectChange::Vanished, 1, _) if pods && kept > 0 => phrase!("one fewer pod", "少了 1 个 Pod"),
@@ -66,7 +66,7 @@ pub(super) fn added_or_removed(kind: &Kind, fate: ObjectChange, (old, new, kept)
         (ObjectChange::Vanished, n, _) => phrase!("{n} {kind} objects are gone", "{n} 个 {kind} 不见了", n = n, kind = name),
         (_, old, new) => {
             let (replaced, all) = (old.min(new), old + kept);
-            let mut said = if all == 1 {
+            let mut message = if all == 1 {
                 phrase!("replaced", "已被替换")
             } else if pods {
                 phrase!("{n} of {all} pods replaced", "{all} 个 Pod 中替换了 {n} 个", n = replaced, all = all)
@@ -79,16 +79,16 @@ pub(super) fn added_or_removed(kind: &Kind, fate: ObjectChange, (old, new, kept)
                 (more, _) => Some(phrase!(", {n} added", "，另多了 {n} 个", n = more)),
             };
             if let Some(more) = &more {
-                append(&mut said, more);
+                append(&mut message, more);
             }
-            said
+            message
         }
     };
     if !changes.is_empty() {
-        append(&mut said, &Phrase::untranslated(" · "));
-        append(&mut said, &fields(changes));
+        append(&mut message, &Phrase::untranslated(" · "));
+        append(&mut message, &fields(changes));
     }
-    said
+    message
 }
 
 fn append(to: &mut Phrase, more: &Phrase) {
@@ -97,7 +97,7 @@ fn append(to: &mut Phrase, more: &Phrase) {
 }
 
 /// Objects that only one text lists, and the command for the other.
-pub(super) fn only_in_one(in_newer: bool, kind: &Kind, count: usize, space: Option<&str>) -> OnlyInOne {
+pub(super) fn only_in_one(in_newer: bool, kind: &Kind, count: usize, namespace: Option<&str>) -> OnlyInOne {
     let name = kind.plural();
     let what = if in_newer {
         phrase!(
@@ -114,9 +114,9 @@ pub(super) fn only_in_one(in_newer: bool, kind: &Kind, count: usize, space: Opti
             kind = name,
         )
     };
-    let place = match (kind.namespaced(), space) {
+    let place = match (kind.namespaced(), namespace) {
         (Some(false), _) => String::new(),
-        (_, Some(space)) => format!(" -n {space}"),
+        (_, Some(namespace)) => format!(" -n {namespace}"),
         (_, None) => " -A".to_owned(),
     };
     let wide = if matches!(kind, Kind::Pod | Kind::Node) { " -o wide" } else { "" };
@@ -154,6 +154,6 @@ pub(super) fn still_after(gone: &Phrase, now: &Phrase) -> Phrase {
 }
 
 /// A statement after a word and a colon.
-pub(super) fn labelled(word: Text, said: &Phrase) -> Phrase {
-    Phrase { en: format!("{}: {}", word.en(), said.en), zh: format!("{}：{}", word.zh(), said.zh) }
+pub(super) fn labelled(word: Text, message: &Phrase) -> Phrase {
+    Phrase { en: format!("{}: {}", word.en(), message.en), zh: format!("{}：{}", word.zh(), message.zh) }
 }

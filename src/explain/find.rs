@@ -25,13 +25,13 @@ pub fn find(report: &Report, query: &str) -> Vec<ObjectRef> {
     let by_rule: Vec<BTreeSet<&ObjectRef>> = words
         .iter()
         .map(|word| {
-            let findings = diagnosis.findings.iter().filter(|it| word.asks("rule", &it.rule));
+            let findings = diagnosis.findings.iter().filter(|it| word.matches_field("rule", &it.rule));
             findings.flat_map(|it| it.objects()).collect()
         })
         .collect();
     let fits = |id: &ObjectRef, has: &dyn Fn(&Word) -> bool| {
         let general = |word: &Word| {
-            word.asks("name", &id.name) || word.asks("kind", id.kind.name()) || id.namespace.as_ref().is_some_and(|it| word.asks("ns", it))
+            word.matches_field("name", &id.name) || word.matches_field("kind", id.kind.name()) || id.namespace.as_ref().is_some_and(|it| word.matches_field("ns", it))
         };
         words.iter().zip(&by_rule).all(|(word, ruled)| general(word) || has(word) || ruled.contains(&id))
     };
@@ -67,22 +67,22 @@ impl Word {
     }
 
     /// Whether it may search this field, and the field's value contains it.
-    fn asks(&self, field: &str, value: &str) -> bool {
+    fn matches_field(&self, field: &str, value: &str) -> bool {
         self.of.is_none_or(|it| it == field) && contains_word(value, &self.text)
     }
 }
 
 fn pod_has(cluster: &Cluster, pod: &Pod, word: &Word) -> bool {
     let node = pod.node.as_ref().map(|it| it.value.as_str());
-    node.is_some_and(|it| word.asks("node", it) && (word.of.is_some() || cluster.nodes.contains_key(it)))
-        || pod.status.as_ref().is_some_and(|it| word.asks("status", &it.value))
-        || pod.containers.iter().filter_map(|it| it.image.as_ref()).any(|it| word.asks("image", &it.value))
+    node.is_some_and(|it| word.matches_field("node", it) && (word.of.is_some() || cluster.nodes.contains_key(it)))
+        || pod.status.as_ref().is_some_and(|it| word.matches_field("status", &it.value))
+        || pod.containers.iter().filter_map(|it| it.image.as_ref()).any(|it| word.matches_field("image", &it.value))
         || pod.labels.iter().any(|(key, value)| label(word, key, value))
 }
 
 fn node_has(node: &Node, word: &Word) -> bool {
-    word.asks("node", &node.id.name)
-        || node.status.as_ref().is_some_and(|it| word.asks("status", &it.value))
+    word.matches_field("node", &node.id.name)
+        || node.status.as_ref().is_some_and(|it| word.matches_field("status", &it.value))
         || node.labels.iter().any(|(key, value)| label(word, key, value))
         || [&node.version, &node.internal_ip, &node.runtime]
             .into_iter()
@@ -92,9 +92,9 @@ fn node_has(node: &Node, word: &Word) -> bool {
 
 fn other_has(other: &Other, word: &Word) -> bool {
     other.fields.iter().any(|(path, seen)| match path.as_str() {
-        "STATUS" | "Status" | "status.phase" => word.asks("status", &seen.value),
-        "IMAGES" => word.asks("image", &seen.value),
-        "LABELS" | "Labels" => word.asks("label", &seen.value),
+        "STATUS" | "Status" | "status.phase" => word.matches_field("status", &seen.value),
+        "IMAGES" => word.matches_field("image", &seen.value),
+        "LABELS" | "Labels" => word.matches_field("label", &seen.value),
         _ => path.strip_prefix("metadata.labels.").is_some_and(|key| label(word, key, &seen.value)),
     })
 }
@@ -103,6 +103,6 @@ fn other_has(other: &Other, word: &Word) -> bool {
 fn label(word: &Word, key: &str, value: &str) -> bool {
     match word.text.split_once('=') {
         Some((wanted, of)) => word.of.is_none_or(|it| it == "label") && contains_word(key, wanted) && contains_word(value, of),
-        None => word.asks("label", value) || (word.of == Some("label") && contains_word(key, &word.text)),
+        None => word.matches_field("label", value) || (word.of == Some("label") && contains_word(key, &word.text)),
     }
 }

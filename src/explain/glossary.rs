@@ -64,15 +64,15 @@ impl TermKind {
 }
 
 /// The meaning of a word in a category, ignoring case. Also understands `Init:2/3`, `Init:Error`, `ExitCode:1`, `Signal:9` and `pvc`.
-pub fn term_meaning(sort: TermKind, word: &str) -> Option<Phrase> {
-    if sort == TermKind::Kind {
+pub fn term_meaning(category: TermKind, word: &str) -> Option<Phrase> {
+    if category == TermKind::Kind {
         let kind = Kind::parse(word);
-        return find(sort, kind.name().split('.').next().unwrap_or_default());
+        return find(category, kind.name().split('.').next().unwrap_or_default());
     }
-    if sort == TermKind::Exit {
-        return find(sort, word).or_else(|| by_signal(word));
+    if category == TermKind::Exit {
+        return find(category, word).or_else(|| by_signal(word));
     }
-    if sort == TermKind::Status {
+    if category == TermKind::Status {
         if let Some(code) = word.strip_prefix("ExitCode:") {
             return term_meaning(TermKind::Exit, code);
         }
@@ -81,32 +81,32 @@ pub fn term_meaning(sort: TermKind, word: &str) -> Option<Phrase> {
         }
         if let Some(state) = word.strip_prefix("Init:").filter(|state| *state != "N/M") {
             if state.contains('/') {
-                return term_meaning(sort, "Init:N/M");
+                return term_meaning(category, "Init:N/M");
             }
-            let of = term_meaning(sort, state)?;
+            let of = term_meaning(category, state)?;
             return Some(Phrase { en: format!("Init container: {}", of.en), zh: format!("Init 容器的状态：{}", of.zh) });
         }
     }
-    find(sort, word)
+    find(category, word)
 }
 
 /// Explains an exit code above 128 that has no entry of its own by its signal.
 fn by_signal(code: &str) -> Option<Phrase> {
     let number = code.parse::<u32>().ok()?.checked_sub(128)?.to_string();
-    let (_, words, means) = entries().find(|(sort, words, _)| *sort == TermKind::Signal && words.split(", ").next() == Some(&number))?;
+    let (_, words, means) = entries().find(|(category, words, _)| *category == TermKind::Signal && words.split(", ").next() == Some(&number))?;
     let name = words.rsplit(", ").next().unwrap_or_default();
     Some(Phrase { en: format!("Killed by {name}: {}", means.en), zh: format!("被 {name} 终止：{}", means.zh) })
 }
 
-fn find(sort: TermKind, word: &str) -> Option<Phrase> {
+fn find(category: TermKind, word: &str) -> Option<Phrase> {
     entries()
-        .find(|(entry, words, _)| *entry == sort && words.split(", ").any(|it| it.eq_ignore_ascii_case(word)))
+        .find(|(entry, words, _)| *entry == category && words.split(", ").any(|it| it.eq_ignore_ascii_case(word)))
         .map(|(.., phrase)| phrase)
 }
 
 /// Every meaning of a word, with its category.
 pub fn meanings(word: &str) -> Vec<(TermKind, Phrase)> {
-    TermKind::ALL.into_iter().filter_map(|sort| Some((sort, term_meaning(sort, word)?))).collect()
+    TermKind::ALL.into_iter().filter_map(|category| Some((category, term_meaning(category, word)?))).collect()
 }
 
 /// The glossary entries: category, words and meaning.
@@ -116,10 +116,10 @@ pub fn entries() -> impl Iterator<Item = (TermKind, &'static str, Phrase)> {
 
 fn read(line: &'static str) -> Option<(TermKind, &'static str, Phrase)> {
     let mut parts = line.split(" | ");
-    let (sort, words) = parts.next()?.split_once(' ')?;
-    let sort = TermKind::ALL.into_iter().find(|it| it.word() == sort)?;
+    let (category, words) = parts.next()?.split_once(' ')?;
+    let category = TermKind::ALL.into_iter().find(|it| it.word() == category)?;
     let phrase = Phrase { en: parts.next()?.to_owned(), zh: parts.next()?.to_owned() };
-    parts.next().is_none().then_some((sort, words, phrase))
+    parts.next().is_none().then_some((category, words, phrase))
 }
 
 #[cfg(test)]
@@ -133,11 +133,11 @@ mod tests {
     fn every_line_is_read_and_says_one_thing_in_two_languages() {
         let mut seen = BTreeSet::new();
         for line in TABLE.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-            let (sort, words, phrase) = read(line).expect(line);
+            let (category, words, phrase) = read(line).expect(line);
             prose::check_sentences(words, &phrase.en, &phrase.zh);
             for word in words.split(", ") {
-                assert!(seen.insert((sort.word(), word.to_ascii_lowercase())), "{word} is there twice");
-                assert_eq!(term_meaning(sort, word).as_ref(), Some(&phrase), "{word}");
+                assert!(seen.insert((category.word(), word.to_ascii_lowercase())), "{word} is there twice");
+                assert_eq!(term_meaning(category, word).as_ref(), Some(&phrase), "{word}");
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The data for drawing an incident: how far a pod's startup got, which pods a lost node took down, or which hop between client and server
 //! fails. Every state comes from the model. Independent of geometry and the DOM.
 
-mod made_of;
+mod dependencies;
 mod node;
 mod parts;
 pub mod selection;

@@ -25,7 +25,7 @@ pub struct Fact {
 }
 
 /// Maximum number of changes listed.
-const CHANGES: usize = 12;
+const MAX_CHANGES: usize = 12;
 
 /// The facts about a cluster, general ones first.
 pub fn overview(cluster: &Cluster) -> Vec<Fact> {
@@ -54,7 +54,7 @@ pub fn overview(cluster: &Cluster) -> Vec<Fact> {
         let stamp = crate::phrase!("{stamp} or later", "{stamp} 或更晚", stamp = now.value.utc());
         facts.push(read(text!("Captured", "文本时间"), stamp, Some(now.span)));
     }
-    for change in cluster.changes.iter().take(CHANGES) {
+    for change in cluster.changes.iter().take(MAX_CHANGES) {
         facts.push(read(text!("Changed between outputs", "两次输出之间的变化"), change.phrase(), Some(change.to.span)));
     }
     facts

@@ -14,7 +14,7 @@ mod pod;
 mod product;
 mod quorum;
 mod section;
-mod tell;
+mod sentences;
 mod tone;
 
 use crate::base::kind::Kind;

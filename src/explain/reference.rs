@@ -77,8 +77,8 @@ impl Group {
         }
     }
 
-    fn of_sort(sort: TermKind) -> Self {
-        match sort {
+    fn of_category(category: TermKind) -> Self {
+        match category {
             TermKind::Kind => Self::Objects,
             TermKind::Status => Self::States,
             TermKind::Condition => Self::Conditions,
@@ -150,11 +150,11 @@ fn gather() -> Vec<Topic> {
             all.push(Topic { id: word, group, name, article: None, names, keys: vec![plain(id)], text });
         }
     };
-    for (sort, words, text) in entries() {
-        let group = Group::of_sort(sort);
+    for (category, words, text) in entries() {
+        let group = Group::of_category(category);
         let words: Vec<&str> = words.split(", ").collect();
         let (Some(&first), Some(&last)) = (words.first(), words.last()) else { continue };
-        match sort {
+        match category {
             TermKind::Kind => add(group, first, Phrase::untranslated(first), &[first], text),
             TermKind::Signal => add(group, last, Phrase::untranslated(last), &[last], text),
             TermKind::Term => add(group, first, Phrase { en: first.to_owned(), zh: last.to_owned() }, &words, text),
@@ -229,7 +229,7 @@ pub struct Hit {
 }
 
 /// The entries that match a query, best first. A complete error message finds its catalogue entry.
-pub fn search(query: &str, most: usize) -> Vec<Hit> {
+pub fn search(query: &str, limit: usize) -> Vec<Hit> {
     // Loading the catalogue is slow, so skip it for a single word, which cannot be a message.
     let message = query.trim().contains(' ').then(|| find(query, Circumstances::default())).flatten();
     let message = message.and_then(|it| {
@@ -237,7 +237,7 @@ pub fn search(query: &str, most: usize) -> Vec<Hit> {
         Some(Hit { id: it.entry.id.to_owned(), name: title, group: Group::Messages })
     });
     let found = matching(query).into_iter().map(|it| Hit { id: it.id.clone(), name: it.name.clone(), group: it.group });
-    message.into_iter().chain(found).take(most).collect()
+    message.into_iter().chain(found).take(limit).collect()
 }
 
 /// The matching topics, best first: by name, then by summary.
@@ -249,11 +249,11 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
     let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
     let rank = |topic: &Topic| {
         let named = |fits: &dyn Fn(&str) -> bool| topic.keys.iter().any(|it| fits(it));
-        let said =
+        let is_mentioned =
             |word: &String| named(&|it| it.contains(word)) || [&topic.text.en, &topic.text.zh].iter().any(|it| contains_word(it, word));
         // Users do not search for rule ids: `crashloop` should find the state first.
         if topic.group == Group::Checks {
-            words.iter().all(said).then_some(3)
+            words.iter().all(is_mentioned).then_some(3)
         } else if named(&|it| it == wanted) {
             Some(0)
         } else if named(&|it| it.starts_with(&wanted)) {
@@ -261,7 +261,7 @@ pub fn matching(query: &str) -> Vec<&'static Topic> {
         } else if named(&|it| it.contains(&wanted)) {
             Some(2)
         } else {
-            words.iter().all(said).then_some(3)
+            words.iter().all(is_mentioned).then_some(3)
         }
     };
     let mut found: Vec<(u8, &Topic)> = topics().iter().filter_map(|it| Some((rank(it)?, it))).collect();

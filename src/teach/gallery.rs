@@ -110,16 +110,16 @@ pub fn lesson() -> Option<Story> {
 }
 
 /// Separates stories in the packer's output.
-const BETWEEN: char = '\u{1f}';
+const STORY_SEPARATOR: char = '\u{1f}';
 /// Separates a story's id and its files.
-const WITHIN: char = '\u{1e}';
+const FILE_SEPARATOR: char = '\u{1e}';
 
 /// Parses the packer's output into stories, easiest first.
 pub fn stories(joined: &str) -> Vec<Story> {
     let mut stories: Vec<Story> = joined
-        .split(BETWEEN)
+        .split(STORY_SEPARATOR)
         .filter_map(|it| {
-            let mut files = it.split(WITHIN);
+            let mut files = it.split(FILE_SEPARATOR);
             story(files.next()?, files.next()?, files.next()?)
         })
         .collect();
@@ -128,8 +128,8 @@ pub fn stories(joined: &str) -> Vec<Story> {
 }
 
 /// Parses a story from its id and its two files; `None` if a part is missing.
-pub fn story(id: &str, told: &str, outputs: &str) -> Option<Story> {
-    let mut parts = told.trim().split("\n\n# ");
+pub fn story(id: &str, script: &str, outputs: &str) -> Option<Story> {
+    let mut parts = script.trim().split("\n\n# ");
     let head = parts.next()?;
     let field = |name: &str| head.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     let (en, zh) = (parts.next()?.split_once('\n')?, parts.next()?.split_once('\n')?);

@@ -6,17 +6,17 @@ use crate::whatif::situation::Situation;
 pub mod address;
 mod datastore;
 mod leader;
-mod told;
+mod quorum;
 
-pub use told::why;
+pub use quorum::why;
 
 /// Adds the effects on the control plane to a course.
-pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
+pub(super) fn describe(s: &Situation<'_>, course: &mut Course) {
     if s.control.writes() {
-        told::goes_on(s, course);
-        leader::tell(s, course);
-        address::tell(s, course);
+        quorum::describe_degraded(s, course);
+        leader::describe(s, course);
+        address::describe(s, course);
     } else {
-        told::stands_still(s, course);
+        quorum::describe_outage(s, course);
     }
 }

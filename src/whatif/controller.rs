@@ -62,14 +62,14 @@ pub fn controller(cluster: &Cluster, pod: &Pod) -> Controller {
         return Controller::Nobody;
     }
     // A CronJob appends the scheduled time, in minutes, to the names of its Jobs.
-    let minute = base.rsplit_once('-').is_some_and(|(_, it)| it.len() == 8 && it.bytes().all(|it| it.is_ascii_digit()));
+    let minute = base.rsplit_once('-').is_some_and(|(_, suffix)| suffix.len() == 8 && suffix.bytes().all(|it| it.is_ascii_digit()));
     if minute || listed(Kind::Job, base) {
         return Controller::Job;
     }
     if listed(Kind::ReplicaSet, base) || listed(Kind::ReplicationController, base) {
         return Controller::Replicas;
     }
-    if listed(Kind::DaemonSet, base) || !is_listed(cluster, &Kind::DaemonSet, namespace) && one_a_node(cluster, pod) {
+    if listed(Kind::DaemonSet, base) || !is_listed(cluster, &Kind::DaemonSet, namespace) && is_one_per_node(cluster, pod) {
         return Controller::Node;
     }
     Controller::NotShown
@@ -85,11 +85,11 @@ pub fn job_waits(cluster: &Cluster, pod: &Pod) -> Option<bool> {
 }
 
 /// Whether the workload looks like a DaemonSet: several pods, all on different nodes, and at least as many as there are workers.
-fn one_a_node(cluster: &Cluster, pod: &Pod) -> bool {
+fn is_one_per_node(cluster: &Cluster, pod: &Pod) -> bool {
     let name = workload_name(pod);
     let mut nodes: Vec<&str> = pods_of_workload(cluster, pod.id.namespace.as_deref(), name)
         .filter(|it| !it.is_over())
-        .filter_map(|it| it.node.as_ref().map(|it| it.value.as_str()))
+        .filter_map(|pod| pod.node.as_ref().map(|it| it.value.as_str()))
         .collect();
     let all = nodes.len();
     nodes.sort();

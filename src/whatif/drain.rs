@@ -46,14 +46,14 @@ pub fn drain_verdict(cluster: &Cluster, node: &str) -> DrainVerdict {
 }
 
 /// Adds the drain to a course.
-pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
+pub(super) fn describe(s: &Situation<'_>, course: &mut Course) {
     if s.drained.is_empty() {
         return;
     }
     if s.control.is_usable() {
         let plan = Plan::new(s);
-        timeline::tell(s, &plan, course);
-        headline::tell(s, &plan, course);
+        timeline::describe(s, &plan, course);
+        headline::describe(s, &plan, course);
     } else {
         headline::without_api(course);
     }

@@ -13,7 +13,7 @@ use crate::whatif::situation::Situation;
 use crate::whatif::{Fate, sources};
 
 /// The description of a group of pods with the same outcome.
-pub struct Told {
+pub struct Description {
     /// What happens to the pods.
     pub what: Phrase,
     /// The rule that causes it; empty if the general eviction rule applies.
@@ -29,12 +29,12 @@ pub struct Told {
 }
 
 /// Describes pods that share the outcome `end`. `unsure` is set if their placement rests on assumptions.
-pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Told {
+pub fn description(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -> Description {
     let all = names(pods.iter().map(|it| it.pod));
     let holders: Vec<&str> =
         pods.iter().filter_map(|it| it.pod.node.as_ref()).map(|it| it.value.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
     let on = list_names(holders.iter().copied());
-    let plain = |what, fate| Told { what, rule: Phrase::default(), source: sources::TAINTS, act: Phrase::default(), run: Vec::new(), fate };
+    let plain = |what, fate| Description { what, rule: Phrase::default(), source: sources::TAINTS, act: Phrase::default(), run: Vec::new(), fate };
     match end {
         End::Moves(_) => {
             let to: BTreeSet<_> = pods.iter().filter_map(|it| if let End::Moves(node) = it.end { Some(node) } else { None }).collect();
@@ -56,7 +56,7 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
         End::NotShown => {
             plain(phrase!("{all}: deleted and probably replaced.", "{all}：被删除，很可能会被替换。", all = all), Fate::Replaced)
         }
-        End::NoRoom(why) => Told {
+        End::NoRoom(why) => Description {
             source: sources::SCHEDULING,
             act: if why == Why::Volume {
                 phrase!(
@@ -76,7 +76,7 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
                 Fate::Stuck,
             )
         },
-        End::Job => Told {
+        End::Job => Description {
             rule: phrase!("A lost pod counts towards the Job's `backoffLimit`.", "失去的 Pod 计入 Job 的 `backoffLimit`。"),
             source: sources::JOBS,
             ..plain(
@@ -88,7 +88,7 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
                 Fate::Replaced,
             )
         },
-        End::Unstarted => Told {
+        End::Unstarted => Description {
             rule: phrase!("A ReadWriteOnce volume attaches to one node at a time.", "ReadWriteOnce 卷同一时间只能挂载到一个节点。"),
             source: sources::ACCESS_MODES,
             act: phrase!(
@@ -104,8 +104,8 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
                 Fate::Stuck,
             )
         },
-        End::JobWaits | End::Held | End::Waits => Told { act: act(s, &on), run: release(s, &holders), ..waiting(end, &all, &on) },
-        End::Local => Told {
+        End::JobWaits | End::Held | End::Waits => Description { act: act(s, &on), run: release(s, &holders), ..waiting(end, &all, &on) },
+        End::Local => Description {
             rule: phrase!("A local volume is available only on its own node.", "本地卷只能在所在节点上使用。"),
             source: sources::VOLUMES,
             act: phrase!(
@@ -123,18 +123,18 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
                 Fate::Stuck,
             )
         },
-        End::Bare => Told {
+        End::Bare => Description {
             rule: phrase!("Pods without a controller are not replaced.", "只有控制器会替换 Pod，而它们没有控制器。"),
             source: sources::PODS,
             act: phrase!("Recreate the pods, preferably as a Deployment.", "重新创建，最好改用 Deployment。"),
             ..plain(phrase!("{all}: deleted and not recreated.", "{all}：被删除，且不会重新启动。", all = all), Fate::Stuck)
         },
-        End::Stays => Told {
+        End::Stays => Description {
             rule: phrase!("These pods tolerate an unreachable node indefinitely.", "它们无限期容忍不可达的节点。"),
             act: phrase!("Bring {on} back, or delete the pods.", "恢复 {on}，或删除这些 Pod。", on = on),
             ..plain(phrase!("{all}: not evicted, so not replaced.", "{all}：不会被驱逐，因此也不会被替换。", all = all), Fate::Stuck)
         },
-        End::Bound => Told {
+        End::Bound => Description {
             rule: phrase!(
                 "DaemonSet pods and static pods tolerate an unreachable node indefinitely.",
                 "DaemonSet 的 Pod 和静态 Pod 无限期容忍不可达的节点。"
@@ -154,7 +154,7 @@ pub fn told(s: &Situation<'_>, end: End<'_>, pods: &[&Left<'_>], unsure: bool) -
 }
 
 /// Pods whose replacement waits until the old pod is confirmed gone.
-fn waiting(end: End<'_>, all: &Phrase, on: &str) -> Told {
+fn waiting(end: End<'_>, all: &Phrase, on: &str) -> Description {
     let (what, rule, source) = match end {
         End::JobWaits => (
             phrase!(
@@ -190,7 +190,7 @@ fn waiting(end: End<'_>, all: &Phrase, on: &str) -> Told {
             sources::FORCE,
         ),
     };
-    Told { what, rule, source, act: Phrase::default(), run: Vec::new(), fate: Fate::Stuck }
+    Description { what, rule, source, act: Phrase::default(), run: Vec::new(), fate: Fate::Stuck }
 }
 
 /// What an operator must confirm before pods and volumes are released.

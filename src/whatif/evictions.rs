@@ -9,13 +9,13 @@ use crate::model::node::Node;
 use crate::model::node_group;
 
 /// In a zone with more nodes, evictions slow down instead of stopping. Source: `--large-cluster-size-threshold`.
-const LARGE: usize = 50;
+const LARGE_ZONE_NODES: usize = 50;
 /// The share of failed nodes at which a zone is unhealthy. Source: `--unhealthy-zone-threshold`.
-const PERCENT: usize = 55;
+const UNHEALTHY_PERCENT: usize = 55;
 
 /// How the node controller limits evictions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Brake {
+pub enum EvictionLimit {
     /// The normal rate: one node every 10 seconds.
     None,
     /// One node every 100 seconds.
@@ -63,26 +63,26 @@ impl Zones {
     }
 
     /// The limit for the zone of the first `silent` node, once all of those nodes stop reporting.
-    pub fn brake(&self, cluster: &Cluster, silent: &BTreeSet<&str>) -> Brake {
+    pub fn eviction_limit(&self, cluster: &Cluster, silent: &BTreeSet<&str>) -> EvictionLimit {
         let mut after = self.zones.clone();
         let lost: Vec<&Node> = silent.iter().filter_map(|name| cluster.nodes.get(*name)).filter(|node| counts(node)).collect();
         for node in lost.iter().filter(|node| node.is_ready() != Some(false)) {
             after.entry(zone(node)).or_insert((1, 0)).1 += 1;
         }
         if !self.complete {
-            return Brake::None;
+            return EvictionLimit::None;
         }
         if after.values().all(|(all, lost)| all == lost) {
-            return Brake::All;
+            return EvictionLimit::All;
         }
-        let Some((all, lost)) = lost.first().and_then(|node| after.get(&zone(node))).copied() else { return Brake::None };
+        let Some((all, lost)) = lost.first().and_then(|node| after.get(&zone(node))).copied() else { return EvictionLimit::None };
         // A zone without any ready node is evicted at the normal rate as long as other zones work.
-        if lost <= 2 || lost == all || lost * 100 < all * PERCENT {
-            Brake::None
-        } else if all > LARGE {
-            Brake::Slow
+        if lost <= 2 || lost == all || lost * 100 < all * UNHEALTHY_PERCENT {
+            EvictionLimit::None
+        } else if all > LARGE_ZONE_NODES {
+            EvictionLimit::Slow
         } else {
-            Brake::Zone { lost, of: all }
+            EvictionLimit::Zone { lost, of: all }
         }
     }
 }

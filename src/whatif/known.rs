@@ -37,7 +37,7 @@ pub struct Known<'a> {
     /// Whether the paste lists all nodes.
     pub lists_nodes: bool,
     /// Whether to assume that the other nodes have enough capacity, which is slow to check in a large cluster.
-    pub roomy: bool,
+    pub assumes_capacity: bool,
 }
 
 impl<'a> Known<'a> {
@@ -56,7 +56,7 @@ impl<'a> Known<'a> {
             lists_pods,
             lists_nodes: is_listed(cluster, &Kind::Node, None),
             nodes,
-            roomy: false,
+            assumes_capacity: false,
         }
     }
 }

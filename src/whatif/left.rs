@@ -14,7 +14,7 @@ use crate::whatif::timing::tolerates;
 use crate::whatif::volumes::{Volume, volume};
 
 /// The maximum number of names in a sentence.
-const MOST: usize = 5;
+const MAX_NAMES: usize = 5;
 
 /// The outcome for a pod whose node is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,7 +70,7 @@ pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) ->
         let by = controller(known.cluster, pod);
         let stays = tolerates(pod, known.times.toleration);
         // Finding a node takes too long in a large cluster.
-        let obstacle = |room: &Room<'a>| if known.roomy { None } else { room.find(pod).node.err() };
+        let obstacle = |room: &Room<'a>| if known.assumes_capacity { None } else { room.find(pod).node.err() };
         let end = match (by, stays) {
             (Controller::Node, _) => End::Bound,
             (_, None) => End::Stays,
@@ -84,7 +84,7 @@ pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) ->
                 _ if by == Controller::StatefulSet => End::Waits,
                 Volume::OneNode | Volume::Zonal if pod.status.as_ref().is_some_and(|it| it.value == "ContainerCreating") => End::Unstarted,
                 Volume::OneNode | Volume::Zonal => obstacle(room).map_or(End::Held, End::NoRoom),
-                Volume::None | Volume::Shared if known.roomy => End::Moves(""),
+                Volume::None | Volume::Shared if known.assumes_capacity => End::Moves(""),
                 Volume::None | Volume::Shared => room.place(pod).node.map_or_else(End::NoRoom, End::Moves),
             },
         };
@@ -96,13 +96,13 @@ pub fn left<'a>(known: &'a Known<'a>, nodes: &[&'a str], room: &mut Room<'a>) ->
 /// The workloads of some pods, each once: `shop/cart, shop/web`.
 pub fn names<'a>(pods: impl Iterator<Item = &'a Pod>) -> Phrase {
     let all: BTreeSet<String> = pods.map(|pod| ObjectRef::path(pod.id.namespace.as_deref(), workload_name(pod))).collect();
-    some(&all.iter().map(String::as_str).collect::<Vec<_>>())
+    abbreviated(&all.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
 /// The first names of a list, and how many more there are.
-pub fn some(names: &[&str]) -> Phrase {
+pub fn abbreviated(names: &[&str]) -> Phrase {
     // "and 1 more" would be no shorter than the name itself.
-    let shown = if names.len() > MOST + 1 { MOST } else { names.len() };
+    let shown = if names.len() > MAX_NAMES + 1 { MAX_NAMES } else { names.len() };
     let first = names.get(..shown).unwrap_or_default().join(", ");
     match names.len() - shown {
         0 => Phrase::untranslated(first),

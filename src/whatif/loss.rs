@@ -14,13 +14,13 @@ use crate::model::query::workload::workload_name;
 use crate::phrase;
 use crate::whatif::control_plane::{address, why};
 use crate::whatif::controller::{Controller, controller};
-use crate::whatif::evictions::Brake;
+use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::failure::What;
-use crate::whatif::left::{End, Left, left, some};
+use crate::whatif::left::{End, Left, left, abbreviated};
 use crate::whatif::pod;
 use crate::whatif::room::{Gaps, Room};
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Impact, Tier, Workload, beside, impact};
+use crate::whatif::users::{Impact, Tier, Workload, ready_siblings, impact};
 use crate::whatif::{Course, Loss};
 
 /// The pods on lost nodes, and the workloads that they belong to.
@@ -33,7 +33,7 @@ pub struct Lost<'a> {
     /// The impact on users, including that of single pods that stop.
     pub impact: Impact,
     /// How the node controller limits evictions.
-    pub brake: Brake,
+    pub eviction_limit: EvictionLimit,
     /// What was assumed to place the replacements.
     pub gaps: Gaps,
 }
@@ -41,8 +41,8 @@ pub struct Lost<'a> {
 /// Determines what is lost with the failed nodes.
 pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let lost = s.lost();
-    let silent: BTreeSet<&str> = lost.iter().chain(&s.control.deaf).copied().collect();
-    let brake = if lost.is_empty() { Brake::None } else { s.known.zones.brake(s.known.cluster, &silent) };
+    let silent: BTreeSet<&str> = lost.iter().chain(&s.control.stranded).copied().collect();
+    let eviction_limit = if lost.is_empty() { EvictionLimit::None } else { s.known.zones.eviction_limit(s.known.cluster, &silent) };
     let mut room = Room::new(s.known, &|node| silent.contains(node) || s.drained.contains(node));
     let nodes: Vec<&str> = lost.iter().copied().collect();
     let left = left(s.known, &nodes, &mut room);
@@ -53,7 +53,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
         by_workload.entry((it.pod.id.namespace.as_deref(), workload_name(it.pod))).or_default().push(it);
     }
     let (mut gone, mut kept) = (Vec::new(), Vec::new());
-    let halted = !s.control.writes() || matches!(brake, Brake::All | Brake::Zone { .. });
+    let halted = !s.control.writes() || matches!(eviction_limit, EvictionLimit::All | EvictionLimit::Zone { .. });
     for ((namespace, name), hit) in by_workload {
         // A workload that was already down is not a new loss.
         if !hit.iter().any(|it| counts(it)) || hit.iter().all(|it| it.pod.is_ready() == Some(false)) {
@@ -61,7 +61,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
         }
         let Some(workload) = s.known.replicas.workload(namespace, name) else { continue };
         let serves = |pod: &&Pod| pod.is_ready() == Some(true) && !ids.contains(&&pod.id);
-        if !workload.pods.iter().any(serves) && beside(s.known.cluster, &workload, &ids) == 0 {
+        if !workload.pods.iter().any(serves) && ready_siblings(s.known.cluster, &workload, &ids) == 0 {
             let stuck = halted || hit.iter().all(|it| it.end.is_stuck());
             gone.push(Workload::new(workload, stuck));
         } else {
@@ -72,7 +72,7 @@ pub fn lost<'a>(s: &Situation<'a>) -> Lost<'a> {
     let down: Vec<Workload<'a>> = gone.iter().cloned().chain(pod::down(s)).collect();
     let stopped: Set<&ObjectRef> = left.iter().map(|it| it.pod).chain(pod::stopped(s)).map(|it| &it.id).collect();
     let impact = impact(s.known.cluster, &down, &stopped);
-    Lost { left, gone, kept, impact, brake, gaps: room.gaps }
+    Lost { left, gone, kept, impact, eviction_limit, gaps: room.gaps }
 }
 
 /// Summarises the loss as numbers.
@@ -97,25 +97,25 @@ pub fn loss(s: &Situation<'_>, lost: &Lost<'_>) -> Loss {
 
 /// What is lost, in words: what users lose, then the control plane, then add-ons.
 pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
-    let mut said = lost.impact.sentences.clone();
+    let mut sentences = lost.impact.sentences.clone();
     if s.failures.iter().any(|it| it.what == What::Dns) {
-        said.push(phrase!(
+        sentences.push(phrase!(
             "DNS lookups in the cluster fail. Existing connections stay open.",
             "集群内无法再解析名称。已有的连接不受影响。"
         ));
     }
-    said.extend(pod::loss(s).1);
+    sentences.extend(pod::loss(s).1);
     let named = |add_ons: bool, stuck: bool| {
         let fits = lost.gone.iter().filter(|it| (it.tier == Tier::AddOn) == add_ons && it.stuck == stuck);
         let all: Vec<&str> = fits.map(|it| it.name.as_str()).collect();
-        (!all.is_empty()).then(|| some(&all))
+        (!all.is_empty()).then(|| abbreviated(&all))
     };
     let long = span_of(i64::from(s.known.times.deleted(s.known.times.toleration, s.control.leader_lost == Some(true)).1));
     if let Some(names) = named(false, true) {
-        said.push(phrase!("Down until an operator intervenes: {names}.", "在有人处理之前不可用：{names}。", names = names));
+        sentences.push(phrase!("Down until an operator intervenes: {names}.", "在有人处理之前不可用：{names}。", names = names));
     }
     if let Some(names) = named(false, false) {
-        said.push(if lost.gaps.any() || lost.left.iter().any(|it| matches!(it.end, End::Moves("") | End::NotShown)) {
+        sentences.push(if lost.gaps.any() || lost.left.iter().any(|it| matches!(it.end, End::Moves("") | End::NotShown)) {
             phrase!(
                 "Down for about {long}, or longer if the new pods cannot be scheduled: {names}.",
                 "约 {long}内不可用（新 Pod 无法调度时会更久）：{names}。",
@@ -127,27 +127,27 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
         });
     }
     if !s.control.writes() {
-        said.push(phrase!(
+        sentences.push(phrase!(
             "{why} Surviving pods keep running, but nothing can be changed or rescheduled.",
             "{why}未受影响的 Pod 继续运行，但无法做任何更改或重新调度。",
             why = why(s)
         ));
     } else if s.control.no_address {
-        said.push(address::outcome(s));
+        sentences.push(address::outcome(s));
     }
     if let Some(names) = named(true, true) {
-        said.push(phrase!(
+        sentences.push(phrase!(
             "Add-ons down until an operator intervenes: {names}.",
             "在有人处理之前不可用的附加组件：{names}。",
             names = names
         ));
     }
     if let Some(names) = named(true, false) {
-        said.push(phrase!("Add-ons down for about {long}: {names}.", "约 {long}内不可用的附加组件：{names}。", long = long, names = names));
+        sentences.push(phrase!("Add-ons down for about {long}: {names}.", "约 {long}内不可用的附加组件：{names}。", long = long, names = names));
     }
-    if said.is_empty() && !s.lost().is_empty() {
+    if sentences.is_empty() && !s.lost().is_empty() {
         let whole = s.known.cluster.scope.covers_all(&Kind::Pod);
-        said.push(if whole && !lost.left.is_empty() {
+        sentences.push(if whole && !lost.left.is_empty() {
             phrase!("No workload loses its last pod.", "没有工作负载失去最后一个 Pod。")
         } else if lost.left.is_empty() {
             phrase!("Cannot tell what is lost: the paste shows no pods there.", "无法判断损失：文本中没有那里的 Pod。")
@@ -158,7 +158,7 @@ pub fn outcome(s: &Situation<'_>, lost: &Lost<'_>) -> Phrase {
             )
         });
     }
-    let (en, zh): (Vec<&str>, Vec<&str>) = said.iter().map(|it| (it.en.as_str(), it.zh.as_str())).unzip();
+    let (en, zh): (Vec<&str>, Vec<&str>) = sentences.iter().map(|it| (it.en.as_str(), it.zh.as_str())).unzip();
     Phrase { en: en.join(" "), zh: zh.concat() }
 }
 
@@ -168,7 +168,7 @@ pub fn keeps(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     let suffers = |it: &Workload<'_>| (is_wide && it.tier == Tier::Application) || lost.impact.callers.contains(&it.name);
     let working: Vec<&str> = lost.kept.iter().filter(|it| !suffers(it)).map(|it| it.name.as_str()).collect();
     if !working.is_empty() {
-        let names = some(&working);
+        let names = abbreviated(&working);
         course.works.push(phrase!(
             "Workloads with ready pods on other nodes: {names}.",
             "这些工作负载在其他节点上还有 Pod：{names}。",

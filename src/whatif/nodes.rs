@@ -9,17 +9,17 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::list_names;
 use crate::phrase;
 use crate::whatif::controller::job_waits;
-use crate::whatif::ends::told;
-use crate::whatif::evictions::Brake;
+use crate::whatif::ends::description;
+use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::left::{End, Left};
 use crate::whatif::loss::Lost;
 use crate::whatif::situation::Situation;
-use crate::whatif::timing::{PACE, SLOW_PACE};
+use crate::whatif::timing::{EVICTION_INTERVAL, SLOW_EVICTION_INTERVAL};
 use crate::whatif::volumes::is_shown;
 use crate::whatif::{Course, Fate, Moment, clock, sources};
 
 /// Adds the moments from the node failure to the last replaced or stuck pod.
-pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
+pub(super) fn describe(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
     for (nodes, off) in [(&s.off, true), (&s.cut, false)] {
         let nodes: Vec<&str> = nodes.iter().copied().collect();
         if !nodes.is_empty() {
@@ -60,7 +60,7 @@ pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
             Some(command!("kubectl get nodes -o wide").step(phrase!("the version of each node", "每个节点的版本"))),
         );
     }
-    if !spared(s, lost, &names, course) {
+    if !evictions_stop(s, lost, &names, course) {
         pods_of(s, lost, &nodes, course);
     }
 }
@@ -69,7 +69,7 @@ pub(super) fn tell(s: &Situation<'_>, lost: &Lost<'_>, course: &mut Course) {
 fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: &mut Course) {
     let here = |it: &&Left<'_>| it.pod.node.as_ref().is_some_and(|node| nodes.contains(&node.value.as_str()));
     // The count is meaningless unless the node of every pod is known.
-    let unplaced = |it: &Pod| it.node.is_none() && it.status.as_ref().is_none_or(|it| it.value != "Pending");
+    let unplaced = |pod: &Pod| pod.node.is_none() && pod.status.as_ref().is_none_or(|it| it.value != "Pending");
     let n = if s.known.cluster.pods.values().any(unplaced) { 0 } else { lost.left.iter().filter(here).count() };
     let names = list_names(nodes.iter().copied());
     let what = match (off, n) {
@@ -109,7 +109,7 @@ fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: 
     let fate = if off { Fate::Stopped } else { Fate::CutOff };
     course.moments.push(Moment::new((0, 0), what, rule, sources::NODES).touch(ids.iter().chain(pods), fate));
     if lost.gone.iter().any(|it| it.role == Some(Role::Dns)) {
-        let dns = lost.left.iter().filter(|it| it.pod.component.as_ref().is_some_and(|it| it.role == Role::Dns));
+        let dns = lost.left.iter().filter(|left| left.pod.component.as_ref().is_some_and(|it| it.role == Role::Dns));
         course.moments.push(
             Moment::new(
                 (0, 0),
@@ -122,7 +122,7 @@ fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: 
         );
     }
     let rest = s.known.nodes.len().saturating_sub(s.lost().len());
-    if off && s.control.writes() && rest > 0 && !lost.left.is_empty() && matches!(lost.brake, Brake::None | Brake::Slow) {
+    if off && s.control.writes() && rest > 0 && !lost.left.is_empty() && matches!(lost.eviction_limit, EvictionLimit::None | EvictionLimit::Slow) {
         let (from, _) = s.known.times.deleted(s.known.times.toleration, s.control.leader_lost == Some(true));
         course.works.push(phrase!(
             "If power is back within {long}, no pods are rescheduled: the kubelet restarts the containers in place.",
@@ -133,17 +133,17 @@ fn begin(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], off: bool, course: 
 }
 
 /// If the node controller stops evictions, adds that moment and returns `true`.
-fn spared(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) -> bool {
-    let (what, rule) = match lost.brake {
-        Brake::None | Brake::Slow => return false,
-        Brake::All => (
+fn evictions_stop(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) -> bool {
+    let (what, rule) = match lost.eviction_limit {
+        EvictionLimit::None | EvictionLimit::Slow => return false,
+        EvictionLimit::All => (
             phrase!("No pod is replaced: no node of the cluster is ready.", "不会替换任何 Pod：集群中没有就绪的节点。"),
             phrase!(
                 "When all nodes are unreachable, the node controller assumes a connectivity problem and stops evictions.",
                 "所有节点都没有响应时，故障更可能出在控制器与节点之间，因此它不做任何迁移。"
             ),
         ),
-        Brake::Zone { lost, of } => (
+        EvictionLimit::Zone { lost, of } => (
             phrase!(
                 "No pod is replaced: {lost} of {of} nodes are not ready.",
                 "不会替换任何 Pod：{of} 个节点中有 {lost} 个未就绪。",
@@ -160,7 +160,7 @@ fn spared(s: &Situation<'_>, lost: &Lost<'_>, nodes: &str, course: &mut Course) 
     course.moments.push(
         Moment::new(s.known.times.unknown(s.control.leader_lost == Some(true)), what, rule, sources::RATES)
             .touch(movable, Fate::Stuck)
-            .act(if s.control.deaf.is_empty() {
+            .act(if s.control.stranded.is_empty() {
                 phrase!(
                     "Bring {nodes} back, or delete the nodes that cannot be recovered.",
                     "恢复 {nodes}，或删除无法恢复的节点。",
@@ -184,25 +184,25 @@ fn pods_of(s: &Situation<'_>, lost: &Lost<'_>, nodes: &[&str], course: &mut Cour
         groups.entry((it.stays, class(it.end))).or_default().push(it);
     }
     // The controller evicts one node at a time.
-    let pace = if lost.brake == Brake::Slow { SLOW_PACE } else { PACE };
+    let pace = if lost.eviction_limit == EvictionLimit::Slow { SLOW_EVICTION_INTERVAL } else { EVICTION_INTERVAL };
     let later = u32::try_from(nodes.len().saturating_sub(1)).unwrap_or_default().saturating_mul(pace);
     for ((stays, _), pods) in &groups {
         let (from, to) = s.known.times.deleted(*stays, s.control.leader_lost == Some(true));
         let Some(first) = pods.first() else { continue };
-        let told = told(s, first.end, pods, lost.gaps.any());
+        let description = description(s, first.end, pods, lost.gaps.any());
         let rule = match first.end {
             End::Moves(_) | End::NoRoom(_) | End::NotShown => phrase!(
                 "A pod on an unreachable node is evicted after {n} s. Its ReplicaSet then creates a replacement immediately.",
                 "Pod 在不可达的节点上保留 {n} 秒，随后被删除，ReplicaSet 立即创建替代的 Pod。",
                 n = stays
             ),
-            _ => told.rule,
+            _ => description.rule,
         };
         let ids = pods.iter().filter(|it| it.end != End::Bound).map(|it| &it.pod.id);
         let targets: Vec<ObjectRef> =
             pods.iter().filter_map(|it| if let End::Moves(node) = it.end { Some(ObjectRef::node(node)) } else { None }).collect();
-        let moment = Moment::new((from, to.saturating_add(later)), told.what, rule, told.source);
-        course.moments.push(moment.touch(ids, told.fate).touch(&targets, Fate::Gets).act(told.act).run(told.run));
+        let moment = Moment::new((from, to.saturating_add(later)), description.what, rule, description.source);
+        course.moments.push(moment.touch(ids, description.fate).touch(&targets, Fate::Gets).act(description.act).run(description.run));
     }
     let movable = || lost.left.iter().filter(|it| matches!(it.end, End::Moves(_) | End::NoRoom(_) | End::Waits));
     assume_no_disks(s, movable().map(|it| it.pod), course);

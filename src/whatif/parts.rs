@@ -9,7 +9,7 @@ use crate::whatif::situation::Situation;
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Adds the moments for any DNS and network agent failures.
-pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
+pub(super) fn describe(s: &Situation<'_>, course: &mut Course) {
     if s.failures.iter().any(|it| it.what == What::Dns) {
         dns(s, course);
     }
@@ -50,7 +50,7 @@ fn dns(s: &Situation<'_>, course: &mut Course) {
 }
 
 fn network(s: &Situation<'_>, node: &str, course: &mut Course) {
-    let agents = s.known.cluster.pods_of(Role::Cni).filter(|it| it.node.as_ref().is_some_and(|it| it.value == node));
+    let agents = s.known.cluster.pods_of(Role::Cni).filter(|pod| pod.node.as_ref().is_some_and(|it| it.value == node));
     let agents: Vec<&ObjectRef> = agents.map(|it| &it.id).collect();
     course.moments.push(
         Moment::new(

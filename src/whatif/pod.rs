@@ -12,7 +12,7 @@ use crate::whatif::failure::{Failure, What};
 use crate::whatif::known::Known;
 use crate::whatif::situation::Situation;
 use crate::whatif::timing::RESTARTS;
-use crate::whatif::users::{Workload, beside};
+use crate::whatif::users::{Workload, ready_siblings};
 use crate::whatif::{Course, Fate, Loss, Moment, sources};
 
 /// Roles whose outage affects other workloads.
@@ -33,7 +33,7 @@ fn is_of_node(pod: &Pod) -> bool {
 fn others<'a>(known: &Known<'a>, pod: &'a Pod) -> Option<(Serving<'a>, usize)> {
     let stopped = order::set([&pod.id]);
     let workload = known.replicas.workloads_of(&stopped).into_iter().next()?;
-    let ready = workload.ready(&stopped).len() + beside(known.cluster, &workload, &stopped);
+    let ready = workload.ready(&stopped).len() + ready_siblings(known.cluster, &workload, &stopped);
     Some((workload, ready))
 }
 
@@ -60,7 +60,7 @@ pub fn down<'a>(s: &Situation<'a>) -> Vec<Workload<'a>> {
 
 /// What is lost by the pods that stop, as numbers and in words.
 pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
-    let (mut loss, mut said) = (Loss::default(), Vec::new());
+    let (mut loss, mut sentences) = (Loss::default(), Vec::new());
     for pod in s.failures.iter().filter_map(|it| pod(s.known, it)) {
         loss.pods += 1;
         let Some((workload, 0)) = others(s.known, pod).filter(|_| !is_of_node(pod)) else { continue };
@@ -68,7 +68,7 @@ pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
         let role = pod.component.as_ref().map(|it| it.role);
         loss.grave = loss.grave.max(u32::from(matches!(role, Some(Role::Dns | Role::Ingress))));
         let name = workload.name;
-        said.push(if role == Some(Role::Storage) {
+        sentences.push(if role == Some(Role::Storage) {
             phrase!(
                 "New volumes may be delayed until the only {name} pod restarts.",
                 "在 {name} 唯一的 Pod 重启之前，新的卷可能需要等待。",
@@ -78,11 +78,11 @@ pub fn loss(s: &Situation<'_>) -> (Loss, Vec<Phrase>) {
             phrase!("{name} is down until its only pod restarts.", "{name} 在其唯一的 Pod 重启之前不可用。", name = name)
         });
     }
-    (loss, said)
+    (loss, sentences)
 }
 
 /// Adds the moments at which each pod stops and restarts.
-pub(super) fn tell(s: &Situation<'_>, course: &mut Course) {
+pub(super) fn describe(s: &Situation<'_>, course: &mut Course) {
     for pod in s.failures.iter().filter_map(|it| pod(s.known, it)) {
         let name = ObjectRef::path(pod.id.namespace.as_deref(), &pod.id.name);
         let Some((workload, ready)) = others(s.known, pod) else { continue };

@@ -61,7 +61,7 @@ impl Rank {
 }
 
 /// In larger clusters, the other nodes are assumed to have enough capacity.
-const LARGE: usize = 50;
+const LARGE_CLUSTER_NODES: usize = 50;
 /// With more nodes than this, the ranking is too slow to compute unless the user requests it.
 pub const MOST: usize = 500;
 
@@ -69,7 +69,7 @@ pub const MOST: usize = 500;
 pub fn single_points(cluster: &Cluster) -> (Vec<Point>, usize) {
     let mut known = Known::new(cluster);
     known.replicas.index_workloads();
-    known.roomy = known.nodes.len() > LARGE;
+    known.assumes_capacity = known.nodes.len() > LARGE_CLUSTER_NODES;
     let works = |name: &&&str| cluster.nodes.get(**name).is_none_or(Node::answers);
     let mut whole: Vec<Failure> = known.nodes.iter().filter(works).map(|it| Failure::new(What::Power, it)).collect();
     let zones = zone_names(cluster);

@@ -104,7 +104,7 @@ impl<'a> Room<'a> {
     /// The room on all nodes but those that are `gone`.
     pub fn new(known: &'a Known<'a>, gone: &dyn Fn(&str) -> bool) -> Self {
         // If capacity is assumed, no node is ever looked up.
-        let spots = if known.roomy { Vec::new() } else { known.spots.iter().filter(|it| !gone(it.name)).copied().collect() };
+        let spots = if known.assumes_capacity { Vec::new() } else { known.spots.iter().filter(|it| !gone(it.name)).copied().collect() };
         Self { known, spots, moved: Moved::new(), gaps: Gaps::default() }
     }
 
@@ -140,7 +140,7 @@ impl<'a> Room<'a> {
         if let Some(spot) = best {
             return Fit { node: Ok(spot.name), is_certain: is_decidable && spot.is_shown() };
         }
-        let may_preempt = why == Why::Full && pod.fields.get("priority").is_some_and(|it| it.value.parse::<i64>().is_ok_and(|it| it > 0));
+        let may_preempt = why == Why::Full && pod.fields.get("priority").is_some_and(|priority| priority.value.parse::<i64>().is_ok_and(|it| it > 0));
         Fit { node: Err(why), is_certain: known.lists_nodes && (why == Why::NoNode || is_decidable && !may_preempt) }
     }
 

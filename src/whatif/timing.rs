@@ -7,9 +7,9 @@ use crate::model::component::Role;
 use crate::model::pod::Pod;
 
 /// How often the node controller checks nodes. Source: `--node-monitor-period`.
-const LOOKS: u32 = 5;
+const MONITOR_PERIOD: u32 = 5;
 /// How often a kubelet renews its Lease: after a quarter of its 40 s duration. Source: kubelet, `nodeLeaseDurationSeconds`.
-const RENEWS: u32 = 10;
+const LEASE_RENEWAL: u32 = 10;
 /// When a standby takes over from a crashed leader. The Lease lasts 15 s, and the standby sees both the last renewal and
 /// the expiry up to 4.4 s late: it retries every 2 s, with up to 120% jitter. Source: client-go, `leaderelection.go`.
 pub const TAKEOVER: (u32, u32) = (15, 24);
@@ -19,14 +19,14 @@ pub const LEADER_EXITS: (u32, u32) = (10, 17);
 /// `DefaultEndpointReconcilerTTL` 15 s, `DefaultEndpointReconcilerInterval` 10 s.
 pub const SERVER_LEAVES: (u32, u32) = (5, 25);
 /// The interval between the evictions of two nodes. Source: `--node-eviction-rate`.
-pub const PACE: u32 = 10;
+pub const EVICTION_INTERVAL: u32 = 10;
 /// That interval in a large, unhealthy zone. Source: `--secondary-node-eviction-rate`.
-pub const SLOW_PACE: u32 = 100;
+pub const SLOW_EVICTION_INTERVAL: u32 = 100;
 /// When an exited container restarts. The kubelet checks every second; the first restart is immediate, and the second waits 10 s. Source:
 /// `genericPlegRelistPeriod`, `initialBackOff`.
 pub const RESTARTS: (u32, u32) = (1, 10);
 /// The default time that a container has to shut down. Source: Pod, `terminationGracePeriodSeconds`.
-pub const ENDS: u32 = 30;
+pub const TERMINATION_GRACE: u32 = 30;
 
 /// The timings of a cluster.
 #[derive(Clone, Copy, Debug)]
@@ -60,16 +60,16 @@ impl Times {
     /// When an unreachable node becomes Unknown. A controller manager that has just taken over counts from its own start.
     pub fn unknown(&self, after_takeover: bool) -> (u32, u32) {
         if after_takeover {
-            return (TAKEOVER.0 + self.grace, TAKEOVER.1 + self.grace + LOOKS);
+            return (TAKEOVER.0 + self.grace, TAKEOVER.1 + self.grace + MONITOR_PERIOD);
         }
         // The last heartbeat may be up to one renewal interval old.
-        (self.grace.saturating_sub(RENEWS), self.grace + LOOKS)
+        (self.grace.saturating_sub(LEASE_RENEWAL), self.grace + MONITOR_PERIOD)
     }
 
     /// When a pod with this toleration is deleted. The node is tainted one check after it becomes Unknown.
     pub fn deleted(&self, toleration: u32, after_takeover: bool) -> (u32, u32) {
         let (from, to) = self.unknown(after_takeover);
-        (from + LOOKS + toleration, to + LOOKS + toleration)
+        (from + MONITOR_PERIOD + toleration, to + MONITOR_PERIOD + toleration)
     }
 }
 

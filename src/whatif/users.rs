@@ -14,7 +14,7 @@ use crate::model::pod::Pod;
 use crate::model::query::replicas::Serving;
 use crate::model::query::workload::workload_name;
 use crate::phrase;
-use crate::whatif::left::some;
+use crate::whatif::left::abbreviated;
 
 /// Ingress products that only configure a proxy or a load balancer elsewhere. Requests do not pass through their pods.
 const NOT_PROXIES: [&str; 3] = ["azure-application-gateway", "envoy-gateway", "gke-ingress"];
@@ -100,7 +100,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     if !entries.is_empty() {
         let has_other = cluster.pods_of(Role::Ingress).any(|pod| Tier::of(pod) == Tier::Entry && serves(pod));
         if has_other || !cluster.scope.covers_all(&Kind::Pod) {
-            sentences.push(phrase!("Every site behind {names} is down.", "经由 {names} 的所有站点都无法访问。", names = some(&entries)));
+            sentences.push(phrase!("Every site behind {names} is down.", "经由 {names} 的所有站点都无法访问。", names = abbreviated(&entries)));
         } else {
             sentences
                 .push(phrase!("Every site is down: no ingress controller is left.", "所有站点都无法访问：没有可用的 Ingress 控制器。"));
@@ -113,7 +113,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
     }
     let hosts: Vec<&str> = links.iter().flat_map(|it| graph.hosts(it)).collect::<BTreeSet<_>>().into_iter().collect();
     if !hosts.is_empty() {
-        sentences.push(phrase!("Users get errors from {hosts}.", "用户访问 {hosts} 时会出错。", hosts = some(&hosts)));
+        sentences.push(phrase!("Users get errors from {hosts}.", "用户访问 {hosts} 时会出错。", hosts = abbreviated(&hosts)));
     }
 
     let calling = links.iter().filter(|it| it.relation == Relation::Calls).filter_map(|it| graph.spec(&it.from));
@@ -125,7 +125,7 @@ pub fn impact(cluster: &Cluster, down: &[Workload<'_>], stopped: &Set<&ObjectRef
 }
 
 /// Counts the other ready pods of a StatefulSet that is recognised only by its pods' names.
-pub fn beside(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
+pub fn ready_siblings(cluster: &Cluster, workload: &Serving<'_>, lost: &Set<&ObjectRef>) -> usize {
     let Some(pod) = workload.pods.first().filter(|pod| pod.owner.is_none() && of_stateful_set(pod)) else { return 0 };
     let base = |it: &Pod| it.id.name.rsplit_once('-').map(|(base, _)| base.to_owned());
     let own = base(pod);

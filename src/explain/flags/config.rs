@@ -94,9 +94,9 @@ mod tests {
     fn a_file_by_paths() {
         let text = "apiVersion: kubelet.config.k8s.io/v1beta1\nauthentication:\n  anonymous:\n    enabled: false\n  webhook:\n    cacheTTL: 0s\nclusterDNS:\n- 10.96.0.10\n- 10.96.0.11\nevictionHard:\n  memory.available: \"200Mi\"\nmaxPods: 250\n";
         let all = fields(text);
-        let told: Vec<_> = all.iter().skip(1).map(|(path, value)| (path.as_str(), value.as_str())).collect();
+        let pairs: Vec<_> = all.iter().skip(1).map(|(path, value)| (path.as_str(), value.as_str())).collect();
         assert_eq!(
-            told,
+            pairs,
             [
                 ("authentication.anonymous.enabled", "false"),
                 ("clusterDNS", "10.96.0.10,10.96.0.11"),
@@ -105,7 +105,7 @@ mod tests {
             ]
         );
         let command = Command { given: all.iter().map(|(name, value)| Given { name, value, span: Span::default() }).collect() };
-        let meant: Vec<_> = command.given.iter().map(|it| note("kubelet", it, &command).map(|it| it.verdict)).collect();
-        assert_eq!(meant, [None, Some(Verdict::Good), Some(Verdict::Plain), Some(Verdict::Notable), Some(Verdict::Notable)]);
+        let verdicts: Vec<_> = command.given.iter().map(|given| note("kubelet", given, &command).map(|it| it.verdict)).collect();
+        assert_eq!(verdicts, [None, Some(Verdict::Good), Some(Verdict::Plain), Some(Verdict::Notable), Some(Verdict::Notable)]);
     }
 }

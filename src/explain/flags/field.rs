@@ -5,7 +5,7 @@
 
 /// One row per line: component, field, flag, and the field's default if it differs from the flag's. Fields that are not listed are named
 /// after their flag in camel case: `maxPods`, `conntrack.maxPerCore`, `podCIDR`.
-const OTHERWISE: &str = "\
+const IRREGULAR_FIELDS: &str = "\
 kubelet staticPodPath pod-manifest-path
 kubelet serverTLSBootstrap rotate-server-certificates
 kubelet authentication.anonymous.enabled anonymous-auth false
@@ -23,8 +23,8 @@ kube-proxy clientConnection.kubeconfig kubeconfig
 ";
 
 /// The rest of a field's line in that table.
-fn otherwise(component: &str, field: &str) -> Option<&'static str> {
-    OTHERWISE.lines().find_map(|line| {
+fn irregular_field(component: &str, field: &str) -> Option<&'static str> {
+    IRREGULAR_FIELDS.lines().find_map(|line| {
         let (name, rest) = line.strip_prefix(component)?.trim_start().split_once(' ')?;
         name.eq_ignore_ascii_case(field).then_some(rest)
     })
@@ -35,12 +35,12 @@ pub fn flag_of<'a>(component: &str, field: &str, flags: impl Iterator<Item = &'a
     if !matches!(component, "kubelet" | "kube-proxy") || field.contains('-') {
         return None;
     }
-    let rest = otherwise(component, field);
+    let rest = irregular_field(component, field);
     let (wanted, default) = rest.map_or((field, None), |rest| rest.split_once(' ').map_or((rest, None), |(flag, it)| (flag, Some(it))));
-    let wanted = together(wanted);
-    Some((flags.into_iter().find(|flag| together(flag) == wanted)?, default))
+    let wanted = normalize(wanted);
+    Some((flags.into_iter().find(|flag| normalize(flag) == wanted)?, default))
 }
 
-fn together(name: &str) -> String {
+fn normalize(name: &str) -> String {
     name.chars().filter(|c| !matches!(c, '-' | '.')).map(|c| c.to_ascii_lowercase()).collect()
 }

@@ -132,27 +132,27 @@ fn nothing_is_called_missing_where_the_command_is_not_shown() {
 
 #[test]
 fn a_removed_flag_names_the_release() {
-    let says = |component: &str, flag: &str| explain_flags(component, &command(&[flag])).into_iter().next().map(|it| it.meaning.en);
+    let meaning = |component: &str, flag: &str| explain_flags(component, &command(&[flag])).into_iter().next().map(|it| it.meaning.en);
     let gone = |component: &str, flag: &str, release: &str| {
         let end = format!("{release} and later do not start with this flag.");
-        says(component, flag).is_some_and(|it| it.ends_with(&end))
+        meaning(component, flag).is_some_and(|it| it.ends_with(&end))
     };
     assert!(gone("kubelet", "--pod-infra-container-image=pause:3.9", "Kubernetes 1.35"));
     assert!(gone("kube-scheduler", "--port=0", "Kubernetes 1.24"));
     assert!(gone("etcd", "--enable-v2", "etcd 3.6"));
-    assert!(says("kubelet", "--port=10250").is_some_and(|it| !it.contains("do not start")), "the kubelet still has it");
-    assert!(says("kube-proxy", "--logtostderr").is_some_and(|it| !it.contains("do not start")), "kube-proxy still has it");
+    assert!(meaning("kubelet", "--port=10250").is_some_and(|it| !it.contains("do not start")), "the kubelet still has it");
+    assert!(meaning("kube-proxy", "--logtostderr").is_some_and(|it| !it.contains("do not start")), "kube-proxy still has it");
 }
 
 #[test]
 fn an_unknown_flag_is_shown_as_unknown() {
     let notes = explain_flags("some-app", &command(&["/app", "--colour", "blue"]));
-    let told: Vec<_> = notes.iter().map(|it| (it.flag.as_str(), it.value.as_str(), it.meaning.clone(), it.verdict)).collect();
-    assert_eq!(told, [("colour", "blue", NO_NOTE.phrase(), Verdict::Plain)]);
+    let actual: Vec<_> = notes.iter().map(|it| (it.flag.as_str(), it.value.as_str(), it.meaning.clone(), it.verdict)).collect();
+    assert_eq!(actual, [("colour", "blue", NO_NOTE.phrase(), Verdict::Plain)]);
 }
 
 /// Flags that users ask about, by component, and fields of configuration files.
-const ASKED: [(&str, &str); 6] = [
+const REQUIRED: [(&str, &str); 6] = [
     (
         "kube-apiserver",
         "advertise-address bind-address secure-port etcd-servers etcd-cafile etcd-certfile etcd-keyfile service-cluster-ip-range \
@@ -204,7 +204,7 @@ const ASKED: [(&str, &str); 6] = [
 
 #[test]
 fn every_flag_and_field_that_is_asked_for_is_there() {
-    for (component, names) in ASKED {
+    for (component, names) in REQUIRED {
         for name in names.split_whitespace() {
             assert!(look_up(name).iter().any(|(of, _)| *of == component), "{component} {name}");
         }

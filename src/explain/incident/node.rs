@@ -19,18 +19,18 @@ use crate::model::query::workload::{replica_set, workload_name};
 use crate::phrase;
 
 /// Maximum number of nodes, or of pods on one node, that are shown by name.
-const MOST: usize = 12;
+const MAX_ITEMS: usize = 12;
 
 /// The node of a stuck pod, if several workloads are stuck on it and it is not known to be ready. Such a node is probably lost.
 pub fn suspect<'a>(cluster: &'a Cluster, id: &ObjectRef) -> Option<&'a str> {
-    let node = cluster.pods.get(id).filter(|pod| hangs(pod))?.node.as_ref()?;
-    let together: BTreeSet<_> = cluster.pods_on(&node.value).filter(|pod| hangs(pod)).map(workload_name).collect();
+    let node = cluster.pods.get(id).filter(|pod| is_stuck(pod))?.node.as_ref()?;
+    let together: BTreeSet<_> = cluster.pods_on(&node.value).filter(|pod| is_stuck(pod)).map(workload_name).collect();
     let answers = cluster.nodes.get(&node.value).is_some_and(|it| it.is_ready() == Some(true));
     (together.len() > 1 && !answers).then_some(node.value.as_str())
 }
 
 /// Whether a pod is stuck in Terminating or Unknown.
-fn hangs(pod: &Pod) -> bool {
+fn is_stuck(pod: &Pod) -> bool {
     ["Terminating", "Unknown"].iter().any(|it| pod_status(pod).starts_with(it))
 }
 
@@ -57,11 +57,11 @@ pub fn tiles<'a>(cluster: &'a Cluster, objects: impl Iterator<Item = &'a ObjectR
     };
     let hit: BTreeSet<_> = objects.filter_map(at).collect();
     let mut nodes: Vec<&Node> = cluster.nodes.values().collect();
-    let folds = nodes.len() > MOST;
+    let folds = nodes.len() > MAX_ITEMS;
     if folds {
         nodes.sort_by_key(|node| (!hit.contains(&node.id.name.as_str()), state(node) == State::Done));
     }
-    let rest = nodes.split_off(if folds { MOST - 1 } else { nodes.len() });
+    let rest = nodes.split_off(if folds { MAX_ITEMS - 1 } else { nodes.len() });
     let mut items: Vec<Item> = nodes
         .into_iter()
         .map(|node| {
@@ -95,11 +95,11 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
         item.notes.extend(since.map(|(since, now)| now.value.0 - since.0).filter(|it| *it > 0).map(ago));
     }
     item.line = finding.and_then(|it| it.evidence.iter().next()).map(|it| it.span);
-    let lost = pods.into_iter().filter(|pod| hangs(pod) && pod.node.is_none());
+    let lost = pods.into_iter().filter(|pod| is_stuck(pod) && pod.node.is_none());
     let pods = cluster.pods_on(name).filter(|pod| !pod.has_finished()).chain(lost);
-    let (own, pods): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| belongs(pod));
+    let (own, pods): (Vec<&Pod>, Vec<&Pod>) = pods.partition(|pod| is_node_bound(pod));
     // The pod statuses from an unreachable kubelet are stale.
-    let silent = node.map_or_else(|| pods.iter().any(|pod| hangs(pod)), |it| !it.answers());
+    let silent = node.map_or_else(|| pods.iter().any(|pod| is_stuck(pod)), |it| !it.answers());
     item.then = fates(cluster, &pods, silent);
     if !own.is_empty() {
         let words = phrase!("{n} per-node ‹pod|pods›", "{n} 个随节点运行的 Pod", n = own.len());
@@ -118,7 +118,7 @@ pub fn group(cluster: &Cluster, name: &str, finding: Option<&&Finding>, pods: Ve
 
 /// A group for pods that are stuck together on an unknown node; `None` if there are fewer than three.
 pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
-    let pods: Vec<&Pod> = finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| hangs(pod) && pod.node.is_none()).collect();
+    let pods: Vec<&Pod> = finding.objects().filter_map(|id| cluster.pods.get(id)).filter(|pod| is_stuck(pod) && pod.node.is_none()).collect();
     if pods.len() < 3 {
         return None;
     }
@@ -132,11 +132,11 @@ pub fn unnamed(cluster: &Cluster, finding: &Finding) -> Option<Group> {
 /// The items for a node's pods, those without a replacement first. `silent` is set if the kubelet has stopped reporting.
 fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
     let mut taken: Vec<&ObjectRef> = Vec::new();
-    let one = |pod: &&Pod| if silent || hangs(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
+    let one = |pod: &&Pod| if silent || is_stuck(pod) { fate(cluster, pod, &mut taken) } else { reported(pod) };
     let mut items: Vec<Item> = pods.iter().map(one).collect();
-    items.sort_by_key(|it| (it.state != State::Failed, it.then.iter().any(|it| it.state == State::Done)));
-    let more = items.len().saturating_sub(MOST);
-    items.truncate(MOST);
+    items.sort_by_key(|item| (item.state != State::Failed, item.then.iter().any(|it| it.state == State::Done)));
+    let more = items.len().saturating_sub(MAX_ITEMS);
+    items.truncate(MAX_ITEMS);
     if more > 0 {
         items.push(Item::new(State::NotShown, phrase!("{n} more ‹pod|pods›", "另有 {n} 个 Pod", n = more)));
     }
@@ -144,7 +144,7 @@ fn fates(cluster: &Cluster, pods: &[&Pod], silent: bool) -> Vec<Item> {
 }
 
 /// Whether a pod is tied to its node, so that it cannot be replaced elsewhere.
-fn belongs(pod: &Pod) -> bool {
+fn is_node_bound(pod: &Pod) -> bool {
     pod.owner.as_ref().is_some_and(|it| matches!(it.value.kind, Kind::DaemonSet | Kind::Node))
         || pod.component.as_ref().is_some_and(|it| it.placement != Placement::Replicas)
 }
@@ -157,19 +157,19 @@ fn reported(pod: &Pod) -> Item {
 
 /// The item for a pod whose kubelet has stopped reporting, with its replacement. `taken` holds the replacements already assigned.
 fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> Item {
-    let hangs = hangs(pod);
-    let item = Item::of(if hangs { State::Failed } else { State::NotShown }, &pod.id);
-    let mut item = item.note(if hangs {
+    let is_stuck = is_stuck(pod);
+    let item = Item::of(if is_stuck { State::Failed } else { State::NotShown }, &pod.id);
+    let mut item = item.note(if is_stuck {
         Phrase::untranslated(pod_status(pod))
     } else {
         phrase!("last status: {status}", "最后状态：{status}", status = pod_status(pod))
     });
-    let age = |it: &Pod| it.age_secs.as_ref().map(|it| it.value);
+    let age = |pod: &Pod| pod.age_secs.as_ref().map(|it| it.value);
     if let Some(set) = replica_set(pod) {
-        let other = |it: &&'a Pod| {
-            let younger = age(it).zip(age(pod)).is_some_and(|(it, this)| it < this);
-            let elsewhere = it.node.is_none() || it.node != pod.node;
-            replica_set(it) == Some(set) && younger && elsewhere && !it.is_over() && !taken.contains(&&it.id)
+        let other = |candidate: &&'a Pod| {
+            let younger = age(candidate).zip(age(pod)).is_some_and(|(it, this)| it < this);
+            let elsewhere = candidate.node.is_none() || candidate.node != pod.node;
+            replica_set(candidate) == Some(set) && younger && elsewhere && !candidate.is_over() && !taken.contains(&&candidate.id)
         };
         let newest = cluster.pods_related(pod.id.namespace.as_deref(), set).filter(other).min_by_key(|it| age(it));
         if let Some(new) = newest {
@@ -179,7 +179,7 @@ fn fate<'a>(cluster: &'a Cluster, pod: &Pod, taken: &mut Vec<&'a ObjectRef>) -> 
             then.notes.extend(new.node.as_ref().map(|it| Phrase::untranslated(it.value.as_str())));
             item.then.push(then);
         }
-    } else if of_stateful_set(pod) && hangs {
+    } else if of_stateful_set(pod) && is_stuck {
         // The controller does not create a pod with the same name until the old one is gone. Source: kubernetes.io, "Force Delete
         // StatefulSet Pods".
         let words = phrase!("not replaced until the node recovers or is deleted", "节点恢复或被删除之前不会有替代 Pod");

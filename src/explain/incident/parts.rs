@@ -9,7 +9,7 @@ use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
 /// Maximum number of items shown.
-const MOST: usize = 8;
+const MAX_ITEMS: usize = 8;
 
 /// One item for each finding, named after its subject, and one for each further object of the same kind.
 pub fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
@@ -30,6 +30,6 @@ pub fn group(cluster: &Cluster, findings: &[&Finding]) -> Option<Group> {
         others.filter_map(|id| Some(Item { line: Some(line(id)?), ..Item::of(state, id) })).collect::<Vec<_>>()
     };
     let mut items: Vec<Item> = findings.iter().flat_map(|it| std::iter::once(item(it)).chain(alike(it))).collect();
-    items.truncate(MOST);
+    items.truncate(MAX_ITEMS);
     (!items.is_empty()).then(|| Group { title: phrase!("What is broken", "哪里出了故障"), form: Form::Way, items })
 }

@@ -11,7 +11,7 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::diagnose::finding::Finding;
 use crate::explain::incident::stage::Stage;
-use crate::explain::incident::{Form, Group, Item, State, made_of};
+use crate::explain::incident::{Form, Group, Item, State, dependencies};
 use crate::explain::words::ago;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -21,7 +21,7 @@ use crate::model::statement::{Carrier, Statement, statements_about};
 use crate::{phrase, text};
 
 /// Maximum number of other affected pods that are shown by name.
-const MOST: usize = 11;
+const MAX_OTHER_PODS: usize = 11;
 /// Older restarts are ignored.
 const RECENT_SECS: i64 = 3_600;
 
@@ -105,9 +105,9 @@ const REASONS: &[(&str, Stage, bool)] = &[
     ("Unhealthy", Stage::Ready, true),
 ];
 
-/// Fragments of kubelet errors, each with the stage that failed. The log names the stage last: `failed to "StartContainer" … with
-/// ImagePullBackOff`.
-const WORDS: &[(&str, Stage)] = &[
+/// Fragments of kubelet errors, each with the stage that failed. The log names the stage last:
+/// `failed to "StartContainer" … with ImagePullBackOff`.
+const ERROR_FRAGMENTS: &[(&str, Stage)] = &[
     ("nodes are available", Stage::Scheduled),
     ("MountVolume", Stage::Volumes),
     ("AttachVolume", Stage::Volumes),
@@ -142,76 +142,76 @@ fn stage_of(it: &Statement<'_>) -> Option<(Stage, bool)> {
     if it.carrier == Carrier::Log && !it.program.is_some_and(|it| it.starts_with("kubelet")) {
         return Some((Stage::Started, false));
     }
-    let (_, stage) = WORDS.iter().find(|(words, _)| reason.contains(words) || it.text.contains(words))?;
+    let (_, stage) = ERROR_FRAGMENTS.iter().find(|(words, _)| reason.contains(words) || it.text.contains(words))?;
     Some((*stage, true))
 }
 
 /// A pod's progress. Stages before `from` are done, stages after `to` are not reached, and those in between are unknown.
-struct Stand {
+struct Progress {
     from: Stage,
     to: Stage,
     /// Whether it is known to fail at `to`.
     fails: bool,
 }
 
-const fn at(stage: Stage) -> Stand {
-    Stand { from: stage, to: stage, fails: true }
+const fn at(stage: Stage) -> Progress {
+    Progress { from: stage, to: stage, fails: true }
 }
 
 /// Derives a pod's progress from its STATUS, if possible. `fails` is the stage of its newest error. Source of the statuses: kubelet,
 /// `images/types.go` and `kuberuntime`; for pods that a node rejects, `lifecycle/predicate.go`.
-fn stand(pod: &Pod, fails: Option<Stage>) -> Option<Stand> {
+fn progress(pod: &Pod, fails: Option<Stage>) -> Option<Progress> {
     let status = pod_status(pod);
-    let told = |least: Stage| fails.filter(|stage| (least..=Stage::Network).contains(stage)).map(at);
-    let between = |from: Stage| Stand { from, to: Stage::Configured, fails: false };
+    let reported = |least: Stage| fails.filter(|stage| (least..=Stage::Network).contains(stage)).map(at);
+    let between = |from: Stage| Progress { from, to: Stage::Configured, fails: false };
     let connected = pod.conditions.get("PodReadyToStartContainers").is_some_and(|it| it.value.status == "True");
     Some(match status {
-        "Pending" if pod.node.is_some() || fails > Some(Stage::Scheduled) => told(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
+        "Pending" if pod.node.is_some() || fails > Some(Stage::Scheduled) => reported(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
         "Pending" | "SchedulingGated" | "UnexpectedAdmissionError" | "NodeAffinity" | "NodePorts" => at(Stage::Scheduled),
         "ContainerCreating" if connected => between(Stage::Image),
-        "ContainerCreating" => told(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
+        "ContainerCreating" => reported(Stage::Volumes).unwrap_or(between(Stage::Volumes)),
         "PodInitializing" => between(Stage::Image),
         // STATUS already shows `Init:0/N` before the sandbox exists.
-        _ if status.starts_with("Init:") => told(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
+        _ if status.starts_with("Init:") => reported(Stage::Volumes).filter(|_| !connected).unwrap_or(at(Stage::Init)),
         _ if status.starts_with("OutOf") => at(Stage::Scheduled),
         _ if status.contains("Image") || matches!(status, "RegistryUnavailable" | "SignatureValidationFailed") => at(Stage::Image),
         _ if status.starts_with("CreateContainer") || status == "PreCreateHookError" => at(Stage::Configured),
-        "Evicted" => Stand { from: Stage::Volumes, ..at(Stage::Started) },
+        "Evicted" => Progress { from: Stage::Volumes, ..at(Stage::Started) },
         "CrashLoopBackOff" | "Error" | "OOMKilled" | "Completed" | "RunContainerError" | "StartError" | "ContainerCannotRun"
         | "PreStartHookError" | "PostStartHookError" => at(Stage::Started),
-        "Running" | "NotReady" => Stand { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
+        "Running" | "NotReady" => Progress { fails: pod.is_ready() == Some(false), ..at(Stage::Ready) },
         _ => return None,
     })
 }
 
 /// The groups for a pod: startup stages, dependencies, dependents and other affected pods. Empty if no stage needs attention.
 pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group> {
-    let mut said = statements_about(cluster, id);
+    let mut statements = statements_about(cluster, id);
     // Newest first. For equal ages, later in the text comes first.
-    said.sort_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
-    let of_event = |span: &Span| said.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
+    statements.sort_by_key(|it| (it.age_secs.unwrap_or(i64::MAX), Reverse(it.span)));
+    let of_event = |span: &Span| statements.iter().any(|it| it.carrier == Carrier::Event && it.span == *span);
     // An event proves only its own stage, so ignore a pod that is known from events alone.
     let pod = cluster.pods.get(id).filter(|pod| pod.sightings.iter().any(|it| !of_event(it)));
     let mut items = Vec::new();
     let mut failed = None;
-    let states = states(pod, &said);
+    let states = states(pod, &statements);
     let fails = states.iter().any(|it| it.3 == State::Failed);
     for (stage, name, what, state) in states {
         let mut item = Item::new(state, name.phrase());
         item.why = what.phrase();
         item.notes = pod.filter(|_| state != State::NotShown).map(|pod| notes(pod, stage, state)).unwrap_or_default();
         if state == if fails { State::Failed } else { State::Look } {
-            let complaints = || said.iter().filter(|it| stage_of(it) == Some((stage, true)));
+            let errors = || statements.iter().filter(|it| stage_of(it) == Some((stage, true)));
             // Prefer the error that the diagnosis quotes: the newest may only report the back-off.
-            let quoted = complaints().find(|it| finding.evidence.iter().any(|of| of.span == it.span));
-            let told = quoted.or_else(|| complaints().next());
+            let quoted = errors().find(|it| finding.evidence.iter().any(|of| of.span == it.span));
+            let error = quoted.or_else(|| errors().next());
             if stage != Stage::Started || item.notes.is_empty() {
-                item.notes.extend(complaints().next().and_then(tries));
+                item.notes.extend(errors().next().and_then(attempts));
             }
             item.why = pod.and_then(by_kubelet).or_else(|| pod.and_then(|pod| crash_loop(pod, stage))).unwrap_or(item.why);
-            let line = pod.and_then(|pod| ended(pod, stage)).or(told.map(|it| it.span));
+            let line = pod.and_then(|pod| ended(pod, stage)).or(error.map(|it| it.span));
             item.line = line.or_else(|| finding.evidence.iter().next().map(|it| it.span));
-            failed = Some((stage, told.map_or("", |it| it.text)));
+            failed = Some((stage, error.map_or("", |it| it.text)));
         }
         items.push(item);
     }
@@ -224,11 +224,11 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
         phrase!("Pod startup: {pod}", "Pod 启动过程：{pod}", pod = id.name)
     };
     let mut groups = vec![Group { title, form: Form::Steps, items }];
-    groups.extend(made_of::parts_of_answer(cluster, id, pod, failed));
+    groups.extend(dependencies::groups(cluster, id, pod, failed));
     let alike: Vec<&ObjectRef> = finding.objects().filter(|it| it.kind == id.kind && *it != id).collect();
-    let mut items: Vec<Item> = alike.iter().take(MOST).map(|it| Item::of(State::Failed, it)).collect();
-    if alike.len() > MOST {
-        items.push(Item::new(State::Failed, phrase!("{n} more", "另有 {n} 个", n = alike.len() - MOST)));
+    let mut items: Vec<Item> = alike.iter().take(MAX_OTHER_PODS).map(|it| Item::of(State::Failed, it)).collect();
+    if alike.len() > MAX_OTHER_PODS {
+        items.push(Item::new(State::Failed, phrase!("{n} more", "另有 {n} 个", n = alike.len() - MAX_OTHER_PODS)));
     }
     if !items.is_empty() {
         groups.push(Group { title: phrase!("Also affected", "同样受影响"), form: Form::Tiles, items });
@@ -236,26 +236,26 @@ pub fn groups(cluster: &Cluster, id: &ObjectRef, finding: &Finding) -> Vec<Group
     groups
 }
 
-/// The stages of a pod with their states. `pod` is `None` if only events are known. `said` must be sorted newest first.
-fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, State)> {
-    let complaint = said.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
-    let mut stand = pod.and_then(|pod| stand(pod, complaint.and_then(stage_of).map(|(stage, _)| stage)));
+/// The stages of a pod with their states. `pod` is `None` if only events are known. `statements` must be sorted newest first.
+fn states(pod: Option<&Pod>, statements: &[Statement<'_>]) -> Vec<(Stage, Text, Text, State)> {
+    let error = statements.iter().find(|it| stage_of(it).is_some_and(|(_, fails)| fails));
+    let mut progress = pod.and_then(|pod| progress(pod, error.and_then(stage_of).map(|(stage, _)| stage)));
     // The kubelet checks the node's network before it mounts volumes.
-    if let Some(stand) =
-        stand.as_mut().filter(|it| it.to == Stage::Network && complaint.is_some_and(|it| it.reason == Some("NetworkNotReady")))
+    if let Some(progress) =
+        progress.as_mut().filter(|current| current.to == Stage::Network && error.is_some_and(|it| it.reason == Some("NetworkNotReady")))
     {
-        stand.from = Stage::Volumes;
+        progress.from = Stage::Volumes;
     }
     let serves = pod.is_some_and(|pod| pod_status(pod) == "Running" && pod.is_ready() == Some(true));
-    let again = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS);
+    let restarted_recently = pod.and_then(|pod| pod.restarts.as_ref()?.value.last_ago_secs).is_some_and(|it| it < RECENT_SECS);
     let ended = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.exit_code.is_some() || it.last_reason.is_some()));
-    let has_init = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || stand.as_ref().is_some_and(|it| it.to == Stage::Init);
+    let has_init = pod.is_some_and(|pod| pod.containers.iter().any(|it| it.init)) || progress.as_ref().is_some_and(|it| it.to == Stage::Init);
     let state = |stage: Stage| {
-        let told = said.iter().filter_map(stage_of).find(|(of, _)| *of == stage).map(|(_, fails)| fails);
-        match &stand {
-            Some(it) if stage == Stage::Started && again && it.from > stage => State::Look,
+        let reported_failure = statements.iter().filter_map(stage_of).find(|(of, _)| *of == stage).map(|(_, fails)| fails);
+        match &progress {
+            Some(it) if stage == Stage::Started && restarted_recently && it.from > stage => State::Look,
             Some(_) if serves => {
-                if told == Some(true) {
+                if reported_failure == Some(true) {
                     State::Look
                 } else {
                     State::Done
@@ -267,7 +267,7 @@ fn states(pod: Option<&Pod>, said: &[Statement<'_>]) -> Vec<(Stage, Text, Text, 
             Some(_) => State::NotShown,
             // Only the container's exit status was pasted.
             None if stage == Stage::Started && ended => State::Failed,
-            None => told.map_or(State::NotShown, |fails| if fails { State::Failed } else { State::Done }),
+            None => reported_failure.map_or(State::NotShown, |fails| if fails { State::Failed } else { State::Done }),
         }
     };
     let steps = STAGES.into_iter().filter(|(stage, ..)| *stage != Stage::Init || has_init);
@@ -300,7 +300,7 @@ fn crash_loop(pod: &Pod, stage: Stage) -> Option<Phrase> {
 }
 
 /// The number of attempts and the time of the last one. An age of zero is omitted, since it may only mark the newest pasted event.
-fn tries(it: &Statement<'_>) -> Option<Phrase> {
+fn attempts(it: &Statement<'_>) -> Option<Phrase> {
     let last = it.age_secs.filter(|it| *it > 0).map(ago);
     let n = thousands(it.count);
     match last {
@@ -315,9 +315,9 @@ fn tries(it: &Statement<'_>) -> Option<Phrase> {
 
 /// The line with a specific termination reason, such as `OOMKilled`. Applies only to the `Started` stage.
 fn ended(pod: &Pod, stage: Stage) -> Option<Span> {
-    let told =
+    let reason =
         pod.containers.iter().filter_map(|it| it.last_reason.as_ref()).find(|it| !matches!(it.value.as_str(), "Error" | "Completed"));
-    told.filter(|_| stage == Stage::Started).map(|it| it.span)
+    reason.filter(|_| stage == Stage::Started).map(|it| it.span)
 }
 
 /// The facts that the text shows for a stage.

@@ -36,12 +36,12 @@ fn role(cluster: &Cluster, id: &ObjectRef) -> Option<Role> {
     own.or_else(|| {
         let absent = |it: &Presence| matches!(it, Presence::Absent { expected, .. } if expected == id);
         let of = |role: &Role| cluster.topology.control_plane.iter().filter_map(|it| it.presence(*role)).any(absent);
-        PARTS.iter().map(|(role, _)| *role).find(of)
+        COMPONENTS.iter().map(|(role, _)| *role).find(of)
     })
 }
 
 /// The control-plane components, clients first. Only the API server connects to etcd.
-const PARTS: [(Role, &str); 4] = [
+const COMPONENTS: [(Role, &str); 4] = [
     (Role::Scheduler, "kube-scheduler"),
     (Role::ControllerManager, "kube-controller-manager"),
     (Role::ApiServer, "kube-apiserver"),
@@ -51,7 +51,7 @@ const PARTS: [(Role, &str); 4] = [
 /// The chain from the component with this role through the API server to etcd.
 fn control_plane(cluster: &Cluster, role: Role) -> Vec<Item> {
     let on_the_way = |it: &&(Role, &str)| matches!(it.0, Role::ApiServer | Role::Etcd) || it.0 == role;
-    PARTS.iter().filter(on_the_way).map(|(role, name)| part(cluster, *role, name, None)).collect()
+    COMPONENTS.iter().filter(on_the_way).map(|(role, name)| part(cluster, *role, name, None)).collect()
 }
 
 /// A control-plane component, with its state on each control-plane node.
@@ -98,15 +98,15 @@ fn part(cluster: &Cluster, role: Role, name: &str, address: Option<&str>) -> Ite
 
 /// The chain from kubectl to an unreachable API server.
 fn to_server(cluster: &Cluster) -> Vec<Item> {
-    let said = kubectl_errors::messages_where(cluster, |it| {
+    let errors = kubectl_errors::messages_where(cluster, |it| {
         matches!(it.class, MessageClass::Refused | MessageClass::Timeout | MessageClass::Unreachable)
             && kubectl_errors::is_connection_error(it)
     });
-    let Some(last) = said.last() else { return Vec::new() };
-    let address = kubectl_errors::server_address(cluster, &said);
-    let mut door = Item::new(State::Failed, Phrase::untranslated(kubectl_errors::server_name(address.as_deref())));
-    door.line = Some(last.span);
-    door.notes.push(match last.class {
+    let Some(last) = errors.last() else { return Vec::new() };
+    let address = kubectl_errors::server_address(cluster, &errors);
+    let mut endpoint = Item::new(State::Failed, Phrase::untranslated(kubectl_errors::server_name(address.as_deref())));
+    endpoint.line = Some(last.span);
+    endpoint.notes.push(match last.class {
         MessageClass::Refused => phrase!("connection refused", "拒绝连接"),
         MessageClass::Timeout => phrase!("timed out", "超时"),
         _ => phrase!("unreachable", "无法到达"),
@@ -114,7 +114,7 @@ fn to_server(cluster: &Cluster) -> Vec<Item> {
     let address = address.as_deref();
     vec![
         Item::new(State::Done, Phrase::untranslated("kubectl")),
-        door,
+        endpoint,
         part(cluster, Role::ApiServer, "kube-apiserver", address),
         part(cluster, Role::Etcd, "etcd", address),
     ]
@@ -154,7 +154,7 @@ fn through_service(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     vec![first, endpoints, behind]
 }
 
-/// The chain from a pod through its claim and the StorageClass to the provisioner.
+/// The chain from a pod through its claim and storage class to the provisioner.
 fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
     let of = namespace_flag(id);
     let claim = cluster.others.get(id);
@@ -164,11 +164,11 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
         let state = if pod.is_ready() == Some(true) { State::Done } else { State::Waits };
         Item::of(state, &pod.id).note(Phrase::untranslated("Pod"))
     }));
-    let said = claim.and_then(|it| pending_event(cluster, it));
+    let event = claim.and_then(|it| pending_event(cluster, it));
     let words = claim.map_or("", phase);
     let mut own =
         Item::of(if words == "Bound" { State::Done } else { State::Failed }, id).note(Phrase::untranslated("PersistentVolumeClaim"));
-    own.line = claim.and_then(|it| it.sightings.first().copied()).or(said.map(|it| it.span));
+    own.line = claim.and_then(|it| it.sightings.first().copied()).or(event.map(|it| it.span));
     items.push(if words.is_empty() { own } else { own.note(Phrase::untranslated(words)) });
     let class = claim.and_then(storage_class);
     let class_id = ObjectRef::cluster_scoped(Kind::StorageClass, class.unwrap_or_default());
@@ -184,15 +184,15 @@ fn to_volume(cluster: &Cluster, id: &ObjectRef) -> Vec<Item> {
             Item::new(State::NotShown, Phrase::untranslated(class.unwrap_or("StorageClass"))).run(cluster, step)
         }
     });
-    let failed = said.is_some_and(|it| it.reason == "ProvisioningFailed");
-    let mut maker = Item::new(if failed { State::Failed } else { State::NotShown }, phrase!("Provisioner", "制备器"));
-    maker.notes.extend(said.and_then(event_driver).map(Phrase::untranslated));
-    maker.line = said.filter(|_| failed).map(|it| it.span);
+    let failed = event.is_some_and(|it| it.reason == "ProvisioningFailed");
+    let mut provisioner = Item::new(if failed { State::Failed } else { State::NotShown }, phrase!("Provisioner", "制备器"));
+    provisioner.notes.extend(event.and_then(event_driver).map(Phrase::untranslated));
+    provisioner.line = event.filter(|_| failed).map(|it| it.span);
     if !failed {
         let step = command!("kubectl describe pvc{of} {name}", of, name = id.name)
             .step(phrase!("events from the provisioner", "制备器报告的事件"));
-        maker = maker.run(cluster, step);
+        provisioner = provisioner.run(cluster, step);
     }
-    items.push(maker);
+    items.push(provisioner);
     items
 }

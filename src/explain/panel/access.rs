@@ -3,7 +3,7 @@
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::model::cluster::{Cluster, Endpoint};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -99,8 +99,8 @@ pub fn endpoint(draft: &mut Draft<'_>) {
 
 fn what_it_is(draft: &mut Draft<'_>, cluster: &Cluster, endpoint: &Endpoint) {
     let host = endpoint.host.as_str();
-    let owner = cluster.nodes.values().find(|it| it.internal_ip.as_ref().is_some_and(|it| it.value == host) || it.id.name == host);
-    let (_, servers) = tell::ready_of(cluster, Role::ApiServer);
+    let owner = cluster.nodes.values().find(|node| node.internal_ip.as_ref().is_some_and(|it| it.value == host) || node.id.name == host);
+    let (_, servers) = sentences::ready_of(cluster, Role::ApiServer);
     if let Some(node) = owner {
         return draft.add_sentence(phrase!(
             "This is the address of node {node}. If that node fails, kubectl cannot connect, even if other API servers are healthy.",

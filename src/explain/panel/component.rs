@@ -7,7 +7,7 @@ use crate::diagnose::command::command;
 use crate::explain::articles::article_for;
 use crate::explain::flags::config::explain_config;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{facts, pod, quorum, tell, unknown};
+use crate::explain::panel::{facts, pod, quorum, sentences, unknown};
 use crate::model::cluster::{Cluster, Inference};
 use crate::model::component::Role;
 use crate::model::object_ref::ObjectRef;
@@ -35,7 +35,7 @@ pub fn component(draft: &mut Draft<'_>, product: &str, node: &str) {
         Some(Presence::Absent { expected, list }) => return ghost(draft, product, node, expected, *list),
         Some(Presence::NotShown) | None => {}
     }
-    let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.product == product)).collect();
+    let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == product)).collect();
     if !pods.is_empty() {
         return by_counting(draft, product, node, &pods);
     }
@@ -134,8 +134,8 @@ pub fn heartbeat_elsewhere(cluster: &Cluster, node: &str) -> Option<Phrase> {
 fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef, list: Span) {
     let cluster = draft.cluster();
     let name = products::name(product);
-    let layout = if product == "etcd" { tell::etcd_layout(cluster.topology.etcd) } else { Phrase::default() };
-    draft.title(on(name, node), tell::join_with_dots([phrase!("expected but missing", "缺失（本应存在）"), layout]));
+    let layout = if product == "etcd" { sentences::etcd_layout(cluster.topology.etcd) } else { Phrase::default() };
+    draft.title(on(name, node), sentences::join_with_dots([phrase!("expected but missing", "缺失（本应存在）"), layout]));
     draft.add_findings(expected);
     draft.inspection().is_down = true;
     let role = products::product(product).map(|it| it.role);
@@ -171,7 +171,7 @@ fn ghost(draft: &mut Draft<'_>, product: &str, node: &str, expected: &ObjectRef,
     if draft.has_findings() {
         return;
     }
-    let manifests = if tell::is_rke2(cluster) { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
+    let manifests = if sentences::is_rke2(cluster) { "/var/lib/rancher/rke2/agent/pod-manifests" } else { "/etc/kubernetes/manifests" };
     draft.suggest(command!("ls -l {manifests}", manifests).step_on(node, phrase!("whether the manifest exists", "清单文件是否存在")));
     draft.suggest(
         command!("crictl ps -a --name {product}", product).step_on(node, phrase!("whether the container ever started", "容器是否启动过")),
@@ -200,12 +200,12 @@ fn stranded(cluster: &Cluster, node: &str) -> Option<Phrase> {
 fn by_counting(draft: &mut Draft<'_>, product: &str, node: &str, pods: &[&Pod]) {
     let name = products::name(product);
     let cluster = draft.cluster();
-    if let Some(here) = pods.iter().find(|it| it.node.as_ref().is_some_and(|it| it.value == node)) {
+    if let Some(here) = pods.iter().find(|pod| pod.node.as_ref().is_some_and(|it| it.value == node)) {
         return pod::pod(draft, &here.id);
     }
     let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
     let count = phrase!("{ready} of {n} ready", "{n} 个中就绪 {ready} 个", ready = ready, n = pods.len());
-    draft.title(on(name, node), tell::join_with_dots([phrase!("placement inferred from counts", "按数量推断位置"), count]));
+    draft.title(on(name, node), sentences::join_with_dots([phrase!("placement inferred from counts", "按数量推断位置"), count]));
     if pods.len() == cluster.nodes.len() && !node.is_empty() {
         draft.add_sentence(phrase!(
             "The Pod and node counts match ({n}), so one Pod per node is assumed. The text does not show which Pod is on {node}.",
@@ -231,21 +231,21 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
     let inferred = phrase!("inferred", "推断");
     let embedded = product == "flannel" && cluster.distribution.as_ref().is_some_and(|it| it.value == "k3s");
     if embedded {
-        draft.title(on(name, node), tell::join_with_dots([inferred, phrase!("inside the k3s process", "在 k3s 进程内")]));
+        draft.title(on(name, node), sentences::join_with_dots([inferred, phrase!("inside the k3s process", "在 k3s 进程内")]));
         draft.add_sentence(phrase!(
             "k3s normally runs {name} inside its own process, so it does not appear in Pod lists.",
             "k3s 通常在自身进程内运行 {name}，所以 Pod 列表里看不到它。",
             name = name
         ));
     } else if cluster.scope.covers_all(&Kind::Pod) {
-        draft.title(on(name, node), tell::join_with_dots([inferred, phrase!("no Pods listed", "列表中没有它的 Pod")]));
+        draft.title(on(name, node), sentences::join_with_dots([inferred, phrase!("no Pods listed", "列表中没有它的 Pod")]));
         draft.add_sentence(phrase!(
             "The list covers all namespaces but includes no {name} agent. The installation may have failed or been removed.",
             "列表覆盖了所有命名空间，却没有 {name} 的代理：可能安装失败，也可能已被移除。",
             name = name
         ));
     } else {
-        draft.title(on(name, node), tell::join_with_dots([inferred, phrase!("in a namespace that was not pasted", "所在命名空间未粘贴")]));
+        draft.title(on(name, node), sentences::join_with_dots([inferred, phrase!("in a namespace that was not pasted", "所在命名空间未粘贴")]));
         draft.add_sentence(phrase!(
             "The plugin is not necessarily missing: its Pods are probably in a namespace that was not pasted.",
             "这不代表它缺失：它的 Pod 很可能在未粘贴的命名空间里。"
@@ -253,7 +253,7 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
     }
     if !embedded {
         let sign = &cni.sign;
-        draft.add_sentence(tell::phrase_of(
+        draft.add_sentence(sentences::phrase_of(
             format!("The network plugin is {name}: {}.", sign.en),
             format!("网络插件是 {name}，{}。", sign.zh),
         ));
@@ -261,7 +261,7 @@ fn network(draft: &mut Draft<'_>, product: &str, node: &str, cni: &Inference) {
     for span in &cni.evidence {
         draft.add_evidence(*span, phrase!("evidence", "依据"));
     }
-    if product == "calico" && cluster.pods.values().any(|it| it.component.as_ref().is_some_and(|it| it.product == "tigera-operator")) {
+    if product == "calico" && cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| it.product == "tigera-operator")) {
         draft.suggest(
             command!("kubectl get pods -n calico-system -o wide")
                 .step(phrase!("the Calico Pods that the operator installs", "由 operator 安装的 Calico Pod")),

@@ -10,7 +10,7 @@ use crate::diagnose::finding::{Evidence, Finding, Severity, Step};
 use crate::explain::articles::{article, article_for};
 use crate::explain::explanation::{Explanation, FlagNote};
 use crate::explain::inspection::{FactSection, Inspection, Tone};
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::explain::panel::tone::pod_tone;
 use crate::model::cluster::Cluster;
 use crate::model::object_ref::ObjectRef;
@@ -18,9 +18,9 @@ use crate::model::part::PartId;
 use crate::report::Report;
 
 /// Maximum number of evidence lines shown.
-const LINES: usize = 12;
+const MAX_EVIDENCE_LINES: usize = 12;
 /// Maximum number of suggested commands.
-const STEPS: usize = 6;
+const MAX_STEPS: usize = 6;
 
 /// Which of an object's findings belong to a part.
 #[derive(Clone, Copy)]
@@ -86,7 +86,7 @@ impl<'a> Draft<'a> {
     /// Sets the heading to the name of an object, with its kind and namespace below it.
     pub fn title_of_object(&mut self, id: &ObjectRef) {
         let namespace = id.namespace.clone().map_or_else(Phrase::default, Phrase::untranslated);
-        self.title(Phrase::untranslated(&id.name), tell::join_with_dots([Phrase::untranslated(id.kind.name()), namespace]));
+        self.title(Phrase::untranslated(&id.name), sentences::join_with_dots([Phrase::untranslated(id.kind.name()), namespace]));
     }
 
     /// The facts so far.
@@ -181,10 +181,10 @@ impl<'a> Draft<'a> {
         // Findings that are mainly about another object give only their strongest line, and their steps come last.
         let proof = own.iter().flat_map(|it| it.evidence.iter()).chain(shared.iter().filter_map(|it| it.evidence.iter().next())).cloned();
         self.explanation.evidence.extend(proof);
-        self.explanation.evidence = self.one_a_line();
+        self.explanation.evidence = self.distinct_evidence();
         let steps = own.iter().flat_map(|it| &it.next).chain(&self.steps).chain(shared.iter().flat_map(|it| &it.next));
         let mut commands = BTreeSet::new();
-        self.explanation.next = steps.filter(|step| commands.insert((&step.command, &step.place))).take(STEPS).cloned().collect();
+        self.explanation.next = steps.filter(|step| commands.insert((&step.command, &step.place))).take(MAX_STEPS).cloned().collect();
         self.explanation.findings = indices.into_iter().collect();
         self.finish_inspection();
         self.explanation
@@ -221,7 +221,7 @@ impl<'a> Draft<'a> {
                 cluster.nodes.get(node.trim_end_matches('+')).is_some_and(|it| it.is_ready() == Some(false))
             }
             PartId::Product(product) => {
-                let mut pods = cluster.pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.product == *product));
+                let mut pods = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == *product));
                 pods.all(|it| is_down(&it.id))
             }
             _ => false,
@@ -229,9 +229,9 @@ impl<'a> Draft<'a> {
     }
 
     /// The evidence without repeated lines.
-    fn one_a_line(&self) -> Vec<Evidence> {
+    fn distinct_evidence(&self) -> Vec<Evidence> {
         let mut lines = BTreeSet::new();
         let line = |span: Span| (span.source, span.line);
-        self.explanation.evidence.iter().filter(|it| lines.insert(line(it.span))).take(LINES).cloned().collect()
+        self.explanation.evidence.iter().filter(|it| lines.insert(line(it.span))).take(MAX_EVIDENCE_LINES).cloned().collect()
     }
 }

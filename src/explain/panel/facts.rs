@@ -12,7 +12,7 @@ use crate::base::kind::Kind;
 use crate::base::order::Map;
 use crate::base::span::Seen;
 use crate::explain::inspection::{FactSection, Tone, Value};
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::explain::panel::tone::{pod_tone, tone};
 use crate::model::cluster::Cluster;
 use crate::model::node::Node;
@@ -67,7 +67,7 @@ pub fn node_link(node: &Node) -> Value {
 fn pod_link(cluster: &Cluster, pod: &Pod) -> Value {
     let ready = pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)).unwrap_or_default();
     let lost = if on_lost_node(cluster, pod) { phrase!("node not ready", "节点未就绪") } else { Phrase::default() };
-    let note = tell::join_with_dots([Phrase::untranslated(ready), Phrase::untranslated(pod_status(pod)), lost]);
+    let note = sentences::join_with_dots([Phrase::untranslated(ready), Phrase::untranslated(pod_status(pod)), lost]);
     link(&pod.id).with_note(note).with_tone(pod_tone(cluster, pod))
 }
 

@@ -6,14 +6,14 @@ use crate::base::time::Stamp;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{tell, unknown};
+use crate::explain::panel::{sentences, unknown};
 use crate::explain::words::{ago, happened};
 use crate::model::moment::{Moment, MomentKind, moments_of, newest_time};
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
 /// Simultaneous moments beyond this number are only counted.
-const TOLD: usize = 8;
+const MAX_MOMENTS: usize = 8;
 
 /// Explains what happened to an object between two times, worst first. With `lasting`, includes only moments that have a duration.
 pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp), lasting: bool) {
@@ -25,15 +25,15 @@ pub fn moment(draft: &mut Draft<'_>, id: &ObjectRef, (from, to): (Stamp, Stamp),
     let what = happened(&first.what);
     let name = id.name.as_str();
     draft.title(
-        tell::phrase_of(format!("{name}: {}", what.en), format!("{name}：{}", what.zh)),
-        tell::join_with_dots(when(draft, from, to)),
+        sentences::phrase_of(format!("{name}: {}", what.en), format!("{name}：{}", what.zh)),
+        sentences::join_with_dots(when(draft, from, to)),
     );
-    for it in moments.iter().take(TOLD) {
+    for it in moments.iter().take(MAX_MOMENTS) {
         draft.add_sentence(sentence(draft, it));
         draft.add_evidence(it.span, happened(&it.what));
     }
-    if moments.len() > TOLD {
-        draft.add_sentence(phrase!("Plus {n} more at the same time.", "同一时间还有 {n} 条记录。", n = moments.len() - TOLD));
+    if moments.len() > MAX_MOMENTS {
+        draft.add_sentence(phrase!("Plus {n} more at the same time.", "同一时间还有 {n} 条记录。", n = moments.len() - MAX_MOMENTS));
     }
     draft.add_findings(id);
     let kind = if id.kind == Kind::Node { "node" } else { id.kind.plural() };
@@ -75,7 +75,7 @@ fn sentence(draft: &Draft<'_>, it: &Moment) -> Phrase {
         if it.from < it.to { (format!(", first {}", first.en), format!("，最早{}", first.zh)) } else { Default::default() };
     let en = format!("`{}`{count}, {}{en_from}:{} {}", what.en, last.en, message.0, means.en);
     let zh = format!("`{}`{count}，{}{zh_from}：{}{}", what.zh, last.zh, message.1, means.zh);
-    tell::phrase_of(ended(&en, "."), ended(&zh, "。"))
+    sentences::phrase_of(ended(&en, "."), ended(&zh, "。"))
 }
 
 /// Replaces a colon at the end by a full stop.

@@ -7,7 +7,7 @@ use crate::diagnose::command::command;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::component::heartbeat_elsewhere;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{facts, tell, unknown};
+use crate::explain::panel::{facts, sentences, unknown};
 use crate::explain::words::span_of;
 use crate::model::cluster::Cluster;
 use crate::model::component::Role;
@@ -65,7 +65,7 @@ fn subtitle(node: Option<&Node>) -> Phrase {
     let cell = |it: Option<&str>| it.map_or_else(Phrase::default, Phrase::untranslated);
     let Some(node) = node else { return phrase!("not in a node list", "不在节点列表中") };
     let roles = node.roles.iter().cloned().collect::<Vec<_>>().join(",");
-    tell::join_with_dots([
+    sentences::join_with_dots([
         cell(node.status.as_ref().map(|it| it.value.as_str())),
         if roles.is_empty() { Phrase::default() } else { Phrase::untranslated(roles) },
         cell(node.internal_ip.as_ref().map(|it| it.value.as_str())),
@@ -81,11 +81,11 @@ fn conditions(draft: &mut Draft<'_>, node: &Node) {
             continue;
         }
         let means = term_meaning(TermKind::Condition, name).unwrap_or_default();
-        let says = [condition.reason.as_deref(), condition.message.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(": ");
+        let details = [condition.reason.as_deref(), condition.message.as_deref()].into_iter().flatten().collect::<Vec<_>>().join(": ");
         let status = &condition.status;
-        draft.add_sentence(tell::phrase_of(
-            format!("`{name}` is {status} ({says}). {}", means.en).replace(" ()", "").trim_end().to_owned(),
-            format!("`{name}` 为 {status}（{says}）。{}", means.zh).replace("（）", ""),
+        draft.add_sentence(sentences::phrase_of(
+            format!("`{name}` is {status} ({details}). {}", means.en).replace(" ()", "").trim_end().to_owned(),
+            format!("`{name}` 为 {status}（{details}）。{}", means.zh).replace("（）", ""),
         ));
         draft.add_evidence(seen.span, phrase!("the {name} condition", "{name} 状况", name = name));
     }
@@ -127,7 +127,7 @@ fn role_and_settings(draft: &mut Draft<'_>, node: &Node) {
     }
     if let Some(age) = &node.age_secs {
         let age = span_of(age.value);
-        draft.add_sentence(tell::phrase_of(format!("The node joined {} ago.", age.en), format!("它在 {}前加入集群。", age.zh)));
+        draft.add_sentence(sentences::phrase_of(format!("The node joined {} ago.", age.en), format!("它在 {}前加入集群。", age.zh)));
     }
     if let Some(runtime) = &node.runtime {
         draft.add_sentence(phrase!("The container runtime is `{runtime}`.", "容器运行时为 `{runtime}`。", runtime = runtime.value));
@@ -173,7 +173,7 @@ fn control_plane(draft: &mut Draft<'_>, cluster: &Cluster, member: &ControlPlane
         return;
     }
     let join = |of: fn(&Phrase) -> &str, comma: &str| words.iter().map(of).collect::<Vec<_>>().join(comma);
-    draft.add_sentence(tell::phrase_of(
+    draft.add_sentence(sentences::phrase_of(
         format!("Control plane on this node: {}.", join(|it| &it.en, ", ")),
         format!("它的控制平面组件：{}。", join(|it| &it.zh, "，")),
     ));
@@ -181,7 +181,7 @@ fn control_plane(draft: &mut Draft<'_>, cluster: &Cluster, member: &ControlPlane
 
 /// Counts the pods on it by status.
 fn pods(draft: &mut Draft<'_>, node: &str) {
-    let here: Vec<_> = draft.cluster().pods.values().filter(|it| it.node.as_ref().is_some_and(|it| it.value == node)).collect();
+    let here: Vec<_> = draft.cluster().pods.values().filter(|pod| pod.node.as_ref().is_some_and(|it| it.value == node)).collect();
     // If some pods have no known node, the count would be wrong.
     if here.is_empty() || draft.cluster().pods.values().any(|it| it.node.is_none()) {
         return;

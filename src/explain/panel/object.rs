@@ -8,15 +8,15 @@ use crate::explain::flags::config;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::absent::absent;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{facts, tell};
+use crate::explain::panel::{facts, sentences};
 use crate::model::cluster::Other;
 use crate::model::object_ref::ObjectRef;
 use crate::phrase;
 
 /// Maximum number of fields shown.
-const FIELDS: usize = 8;
+const MAX_FIELDS: usize = 8;
 /// Maximum number of conditions, and of events, that are explained.
-const WORDS: usize = 6;
+const MAX_EXPLAINED: usize = 6;
 /// Maximum number of a workload's pods whose findings are collected.
 const MAX_PODS: usize = 100;
 
@@ -62,8 +62,8 @@ pub fn object(draft: &mut Draft<'_>, id: &ObjectRef) {
         conditions(draft, it);
         draft.flags(config::explain_map(it));
     }
-    for event in cluster.events.iter().filter(|it| it.kind == "Warning" && it.object.as_ref() == Some(id)).take(WORDS) {
-        draft.add_sentence(tell::warning(event));
+    for event in cluster.events.iter().filter(|it| it.kind == "Warning" && it.object.as_ref() == Some(id)).take(MAX_EXPLAINED) {
+        draft.add_sentence(sentences::warning(event));
         draft.add_evidence(event.span, phrase!("an event for this object", "这个对象的事件"));
     }
     if !matches!(id.kind, Kind::Cluster | Kind::Event) {
@@ -81,12 +81,12 @@ fn printed(draft: &mut Draft<'_>, it: &Other) {
         draft.add_evidence(*span, phrase!("this object", "这个对象"));
     }
     let short = it.fields.iter().filter(|(key, seen)| {
-        is_told(key) && (1..=80).contains(&seen.value.len()) && seen.value != "<unset>" && !seen.value.contains(['\n', '`'])
+        is_shown(key) && (1..=80).contains(&seen.value.len()) && seen.value != "<unset>" && !seen.value.contains(['\n', '`'])
     });
-    let short: Vec<_> = short.take(FIELDS).collect();
+    let short: Vec<_> = short.take(MAX_FIELDS).collect();
     let all = |mark: &str| short.iter().map(|(key, seen)| format!("{key} `{}`", seen.value)).collect::<Vec<_>>().join(mark);
     if !short.is_empty() {
-        draft.add_sentence(tell::phrase_of(format!("As printed: {}.", all(", ")), format!("输出内容：{}。", all("，"))));
+        draft.add_sentence(sentences::phrase_of(format!("As printed: {}.", all(", ")), format!("输出内容：{}。", all("，"))));
     }
     for (key, seen) in &short {
         draft.add_evidence(seen.span, Phrase::untranslated(key.as_str()));
@@ -96,14 +96,14 @@ fn printed(draft: &mut Draft<'_>, it: &Other) {
         let means = term_meaning(TermKind::Status, &seen.value)
             .filter(|_| !matches!(seen.value.as_str(), "Running" | "Failed" | "Terminating" | "Unknown"));
         draft.add_sentence_if(
-            means.map(|means| tell::phrase_of(format!("`{}`: {}", seen.value, means.en), format!("`{}`：{}", seen.value, means.zh))),
+            means.map(|means| sentences::phrase_of(format!("`{}`: {}", seen.value, means.en), format!("`{}`：{}", seen.value, means.zh))),
         );
     }
 }
 
 /// Whether a field is shown. Conditions are explained separately, metadata says little, and data may be secret.
-fn is_told(key: &str) -> bool {
-    let dull = [
+fn is_shown(key: &str) -> bool {
+    let hidden = [
         "metadata.",
         "spec.template.",
         "Pod Template",
@@ -116,14 +116,14 @@ fn is_told(key: &str) -> bool {
         "Annotations",
         "usage.",
     ];
-    !dull.iter().any(|dull| key.starts_with(dull))
+    !hidden.iter().any(|hidden| key.starts_with(hidden))
 }
 
 fn conditions(draft: &mut Draft<'_>, it: &Other) {
-    for (kind, state, reason, span) in stated(it).into_iter().take(WORDS) {
+    for (kind, state, reason, span) in stated(it).into_iter().take(MAX_EXPLAINED) {
         // The reason is more specific than the condition type, so prefer its meaning.
         let means = term_meaning(TermKind::Reason, reason).or_else(|| term_meaning(TermKind::Condition, kind)).unwrap_or_default();
-        draft.add_sentence(tell::phrase_of(
+        draft.add_sentence(sentences::phrase_of(
             format!("`{kind}` is {state} ({reason}). {}", means.en).replace(" ()", "").trim_end().to_owned(),
             format!("`{kind}` 为 {state}（{reason}）。{}", means.zh).replace("（）", ""),
         ));

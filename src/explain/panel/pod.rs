@@ -7,7 +7,7 @@ use crate::explain::articles::named;
 use crate::explain::flags;
 use crate::explain::glossary::{TermKind, term_meaning};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{facts, object, quorum, tell};
+use crate::explain::panel::{facts, object, quorum, sentences};
 use crate::explain::words::role;
 use crate::model::component::{Certainty, Placement, Role};
 use crate::model::object_ref::ObjectRef;
@@ -33,9 +33,9 @@ pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.article_of_product(product);
     }
     draft.add_sentence_if(state(pod));
-    draft.add_sentence_if(tell::readiness(pod));
-    draft.add_sentence_if(tell::restarts(pod));
-    draft.add_sentence_if(tell::restart_rate(pod));
+    draft.add_sentence_if(sentences::readiness(pod));
+    draft.add_sentence_if(sentences::restarts(pod));
+    draft.add_sentence_if(sentences::restart_rate(pod));
     for container in pod.containers.iter().filter(|_| pod.containers.len() == 1) {
         draft.add_sentence_if(
             container.started.as_ref().map(|it| phrase!("The container started at {at}.", "当前的容器启动于 {at}。", at = it.value.utc())),
@@ -45,7 +45,7 @@ pub fn pod(draft: &mut Draft<'_>, id: &ObjectRef) {
         draft.add_sentence_if(last_end(container));
     }
     for event in pod.events.iter().filter(|it| it.kind == "Warning") {
-        draft.add_sentence(tell::warning(event));
+        draft.add_sentence(sentences::warning(event));
     }
     place(draft, pod);
     job(draft, pod);
@@ -68,10 +68,10 @@ fn heading(draft: &mut Draft<'_>, pod: &Pod) {
     let state = if pod_status(pod).is_empty() { Phrase::default() } else { Phrase::untranslated(pod_status(pod)) };
     let Some(component) = &pod.component else {
         let namespace = pod.id.namespace.clone().map_or_else(Phrase::default, Phrase::untranslated);
-        return draft.title(Phrase::untranslated(&pod.id.name), tell::join_with_dots([state, namespace]));
+        return draft.title(Phrase::untranslated(&pod.id.name), sentences::join_with_dots([state, namespace]));
     };
     let name = products::name(&component.product);
-    let subtitle = tell::join_with_dots([state, role(component.role).phrase(), Phrase::untranslated(&pod.id.name)]);
+    let subtitle = sentences::join_with_dots([state, role(component.role).phrase(), Phrase::untranslated(&pod.id.name)]);
     match node_of(draft, pod) {
         Some(node) if component.placement != Placement::Replicas => {
             draft.title(phrase!("{name} on {node}", "{node} 上的 {name}", name = name, node = node), subtitle);
@@ -87,7 +87,7 @@ fn state(pod: &Pod) -> Option<Phrase> {
         return None;
     }
     let means = term_meaning(TermKind::Status, status)?;
-    Some(tell::phrase_of(format!("`{status}`: {}", means.en), format!("`{status}`：{}", means.zh)))
+    Some(sentences::phrase_of(format!("`{status}`: {}", means.en), format!("`{status}`：{}", means.zh)))
 }
 
 /// How a container exited the last time, and what that means.
@@ -99,7 +99,7 @@ fn last_end(container: &Container) -> Option<Phrase> {
         .or_else(|| term_meaning(TermKind::Exit, &code.to_string()))?;
     let name = &container.name;
     let reason = if reason.is_empty() { String::new() } else { format!(" ({reason})") };
-    Some(tell::phrase_of(
+    Some(sentences::phrase_of(
         format!("`{name}` last exited with code {code}{reason}. {}", means.en),
         format!("`{name}` 上次退出时的退出码为 {code}{reason}。{}", means.zh),
     ))
@@ -152,7 +152,7 @@ fn never_ran(pod: &Pod) -> bool {
 fn job(draft: &mut Draft<'_>, pod: &Pod) {
     let Some(component) = &pod.component else { return };
     let cluster = draft.cluster();
-    let (ready, all) = tell::ready_of(cluster, component.role);
+    let (ready, all) = sentences::ready_of(cluster, component.role);
     match component.role {
         Role::ApiServer => {
             draft.add_sentence(phrase!(
@@ -207,7 +207,7 @@ fn own_etcd(draft: &Draft<'_>, pod: &Pod) -> Option<Phrase> {
 /// Compares the number of a product's pods with that of the nodes.
 pub fn per_node(draft: &Draft<'_>, product: &str) -> Option<Phrase> {
     let cluster = draft.cluster();
-    let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.product == product)).collect();
+    let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == product)).collect();
     let nodes = cluster.nodes.len();
     (cluster.scope.covers_all(&Kind::Node) && !pods.is_empty()).then_some(())?;
     let namespace = pods.first()?.id.namespace.as_deref();
@@ -235,7 +235,7 @@ pub fn per_node(draft: &Draft<'_>, product: &str) -> Option<Phrase> {
 fn recognition(draft: &mut Draft<'_>, pod: &Pod) {
     let Some(component) = pod.component.as_ref().filter(|it| it.certainty != Certainty::Certain) else { return };
     let name = products::name(&component.product);
-    draft.add_sentence(tell::phrase_of(
+    draft.add_sentence(sentences::phrase_of(
         format!("Recognised as {name} because {}.", component.sign.en),
         format!("判断为 {name}，依据：{}。", component.sign.zh),
     ));

@@ -3,7 +3,7 @@
 use crate::base::i18n::thousands;
 use crate::diagnose::command::{command, namespace_flag};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{pod, tell, unknown};
+use crate::explain::panel::{pod, sentences, unknown};
 use crate::explain::words::role;
 use crate::model::component::Placement;
 use crate::model::pod::Pod;
@@ -14,7 +14,7 @@ use crate::phrase;
 /// Explains a product by its id.
 pub fn product(draft: &mut Draft<'_>, id: &str) {
     let cluster = draft.cluster();
-    let pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.product == id)).collect();
+    let pods: Vec<&Pod> = cluster.pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.product == id)).collect();
     let (Some(first), Some(component)) = (pods.first(), pods.first().and_then(|it| it.component.as_ref())) else {
         return unknown(draft, id);
     };
@@ -27,7 +27,7 @@ pub fn product(draft: &mut Draft<'_>, id: &str) {
     draft.article_of_product(id);
     draft.title(
         phrase!("{name} ×{n}", "{name} ×{n}", name = name, n = n),
-        tell::join_with_dots([
+        sentences::join_with_dots([
             role(component.role).phrase(),
             phrase!("{ready} of {n} ready", "{n} 个中就绪 {ready} 个", ready = ready, n = n),
         ]),

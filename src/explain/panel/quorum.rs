@@ -3,7 +3,7 @@
 use crate::base::i18n::Phrase;
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::pod_line;
 use crate::model::topology::{EtcdLayout, Presence, Quorum};
@@ -12,7 +12,7 @@ use crate::phrase;
 /// Explains the quorum.
 pub fn quorum(draft: &mut Draft<'_>) {
     let cluster = draft.cluster();
-    let layout = tell::etcd_layout(cluster.topology.etcd);
+    let layout = sentences::etcd_layout(cluster.topology.etcd);
     draft.article("quorum");
     draft.add_findings_of_rules(&ObjectRef::cluster(), "etcd-");
     if let Some(Quorum { members, alive, needed }) = cluster.topology.quorum {
@@ -23,7 +23,7 @@ pub fn quorum(draft: &mut Draft<'_>) {
             members = members,
             needed = needed
         );
-        draft.title(phrase!("etcd quorum", "etcd 法定人数"), tell::join_with_dots([count, layout]));
+        draft.title(phrase!("etcd quorum", "etcd 法定人数"), sentences::join_with_dots([count, layout]));
         draft.add_sentence(phrase!(
             "etcd should have one member per control-plane node, {members} in total. Quorum requires {needed}.",
             "{members} 个控制平面节点应有 {members} 个成员。{members} 的过半数是 {needed}。",
@@ -42,7 +42,7 @@ pub fn quorum(draft: &mut Draft<'_>) {
     }
     let first = cluster.topology.control_plane.iter().find_map(|it| it.etcd.pod());
     if let Some(pod) = first {
-        let (folder, ca, own) = if tell::is_rke2(cluster) {
+        let (folder, ca, own) = if sentences::is_rke2(cluster) {
             ("/var/lib/rancher/rke2/server/tls/etcd", "server-ca", "server-client")
         } else {
             ("/etc/kubernetes/pki/etcd", "ca", "server")
@@ -87,7 +87,7 @@ pub fn members(draft: &mut Draft<'_>) {
         }
     }
     let Some(quorum) = cluster.topology.quorum else { return };
-    draft.add_sentence(tell::quorum(quorum));
+    draft.add_sentence(sentences::quorum(quorum));
     for sentence in futures(quorum) {
         draft.what_if(sentence);
     }
@@ -96,14 +96,14 @@ pub fn members(draft: &mut Draft<'_>) {
 /// What works now, with one more member lost, and with all restored.
 fn futures(now: Quorum) -> Vec<Phrase> {
     let Quorum { members, alive, .. } = now;
-    let mut res = vec![future(&phrase!("Now", "现在"), now)];
+    let mut scenarios = vec![future(&phrase!("Now", "现在"), now)];
     if alive > 0 {
-        res.push(future(&phrase!("After one more failure", "再失去一个"), Quorum::new(members, alive - 1)));
+        scenarios.push(future(&phrase!("After one more failure", "再失去一个"), Quorum::new(members, alive - 1)));
     }
     if alive < members {
-        res.push(future(&phrase!("With all members restored", "全部恢复"), Quorum::new(members, members)));
+        scenarios.push(future(&phrase!("With all members restored", "全部恢复"), Quorum::new(members, members)));
     }
-    res
+    scenarios
 }
 
 fn future(when: &Phrase, quorum: Quorum) -> Phrase {
@@ -114,7 +114,7 @@ fn future(when: &Phrase, quorum: Quorum) -> Phrase {
         (true, 1) => phrase!("reads and writes work; tolerates one failure", "读写正常，还可以失去一个"),
         (true, spare) => phrase!("reads and writes work; tolerates {spare} failures", "读写正常，还可以失去 {spare} 个", spare = spare),
     };
-    tell::phrase_of(
+    sentences::phrase_of(
         format!("{}: {alive} of {members} members: {}.", when.en, does.en),
         format!("{}：{members} 个成员中有 {alive} 个，{}。", when.zh, does.zh),
     )

@@ -3,7 +3,7 @@
 use crate::base::kind::Kind;
 use crate::diagnose::command::command;
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::{node, tell};
+use crate::explain::panel::{node, sentences};
 use crate::explain::words;
 use crate::model::component::Placement;
 use crate::model::part::Section;
@@ -16,7 +16,7 @@ pub fn section(draft: &mut Draft<'_>, of: &str, section: Section) {
         node::node(draft, of);
     }
     let name = words::section(section).phrase();
-    let title = if of.is_empty() { name } else { tell::phrase_of(format!("{} · {of}", name.en), format!("{of} · {}", name.zh)) };
+    let title = if of.is_empty() { name } else { sentences::phrase_of(format!("{} · {of}", name.en), format!("{of} · {}", name.zh)) };
     draft.title(title, phrase!("component group", "一组组件"));
     match section {
         Section::ControlPlane => draft.article("control-plane-node"),
@@ -49,7 +49,7 @@ fn every_node(draft: &mut Draft<'_>) {
 
 fn cluster_services(draft: &mut Draft<'_>) {
     let pods: Vec<&Pod> =
-        draft.cluster().pods.values().filter(|it| it.component.as_ref().is_some_and(|it| it.placement == Placement::Replicas)).collect();
+        draft.cluster().pods.values().filter(|pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Replicas)).collect();
     let ready = pods.iter().filter(|it| it.is_ready() == Some(true)).count();
     draft.article("namespace-scope");
     draft.add_sentence(phrase!(

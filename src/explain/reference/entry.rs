@@ -88,7 +88,7 @@ pub fn entry(name: &str) -> Option<Entry> {
     }
     let topic = topic(name);
     let id = topic.map_or(name, |it| it.id.as_str());
-    let product = || products::all_products().find(|it| [it.id, it.name].iter().any(|it| it.eq_ignore_ascii_case(name)));
+    let product = || products::all_products().find(|product| [product.id, product.name].iter().any(|it| it.eq_ignore_ascii_case(name)));
     let article = topic.and_then(|it| it.article).or_else(|| named(name)).or_else(|| article_for(product()?.id));
     // Loading the catalogue is slow, so skip it when the name is a topic's id.
     let message = if topic.is_some_and(|it| it.id == name) { None } else { message_note(name) };
@@ -152,8 +152,8 @@ fn glossary_notes(name: &str) -> Vec<Note> {
 /// The flags of that name, of one component or of all.
 fn flag_notes(name: &str, component: Option<&str>) -> impl Iterator<Item = Note> {
     let name = name.trim_start_matches('-');
-    let asked = look_up(name).into_iter().filter(move |(of, _)| component.is_none_or(|it| it == *of));
-    asked.map(move |(of, flag)| {
+    let flags = look_up(name).into_iter().filter(move |(of, _)| component.is_none_or(|it| it == *of));
+    flags.map(move |(of, flag)| {
         // A field of a configuration file keeps the name that was given.
         let dashes = if flag.name == name && !name.contains(|c: char| c.is_ascii_uppercase()) { "--" } else { "" };
         let default =

@@ -13,11 +13,11 @@ fn terms() -> &'static [(&'static str, &'static str)] {
     static TERMS: OnceLock<Vec<(&str, &str)>> = OnceLock::new();
     TERMS.get_or_init(|| {
         // `Running` can start any sentence, but `CrashLoopBackOff` is always a term.
-        let odd = |name: &str| name.chars().skip(1).any(char::is_uppercase);
-        let told = topics().iter().filter(|it| !EVERYDAY.contains(&it.id.as_str()));
-        let mut terms: Vec<(&str, &str)> = told
+        let is_camel_case = |name: &str| name.chars().skip(1).any(char::is_uppercase);
+        let linkable = topics().iter().filter(|it| !EVERYDAY.contains(&it.id.as_str()));
+        let mut terms: Vec<(&str, &str)> = linkable
             .flat_map(|it| it.names.iter().map(move |name| (it, name)))
-            .filter(|(it, name)| matches!(it.group, Group::Parts | Group::Objects) || odd(name))
+            .filter(|(it, name)| matches!(it.group, Group::Parts | Group::Objects) || is_camel_case(name))
             .map(|(it, name)| (name.as_str(), it.id.as_str()))
             .collect();
         terms.sort_by_key(|(name, _)| usize::MAX - name.len());

@@ -13,9 +13,9 @@ fn every_topic_has_an_entry_at_its_address() {
     for it in topics() {
         assert!(it.id.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-'), "{}", it.id);
         assert!(ids.insert(&it.id), "{} is there twice", it.id);
-        let told = entry(&it.id);
-        assert_eq!(told.as_ref().map(|it| it.id), Some(it.id.as_str()));
-        assert!(told.is_some_and(|it| it.article.is_some() || !it.notes.is_empty()), "{}", it.id);
+        let found = entry(&it.id);
+        assert_eq!(found.as_ref().map(|it| it.id), Some(it.id.as_str()));
+        assert!(found.is_some_and(|it| it.article.is_some() || !it.notes.is_empty()), "{}", it.id);
     }
     for group in Group::LISTED {
         assert!(topics().iter().any(|it| it.group == group), "{group:?}");
@@ -79,9 +79,9 @@ fn what_is_typed_finds_entries() {
     ] {
         assert_eq!(first(query).as_deref(), Some(id), "{query}");
     }
-    let said = search("Error: configmap \"app-config\" not found", 8);
-    assert_eq!(said.first().map(|it| it.group), Some(Group::Messages));
-    assert!(said.first().is_some_and(|it| entry(&it.id).is_some_and(|told| told.name == it.name)));
+    let hits = search("Error: configmap \"app-config\" not found", 8);
+    assert_eq!(hits.first().map(|it| it.group), Some(Group::Messages));
+    assert!(hits.first().is_some_and(|it| entry(&it.id).is_some_and(|found| found.name == it.name)));
     assert_eq!(search("", 8), []);
     assert_eq!(search("no such thing at all", 8), []);
     assert_eq!(search("pod", 5).len(), 5);
@@ -99,9 +99,9 @@ fn a_typo_leads_to_what_was_meant() {
 
 #[test]
 fn oom_killed_is_explained_once_and_has_a_sample() {
-    let told = entry("OOMKilled").unwrap();
-    assert!(told.article.is_some() && told.notes.is_empty());
-    assert!(told.sample().is_some_and(|it| it.contains("137")));
+    let found = entry("OOMKilled").unwrap();
+    assert!(found.article.is_some() && found.notes.is_empty());
+    assert!(found.sample().is_some_and(|it| it.contains("137")));
 }
 
 #[test]

@@ -53,8 +53,8 @@ pub struct Answer {
 
 impl Answer {
     /// A failed command, with kubectl's error message.
-    pub fn failed(said: &str) -> Self {
-        let lines = said.lines().map(|text| Line { text: text.to_owned(), at: None }).collect();
+    pub fn failed(message: &str) -> Self {
+        let lines = message.lines().map(|text| Line { text: text.to_owned(), at: None }).collect();
         Self { lines, outcome: Outcome::Failed, ..Self::default() }
     }
 

@@ -92,7 +92,7 @@ pub(super) fn choices(facts: &Facts<'_>, common: &[&'static str]) -> Vec<Choice>
         ids.into_iter().filter_map(summary)
     };
     let effect = facts.effects.iter().find_map(|it| summary(&it.rule));
-    let related = siblings(cause).into_iter().filter(|it| is_false(it.id)).take(MAX_SIBLINGS).map(|it| (it.id, general(it)));
+    let related = siblings(cause).into_iter().filter(|it| is_false(it.id)).take(MAX_SIBLINGS).map(|it| (it.id, generic_title(it)));
     let family = shuffled(facts.clue.map_or(PODS, family_of).split(' ').collect());
     for it in effect.into_iter().chain(related).chain(family).chain(shuffled(common.to_vec())) {
         if all.len() < CHOICES && all.iter().all(|have| have.0 != it.0 && have.1.en != it.1.en) {
@@ -134,7 +134,7 @@ fn siblings(id: &str) -> Vec<&'static Entry> {
 /// The choice text for a cause that does not come from a rule.
 fn own_text(finding: &Finding) -> Phrase {
     if let Some(it) = entry(&finding.rule).filter(|it| !it.en.title.is_empty()) {
-        return general(it);
+        return generic_title(it);
     }
     // Drop the object name at the start of the title.
     let (en, zh) = (finding.title.en.as_str(), finding.title.zh.as_str());
@@ -142,7 +142,7 @@ fn own_text(finding: &Finding) -> Phrase {
 }
 
 /// The title of a catalogue entry without the values from the text.
-fn general(it: &Entry) -> Phrase {
+fn generic_title(it: &Entry) -> Phrase {
     sentence(&without_values(it.en.title), &without_values(it.zh.title))
 }
 

@@ -117,10 +117,10 @@ pub const OTHERS: [&str; 25] = [
 ];
 
 /// Maximum number of evidence lines in a solution, not counting the key line.
-const PROOF: usize = 4;
+const MAX_PROOF_LINES: usize = 4;
 
 /// Shorter messages are too generic to identify a line.
-const TELLS: usize = 24;
+const MIN_MESSAGE_LEN: usize = 24;
 
 impl Exercise {
     /// Analyses the drill's texts and generates the choices.
@@ -218,10 +218,10 @@ impl Exercise {
         let keys = self.keys();
         // The same event can appear in several lists, so also match it by its message.
         let message = |(text, line): &(u32, u32)| self.kubectl.line(*text, *line).split("  ").map(str::trim).max_by_key(|it| it.len());
-        let messages: Vec<&str> = keys.iter().filter_map(message).filter(|it| it.len() >= TELLS).collect();
+        let messages: Vec<&str> = keys.iter().filter_map(message).filter(|it| it.len() >= MIN_MESSAGE_LEN).collect();
         let found = answer.lines.iter().any(|it| {
             it.at.is_some_and(|at| keys.iter().any(|(text, line)| at.has(*text, *line)))
-                || messages.iter().any(|told| it.text.contains(told))
+                || messages.iter().any(|key| it.text.contains(key))
         });
         Reply { text: answer.text(), failed: answer.outcome == Outcome::Failed, note: answer.note, found }
     }
@@ -313,8 +313,8 @@ impl Exercise {
             let (text, line) = (evidence.span.source.0, evidence.span.line);
             let quoted = self.kubectl.line(text, line).trim().to_owned();
             // Of ten pods with the same fault, one proves it.
-            let told = it.proof.iter().any(|(have, note)| *note == evidence.note || *have == quoted);
-            if key != Some((text, line)) && (told || it.proof.len() == PROOF) {
+            let is_repeat = it.proof.iter().any(|(have, note)| *note == evidence.note || *have == quoted);
+            if key != Some((text, line)) && (is_repeat || it.proof.len() == MAX_PROOF_LINES) {
                 continue;
             }
             it.proof.push((quoted, evidence.note.clone()));

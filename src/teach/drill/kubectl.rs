@@ -48,7 +48,7 @@ pub struct Kubectl {
 
 /// The namespaces that a command covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Asked<'a> {
+enum Namespaces<'a> {
     All,
     One(&'a str),
 }
@@ -98,7 +98,7 @@ impl Kubectl {
         let typed = match Typed::read(line) {
             Reading::Kubectl(typed) => typed,
             Reading::Program(name) => return self.program(&name, line),
-            Reading::Wrong(said) => return Answer::failed(&said),
+            Reading::Wrong(message) => return Answer::failed(&message),
         };
         if let Some(run) = self.pasted_run(&typed) {
             return refuse::noted(&typed, self.with_warning(&typed, self.shown(run.output)));
@@ -142,7 +142,7 @@ impl Kubectl {
 
     /// A normalised form of a command. Commands with the same key print the same output.
     fn key(&self, typed: &Typed) -> String {
-        let mut parts = typed.told();
+        let mut parts = typed.output_flags();
         let mut of_namespace = true;
         match (typed.verb.as_str(), targets::targets(&typed.args)) {
             ("get" | "describe" | "top", Ok(targets)) => {
@@ -164,27 +164,27 @@ impl Kubectl {
         format!("{} {}", typed.verb, parts.join(" "))
     }
 
-    fn asked<'a>(&'a self, typed: &'a Typed) -> Asked<'a> {
-        if typed.is("all-namespaces") { Asked::All } else { Asked::One(typed.flag("namespace").unwrap_or(&self.home)) }
+    fn scope<'a>(&'a self, typed: &'a Typed) -> Namespaces<'a> {
+        if typed.is("all-namespaces") { Namespaces::All } else { Namespaces::One(typed.flag("namespace").unwrap_or(&self.home)) }
     }
 
     /// The lines of a complete list of `kind` that covers the given namespaces.
-    fn listing(&self, kind: &Kind, asked: Asked<'_>) -> Option<Lines> {
-        let covers = |reach: &Reach| match (reach, asked) {
+    fn listing(&self, kind: &Kind, scope: Namespaces<'_>) -> Option<Lines> {
+        let covers = |reach: &Reach| match (reach, scope) {
             (Reach::All, _) => true,
-            (Reach::Namespace(have), Asked::One(wanted)) => have == wanted,
-            (Reach::Unknown, Asked::One(wanted)) => wanted == self.home,
-            (_, Asked::All) => false,
+            (Reach::Namespace(have), Namespaces::One(wanted)) => have == wanted,
+            (Reach::Unknown, Namespaces::One(wanted)) => wanted == self.home,
+            (_, Namespaces::All) => false,
         };
         let mut all = self.cluster().scope.listings.iter().rev().filter(|it| it.complete && it.kind == *kind);
         let listed = all.find(|it| covers(&it.reach)).map(|it| Lines { text: it.span.source.0, from: it.span.line, to: it.span.last });
-        listed.or_else(|| self.pasted.runs.iter().rev().find(|run| self.describes_all(run, kind, asked)).map(|run| run.output))
+        listed.or_else(|| self.pasted.runs.iter().rev().find(|run| self.describes_all(run, kind, scope)).map(|run| run.output))
     }
 
     /// Whether a run describes every object of a kind: `kubectl describe roles -n shop`.
-    fn describes_all(&self, run: &Run, kind: &Kind, asked: Asked<'_>) -> bool {
+    fn describes_all(&self, run: &Run, kind: &Kind, scope: Namespaces<'_>) -> bool {
         let Reading::Kubectl(typed) = Typed::read(&run.command) else { return false };
-        let here = matches!(self.asked(&typed), Asked::All) || self.asked(&typed) == asked;
+        let here = matches!(self.scope(&typed), Namespaces::All) || self.scope(&typed) == scope;
         let whole = typed.verb == "describe" && typed.pipes.is_empty() && typed.flag("selector").is_none() && here;
         whole && targets::targets(&typed.args).is_ok_and(|all| all.iter().any(|it| it.kind == *kind && it.name.is_none()))
     }
@@ -213,9 +213,9 @@ fn home(sightings: &[Sighting]) -> String {
     let mut known: Vec<(&str, &str)> = sightings.iter().filter_map(|it| Some((it.name.as_str(), it.namespace.as_deref()?))).collect();
     known.sort();
     let plain = |it: &&Sighting| it.namespace.is_none() && it.kind.namespaced() == Some(true) && matches!(it.form, Form::Row(..));
-    let told = sightings.iter().filter(plain).find_map(|it| {
+    let found = sightings.iter().filter(plain).find_map(|it| {
         let at = known.partition_point(|(name, _)| *name < it.name.as_str());
         known.get(at).filter(|(name, _)| *name == it.name)
     });
-    told.map_or("default", |(_, namespace)| namespace).to_owned()
+    found.map_or("default", |(_, namespace)| namespace).to_owned()
 }

@@ -8,7 +8,7 @@ use crate::ingest::link_format::wrapped::DRILL;
 use crate::teach::drill::Drill;
 
 /// Replaces newlines, because each note must fit on one line.
-const BREAK: &str = "\u{2028}";
+const LINE_BREAK: &str = "\u{2028}";
 
 /// Whether a link payload contains a drill.
 pub fn is_drill(payload: &str) -> bool {
@@ -19,7 +19,7 @@ impl Drill {
     /// Encodes the drill as a link payload.
     pub fn link(&self) -> String {
         let mut notes = env!("CARGO_PKG_VERSION").to_owned();
-        let plain = |text: &str| text.replace('\t', " ").replace('\n', BREAK);
+        let plain = |text: &str| text.replace('\t', " ").replace('\n', LINE_BREAK);
         for (key, phrase) in [("title", &self.title), ("situation", &self.situation)] {
             if let Some(it) = phrase {
                 notes.push_str(&format!("\n{key}\t{}\t{}", plain(&it.en), plain(&it.zh)));
@@ -33,10 +33,10 @@ impl Drill {
 
     /// Decodes a link payload. Unknown notes are skipped, so that later versions can add more.
     pub fn of_link(payload: &str) -> Result<Self, Flaw> {
-        let parcel = Payload::of_drill_link(payload)?;
-        let mut it = Self { texts: parcel.texts, ..Self::default() };
-        let phrase = |en: &str, zh: &str| Some(Phrase { en: en.replace(BREAK, "\n"), zh: zh.replace(BREAK, "\n") });
-        for line in parcel.notes.lines().skip(1) {
+        let decoded = Payload::of_drill_link(payload)?;
+        let mut it = Self { texts: decoded.texts, ..Self::default() };
+        let phrase = |en: &str, zh: &str| Some(Phrase { en: en.replace(LINE_BREAK, "\n"), zh: zh.replace(LINE_BREAK, "\n") });
+        for line in decoded.notes.lines().skip(1) {
             match line.split('\t').collect::<Vec<_>>().as_slice() {
                 ["title", en, zh, ..] => it.title = phrase(en, zh),
                 ["situation", en, zh, ..] => it.situation = phrase(en, zh),

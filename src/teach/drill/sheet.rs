@@ -65,8 +65,8 @@ impl Exercise {
         all.sort();
         all.dedup();
         // Do not ask for a name that the briefing already gives away.
-        let told = words(&self.briefing().situation.en);
-        if all.iter().any(|it| told.contains(it)) { Vec::new() } else { all }
+        let revealed = words(&self.briefing().situation.en);
+        if all.iter().any(|it| revealed.contains(it)) { Vec::new() } else { all }
     }
 }
 

@@ -42,7 +42,7 @@ const FLAGS: &[(&str, &str)] = &[
 ];
 
 /// Flags that do not affect a drill's output.
-const MUTE: &str = " chunk-size ignore-not-found request-timeout v watch follow watch-only cache-dir server-print \
+const IGNORED_FLAGS: &str = " chunk-size ignore-not-found request-timeout v watch follow watch-only cache-dir server-print \
     allow-missing-template-keys use-protocol-buffers ignore-errors max-log-requests pod-running-timeout context kubeconfig cluster user ";
 
 /// Splits a line into the commands that a shell would run in sequence.
@@ -112,9 +112,9 @@ impl Typed {
                     Ok(())
                 }
             };
-            if let Err(said) = read {
+            if let Err(message) = read {
                 let of = if it.verb.is_empty() { String::new() } else { format!(" {}", it.verb) };
-                return Reading::Wrong(format!("error: {said}\nSee 'kubectl{of} --help' for usage."));
+                return Reading::Wrong(format!("error: {message}\nSee 'kubectl{of} --help' for usage."));
             }
         }
         Reading::Kubectl(it)
@@ -174,8 +174,8 @@ impl Typed {
     }
 
     /// The flags that affect the output, sorted.
-    pub fn told(&self) -> Vec<String> {
-        let matters = |(name, value): &&(&str, String)| !MUTE.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
+    pub fn output_flags(&self) -> Vec<String> {
+        let matters = |(name, value): &&(&str, String)| !IGNORED_FLAGS.contains(&format!(" {name} ")) && value != "false" && *name != "namespace";
         let mut flags: Vec<String> = self.flags.iter().filter(matters).map(|(name, value)| format!("--{name}={value}")).collect();
         flags.sort();
         flags

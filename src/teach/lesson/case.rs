@@ -11,23 +11,23 @@ pub type Values = Vec<(&'static str, Phrase)>;
 
 /// The input for generating a question.
 #[derive(Clone, Copy)]
-pub struct Look<'a> {
+pub struct Input<'a> {
     pub report: &'a Report,
     pub cluster: &'a Cluster,
     /// Selects the question set.
     pub seed: u32,
 }
 
-impl Look<'_> {
+impl Input<'_> {
     /// Picks one item by the seed. Seed 0 picks the first.
     pub fn pick<T>(&self, mut items: Vec<T>) -> Option<T> {
-        let at = usize::try_from(mixed(self.seed, "")).unwrap_or_default().checked_rem(items.len())?;
+        let at = usize::try_from(seeded_hash(self.seed, "")).unwrap_or_default().checked_rem(items.len())?;
         Some(items.swap_remove(at))
     }
 }
 
 /// Hashes a seed and a word, so that consecutive seeds give unrelated results. Seed 0 always gives 0.
-pub fn mixed(seed: u32, word: &str) -> u32 {
+pub fn seeded_hash(seed: u32, word: &str) -> u32 {
     let mut it = seed;
     for byte in word.bytes().chain([1, 2, 3]) {
         it = (it ^ (it >> 15)).wrapping_mul(0x2c1b_3c6d).wrapping_add(u32::from(byte).wrapping_mul(seed));

@@ -6,7 +6,7 @@ use crate::model::pod::Pod;
 use crate::model::products;
 
 /// Limit on the pods, and on the nodes, that are returned. Larger clusters are drawn as tiles.
-const MOST: usize = 200;
+const MAX_PARTS: usize = 200;
 
 /// The parts for the name of a node, a pod or a product; empty for any other text.
 pub fn parts(cluster: &Cluster, name: &str) -> Vec<PartId> {
@@ -18,10 +18,10 @@ pub fn parts(cluster: &Cluster, name: &str) -> Vec<PartId> {
     }
     let known = name == "kubelet" || products::product(name).is_some();
     let named = |pod: &&Pod| if known { pod.component.as_ref().is_some_and(|it| it.product == name) } else { pod.id.name == name };
-    let mut parts: Vec<PartId> = cluster.pods.values().filter(named).take(MOST).map(|pod| PartId::Pod(pod.id.clone())).collect();
+    let mut parts: Vec<PartId> = cluster.pods.values().filter(named).take(MAX_PARTS).map(|pod| PartId::Pod(pod.id.clone())).collect();
     if known && (name == "kubelet" || !parts.is_empty()) {
         let placed = |node: &String| PartId::Component { product: name.to_owned(), node: node.clone() };
-        parts.extend(cluster.nodes.keys().take(MOST).map(placed));
+        parts.extend(cluster.nodes.keys().take(MAX_PARTS).map(placed));
         parts.push(PartId::Product(name.to_owned()));
     }
     parts

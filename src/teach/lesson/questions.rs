@@ -16,7 +16,7 @@ mod store;
 
 use crate::base::i18n::Phrase;
 use crate::report::Report;
-use crate::teach::lesson::case::{Case, Look, Values, mixed};
+use crate::teach::lesson::case::{Case, Input, Values, seeded_hash};
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::texts::Texts;
 use crate::teach::lesson::{Choice, Level, Question};
@@ -27,15 +27,15 @@ use crate::teach::lesson::{Choice, Level, Question};
 const TABLE: &str = include_str!("questions.txt");
 
 /// Maximum number of questions in a set.
-const MOST: usize = 15;
+const MAX_QUESTIONS: usize = 15;
 
 /// Maximum number of wrong choices in a question.
-const WRONG: usize = 4;
+const MAX_WRONG_CHOICES: usize = 4;
 
-type Finds = fn(&Look<'_>) -> Option<Case>;
+type FindCase = fn(&Input<'_>) -> Option<Case>;
 
 /// Every kind of question. The course's own homework comes first; set 0 includes it whenever the text can answer it.
-const KINDS: &[(&str, Finds)] = &[
+const KINDS: &[(&str, FindCase)] = &[
     ("node-roles", nodes::roles),
     ("which-cni", network::which),
     ("api-server-ha", access::highly_available),
@@ -109,22 +109,22 @@ const KINDS: &[(&str, Finds)] = &[
 ];
 
 /// Number of leading entries in `KINDS` that are the course's own homework.
-const COURSE: usize = 9;
+const COURSE_KINDS: usize = 9;
 
 /// At most fifteen questions about the pasted cluster, in course order. The same text and seed always give the same set. Set 0 contains the
 /// course's own homework.
 pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
-    let look = Look { report, cluster: &report.cluster, seed };
+    let input = Input { report, cluster: &report.cluster, seed };
     // Order by priority: the course's own homework, then the rest shuffled by the seed.
     let mut kinds: Vec<(bool, u32, usize)> = KINDS
         .iter()
         .enumerate()
-        .map(|(at, (id, _))| if seed == 0 && at < COURSE { (false, 0, at) } else { (true, mixed(seed.wrapping_add(1), id), at) })
+        .map(|(at, (id, _))| if seed == 0 && at < COURSE_KINDS { (false, 0, at) } else { (true, seeded_hash(seed.wrapping_add(1), id), at) })
         .collect();
     kinds.sort();
     let mut all: Vec<(bool, &str, Question)> = Vec::new();
     for (extra, _, at) in kinds {
-        let Some((question, topic)) = KINDS.get(at).and_then(|kind| asked(&look, kind)) else { continue };
+        let Some((question, topic)) = KINDS.get(at).and_then(|kind| build_question(&input, kind)) else { continue };
         if topic.is_empty() || all.iter().all(|(_, have, _)| *have != topic) {
             all.push((extra, topic, question));
         }
@@ -137,7 +137,7 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
         rounds.push((*extra, before, at));
     }
     rounds.sort();
-    for (_, _, at) in rounds.into_iter().take(MOST) {
+    for (_, _, at) in rounds.into_iter().take(MAX_QUESTIONS) {
         taken.extend(all.get(at).map(|(.., question)| question.clone()));
     }
     taken.sort_by_key(|it| (it.chapter, it.level));
@@ -146,20 +146,20 @@ pub fn questions(report: &Report, seed: u32) -> Vec<Question> {
 
 /// One question of every kind that the text can answer.
 pub fn every_question(report: &Report, seed: u32) -> Vec<Question> {
-    let look = Look { report, cluster: &report.cluster, seed };
-    KINDS.iter().filter_map(|kind| Some(asked(&look, kind)?.0)).collect()
+    let input = Input { report, cluster: &report.cluster, seed };
+    KINDS.iter().filter_map(|kind| Some(build_question(&input, kind)?.0)).collect()
 }
 
 /// Builds a question of one kind and returns it with its topic; `None` unless the text supports exactly one answer.
-fn asked(look: &Look<'_>, (kind, find): &(&'static str, Finds)) -> Option<(Question, &'static str)> {
-    let (case, texts) = (find(look)?, Texts::of(TABLE, kind)?);
+fn build_question(input: &Input<'_>, (kind, find): &(&'static str, FindCase)) -> Option<(Question, &'static str)> {
+    let (case, texts) = (find(input)?, Texts::of(TABLE, kind)?);
     let none = Values::new();
-    let choice = |(text, why): (Phrase, Phrase)| Choice { parts: parts(look.cluster, &text.en), text, why };
+    let choice = |(text, why): (Phrase, Phrase)| Choice { parts: parts(input.cluster, &text.en), text, why };
     let right = texts.lines('+', &case, &none).pop().map(choice)?;
     let supplied = case.others.iter().flat_map(|other| texts.lines('*', &case, other));
     let mut choices = vec![right.clone()];
     for (text, why) in supplied.chain(texts.lines('-', &case, &none)) {
-        if choices.len() <= WRONG && choices.iter().all(|it| it.text.en != text.en && it.text.zh != text.zh) {
+        if choices.len() <= MAX_WRONG_CHOICES && choices.iter().all(|it| it.text.en != text.en && it.text.zh != text.zh) {
             choices.push(choice((text, why)));
         }
     }
@@ -195,6 +195,6 @@ mod tests {
         kinds.sort();
         texts.sort();
         assert_eq!(kinds, texts);
-        assert_eq!(KINDS.get(COURSE - 1).map(|(id, _)| *id), Some("kube-proxy-count"));
+        assert_eq!(KINDS.get(COURSE_KINDS - 1).map(|(id, _)| *id), Some("kube-proxy-count"));
     }
 }

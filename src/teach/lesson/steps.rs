@@ -31,10 +31,10 @@ pub(super) use reading::TOGETHER;
 const TABLE: &str = include_str!("steps.txt");
 
 /// Maximum number of evidence lines for one answer.
-const LINES: usize = 5;
+const MAX_LINES: usize = 5;
 
 /// The length of a class.
-const CLASS: u32 = 45;
+const CLASS_MINUTES: u32 = 45;
 
 /// The components of the course, by product.
 const COMPONENTS: [&str; 6] = ["kube-apiserver", "etcd", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy"];
@@ -49,7 +49,7 @@ pub fn steps(report: &Report) -> Vec<Step> {
     // The homework gets the remaining time.
     let before: u32 = steps.iter().map(|it| it.notes.minutes).sum();
     if let Some(last) = steps.last_mut().filter(|it| it.id == "homework") {
-        last.notes.minutes = (CLASS + last.notes.minutes).saturating_sub(before).clamp(last.notes.minutes, 3 * last.notes.minutes);
+        last.notes.minutes = (CLASS_MINUTES + last.notes.minutes).saturating_sub(before).clamp(last.notes.minutes, 3 * last.notes.minutes);
     }
     // A part appears with the first step that is about it. Nodes and their sections are there from the start.
     let mut drawn: BTreeSet<PartId> = BTreeSet::new();
@@ -111,7 +111,7 @@ fn component(report: &Report, product: &str) -> Option<Step> {
     if elsewhere && !explained.state.is_empty() {
         explained.state.insert(0, phrase!("None of its Pods are in this list.", "这份列表里没有它的 Pod。"));
     }
-    let mut step = told(id, article_for(product)?, &explained, lit)?;
+    let mut step = article_step(id, article_for(product)?, &explained, lit)?;
     if unseen {
         step.covered.truncate(1);
         step.covered.push(Covered::new(nodes::unseen(cluster, product).phrase(), Vec::new()));
@@ -130,11 +130,11 @@ fn component(report: &Report, product: &str) -> Option<Step> {
 
 /// The parts for a product on the first few nodes, for when its pods were not pasted.
 pub fn placed(cluster: &Cluster, product: &str) -> Vec<PartId> {
-    cluster.nodes.keys().take(LINES).map(|node| PartId::Component { product: product.to_owned(), node: node.clone() }).collect()
+    cluster.nodes.keys().take(MAX_LINES).map(|node| PartId::Component { product: product.to_owned(), node: node.clone() }).collect()
 }
 
 /// A step from an article and the explanation of a part.
-fn told(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> Option<Step> {
+fn article_step(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> Option<Step> {
     let mut step = step(id, Case::new(), lit)?;
     step.title = article.name.phrase();
     step.screen.insert(0, article.picture.phrase());
@@ -144,7 +144,7 @@ fn told(id: &str, article: &Article, about: &Explanation, lit: Vec<PartId>) -> O
         step.covered.push(Covered::new(article.without.phrase(), Vec::new()));
     }
     if !about.state.is_empty() {
-        let evidence = about.evidence.iter().take(LINES).cloned().collect();
+        let evidence = about.evidence.iter().take(MAX_LINES).cloned().collect();
         step.covered.push(Covered::new(joined(about.state.iter().take(2)), evidence));
     }
     step.read_on.insert(0, article.id.to_owned());

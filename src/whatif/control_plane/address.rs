@@ -8,15 +8,15 @@ use crate::explain::words::span_of;
 use crate::model::object_ref::ObjectRef;
 use crate::model::query::pods::list_names;
 use crate::phrase;
-use crate::whatif::evictions::Brake;
+use crate::whatif::evictions::EvictionLimit;
 use crate::whatif::situation::Situation;
-use crate::whatif::timing::PACE;
+use crate::whatif::timing::EVICTION_INTERVAL;
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Whether the node controller evicts the pods of the nodes that can no longer report.
 fn evicts(s: &Situation<'_>) -> bool {
-    let silent: BTreeSet<&str> = s.control.deaf.iter().chain(&s.off).chain(&s.cut).copied().collect();
-    !s.control.deaf.is_empty() && !matches!(s.known.zones.brake(s.known.cluster, &silent), Brake::All | Brake::Zone { .. })
+    let silent: BTreeSet<&str> = s.control.stranded.iter().chain(&s.off).chain(&s.cut).copied().collect();
+    !s.control.stranded.is_empty() && !matches!(s.known.zones.eviction_limit(s.known.cluster, &silent), EvictionLimit::All | EvictionLimit::Zone { .. })
 }
 
 /// The outcome of losing the endpoint.
@@ -27,7 +27,7 @@ pub fn outcome(s: &Situation<'_>) -> Phrase {
             "约 {long}后，所有使用该 API 地址的节点上的 Pod 都会被驱逐；地址恢复时它们会同时停止。kubectl 无法访问集群。",
             long = span_of(i64::from(s.known.times.deleted(s.known.times.toleration, false).1))
         )
-    } else if s.control.deaf.is_empty() {
+    } else if s.control.stranded.is_empty() {
         phrase!("kubectl cannot reach the cluster. Running pods keep running.", "kubectl 无法访问集群。已在运行的 Pod 继续运行。")
     } else {
         phrase!(
@@ -38,7 +38,7 @@ pub fn outcome(s: &Situation<'_>) -> Phrase {
 }
 
 /// Adds the effects of losing the endpoint, or notes that it still works.
-pub fn tell(s: &Situation<'_>, course: &mut Course) {
+pub fn describe(s: &Situation<'_>, course: &mut Course) {
     let cluster = s.known.cluster;
     if !s.control.no_address {
         let hit = !s.control.servers.1.is_empty() && s.control.servers.1.len() < s.control.servers.0.len();
@@ -84,8 +84,8 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
         .act(phrase!("Restore the endpoint, or connect to an API server directly.", "恢复该地址，或直接访问某个 API 服务器。"))
         .run(step),
     );
-    let deaf = &s.control.deaf;
-    let Some(first) = deaf.iter().next() else { return };
+    let stranded = &s.control.stranded;
+    let Some(first) = stranded.iter().next() else { return };
     course.assume(
         phrase!("The kubelets use the same endpoint, which is the kubeadm default.", "kubelet 也向同一地址上报，这是 kubeadm 的默认设置。"),
         Some(
@@ -93,7 +93,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
                 .step_on(first, phrase!("the API endpoint that the kubelet uses", "该 kubelet 使用的地址")),
         ),
     );
-    let nodes: Vec<ObjectRef> = deaf.iter().map(|it| ObjectRef::node(*it)).collect();
+    let nodes: Vec<ObjectRef> = stranded.iter().map(|it| ObjectRef::node(*it)).collect();
     let times = &s.known.times;
     let count = |n: usize| thousands(n as u64);
     course.moments.push(
@@ -102,7 +102,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
             phrase!(
                 "NotReady: {n} of {all} nodes, although their pods keep running.",
                 "{all} 个节点中有 {n} 个被标记为 NotReady，尽管节点和 Pod 都在正常运行。",
-                n = count(deaf.len()),
+                n = count(stranded.len()),
                 all = count(s.known.nodes.len())
             ),
             phrase!(
@@ -122,7 +122,7 @@ pub fn tell(s: &Situation<'_>, course: &mut Course) {
         return;
     }
     let (from, to) = times.deleted(times.toleration, false);
-    let later = u32::try_from(deaf.len().saturating_sub(1)).unwrap_or_default().saturating_mul(PACE);
+    let later = u32::try_from(stranded.len().saturating_sub(1)).unwrap_or_default().saturating_mul(EVICTION_INTERVAL);
     course.moments.push(
         Moment::new(
             (from, to.saturating_add(later)),

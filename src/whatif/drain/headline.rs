@@ -10,12 +10,12 @@ use crate::whatif::controller::Controller;
 use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::plan::{Obstacle, Plan};
 use crate::whatif::drain::simulation::Eviction;
-use crate::whatif::left::some;
+use crate::whatif::left::abbreviated;
 use crate::whatif::situation::Situation;
-use crate::whatif::users::{Workload, beside, impact};
+use crate::whatif::users::{Workload, ready_siblings, impact};
 
 /// Adds the loss and the verdict to the outcome.
-pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
+pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let cluster = s.known.cluster;
     let is_refused = matches!(plan.obstacle, Some(Obstacle::Bare(_)));
     let evicted = || plan.run.evicted.iter().filter(|it| !is_refused && it.controller != Controller::Job);
@@ -25,7 +25,7 @@ pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let mut down: Vec<Workload<'_>> = Vec::new();
     for workload in s.known.replicas.workloads_of(&ids) {
         let was_up = workload.pods.iter().any(|it| it.is_ready() != Some(false));
-        if was_up && workload.ready(&ids).is_empty() && beside(cluster, &workload, &ids) == 0 {
+        if was_up && workload.ready(&ids).is_empty() && ready_siblings(cluster, &workload, &ids) == 0 {
             let returns = evicted().any(|it| is_replaced(it) && workload.pods.iter().any(|pod| pod.id == it.pod.id));
             down.push(Workload::new(workload, !returns));
         }
@@ -36,15 +36,15 @@ pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
         append(course, sentence);
     }
     let named = |stuck: bool| down.iter().filter(|it| it.stuck == stuck).map(|it| it.name.as_str()).collect::<Vec<_>>();
-    let (stuck, brief) = (named(true), named(false));
+    let (stuck, temporary) = (named(true), named(false));
     if !stuck.is_empty() {
         append(
             course,
-            &phrase!("Down with no replacement running: {names}.", "不可用，且没有可运行的替代 Pod：{names}。", names = some(&stuck)),
+            &phrase!("Down with no replacement running: {names}.", "不可用，且没有可运行的替代 Pod：{names}。", names = abbreviated(&stuck)),
         );
     }
-    if !brief.is_empty() {
-        append(course, &phrase!("Down until their new pods are ready: {names}.", "新 Pod 就绪之前不可用：{names}。", names = some(&brief)));
+    if !temporary.is_empty() {
+        append(course, &phrase!("Down until their new pods are ready: {names}.", "新 Pod 就绪之前不可用：{names}。", names = abbreviated(&temporary)));
     }
     if course.outcome.en.is_empty() && plan.obstacle.is_none() && plan.pod_doubt(s).is_none() && plan.verdict() != DrainVerdict::Completes {
         append(course, &no_loss(plan));
@@ -52,7 +52,7 @@ pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     append(course, &verdict(plan, &list_names(s.drained.iter().copied())));
     let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
     course.loss.stuck = course.loss.stuck.saturating_add(count(stuck.len()));
-    course.loss.down = course.loss.down.saturating_add(count(brief.len()));
+    course.loss.down = course.loss.down.saturating_add(count(temporary.len()));
     course.affected.extend(users.objects);
 }
 

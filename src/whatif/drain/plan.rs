@@ -13,7 +13,7 @@ use crate::whatif::drain::DrainVerdict;
 use crate::whatif::drain::budgets::{Budget, budgets};
 use crate::whatif::drain::pods::{Evictee, finalizer, ignores_budgets};
 use crate::whatif::drain::simulation::{Case, Run, simulate};
-use crate::whatif::left::{names, some};
+use crate::whatif::left::{names, abbreviated};
 use crate::whatif::listed::is_listed;
 use crate::whatif::situation::Situation;
 
@@ -126,7 +126,7 @@ impl<'a> Plan<'a> {
         };
         let mut risky: Vec<&Budget<'_>> = self.budgets.iter().enumerate().filter(|(at, it)| is_risky(*at, it)).map(|(_, it)| it).collect();
         risky.sort_by_key(|it| it.allowed);
-        let all = some(&risky.iter().map(|it| it.id.name.as_str()).collect::<Vec<_>>());
+        let all = abbreviated(&risky.iter().map(|it| it.id.name.as_str()).collect::<Vec<_>>());
         (!risky.is_empty()).then(|| Doubt {
             reason: if risky.len() == 1 {
                 phrase!(

@@ -49,7 +49,7 @@ pub struct Run<'a> {
 pub fn simulate<'a>(s: &Situation<'a>, pods: &[Evictee<'a>], budgets: &[Budget<'a>], case: Case) -> Run<'a> {
     let (cluster, is_best) = (s.known.cluster, case == Case::Best);
     let lost = s.lost();
-    let mut room = Room::new(s.known, &|it| lost.contains(it) || s.drained.contains(it) || s.control.deaf.contains(it));
+    let mut room = Room::new(s.known, &|it| lost.contains(it) || s.drained.contains(it) || s.control.stranded.contains(it));
     let mut allowed: Vec<usize> = budgets.iter().map(|it| it.allowed.unwrap_or(usize::from(is_best))).collect();
     let mut waiting: Vec<&Evictee<'a>> = pods.iter().filter(|it| it.budgets.len() < 2 && !it.pod.is_over()).collect();
     // In the best case, pods under a budget get the free capacity first, and those that fit are evicted first.

@@ -15,12 +15,12 @@ use crate::whatif::left::names;
 use crate::whatif::nodes::assume_no_disks;
 use crate::whatif::room::Why;
 use crate::whatif::situation::Situation;
-use crate::whatif::timing::ENDS;
+use crate::whatif::timing::TERMINATION_GRACE;
 use crate::whatif::volumes::{Volume, volume};
 use crate::whatif::{Course, Fate, Moment, sources};
 
 /// Adds the drain from the cordon to the last eviction.
-pub fn tell(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
+pub fn describe(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let ids: Vec<ObjectRef> = s.drained.iter().map(|it| ObjectRef::node(*it)).collect();
     let steps = s.drained.iter().map(|node| {
         command!("kubectl drain {node} --ignore-daemonsets --delete-emptydir-data", node)
@@ -137,7 +137,7 @@ fn budgets(plan: &Plan<'_>, course: &mut Course) {
                 n = allowed,
                 name = name
             );
-            course.moments.push(Moment::new((0, ENDS), what, rule.clone(), sources::BUDGETS));
+            course.moments.push(Moment::new((0, TERMINATION_GRACE), what, rule.clone(), sources::BUDGETS));
         }
     }
 }
@@ -156,7 +156,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
     let rule = phrase!(
         "A pod has {n} s to shut down by default. A Deployment replaces it immediately, a StatefulSet only after it has stopped.",
         "默认情况下，Pod 有 {n} 秒时间退出。Deployment 立即启动新 Pod，StatefulSet 则等旧 Pod 停止后再启动。",
-        n = ENDS
+        n = TERMINATION_GRACE
     );
     let pods = || placed.iter().map(|(pod, _)| *pod);
     if !placed.is_empty() {
@@ -169,7 +169,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
         );
         // List a node once for each pod that it receives; `Moment::moves` relies on that.
         let targets: Vec<ObjectRef> = placed.iter().map(|(_, node)| ObjectRef::node(*node)).collect();
-        let moment = Moment::new((0, ENDS), what, rule.clone(), sources::DRAIN);
+        let moment = Moment::new((0, TERMINATION_GRACE), what, rule.clone(), sources::DRAIN);
         course.moments.push(moment.touch(pods().map(|it| &it.id), Fate::Replaced).touch(&targets, Fate::Gets));
         assume_no_disks(s, pods(), course);
         plan.run.gaps.assume(course);
@@ -184,7 +184,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
         );
         let rule = phrase!("A `hostPath` volume is a different directory on each node.", "`hostPath` 卷在每个节点上都是不同的目录。");
         course.moments.push(
-            Moment::new((0, ENDS), what, rule, sources::VOLUMES).act(phrase!("Copy the data before the drain.", "在 drain 之前复制数据。")),
+            Moment::new((0, TERMINATION_GRACE), what, rule, sources::VOLUMES).act(phrase!("Copy the data before the drain.", "在 drain 之前复制数据。")),
         );
     }
     for (why, pods) in &pending {
@@ -206,7 +206,7 @@ fn replacements(s: &Situation<'_>, plan: &Plan<'_>, course: &mut Course) {
             .drained
             .iter()
             .map(|node| command!("kubectl uncordon {node}", node).step(phrase!("makes the node schedulable again", "重新允许调度")));
-        course.moments.push(stuck(pods, Moment::new((0, ENDS), what, rule.clone(), sources::SCHEDULING), act).run(steps));
+        course.moments.push(stuck(pods, Moment::new((0, TERMINATION_GRACE), what, rule.clone(), sources::SCHEDULING), act).run(steps));
     }
 }
 
@@ -238,7 +238,7 @@ fn terminating(plan: &Plan<'_>, course: &mut Course) {
             "检查负责该 finalizer 的控制器是否在运行。手动移除 finalizer 会跳过它的清理工作。"
         )
     };
-    course.moments.push(stuck(&pods, Moment::new((ENDS, ENDS), what, rule, sources::PODS), act));
+    course.moments.push(stuck(&pods, Moment::new((TERMINATION_GRACE, TERMINATION_GRACE), what, rule, sources::PODS), act));
 }
 
 /// What stays on the node.

@@ -21,7 +21,7 @@ pub struct ControlPlane<'a> {
     /// Whether kubectl's endpoint is down although API servers are still running.
     pub no_address: bool,
     /// Nodes that keep running but cannot report, because their kubelets use that endpoint.
-    pub deaf: BTreeSet<&'a str>,
+    pub stranded: BTreeSet<&'a str>,
     /// Whether the active controller manager was lost, which resets its node timers; `None` if unknown.
     pub leader_lost: Option<bool>,
 }
@@ -50,7 +50,7 @@ impl<'a> ControlPlane<'a> {
         let mut control = Self {
             quorum,
             no_address: false,
-            deaf: BTreeSet::new(),
+            stranded: BTreeSet::new(),
             leader_lost: is_leader_lost(cluster, "kube-controller-manager", &leads, before.iter().any(|it| leads(it))),
             servers: (before, after),
         };
@@ -58,7 +58,7 @@ impl<'a> ControlPlane<'a> {
             let fails = failures.iter().any(|it| it.what == What::Balancer);
             control.no_address = fails || endpoint_node(cluster).is_some_and(|node| control.server_lost(node));
             if control.no_address {
-                control.deaf = endpoint_clients(known, gone);
+                control.stranded = endpoint_clients(known, gone);
             }
         }
         control

@@ -7,7 +7,7 @@ use crate::base::kind::Kind;
 use crate::base::span::Span;
 use crate::explain::inspection::{EventRow, Excerpt};
 use crate::explain::panel::draft::Draft;
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::explain::words::ago;
 use crate::model::cluster::Cluster;
 use crate::model::event::Event;
@@ -39,16 +39,16 @@ fn events(cluster: &Cluster, id: &ObjectRef, pods: &[&Pod]) -> Vec<EventRow> {
     let mut seen = BTreeSet::new();
     let mut all: Vec<&Event> = own.chain(pods.iter().flat_map(|it| &it.events)).filter(|it| seen.insert(it.span)).collect();
     all.sort_by_key(|it| (it.kind != "Warning", it.age_secs, std::cmp::Reverse(it.span)));
-    let row = |it: &Event| {
-        let count = it.count.filter(|it| *it > 1).map(|it| format!("×{}", thousands(it)));
-        let object = it.object.as_ref().filter(|it| *it != id).map(|it| it.name.clone());
-        let words = [count, it.source.clone(), object].into_iter().flatten().map(Phrase::untranslated);
+    let row = |event: &Event| {
+        let count = event.count.filter(|it| *it > 1).map(|it| format!("×{}", thousands(it)));
+        let object = event.object.as_ref().filter(|it| *it != id).map(|it| it.name.clone());
+        let words = [count, event.source.clone(), object].into_iter().flatten().map(Phrase::untranslated);
         EventRow {
-            is_warning: it.kind == "Warning",
-            reason: it.reason.clone(),
-            details: tell::join_with_dots(it.age_secs.map(ago).into_iter().chain(words)),
-            message: it.message.clone(),
-            span: it.span,
+            is_warning: event.kind == "Warning",
+            reason: event.reason.clone(),
+            details: sentences::join_with_dots(event.age_secs.map(ago).into_iter().chain(words)),
+            message: event.message.clone(),
+            span: event.span,
         }
     };
     all.into_iter().take(MAX_EVENTS).map(row).collect()

@@ -7,7 +7,7 @@ use crate::base::kind::Kind;
 use crate::explain::inspection::{Tone, Value};
 use crate::explain::panel::draft::Draft;
 use crate::explain::panel::facts::{link_with_kind, list};
-use crate::explain::panel::tell;
+use crate::explain::panel::sentences;
 use crate::model::cluster::Cluster;
 use crate::model::graph::{Break, Link, Relation, State};
 use crate::model::object_ref::ObjectRef;
@@ -45,7 +45,7 @@ fn targets(cluster: &Cluster, link: &Link) -> Vec<Value> {
         State::Broken(why) => (broken(why), if link.is_optional { Tone::Warning } else { Tone::Bad }),
     };
     let target = link.targets.first().unwrap_or(&link.wanted);
-    let note = tell::join_with_dots([Phrase::untranslated(target.kind.name()), remark]);
+    let note = sentences::join_with_dots([Phrase::untranslated(target.kind.name()), remark]);
     if target.name.is_empty() { Vec::new() } else { vec![link_with_kind(target).with_note(note).with_tone(tone)] }
 }
 

@@ -64,41 +64,41 @@ impl Kubectl {
             Kind::Node => of_node(cluster.nodes.get(&id.name)?, column, now),
             _ => {
                 let other = cluster.others.get(&id)?;
-                if column == "AGE" { cluster.age_of(other).map(human) } else { of_other(other, column) }
+                if column == "AGE" { cluster.age_of(other).map(human_duration) } else { of_other(other, column) }
             }
         }
     }
 }
 
 fn of_pod(pod: &Pod, column: &str, now: Option<Stamp>) -> Option<String> {
-    let told = |it: &crate::base::span::Seen<String>| it.value.clone();
+    let value_of = |it: &crate::base::span::Seen<String>| it.value.clone();
     match column {
         "READY" => pod.ready.as_ref().map(|it| format!("{}/{}", it.value.ready, it.value.total)),
-        "STATUS" => pod.status.as_ref().map(told),
+        "STATUS" => pod.status.as_ref().map(value_of),
         "RESTARTS" => pod.restarts.as_ref().map(|it| match it.value.last_ago_secs {
-            Some(ago) => format!("{} ({} ago)", it.value.count, human(ago)),
+            Some(ago) => format!("{} ({} ago)", it.value.count, human_duration(ago)),
             None => it.value.count.to_string(),
         }),
-        "AGE" => pod.age_secs.as_ref().map(|it| human(it.value)).or_else(|| Some(human(now?.0 - pod.created.as_ref()?.value.0))),
-        "IP" => Some(pod.ip.as_ref().map_or_else(none, told)),
-        "NODE" => Some(pod.node.as_ref().map_or_else(none, told)),
+        "AGE" => pod.age_secs.as_ref().map(|it| human_duration(it.value)).or_else(|| Some(human_duration(now?.0 - pod.created.as_ref()?.value.0))),
+        "IP" => Some(pod.ip.as_ref().map_or_else(none, value_of)),
+        "NODE" => Some(pod.node.as_ref().map_or_else(none, value_of)),
         "NOMINATED NODE" | "READINESS GATES" => Some(none()),
         _ => None,
     }
 }
 
 fn of_node(node: &Node, column: &str, now: Option<Stamp>) -> Option<String> {
-    let told = |it: &Option<crate::base::span::Seen<String>>| it.as_ref().map(|it| it.value.clone());
+    let value_of = |field: &Option<crate::base::span::Seen<String>>| field.as_ref().map(|it| it.value.clone());
     match column {
-        "STATUS" => told(&node.status),
+        "STATUS" => value_of(&node.status),
         "ROLES" => Some(if node.roles.is_empty() { none() } else { node.roles.iter().map(String::as_str).collect::<Vec<_>>().join(",") }),
-        "AGE" => node.age_secs.as_ref().map(|it| human(it.value)).or_else(|| Some(human(now?.0 - node.created.as_ref()?.value.0))),
-        "VERSION" => told(&node.version),
-        "INTERNAL-IP" => told(&node.internal_ip).or_else(|| Some(none())),
+        "AGE" => node.age_secs.as_ref().map(|it| human_duration(it.value)).or_else(|| Some(human_duration(now?.0 - node.created.as_ref()?.value.0))),
+        "VERSION" => value_of(&node.version),
+        "INTERNAL-IP" => value_of(&node.internal_ip).or_else(|| Some(none())),
         "EXTERNAL-IP" => Some(none()),
-        "OS-IMAGE" => told(&node.os_image),
-        "KERNEL-VERSION" => told(&node.kernel),
-        "CONTAINER-RUNTIME" => told(&node.runtime),
+        "OS-IMAGE" => value_of(&node.os_image),
+        "KERNEL-VERSION" => value_of(&node.kernel),
+        "CONTAINER-RUNTIME" => value_of(&node.runtime),
         _ => None,
     }
 }
@@ -177,7 +177,7 @@ fn none() -> String {
 }
 
 /// Formats seconds as kubectl prints an age, with less precision as it grows. Source: `duration.HumanDuration` of k8s.io/apimachinery.
-pub(super) fn human(secs: i64) -> String {
+pub(super) fn human_duration(secs: i64) -> String {
     const MINUTE: i64 = 60;
     const HOUR: i64 = 3_600;
     const DAY: i64 = 86_400;

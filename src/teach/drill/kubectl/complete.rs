@@ -1,7 +1,7 @@
 //! Tab completion of verbs, kinds, names, namespaces and flags.
 
 use crate::base::kind::Kind;
-use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl};
 use crate::teach::drill::typed::{Reading, Typed};
 
 /// The verbs offered as completions.
@@ -43,28 +43,28 @@ impl Kubectl {
         if typed.verb.is_empty() {
             return matching(ANSWERED.map(str::to_owned), last);
         }
-        let asked = self.asked(&typed);
+        let scope = self.scope(&typed);
         match (typed.verb.as_str(), typed.args.first()) {
-            ("logs", None) => matching(self.names(&Kind::Pod, asked), last),
+            ("logs", None) => matching(self.names(&Kind::Pod, scope), last),
             ("top", None) => matching(["nodes", "pods"].map(str::to_owned), last),
             ("get" | "describe", None) => {
                 let kinds = self.objects.keys().map(|it| it.kind.plural().to_owned());
                 // A name follows the slash: `pod/`.
                 match last.split_once('/') {
                     Some((kind, _)) => {
-                        let names = self.names(&Kind::parse(kind), asked);
+                        let names = self.names(&Kind::parse(kind), scope);
                         matching(names.into_iter().map(|name| format!("{kind}/{name}")), last)
                     }
                     None => matching(kinds, last),
                 }
             }
-            ("get" | "describe" | "top", Some(kind)) => matching(self.names(&Kind::parse(kind), asked), last),
+            ("get" | "describe" | "top", Some(kind)) => matching(self.names(&Kind::parse(kind), scope), last),
             _ => Vec::new(),
         }
     }
 
-    fn names(&self, kind: &Kind, asked: Asked<'_>) -> Vec<String> {
-        self.begin_with(kind, "", asked)
+    fn names(&self, kind: &Kind, scope: Namespaces<'_>) -> Vec<String> {
+        self.names_with_prefix(kind, "", scope)
     }
 
     fn namespaces(&self) -> Vec<String> {
@@ -74,8 +74,8 @@ impl Kubectl {
 }
 
 /// The candidates with the given prefix, sorted and deduplicated.
-fn matching(all: impl IntoIterator<Item = String>, beginning: &str) -> Vec<String> {
-    let mut all: Vec<String> = all.into_iter().filter(|it| it.starts_with(beginning)).collect();
+fn matching(all: impl IntoIterator<Item = String>, prefix: &str) -> Vec<String> {
+    let mut all: Vec<String> = all.into_iter().filter(|it| it.starts_with(prefix)).collect();
     all.sort();
     all.dedup();
     all

@@ -4,7 +4,7 @@ use crate::base::kind::Kind;
 use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;
-use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl};
 use crate::teach::drill::pasted::Form;
 use crate::teach::drill::typed::Typed;
 
@@ -17,19 +17,19 @@ impl Kubectl {
         }
         let groups = match self.groups(typed) {
             Ok(groups) => groups,
-            Err(said) => return Answer::failed(&said),
+            Err(message) => return Answer::failed(&message),
         };
-        let asked = self.asked(typed);
+        let scope = self.scope(typed);
         let (mut answer, mut missing) = (Answer::default(), Vec::new());
         let mut errors = Vec::new();
         for (kind, names, mut found) in groups {
             // If no object has the exact name, kubectl treats the name as a prefix.
-            if let [beginning] = names.as_slice()
+            if let [prefix] = names.as_slice()
                 && found.all.is_empty()
             {
-                let alike = self.begin_with(&kind, beginning, asked);
+                let alike = self.names_with_prefix(&kind, prefix, scope);
                 if !alike.is_empty() {
-                    found = self.named(&kind, &alike, asked);
+                    found = self.named(&kind, &alike, scope);
                 }
             }
             missing.append(&mut found.missing);
@@ -48,9 +48,9 @@ impl Kubectl {
             }
         }
         if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
-            errors.push(match asked {
-                Asked::One(namespace) => format!("No resources found in {namespace} namespace."),
-                Asked::All => "No resources found".to_owned(),
+            errors.push(match scope {
+                Namespaces::One(namespace) => format!("No resources found in {namespace} namespace."),
+                Namespaces::All => "No resources found".to_owned(),
             });
         } else if answer.lines.is_empty() && !errors.is_empty() {
             answer.outcome = Outcome::Failed;
@@ -60,9 +60,9 @@ impl Kubectl {
     }
 
     /// The names of the objects of a kind that have the given prefix.
-    pub(super) fn begin_with(&self, kind: &Kind, beginning: &str, asked: Asked<'_>) -> Vec<String> {
+    pub(super) fn names_with_prefix(&self, kind: &Kind, prefix: &str, scope: Namespaces<'_>) -> Vec<String> {
         let here = self.objects.part(&|id| id.kind.cmp(kind)).map(|(id, _)| id);
-        let here = here.filter(|id| **id == object(kind, &id.name, asked) && id.name.starts_with(beginning));
+        let here = here.filter(|id| **id == object(kind, &id.name, scope) && id.name.starts_with(prefix));
         here.map(|id| id.name.clone()).collect()
     }
 }

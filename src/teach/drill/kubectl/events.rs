@@ -4,15 +4,15 @@ use crate::base::kind::Kind;
 use crate::base::time::parse_age;
 use crate::model::event::Event;
 use crate::teach::drill::answer::{Answer, Line, Lines};
-use crate::teach::drill::kubectl::cells::human;
+use crate::teach::drill::kubectl::cells::human_duration;
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
-use crate::teach::drill::kubectl::{Asked, Kubectl, sort};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl, sort};
 use crate::teach::drill::typed::Typed;
 
 /// An event as a row.
 #[derive(Clone)]
-struct Told {
+struct EventRow {
     namespace: String,
     /// LAST SEEN, TYPE, REASON, OBJECT, MESSAGE.
     cells: [String; 5],
@@ -24,9 +24,9 @@ const COLUMNS: [&str; 5] = ["LAST SEEN", "TYPE", "REASON", "OBJECT", "MESSAGE"];
 impl Kubectl {
     /// `kubectl events`, which capitalises kinds and prints the newest event last.
     pub(super) fn events(&self, typed: &Typed) -> Answer {
-        let asked = self.asked(typed);
-        let listed = self.listing(&Kind::Event, asked).is_some();
-        let mut all = self.told_events(asked);
+        let scope = self.scope(typed);
+        let listed = self.listing(&Kind::Event, scope).is_some();
+        let mut all = self.event_rows(scope);
         if let Some((kind, name)) = typed.flag("for").and_then(|it| it.split_once('/')) {
             let kind = Kind::parse(kind);
             all.retain(|it| it.cells[3].split_once('/').is_some_and(|(of, own)| Kind::parse(of) == kind && own == name));
@@ -45,9 +45,9 @@ impl Kubectl {
         if all.is_empty() && listed {
             return Answer {
                 lines: vec![Line {
-                    text: match asked {
-                        Asked::One(namespace) => format!("No events found in {namespace} namespace."),
-                        Asked::All => "No events found.".to_owned(),
+                    text: match scope {
+                        Namespaces::One(namespace) => format!("No events found in {namespace} namespace."),
+                        Namespaces::All => "No events found.".to_owned(),
                     },
                     at: None,
                 }],
@@ -59,10 +59,10 @@ impl Kubectl {
 
     /// `kubectl get events` when no event list was pasted.
     pub(super) fn described_events(&self, typed: &Typed) -> Answer {
-        self.event_table(&self.told_events(self.asked(typed)), typed, false)
+        self.event_table(&self.event_rows(self.scope(typed)), typed, false)
     }
 
-    fn event_table(&self, all: &[Told], typed: &Typed, listed: bool) -> Answer {
+    fn event_table(&self, all: &[EventRow], typed: &Typed, listed: bool) -> Answer {
         let missing = if listed { Vec::new() } else { vec![Missing::List { kind: Kind::Event, some: !all.is_empty() }] };
         if all.is_empty() {
             return self.with_missing(Answer::default(), &missing, typed);
@@ -79,13 +79,13 @@ impl Kubectl {
         self.with_missing(Answer { lines: aligned(&rows), ..Answer::default() }, &missing, typed)
     }
 
-    fn told_events(&self, asked: Asked<'_>) -> Vec<Told> {
-        let here = |namespace: &str| matches!(asked, Asked::All) || asked == Asked::One(namespace);
+    fn event_rows(&self, scope: Namespaces<'_>) -> Vec<EventRow> {
+        let here = |namespace: &str| matches!(scope, Namespaces::All) || scope == Namespaces::One(namespace);
         let mut all = Vec::new();
         for it in self.pasted.sightings.iter().filter(|it| it.kind == Kind::Event) {
             let namespace = self.id(it).namespace.unwrap_or_default();
             if here(&namespace) {
-                all.push(Told { namespace, cells: COLUMNS.map(|column| self.cell(it, column).unwrap_or_default()), at: it.at });
+                all.push(EventRow { namespace, cells: COLUMNS.map(|column| self.cell(it, column).unwrap_or_default()), at: it.at });
             }
         }
         if !all.is_empty() {
@@ -97,10 +97,10 @@ impl Kubectl {
             let Some(id) = event.object.as_ref().or(id) else { continue };
             let namespace = id.namespace.clone().unwrap_or_else(|| "default".to_owned());
             let at = Lines { text: event.span.source.0, from: event.span.line, to: event.span.last.max(event.span.line) };
-            if here(&namespace) && all.iter().all(|it: &Told| it.at != at) {
+            if here(&namespace) && all.iter().all(|it: &EventRow| it.at != at) {
                 let object = format!("{}/{}", id.kind.name().to_ascii_lowercase(), id.name);
                 let cells = [last_seen(event), event.kind.clone(), event.reason.clone(), object, event.message.clone()];
-                all.push(Told { namespace, cells, at });
+                all.push(EventRow { namespace, cells, at });
             }
         }
         all
@@ -108,5 +108,5 @@ impl Kubectl {
 }
 
 fn last_seen(event: &Event) -> String {
-    event.age_secs.map_or_else(|| "<unknown>".to_owned(), human)
+    event.age_secs.map_or_else(|| "<unknown>".to_owned(), human_duration)
 }

@@ -10,7 +10,7 @@ use crate::teach::drill::answer::{Answer, Line, Outcome};
 use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::kubectl::print::{Row, aligned};
 use crate::teach::drill::kubectl::targets::{exists, prefixed, resource, targets};
-use crate::teach::drill::kubectl::{Asked, Kubectl, sort};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl, sort};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
@@ -28,12 +28,12 @@ pub(super) struct Found<'a> {
 impl Kubectl {
     pub(super) fn get(&self, typed: &Typed) -> Answer {
         let how = typed.flag("output").unwrap_or_default();
-        if let Some(said) = refused_output(how) {
-            return said;
+        if let Some(refusal) = refused_output(how) {
+            return refusal;
         }
         let groups = match self.groups(typed) {
             Ok(groups) => groups,
-            Err(said) => return Answer::failed(&said),
+            Err(message) => return Answer::failed(&message),
         };
         if groups.is_empty() {
             return Answer::failed(
@@ -87,8 +87,8 @@ impl Kubectl {
             }
         }
         if answer.lines.is_empty() && errors.is_empty() && missing.is_empty() {
-            let none = match self.asked(typed) {
-                Asked::One(namespace) if targets(&typed.args).is_ok_and(|it| it.iter().all(|it| it.kind.namespaced() != Some(false))) => {
+            let none = match self.scope(typed) {
+                Namespaces::One(namespace) if targets(&typed.args).is_ok_and(|targets| targets.iter().all(|it| it.kind.namespaced() != Some(false))) => {
                     format!("No resources found in {namespace} namespace.")
                 }
                 _ => "No resources found".to_owned(),
@@ -108,8 +108,8 @@ impl Kubectl {
         let selects = typed.flag("selector").is_some() || typed.flag("field-selector").is_some();
         for it in targets(&typed.args)? {
             if !exists(&it.kind) && !self.pasted.sightings.iter().any(|seen| seen.kind == it.kind) {
-                let mut asked = typed.args.iter().filter_map(|it| it.split('/').next()).flat_map(|it| it.split(','));
-                let word = asked.rfind(|word| Kind::parse(word) == it.kind).unwrap_or_else(|| it.kind.name());
+                let mut words = typed.args.iter().filter_map(|it| it.split('/').next()).flat_map(|it| it.split(','));
+                let word = words.rfind(|word| Kind::parse(word) == it.kind).unwrap_or_else(|| it.kind.name());
                 return Err(format!("error: the server doesn't have a resource type \"{word}\""));
             }
             if it.name.is_some() && selects {
@@ -123,9 +123,9 @@ impl Kubectl {
                 _ => groups.push((it.kind, it.name.into_iter().collect(), Found::default())),
             }
         }
-        let asked = self.asked(typed);
+        let scope = self.scope(typed);
         for (kind, names, found) in &mut groups {
-            *found = if names.is_empty() { self.list(kind, asked) } else { self.named(kind, names, asked) };
+            *found = if names.is_empty() { self.list(kind, scope) } else { self.named(kind, names, scope) };
             self.select(typed, found)?;
             if let Some(by) = typed.flag("sort-by") {
                 sort::by(&mut found.all, by, &|it, column| self.cell(it, column));
@@ -135,11 +135,11 @@ impl Kubectl {
     }
 
     /// All objects of a kind. If a complete list was pasted, only the objects in that list.
-    pub(super) fn list(&self, kind: &Kind, asked: Asked<'_>) -> Found<'_> {
-        let whole = self.listing(kind, asked);
+    pub(super) fn list(&self, kind: &Kind, scope: Namespaces<'_>) -> Found<'_> {
+        let whole = self.listing(kind, scope);
         let within = |it: &Sighting| whole.is_none_or(|list| list.has(it.at.text, it.at.from));
-        let here = |id: &ObjectRef| match asked {
-            Asked::One(namespace) if kind.namespaced() != Some(false) => id.namespace.as_deref() == Some(namespace),
+        let here = |id: &ObjectRef| match scope {
+            Namespaces::One(namespace) if kind.namespaced() != Some(false) => id.namespace.as_deref() == Some(namespace),
             _ => true,
         };
         let of_kind = self.objects.part(&|id| id.kind.cmp(kind)).filter(|(id, _)| here(id));
@@ -151,19 +151,19 @@ impl Kubectl {
             std::mem::swap(&mut all, &mut every);
         }
         // `get all` includes ReplicationControllers, but few clusters have any, so never report them as missing.
-        let told = whole.is_some() || *kind == Kind::ReplicationController;
-        let missing = if told { Vec::new() } else { vec![Missing::List { kind: kind.clone(), some: !all.is_empty() }] };
+        let is_complete = whole.is_some() || *kind == Kind::ReplicationController;
+        let missing = if is_complete { Vec::new() } else { vec![Missing::List { kind: kind.clone(), some: !all.is_empty() }] };
         Found { all, errors: Vec::new(), missing }
     }
 
     /// Looks up objects by name.
-    pub(super) fn named(&self, kind: &Kind, names: &[String], asked: Asked<'_>) -> Found<'_> {
+    pub(super) fn named(&self, kind: &Kind, names: &[String], scope: Namespaces<'_>) -> Found<'_> {
         let mut found = Found::default();
         for name in names {
-            let id = object(kind, name, asked);
+            let id = object(kind, name, scope);
             match self.sightings(&id).find(|it| !matches!(it.form, Form::Usage(..) | Form::Log(..))) {
                 Some(it) => found.all.push(it),
-                None if self.listing(kind, asked).is_some() => found.errors.push(self.not_found(kind, name, asked)),
+                None if self.listing(kind, scope).is_some() => found.errors.push(self.not_found(kind, name, scope)),
                 None => found.missing.push(Missing::Object { kind: kind.clone(), name: name.clone() }),
             }
         }
@@ -171,10 +171,10 @@ impl Kubectl {
     }
 
     /// The `NotFound` error for an object, or for its namespace if that does not exist either.
-    pub(super) fn not_found(&self, kind: &Kind, name: &str, asked: Asked<'_>) -> String {
-        if let Asked::One(namespace) = asked
+    pub(super) fn not_found(&self, kind: &Kind, name: &str, scope: Namespaces<'_>) -> String {
+        if let Namespaces::One(namespace) = scope
             && kind.namespaced() != Some(false)
-            && self.listing(&Kind::Namespace, Asked::All).is_some()
+            && self.listing(&Kind::Namespace, Namespaces::All).is_some()
             && self.objects.get(&ObjectRef::cluster_scoped(Kind::Namespace, namespace)).is_none()
         {
             return format!("Error from server (NotFound): namespaces \"{namespace}\" not found");
@@ -289,9 +289,9 @@ impl Kubectl {
 }
 
 /// A reference to the named object in the command's namespace.
-pub(super) fn object(kind: &Kind, name: &str, asked: Asked<'_>) -> ObjectRef {
-    let namespace = match asked {
-        Asked::One(namespace) if kind.namespaced() != Some(false) => Some(namespace.to_owned()),
+pub(super) fn object(kind: &Kind, name: &str, scope: Namespaces<'_>) -> ObjectRef {
+    let namespace = match scope {
+        Namespaces::One(namespace) if kind.namespaced() != Some(false) => Some(namespace.to_owned()),
         _ => None,
     };
     ObjectRef { kind: kind.clone(), namespace, name: name.to_owned() }

@@ -7,12 +7,12 @@ use crate::model::spec::Selector;
 use crate::teach::drill::answer::{Answer, Line, Lines, Outcome};
 use crate::teach::drill::kubectl::get::object;
 use crate::teach::drill::kubectl::offers::Missing;
-use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl};
 use crate::teach::drill::pasted::Form;
 use crate::teach::drill::typed::{Reading, Typed};
 
 /// The default `--tail` when pods are chosen by a selector. Source: `kubectl logs --help`.
-const SELECTED: &str = "10";
+const SELECTOR_TAIL: &str = "10";
 
 /// A pasted log.
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ struct Log {
 
 impl Kubectl {
     pub(super) fn logs(&self, typed: &Typed) -> Answer {
-        let asked = self.asked(typed);
+        let scope = self.scope(typed);
         let previous = typed.is("previous");
         let Some(first) = typed.args.first() else {
             if typed.flag("selector").is_some() {
@@ -37,16 +37,16 @@ impl Kubectl {
             );
         };
         let (kind, name) = first.split_once('/').map_or((Kind::Pod, first.as_str()), |(kind, name)| (Kind::parse(kind), name));
-        let logs = self.pasted_logs(asked);
+        let logs = self.pasted_logs(scope);
         let mut head = Vec::new();
         let mut name = name.to_owned();
         if kind != Kind::Pod {
             // For a workload, kubectl picks one of its pods.
-            let selected = self.selected_pods(&kind, &name, asked);
+            let selected = self.selected_pods(&kind, &name, scope);
             let is_certain = selected.is_some();
-            let pods = selected.unwrap_or_else(|| self.pods_named_after(&name, asked));
+            let pods = selected.unwrap_or_else(|| self.pods_named_after(&name, scope));
             if pods.is_empty() && logs.iter().all(|log| log.pod != name) {
-                let found = self.named(&kind, std::slice::from_ref(&name), asked);
+                let found = self.named(&kind, std::slice::from_ref(&name), scope);
                 if is_certain || found.all.iter().any(|it| self.cell(it, "READY").as_deref() == Some("0/0")) {
                     // kubectl waits 20 seconds for a pod. Source: `polymorphichelpers.GetFirstPod`.
                     return Answer::failed("error: timed out waiting for the condition");
@@ -63,7 +63,7 @@ impl Kubectl {
                 pod.clone_into(&mut name);
             }
         }
-        let pod = self.cluster().pods.get(&object(&Kind::Pod, &name, asked));
+        let pod = self.cluster().pods.get(&object(&Kind::Pod, &name, scope));
         let container = typed.flag("container").or_else(|| typed.args.get(1).map(String::as_str));
         let all = pod.map(|pod| pod.containers.as_slice()).unwrap_or_default();
         if let Some(container) = container.filter(|it| !all.is_empty() && all.iter().all(|have| have.name != **it)) {
@@ -71,7 +71,7 @@ impl Kubectl {
         }
         let default = pod.and_then(default_container);
         let of_pod = logs.iter().filter(|it| it.pod == name && it.previous == previous);
-        let fits = |it: &&Log| match (container.or(default), &it.container) {
+        let fits = |log: &&Log| match (container.or(default), &log.container) {
             (Some(wanted), Some(have)) => wanted == have,
             (Some(wanted), None) => default.is_none_or(|it| it == wanted),
             (None, _) => true,
@@ -87,49 +87,49 @@ impl Kubectl {
             answer.lines.splice(0..0, head.into_iter().map(|text| Line { text, at: None }));
             return answer;
         }
-        if let Some(said) = pod.and_then(|pod| no_log(pod, container.or(default), previous)) {
-            return Answer::failed(&said);
+        if let Some(message) = pod.and_then(|pod| no_log(pod, container.or(default), previous)) {
+            return Answer::failed(&message);
         }
-        if pod.is_none() && self.listing(&Kind::Pod, asked).is_some() {
-            let said = self.not_found(&kind, &name, asked);
-            let namespace = match asked {
-                Asked::One(namespace) => namespace,
-                Asked::All => &self.home,
+        if pod.is_none() && self.listing(&Kind::Pod, scope).is_some() {
+            let message = self.not_found(&kind, &name, scope);
+            let namespace = match scope {
+                Namespaces::One(namespace) => namespace,
+                Namespaces::All => &self.home,
             };
-            return Answer::failed(&format!("error: {} in namespace \"{namespace}\"", said.replacen("Error", "error", 1)));
+            return Answer::failed(&format!("error: {} in namespace \"{namespace}\"", message.replacen("Error", "error", 1)));
         }
         self.with_missing(Answer::default(), &[Missing::Log { pod: name, previous }], typed)
     }
 
     /// The pods that a workload or Service selects; `None` unless its selector and the labels of all pods are known.
-    fn selected_pods(&self, kind: &Kind, name: &str, asked: Asked<'_>) -> Option<Vec<String>> {
-        let spec = self.cluster().graph.spec(&object(kind, name, asked))?;
+    fn selected_pods(&self, kind: &Kind, name: &str, scope: Namespaces<'_>) -> Option<Vec<String>> {
+        let spec = self.cluster().graph.spec(&object(kind, name, scope))?;
         let selector = Some(Selector::new(spec.root.at("spec.selector")?)).filter(|it| !it.is_empty())?;
         let typed = Typed { flags: vec![("selector", selector.to_string())], ..Typed::default() };
-        let mut found = self.list(&Kind::Pod, asked);
+        let mut found = self.list(&Kind::Pod, scope);
         self.select(&typed, &mut found).ok()?;
         found.missing.is_empty().then(|| found.all.iter().map(|it| it.name.clone()).collect())
     }
 
     /// The pods that belong to a workload, judging by their names.
-    fn pods_named_after(&self, name: &str, asked: Asked<'_>) -> Vec<String> {
-        let mut pods = self.begin_with(&Kind::Pod, &format!("{name}-"), asked);
-        pods.retain(|pod| self.cluster().pods.get(&object(&Kind::Pod, pod, asked)).is_none_or(|it| workload_name(it) == name));
+    fn pods_named_after(&self, name: &str, scope: Namespaces<'_>) -> Vec<String> {
+        let mut pods = self.names_with_prefix(&Kind::Pod, &format!("{name}-"), scope);
+        pods.retain(|pod| self.cluster().pods.get(&object(&Kind::Pod, pod, scope)).is_none_or(|it| workload_name(it) == name));
         pods
     }
 
     /// The concatenated logs of all pods that match the label selector.
     fn logs_of_selected(&self, typed: &Typed) -> Answer {
-        let mut found = self.list(&Kind::Pod, self.asked(typed));
-        if let Err(said) = self.select(typed, &mut found) {
-            return Answer::failed(&said);
+        let mut found = self.list(&Kind::Pod, self.scope(typed));
+        if let Err(message) = self.select(typed, &mut found) {
+            return Answer::failed(&message);
         }
         let (mut answer, mut missing) = (Answer::default(), found.missing);
         for it in &found.all {
             let mut one = Typed { args: vec![it.name.clone()], ..typed.clone() };
             one.flags.retain(|it| it.0 != "selector");
             if typed.flag("tail").is_none() {
-                one.flags.push(("tail", SELECTED.to_owned()));
+                one.flags.push(("tail", SELECTOR_TAIL.to_owned()));
             }
             let mut log = self.logs(&one);
             if log.outcome == Outcome::Shown {
@@ -142,10 +142,10 @@ impl Kubectl {
     }
 
     /// The pasted logs in a namespace, identified by their commands or else by their files.
-    fn pasted_logs(&self, asked: Asked<'_>) -> Vec<Log> {
-        let here = |namespace: Option<&str>| match asked {
-            Asked::One(wanted) => namespace.unwrap_or(&self.home) == wanted,
-            Asked::All => true,
+    fn pasted_logs(&self, scope: Namespaces<'_>) -> Vec<Log> {
+        let here = |namespace: Option<&str>| match scope {
+            Namespaces::One(wanted) => namespace.unwrap_or(&self.home) == wanted,
+            Namespaces::All => true,
         };
         let mut logs = Vec::new();
         for it in self.pasted.sightings.iter().filter(|it| here(it.namespace.as_deref())) {

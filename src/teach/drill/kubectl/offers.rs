@@ -54,7 +54,7 @@ impl Missing {
 const ANSWERED: [&str; 5] = ["get", "describe", "logs", "events", "top"];
 
 /// Maximum number of missing items, and of suggested commands, in a note.
-const MOST: usize = 4;
+const MAX_ITEMS: usize = 4;
 
 impl Kubectl {
     /// Adds a note that lists the missing data and suggests available commands.
@@ -66,13 +66,13 @@ impl Kubectl {
             answer.outcome = Outcome::Missing;
         }
         let mut what = Phrase::default();
-        for it in missing.iter().take(MOST) {
+        for it in missing.iter().take(MAX_ITEMS) {
             let next = it.phrase();
             what = if what.en.is_empty() { next } else { phrase!("{what}, {next}", "{what}、{next}", what = what, next = next) };
         }
         let offers = self.offers(typed);
         let note = if answer.outcome == Outcome::Missing && !offers.is_empty() {
-            let offers: Vec<String> = offers.iter().take(MOST).map(|it| format!("`{it}`")).collect();
+            let offers: Vec<String> = offers.iter().take(MAX_ITEMS).map(|it| format!("`{it}`")).collect();
             phrase!(
                 "Not included in this drill: {what}. Available: {offers}.",
                 "这里的输出中没有：{what}。可用的命令：{offers}。",

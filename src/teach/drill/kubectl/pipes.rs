@@ -16,7 +16,7 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
         match program {
             "grep" | "egrep" | "fgrep" => match grep(answer.lines, rest, program) {
                 Ok(lines) => answer.lines = lines,
-                Err(said) => return Answer::failed(&said),
+                Err(message) => return Answer::failed(&message),
             },
             "head" => answer.lines.truncate(count(rest)),
             "tail" => {
@@ -28,13 +28,13 @@ pub(super) fn through(mut answer: Answer, pipes: &[String]) -> Answer {
                 let lines = answer.lines.len();
                 let words = answer.lines.iter().flat_map(|it| it.text.split_whitespace()).count();
                 let text = answer.text();
-                let told = match rest.first().map(String::as_str) {
+                let totals = match rest.first().map(String::as_str) {
                     Some("-l") => lines.to_string(),
                     Some("-w") => words.to_string(),
                     Some("-c") => text.len().to_string(),
                     _ => format!("{lines:7} {words:7} {:7}", text.len()),
                 };
-                answer.lines = vec![Line { text: told, at: None }];
+                answer.lines = vec![Line { text: totals, at: None }];
             }
             "sort" => {
                 answer.lines.sort_by(|a, b| a.text.cmp(&b.text));
@@ -61,7 +61,7 @@ fn count(words: &[String]) -> usize {
 }
 
 fn grep(lines: Vec<Line>, words: &[String], program: &str) -> Result<Vec<Line>, String> {
-    let (mut fold, mut not, mut counts, mut numbers, mut word) = (false, false, false, false, false);
+    let (mut ignore_case, mut invert, mut counts, mut numbers, mut whole_word) = (false, false, false, false, false);
     let mut syntax = match program {
         "egrep" => Syntax::Extended,
         "fgrep" => Syntax::Plain,
@@ -77,18 +77,18 @@ fn grep(lines: Vec<Line>, words: &[String], program: &str) -> Result<Vec<Line>, 
             continue;
         };
         if letters.starts_with('-') {
-            fold |= letters == "-ignore-case";
-            not |= letters == "-invert-match";
+            ignore_case |= letters == "-ignore-case";
+            invert |= letters == "-invert-match";
             continue;
         }
         for (at, letter) in letters.char_indices() {
             let glued = letters.get(at + 1..).unwrap_or_default();
             match letter {
-                'i' => fold = true,
-                'v' => not = true,
+                'i' => ignore_case = true,
+                'v' => invert = true,
                 'c' => counts = true,
                 'n' => numbers = true,
-                'w' => word = true,
+                'w' => whole_word = true,
                 'E' | 'P' => syntax = Syntax::Extended,
                 'F' => syntax = Syntax::Plain,
                 'A' | 'B' | 'C' | 'e' => {
@@ -114,10 +114,10 @@ fn grep(lines: Vec<Line>, words: &[String], program: &str) -> Result<Vec<Line>, 
     if patterns.is_empty() {
         return Err("Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.".to_owned());
     }
-    let options = Options { syntax, ignore_case: fold, whole_word: word };
+    let options = Options { syntax, ignore_case, whole_word };
     let patterns: Option<Vec<Pattern>> = patterns.iter().map(|text| Pattern::new(text, options)).collect();
     let patterns = patterns.ok_or_else(|| "grep: Regular expression too big".to_owned())?;
-    let hits: Vec<bool> = lines.iter().map(|line| patterns.iter().any(|it| it.is_match(&line.text)) != not).collect();
+    let hits: Vec<bool> = lines.iter().map(|line| patterns.iter().any(|it| it.is_match(&line.text)) != invert).collect();
     if counts {
         return Ok(vec![Line { text: hits.iter().filter(|it| **it).count().to_string(), at: None }]);
     }

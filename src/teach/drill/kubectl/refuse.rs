@@ -7,7 +7,7 @@ use crate::teach::drill::kubectl::offers::Missing;
 use crate::teach::drill::typed::{Reading, Typed, VERBS};
 
 /// Commands that change the cluster.
-const CHANGING: &[&str] = &[
+const MUTATING: &[&str] = &[
     "create",
     "expose",
     "run",
@@ -40,10 +40,10 @@ impl Kubectl {
             _ => false,
         });
         let restarts = verb == "rollout" && !matches!(typed.args.first().map(String::as_str), Some("status" | "history"));
-        if let Some(run) = alike.filter(|_| !restarts && !CHANGING.contains(&verb)) {
+        if let Some(run) = alike.filter(|_| !restarts && !MUTATING.contains(&verb)) {
             return self.shown(run.output);
         }
-        if CHANGING.contains(&verb) || restarts {
+        if MUTATING.contains(&verb) || restarts {
             return Answer::refused(phrase!(
                 "This drill is read-only, and `{verb}` would change the cluster.",
                 "这是演练：`{verb}` 会更改集群，而这里只供排查。",

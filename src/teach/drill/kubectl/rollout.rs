@@ -5,7 +5,7 @@ use crate::base::kind::Kind;
 use crate::phrase;
 use crate::teach::drill::answer::{Answer, Line};
 use crate::teach::drill::kubectl::targets::{prefixed, targets};
-use crate::teach::drill::kubectl::{Asked, Kubectl};
+use crate::teach::drill::kubectl::{Namespaces, Kubectl};
 use crate::teach::drill::pasted::{Form, Sighting};
 use crate::teach::drill::typed::Typed;
 
@@ -15,29 +15,29 @@ impl Kubectl {
         let (action, rest) = typed.args.split_first()?;
         let named = targets(rest).ok()?;
         let [target] = named.as_slice() else { return None };
-        let asked = self.asked(typed);
-        let found = self.named(&target.kind, std::slice::from_ref(target.name.as_ref()?), asked);
+        let scope = self.scope(typed);
+        let found = self.named(&target.kind, std::slice::from_ref(target.name.as_ref()?), scope);
         if let Some(error) = found.errors.first() {
             return Some(Answer::failed(error));
         }
         let workload = *found.all.first()?;
         match (action.as_str(), &target.kind) {
-            ("status", Kind::Deployment) => self.deployment_status(workload, asked),
+            ("status", Kind::Deployment) => self.deployment_status(workload, scope),
             ("status", Kind::DaemonSet) => self.daemon_set_status(workload),
             ("status", Kind::StatefulSet) => self.stateful_set_status(workload),
-            ("history", Kind::Deployment) if typed.flag("revision").is_none() => self.deployment_history(workload, asked),
+            ("history", Kind::Deployment) if typed.flag("revision").is_none() => self.deployment_history(workload, scope),
             _ => None,
         }
     }
 
-    fn deployment_status(&self, it: &Sighting, asked: Asked<'_>) -> Option<Answer> {
+    fn deployment_status(&self, it: &Sighting, scope: Namespaces<'_>) -> Option<Answer> {
         let name = &it.name;
         if self.text_after(it, "ProgressDeadlineExceeded").is_some() {
             return Some(Answer::failed(&format!("error: deployment \"{name}\" exceeded its progress deadline")));
         }
         let (ready, desired) = self.ready_of(it)?;
         let (updated, available) = (self.number_in(it, "UP-TO-DATE")?, self.number_in(it, "AVAILABLE")?);
-        let current: u32 = self.replica_sets(it, asked).into_iter().filter_map(|set| self.number_in(set, "CURRENT")).sum();
+        let current: u32 = self.replica_sets(it, scope).into_iter().filter_map(|set| self.number_in(set, "CURRENT")).sum();
         let old = current.max(ready).saturating_sub(updated);
         let waiting = if updated < desired {
             format!("{updated} out of {desired} new replicas have been updated")
@@ -76,9 +76,9 @@ impl Kubectl {
     }
 
     /// One row for each ReplicaSet. Only its description shows the revision and the change cause.
-    fn deployment_history(&self, it: &Sighting, asked: Asked<'_>) -> Option<Answer> {
-        self.listing(&Kind::ReplicaSet, asked)?;
-        let sets = self.replica_sets(it, asked);
+    fn deployment_history(&self, it: &Sighting, scope: Namespaces<'_>) -> Option<Answer> {
+        self.listing(&Kind::ReplicaSet, scope)?;
+        let sets = self.replica_sets(it, scope);
         let revision = |of: &Sighting| self.text_after(of, "deployment.kubernetes.io/revision:")?.parse::<usize>().ok();
         let row = |set: &&Sighting| Some((revision(set)?, self.text_after(set, "kubernetes.io/change-cause:").unwrap_or("<none>")));
         let known: Option<Vec<(usize, &str)>> = sets.iter().map(row).collect();
@@ -102,8 +102,8 @@ impl Kubectl {
     }
 
     /// The `ReplicaSets` of a Deployment, which are named after it with a hash.
-    fn replica_sets(&self, of: &Sighting, asked: Asked<'_>) -> Vec<&Sighting> {
-        let mut sets = self.list(&Kind::ReplicaSet, asked).all;
+    fn replica_sets(&self, of: &Sighting, scope: Namespaces<'_>) -> Vec<&Sighting> {
+        let mut sets = self.list(&Kind::ReplicaSet, scope).all;
         sets.retain(|set| set.name.rsplit_once('-').is_some_and(|(owner, _)| owner == of.name));
         sets
     }

@@ -15,7 +15,7 @@ impl Kubectl {
         if let Some(selector) = typed.flag("selector") {
             let before = found.all.len();
             let mut unknown = 0;
-            found.all.retain(|it| match self.labels(it) {
+            found.all.retain(|sighting| match self.labels(sighting) {
                 Some(labels) => requirements(selector).iter().all(|it| matches(it, &labels)),
                 None => {
                     unknown += 1;

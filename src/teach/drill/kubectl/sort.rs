@@ -30,8 +30,8 @@ pub(super) fn by(all: &mut [&Sighting], path: &str, cell: &dyn Fn(&Sighting, &st
     let Some((_, column, back)) = PATHS.iter().find(|(part, _, _)| path.contains(part)) else { return };
     let of_event = all.first().is_some_and(|it| it.kind == crate::base::kind::Kind::Event);
     let column = if of_event && *column == "AGE" { "LAST SEEN" } else { column };
-    all.sort_by_key(|it| {
-        let text = cell(it, column).unwrap_or_default();
+    all.sort_by_key(|sighting| {
+        let text = cell(sighting, column).unwrap_or_default();
         let number = number(&text).map(|it| if *back { -it } else { it });
         (number, text)
     });

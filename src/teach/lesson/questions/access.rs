@@ -7,7 +7,7 @@ use crate::model::component::{Placement, Role};
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_line, pod_status, pods_of};
 use crate::phrase;
-use crate::teach::lesson::case::{Case, Look, plain};
+use crate::teach::lesson::case::{Case, Input, plain};
 
 /// The API servers and how many of them are ready, if a complete list shows them.
 fn servers(cluster: &Cluster) -> Option<(Vec<&Pod>, usize)> {
@@ -31,13 +31,13 @@ fn shown(case: Case, pods: &[&Pod]) -> Case {
 }
 
 /// Is the API server highly available?
-pub fn highly_available(look: &Look<'_>) -> Option<Case> {
-    let (all, ready) = servers(look.cluster)?;
+pub fn highly_available(input: &Input<'_>) -> Option<Case> {
+    let (all, ready) = servers(input.cluster)?;
     let n = all.len();
     // Skip ambiguous cases. With at most one of several left, "only one" is arguably right. If kubectl uses one node's address, the other
     // servers do not help.
-    let own = |host: &str| look.cluster.nodes.values().any(|it| it.internal_ip.as_ref().is_some_and(|ip| ip.value == host));
-    let one_address = || look.cluster.endpoints.iter().any(|it| own(&it.value.host));
+    let own = |host: &str| input.cluster.nodes.values().any(|it| it.internal_ip.as_ref().is_some_and(|ip| ip.value == host));
+    let one_address = || input.cluster.endpoints.iter().any(|it| own(&it.value.host));
     (ready > 0 && (n == 1 || ready > 1 && !one_address())).then_some(())?;
     let healthy = |n: usize| phrase!("Yes: all {n} are ready", "是：共 {n} 个，全部就绪", n = n);
     let single = phrase!("No: there is only one", "否：只有一个");
@@ -57,8 +57,8 @@ pub fn highly_available(look: &Look<'_>) -> Option<Case> {
 }
 
 /// Which control-plane component is broken?
-pub fn what_is_broken(look: &Look<'_>) -> Option<Case> {
-    let cluster = look.cluster;
+pub fn what_is_broken(input: &Input<'_>) -> Option<Case> {
+    let cluster = input.cluster;
     let parts: Vec<&Pod> = cluster.pods.values().filter(|pod| is_part(pod)).collect();
     cluster.scope.covering(&Kind::Pod, parts.first()?.id.namespace.as_deref())?;
     let broken: Vec<&Pod> = parts.iter().copied().filter(|pod| pod.is_ready() == Some(false)).collect();
@@ -87,11 +87,11 @@ fn is_part(pod: &Pod) -> bool {
 }
 
 /// Why does kubectl still answer?
-pub fn why_kubectl_answers(look: &Look<'_>) -> Option<Case> {
-    let (all, ready) = servers(look.cluster)?;
+pub fn why_kubectl_answers(input: &Input<'_>) -> Option<Case> {
+    let (all, ready) = servers(input.cluster)?;
     (ready > 0 && ready < all.len()).then_some(())?;
     let case = Case::new().with("ready", ready).with("n", all.len());
-    let address = look.cluster.endpoints.first();
+    let address = input.cluster.endpoints.first();
     let case =
         address.into_iter().fold(case, |case, it| case.show(it.span, phrase!("the address that kubectl uses", "kubectl 使用的地址")));
     Some(shown(case, &all))

@@ -5,55 +5,55 @@ use crate::explain::articles::article;
 use crate::model::component::{Placement, Role};
 use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_line, pods_of};
-use crate::teach::lesson::case::{Case, Look, plain};
+use crate::teach::lesson::case::{Case, Input, plain};
 
 /// A case with the first pod of a component.
-fn shown(look: &Look<'_>, role: Role) -> Option<Case> {
-    let pod = pods_of(look.cluster, role).next()?;
+fn shown(input: &Input<'_>, role: Role) -> Option<Case> {
+    let pod = pods_of(input.cluster, role).next()?;
     Some(Case::new().with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
 }
 
 /// Which component holds the state?
-pub fn store(look: &Look<'_>) -> Option<Case> {
-    shown(look, Role::Etcd)
+pub fn store(input: &Input<'_>) -> Option<Case> {
+    shown(input, Role::Etcd)
 }
 
 /// Which component picks a node for a pod?
-pub fn scheduler(look: &Look<'_>) -> Option<Case> {
-    shown(look, Role::Scheduler)
+pub fn scheduler(input: &Input<'_>) -> Option<Case> {
+    shown(input, Role::Scheduler)
 }
 
 /// Which component routes Service traffic to pods?
-pub fn proxy(look: &Look<'_>) -> Option<Case> {
-    shown(look, Role::KubeProxy)
+pub fn proxy(input: &Input<'_>) -> Option<Case> {
+    shown(input, Role::KubeProxy)
 }
 
 /// Which component resolves Service names?
-pub fn names(look: &Look<'_>) -> Option<Case> {
-    let dns = pods_of(look.cluster, Role::Dns).find(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns"))?;
+pub fn names(input: &Input<'_>) -> Option<Case> {
+    let dns = pods_of(input.cluster, Role::Dns).find(|pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns"))?;
     // A node-local DNS cache would answer first.
-    pods_of(look.cluster, Role::Dns).all(|it| it.component.as_ref().is_some_and(|it| it.product == "coredns")).then_some(())?;
+    pods_of(input.cluster, Role::Dns).all(|pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns")).then_some(())?;
     Some(Case::new().show(pod_line(dns), Phrase::untranslated(&dns.id.name)))
 }
 
 /// A ready static pod of a core component.
-fn static_pod<'a>(look: &Look<'a>) -> Option<&'a Pod> {
+fn static_pod<'a>(input: &Input<'a>) -> Option<&'a Pod> {
     let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.placement == Placement::Static && it.role.is_core());
-    look.pick(
-        look.cluster.pods.values().filter(|pod| own(pod) && pod.is_ready() == Some(true) && !on_lost_node(look.cluster, pod)).collect(),
+    input.pick(
+        input.cluster.pods.values().filter(|pod| own(pod) && pod.is_ready() == Some(true) && !on_lost_node(input.cluster, pod)).collect(),
     )
 }
 
 /// What happens when a static pod is deleted?
-pub fn delete_static(look: &Look<'_>) -> Option<Case> {
-    let pod = static_pod(look)?;
+pub fn delete_static(input: &Input<'_>) -> Option<Case> {
+    let pod = static_pod(input)?;
     Some(Case::new().of(&pod.id.name).with("pod", &pod.id.name).show(pod_line(pod), Phrase::untranslated(&pod.id.name)))
 }
 
 /// Why does the kubelet have no pod?
-pub fn kubelet(look: &Look<'_>) -> Option<Case> {
-    let pod = static_pod(look)?;
-    let node = look.cluster.nodes.values().next()?;
+pub fn kubelet(input: &Input<'_>) -> Option<Case> {
+    let pod = static_pod(input)?;
+    let node = input.cluster.nodes.values().next()?;
     Some(
         Case::new()
             .show(node.status.as_ref().map(|it| it.span).or_else(|| node.sightings.first().copied())?, Phrase::untranslated(&node.id.name))
@@ -62,17 +62,17 @@ pub fn kubelet(look: &Look<'_>) -> Option<Case> {
 }
 
 /// How many schedulers are active at a time?
-pub fn leader(look: &Look<'_>) -> Option<Case> {
+pub fn leader(input: &Input<'_>) -> Option<Case> {
     let pods: Vec<&Pod> =
-        pods_of(look.cluster, Role::Scheduler).filter(|it| it.is_ready() == Some(true) && !on_lost_node(look.cluster, it)).collect();
-    let on = pods.iter().all(|it| it.flag("leader-elect").is_none_or(|it| it.value == "true"));
+        pods_of(input.cluster, Role::Scheduler).filter(|it| it.is_ready() == Some(true) && !on_lost_node(input.cluster, it)).collect();
+    let on = pods.iter().all(|pod| pod.flag("leader-elect").is_none_or(|it| it.value == "true"));
     (pods.len() > 1 && on).then_some(())?;
     let case = Case::new().with("n", pods.len());
     Some(pods.iter().take(5).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name))))
 }
 
 /// Which component does an analogy describe?
-pub fn picture(look: &Look<'_>) -> Option<Case> {
+pub fn picture(input: &Input<'_>) -> Option<Case> {
     const ALL: [(&str, Role); 6] = [
         ("kube-apiserver", Role::ApiServer),
         ("etcd", Role::Etcd),
@@ -81,10 +81,10 @@ pub fn picture(look: &Look<'_>) -> Option<Case> {
         ("kube-proxy", Role::KubeProxy),
         ("coredns", Role::Dns),
     ];
-    let runs = |(id, role): &(&str, Role)| pods_of(look.cluster, *role).any(|it| it.component.as_ref().is_some_and(|it| it.product == *id));
+    let runs = |(id, role): &(&str, Role)| pods_of(input.cluster, *role).any(|pod| pod.component.as_ref().is_some_and(|it| it.product == *id));
     let here: Vec<_> = ALL.into_iter().filter(runs).collect();
-    let (id, role) = look.pick(here.clone())?;
-    let case = shown(look, role)?.of(id).with("id", id).say("picture", article(id)?.picture.phrase());
+    let (id, role) = input.pick(here.clone())?;
+    let case = shown(input, role)?.of(id).with("id", id).say("picture", article(id)?.picture.phrase());
     let mut others = here.iter().filter(|(other, _)| *other != id).take(3);
     others.try_fold(case, |case, (other, _)| Some(case.or(vec![plain("other", other), ("its", article(other)?.picture.phrase())])))
 }
@@ -105,11 +105,11 @@ const CAUSES: [&str; 11] = [
 ];
 
 /// Which finding of an incident is the cause?
-pub fn cause(look: &Look<'_>) -> Option<Case> {
+pub fn cause(input: &Input<'_>) -> Option<Case> {
     use crate::diagnose::finding::Confidence;
-    let findings = &look.report.diagnosis.findings;
+    let findings = &input.report.diagnosis.findings;
     let sure = |it: &&crate::diagnose::incident::Incident| it.confidence != Confidence::Possible && !it.effects.is_empty();
-    let incident = look.report.diagnosis.incidents.iter().find(sure)?;
+    let incident = input.report.diagnosis.incidents.iter().find(sure)?;
     let root = findings.get(incident.root).filter(|it| CAUSES.contains(&it.rule.as_str()))?;
     let first = root.evidence.iter().next()?;
     let case = Case::new().say("cause", root.title.clone()).show(first.span, first.note.clone());

@@ -6,11 +6,11 @@ use crate::explain::flags::{explain_flags, look_up};
 use crate::model::component::Role;
 use crate::model::pod::Pod;
 use crate::model::query::pods::{command_line, pods_of};
-use crate::teach::lesson::case::{Case, Look, plain};
+use crate::teach::lesson::case::{Case, Input, plain};
 
 /// An API server whose command is in the text. Skips OpenShift, which keeps further settings in a file.
-fn server<'a>(look: &Look<'a>) -> Option<&'a Pod> {
-    pods_of(look.cluster, Role::ApiServer).find(|pod| command_line(pod).is_some() && pod.flag("openshift-config").is_none())
+fn server<'a>(input: &Input<'a>) -> Option<&'a Pod> {
+    pods_of(input.cluster, Role::ApiServer).find(|pod| command_line(pod).is_some() && pod.flag("openshift-config").is_none())
 }
 
 /// The flags that are set and have a distinctive meaning.
@@ -24,16 +24,16 @@ fn set(pod: &Pod) -> Vec<FlagNote> {
 }
 
 /// Whether a flag's name gives away its meaning, like `--allow-privileged`.
-fn tells(note: &FlagNote) -> bool {
+fn is_self_explanatory(note: &FlagNote) -> bool {
     let meaning = note.meaning.en.to_ascii_lowercase();
     note.flag.split('-').filter(|word| word.len() > 4 && !matches!(*word, "allow" | "enable")).all(|word| meaning.contains(word))
 }
 
 /// A flag, and three others with their meanings.
-fn one(look: &Look<'_>) -> Option<Case> {
-    let pod = server(look)?;
+fn one(input: &Input<'_>) -> Option<Case> {
+    let pod = server(input)?;
     let notes = set(pod);
-    let at = look.pick(notes.iter().enumerate().filter(|(_, note)| !tells(note)).map(|(at, _)| at).collect())?;
+    let at = input.pick(notes.iter().enumerate().filter(|(_, note)| !is_self_explanatory(note)).map(|(at, _)| at).collect())?;
     let note = notes.get(at)?;
     let line = note.evidence.as_ref()?;
     let shown = if note.value.is_empty() || note.value.len() > 60 { String::new() } else { format!("={}", note.value) };
@@ -45,52 +45,52 @@ fn one(look: &Look<'_>) -> Option<Case> {
 }
 
 /// What does a flag set?
-pub fn meaning(look: &Look<'_>) -> Option<Case> {
-    one(look)
+pub fn meaning(input: &Input<'_>) -> Option<Case> {
+    one(input)
 }
 
 /// Which flag sets this?
-pub fn named(look: &Look<'_>) -> Option<Case> {
-    one(look)
+pub fn named(input: &Input<'_>) -> Option<Case> {
+    one(input)
 }
 
 /// What is written to an audit log without a policy?
-pub fn audit(look: &Look<'_>) -> Option<Case> {
-    let pod = server(look)?;
+pub fn audit(input: &Input<'_>) -> Option<Case> {
+    let pod = server(input)?;
     let path = pod.flag("audit-log-path")?;
     pod.flag("audit-policy-file").is_none().then_some(())?;
     Some(Case::new().with("path", &path.value).cell("--audit-log-path", &path))
 }
 
 /// Does the API server encrypt Secrets?
-pub fn secrets(look: &Look<'_>) -> Option<Case> {
-    let pod = server(look)?;
+pub fn secrets(input: &Input<'_>) -> Option<Case> {
+    let pod = server(input)?;
     pod.flag("encryption-provider-config").is_none().then_some(())?;
     Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
 }
 
 /// Which etcd member does an API server use?
-pub fn own_etcd(look: &Look<'_>) -> Option<Case> {
+pub fn own_etcd(input: &Input<'_>) -> Option<Case> {
     // With a single member, every choice would be true.
-    (look.cluster.topology.control_plane.len() > 1).then_some(())?;
-    let pod = server(look)?;
+    (input.cluster.topology.control_plane.len() > 1).then_some(())?;
+    let pod = server(input)?;
     let servers = pod.flag("etcd-servers").filter(|it| it.value == "https://127.0.0.1:2379")?;
     Some(Case::new().with("pod", &pod.id.name).with("url", &servers.value).cell("--etcd-servers", &servers))
 }
 
 /// How long are events kept?
-pub fn events(look: &Look<'_>) -> Option<Case> {
-    let pod = server(look)?;
+pub fn events(input: &Input<'_>) -> Option<Case> {
+    let pod = server(input)?;
     pod.flag("event-ttl").is_none().then_some(())?;
     Some(Case::new().show(command_line(pod)?, Phrase::untranslated(&pod.id.name)))
 }
 
 /// Which address does kubectl use?
-pub fn address(look: &Look<'_>) -> Option<Case> {
-    let seen = look.cluster.endpoints.first()?;
+pub fn address(input: &Input<'_>) -> Option<Case> {
+    let seen = input.cluster.endpoints.first()?;
     let port = seen.value.port?;
     let case = Case::new().with("address", format!("{}:{port}", seen.value.host)).show(seen.span, Phrase::untranslated(&seen.value.what));
-    let node = look.cluster.nodes.values().find_map(|it| it.internal_ip.as_ref()).map(|it| (format!("{}:10250", it.value), "kubelet"));
+    let node = input.cluster.nodes.values().find_map(|it| it.internal_ip.as_ref()).map(|it| (format!("{}:10250", it.value), "kubelet"));
     let others = node.into_iter().chain([("127.0.0.1:2379".to_owned(), "etcd"), (format!("{}:53", seen.value.host), "DNS")]);
     Some(others.fold(case, |case, (it, whose)| case.or(vec![plain("other", it), plain("whose", whose)])))
 }

@@ -7,7 +7,7 @@ use crate::model::pod::Pod;
 use crate::model::products;
 use crate::model::query::pods::{pod_line, pods_of};
 use crate::phrase;
-use crate::teach::lesson::case::{Case, Look, plain};
+use crate::teach::lesson::case::{Case, Input, plain};
 
 const COMMON: [&str; 4] = ["calico", "flannel", "cilium", "weave-net"];
 
@@ -16,19 +16,19 @@ const INSIDE: [(&str, &str); 5] =
     [("canal", "calico"), ("canal", "flannel"), ("gke-dataplane-v2", "cilium"), ("azure-cni", "cilium"), ("terway", "cilium")];
 
 /// Which pod network?
-pub fn which(look: &Look<'_>) -> Option<Case> {
-    let cni = look.cluster.cni.as_ref()?;
+pub fn which(input: &Input<'_>) -> Option<Case> {
+    let cni = input.cluster.cni.as_ref()?;
     let case = Case::new().with("cni", products::name(&cni.value)).say("sign", cni.sign.clone());
     // One plugin can route while another enforces policies, so a plugin with pods here cannot be a wrong answer.
-    let runs = |id: &str| look.cluster.pods.values().any(|it| it.component.as_ref().is_some_and(|it| it.product.starts_with(id)));
+    let runs = |id: &str| input.cluster.pods.values().any(|pod| pod.component.as_ref().is_some_and(|it| it.product.starts_with(id)));
     let others = COMMON.iter().filter(|id| **id != cni.value && !INSIDE.contains(&(&cni.value, id)) && !runs(id)).take(2);
     let case = others.fold(case, |case, id| case.or(vec![plain("other", products::name(id))]));
     Some(cni.evidence.iter().take(3).fold(case, |case, span| case.show(*span, phrase!("identifies the plugin", "依据"))))
 }
 
 /// What does it mean that the list has no pod of the network plugin?
-pub fn not_in_the_list(look: &Look<'_>) -> Option<Case> {
-    let cluster = look.cluster;
+pub fn not_in_the_list(input: &Input<'_>) -> Option<Case> {
+    let cluster = input.cluster;
     let cni = cluster.cni.as_ref().filter(|it| it.certainty == Certainty::Inferred)?;
     // Other operators share a namespace with their agents, so a list would show both.
     let apart = |pod: &Pod| pod.component.as_ref().is_some_and(|it| it.role == Role::CniController && it.product == "tigera-operator");
@@ -41,8 +41,8 @@ pub fn not_in_the_list(look: &Look<'_>) -> Option<Case> {
 }
 
 /// Does kube-proxy run on every node?
-pub fn kube_proxy(look: &Look<'_>) -> Option<Case> {
-    let cluster = look.cluster;
+pub fn kube_proxy(input: &Input<'_>) -> Option<Case> {
+    let cluster = input.cluster;
     let pods: Vec<_> = pods_of(cluster, Role::KubeProxy).collect();
     let nodes = cluster.nodes.len();
     // With fewer than three nodes, counting is trivial.

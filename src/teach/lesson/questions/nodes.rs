@@ -7,15 +7,15 @@ use crate::model::cluster::Cluster;
 use crate::model::node::Node;
 use crate::model::quantity::milli;
 use crate::model::query::pods::{pod_line, pod_status};
-use crate::teach::lesson::case::{Case, Look, plain};
+use crate::teach::lesson::case::{Case, Input, plain};
 use crate::{phrase, text};
 
 /// Maximum number of evidence lines for a count.
-const SHOWN: usize = 10;
+const MAX_EVIDENCE_LINES: usize = 10;
 
 /// How many control-plane nodes, how many workers?
-pub fn roles(look: &Look<'_>) -> Option<Case> {
-    let cluster = look.cluster;
+pub fn roles(input: &Input<'_>) -> Option<Case> {
+    let cluster = input.cluster;
     let seen: Vec<_> = cluster.nodes.values().filter_map(|node| Some((node, node.roles_seen?))).collect();
     (cluster.scope.covers_all(&Kind::Node) && !seen.is_empty() && seen.len() == cluster.nodes.len()).then_some(())?;
     // A node with both roles could be counted either way, and a dedicated etcd or storage node is neither.
@@ -45,12 +45,12 @@ pub fn roles(look: &Look<'_>) -> Option<Case> {
     case.values.push(workers(working));
     let wrong = [(working, deciding), (1, seen.len() - 1), (0, seen.len()), (deciding.max(1) - 1, working + deciding.min(1))];
     let case = wrong.into_iter().fold(case, |case, (d, w)| case.or(vec![plain("d", d), plain("w", w), workers(w)]));
-    Some(seen.iter().take(SHOWN).fold(case, |case, (node, span)| case.show(*span, Phrase::untranslated(&node.id.name))))
+    Some(seen.iter().take(MAX_EVIDENCE_LINES).fold(case, |case, (node, span)| case.show(*span, Phrase::untranslated(&node.id.name))))
 }
 
 /// What does `Ready` prove on a node whose API server is down?
-pub fn what_ready_proves(look: &Look<'_>) -> Option<Case> {
-    let cluster = look.cluster;
+pub fn what_ready_proves(input: &Input<'_>) -> Option<Case> {
+    let cluster = input.cluster;
     let (node, known, server) = cluster.topology.control_plane.iter().find_map(|member| {
         let known = cluster.nodes.get(&member.node)?.status.as_ref()?;
         let server = cluster.pods.get(member.api_server.pod()?)?;
@@ -63,7 +63,7 @@ pub fn what_ready_proves(look: &Look<'_>) -> Option<Case> {
 }
 
 /// Maximum number of wrong answers taken from a list.
-const OTHERS: usize = 3;
+const MAX_WRONG_CHOICES: usize = 3;
 
 /// The one node that differs from all others in what a column shows, and some of the others.
 fn odd(cluster: &Cluster, cell: fn(&Node) -> Option<&Seen<String>>) -> Option<(&Node, Vec<&Node>)> {
@@ -73,21 +73,21 @@ fn odd(cluster: &Cluster, cell: fn(&Node) -> Option<&Seen<String>>) -> Option<(&
     let (same, other): (Vec<&Node>, Vec<&Node>) = nodes.into_iter().partition(|it| value(it).as_ref() == Some(&usual));
     let [odd] = other.as_slice() else { return None };
     cell(odd)?;
-    Some((odd, same.into_iter().take(OTHERS).collect()))
+    Some((odd, same.into_iter().take(MAX_WRONG_CHOICES).collect()))
 }
 
 /// Which node is not ready?
-pub fn not_ready(look: &Look<'_>) -> Option<Case> {
-    let lost: Vec<&Node> = look.cluster.nodes.values().filter(|it| it.is_ready() == Some(false)).collect();
+pub fn not_ready(input: &Input<'_>) -> Option<Case> {
+    let lost: Vec<&Node> = input.cluster.nodes.values().filter(|it| it.is_ready() == Some(false)).collect();
     let [lost] = lost.as_slice() else { return None };
     let case = Case::new().with("node", &lost.id.name).cell("STATUS", lost.status.as_ref()?);
-    let ready = look.cluster.nodes.values().filter(|it| it.is_ready() == Some(true)).take(OTHERS);
+    let ready = input.cluster.nodes.values().filter(|it| it.is_ready() == Some(true)).take(MAX_WRONG_CHOICES);
     Some(ready.fold(case, |case, it| case.or(vec![plain("other", &it.id.name)])))
 }
 
 /// Which node has a different version?
-pub fn version(look: &Look<'_>) -> Option<Case> {
-    let (odd, same) = odd(look.cluster, |node| node.version.as_ref())?;
+pub fn version(input: &Input<'_>) -> Option<Case> {
+    let (odd, same) = odd(input.cluster, |node| node.version.as_ref())?;
     let cell = odd.version.as_ref()?;
     let case = Case::new().with("node", &odd.id.name).with("version", &cell.value).cell("VERSION", cell);
     let case = case.cell("VERSION", same.first()?.version.as_ref()?);
@@ -95,8 +95,8 @@ pub fn version(look: &Look<'_>) -> Option<Case> {
 }
 
 /// Which runtime?
-pub fn runtime(look: &Look<'_>) -> Option<Case> {
-    let node = look.pick(look.cluster.nodes.values().filter(|it| it.runtime.is_some()).collect())?;
+pub fn runtime(input: &Input<'_>) -> Option<Case> {
+    let node = input.pick(input.cluster.nodes.values().filter(|it| it.runtime.is_some()).collect())?;
     let cell = node.runtime.as_ref()?;
     let name = |id: &str| match id {
         "docker" => Some("Docker"),
@@ -112,32 +112,32 @@ pub fn runtime(look: &Look<'_>) -> Option<Case> {
 }
 
 /// What becomes of the pods on a cordoned node?
-pub fn cordoned(look: &Look<'_>) -> Option<Case> {
+pub fn cordoned(input: &Input<'_>) -> Option<Case> {
     let cordoned = |node: &&Node| node.status.as_ref().is_some_and(|it| it.value == "Ready,SchedulingDisabled");
-    let node = look.pick(look.cluster.nodes.values().filter(cordoned).collect())?;
+    let node = input.pick(input.cluster.nodes.values().filter(cordoned).collect())?;
     Some(Case::new().of(&node.id.name).with("node", &node.id.name).cell("STATUS", node.status.as_ref()?))
 }
 
 /// What keeps ordinary pods off a control-plane node?
-pub fn taint(look: &Look<'_>) -> Option<Case> {
+pub fn taint(input: &Input<'_>) -> Option<Case> {
     let own = |node: &Node| {
         let mut taints = node.taints.iter().flatten();
         taints.find(|it| it.value.starts_with("node-role.kubernetes.io/") && it.value.ends_with(":NoSchedule")).cloned()
     };
     let sound = |node: &&Node| node.status.as_ref().is_some_and(|it| it.value == "Ready") && own(node).is_some();
-    let node = look.pick(look.cluster.nodes.values().filter(sound).collect())?;
+    let node = input.pick(input.cluster.nodes.values().filter(sound).collect())?;
     let taint = own(node)?;
     Some(Case::new().of(&node.id.name).with("node", &node.id.name).with("taint", &taint.value).cell("Taints", &taint))
 }
 
 /// Which node has most CPU left for new pods?
-pub fn room(look: &Look<'_>) -> Option<Case> {
+pub fn room(input: &Input<'_>) -> Option<Case> {
     let free = |node: &Node| {
         let of = |kind: &str| milli(&node.fields.get(format!("status.{kind}.cpu").as_str())?.value);
         Some(of("allocatable")? - of("allocated")?)
     };
-    let mut nodes: Vec<(i64, &Node)> = look.cluster.nodes.values().filter_map(|it| Some((-free(it)?, it))).collect();
-    (nodes.len() == look.cluster.nodes.len()).then_some(())?;
+    let mut nodes: Vec<(i64, &Node)> = input.cluster.nodes.values().filter_map(|it| Some((-free(it)?, it))).collect();
+    (nodes.len() == input.cluster.nodes.len()).then_some(())?;
     nodes.sort_by_key(|(free, _)| *free);
     let ((most, node), rest) = nodes.split_first()?;
     // Free capacity does not count if the node is tainted or cordoned.
@@ -147,5 +147,5 @@ pub fn room(look: &Look<'_>) -> Option<Case> {
     let case = Case::new().with("node", &node.id.name).with("free", shown(*most));
     let case = case.cell("Allocatable cpu", node.fields.get("status.allocatable.cpu")?);
     let case = case.cell("Requests cpu", node.fields.get("status.allocated.cpu")?);
-    Some(rest.iter().take(OTHERS).fold(case, |case, (free, it)| case.or(vec![plain("other", &it.id.name), plain("its", shown(*free))])))
+    Some(rest.iter().take(MAX_WRONG_CHOICES).fold(case, |case, (free, it)| case.or(vec![plain("other", &it.id.name), plain("its", shown(*free))])))
 }

@@ -5,7 +5,7 @@ use crate::model::cluster::Cluster;
 use crate::model::query::pods::pod_line;
 use crate::model::topology::Presence;
 use crate::phrase;
-use crate::teach::lesson::case::{Case, Look};
+use crate::teach::lesson::case::{Case, Input};
 
 /// Adds each etcd member's line as evidence, or the list that it is missing from.
 pub fn members(case: Case, cluster: &Cluster) -> Case {
@@ -22,8 +22,8 @@ pub fn members(case: Case, cluster: &Cluster) -> Case {
 }
 
 /// How many members may still be lost?
-pub fn spare(look: &Look<'_>) -> Option<Case> {
-    let quorum = look.cluster.topology.quorum?;
+pub fn spare(input: &Input<'_>) -> Option<Case> {
+    let quorum = input.cluster.topology.quorum?;
     let choice = |n: u32| match n {
         0 => phrase!("None: one more failure blocks all writes", "一个也不能：再失去一个就无法写入"),
         1 => phrase!("One", "一个"),
@@ -36,5 +36,5 @@ pub fn spare(look: &Look<'_>) -> Option<Case> {
     let none = quorum.has_majority().then(|| choice(0));
     let wrong = [choice(1), choice(quorum.alive.max(2)), lost];
     let case = none.into_iter().chain(wrong).fold(case.say("right", right), |case, it| case.or(vec![("wrong", it)]));
-    Some(members(case, look.cluster))
+    Some(members(case, input.cluster))
 }

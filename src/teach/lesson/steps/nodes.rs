@@ -15,17 +15,17 @@ use crate::report::Report;
 use crate::teach::lesson::Step;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::steps::rows::rows;
-use crate::teach::lesson::steps::{LINES, needs, step};
+use crate::teach::lesson::steps::{MAX_LINES, needs, step};
 use crate::{phrase, text};
 
 /// Maximum number of nodes to highlight.
-const MOST: usize = 60;
+const MAX_HIGHLIGHTED_NODES: usize = 60;
 
 /// The steps about nodes.
 pub fn steps(report: &Report) -> Vec<Step> {
     let cluster = &report.cluster;
-    let nodes = || cluster.nodes.keys().take(MOST).map(|it| PartId::Node(it.clone())).collect::<Vec<_>>();
-    let deciding = || cluster.nodes.values().filter(|it| it.is_control_plane()).take(MOST);
+    let nodes = || cluster.nodes.keys().take(MAX_HIGHLIGHTED_NODES).map(|it| PartId::Node(it.clone())).collect::<Vec<_>>();
+    let deciding = || cluster.nodes.values().filter(|it| it.is_control_plane()).take(MAX_HIGHLIGHTED_NODES);
     // Do not highlight the nodes themselves: their state is the next question.
     let halves = || deciding().map(|it| PartId::Section { of: it.id.name.clone(), section: Section::ControlPlane }).collect();
     let all = [
@@ -63,8 +63,8 @@ pub fn list_of_pods() -> finding::Step {
 /// The pods that most need attention: not ready first, then by restarts.
 fn by_need(cluster: &Cluster) -> Vec<&Pod> {
     let mut pods: Vec<&Pod> = cluster.pods.values().filter(|it| it.is_ready().is_some() && !it.has_finished()).collect();
-    pods.sort_by_key(|it| (it.is_ready(), std::cmp::Reverse(it.restarts.as_ref().map_or(0, |it| it.value.count))));
-    pods.truncate(LINES);
+    pods.sort_by_key(|pod| (pod.is_ready(), std::cmp::Reverse(pod.restarts.as_ref().map_or(0, |it| it.value.count))));
+    pods.truncate(MAX_LINES);
     pods
 }
 
@@ -86,7 +86,7 @@ fn cells<'a>(
     let mut seen: Vec<&str> = Vec::new();
     let mut case = case;
     for it in nodes.filter_map(cell) {
-        if !seen.contains(&it.value.as_str()) && seen.len() < LINES {
+        if !seen.contains(&it.value.as_str()) && seen.len() < MAX_LINES {
             seen.push(&it.value);
             case = case.cell(column, it);
         }
@@ -98,7 +98,7 @@ fn roles(cluster: &Cluster) -> Case {
     let deciding = cluster.nodes.values().filter(|it| it.is_control_plane()).count();
     let case = Case::new().with("deciding", deciding).with("working", cluster.nodes.len() - deciding);
     let case = case.say("here", here(cluster, deciding).phrase());
-    let lines = cluster.nodes.values().filter_map(|it| Some((it, it.roles_seen?))).take(LINES);
+    let lines = cluster.nodes.values().filter_map(|it| Some((it, it.roles_seen?))).take(MAX_LINES);
     lines.fold(case, |case, (node, span)| case.show(span, Phrase::untranslated(&node.id.name)))
 }
 

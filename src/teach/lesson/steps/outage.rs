@@ -16,13 +16,13 @@ use crate::whatif::ranking::single_points;
 use crate::whatif::{Moment, course};
 
 /// Maximum number of immediate moments shown, and also of later ones.
-const MOST: usize = 2;
+const MAX_MOMENTS: usize = 2;
 
 /// Until this time, only the control plane reacts to the failure.
-const SOON: u32 = 30;
+const EARLY_SECS: u32 = 30;
 
 /// Larger clusters take too long to search for the worst node.
-const SMALL: usize = 50;
+const MAX_RANKED_NODES: usize = 50;
 
 /// The step; `None` unless the text shows a node that can fail while others survive.
 pub fn steps(report: &Report) -> Option<Step> {
@@ -33,10 +33,10 @@ pub fn steps(report: &Report) -> Option<Step> {
     let mut step = step("failure", Case::new(), vec![part.clone()])?;
     step.title = phrase!("What if {node} loses power?", "如果 {node} 断电，会怎样？", node = node);
     let begins = |it: &&Moment| it.from == 0 && (course.loss.grave < 3 || !it.touched.iter().any(|(id, _)| *id == ObjectRef::node(&node)));
-    let late = course.moments.iter().any(|it| it.from > SOON);
-    let goes_on = course.moments.iter().filter(|it| it.from > if late { SOON } else { 0 });
-    let told = course.moments.iter().filter(begins).take(MOST).chain(goes_on.take(MOST));
-    step.covered = told.map(moment).collect();
+    let late = course.moments.iter().any(|it| it.from > EARLY_SECS);
+    let goes_on = course.moments.iter().filter(|it| it.from > if late { EARLY_SECS } else { 0 });
+    let shown = course.moments.iter().filter(begins).take(MAX_MOMENTS).chain(goes_on.take(MAX_MOMENTS));
+    step.covered = shown.map(moment).collect();
     if !course.works.is_empty() {
         let works = joined(course.works.iter().take(2));
         let text = phrase!("What still works: {works}", "仍能工作的：{works}", works = works);
@@ -67,10 +67,10 @@ fn also_lost(cluster: &Cluster, node: &str) -> Vec<PartId> {
 
 /// Formats a moment as `40–55 s: …`. Its first sentence stays visible when the next one is revealed.
 fn moment(it: &Moment) -> Covered {
-    let told = |what: &Phrase| phrase!("{when}: {what}", "{when}：{what}", when = it.when(), what = what);
+    let with_time = |what: &Phrase| phrase!("{when}: {what}", "{when}：{what}", when = it.when(), what = what);
     let first = |text: &str, end: &str| text.split_once(end).map_or_else(|| text.to_owned(), |(first, _)| [first, end.trim_end()].concat());
     let brief = Phrase { en: first(&it.what.en, ". "), zh: first(&it.what.zh, "。") };
-    Covered { text: told(&it.what), brief: told(&brief), evidence: Vec::new() }
+    Covered { text: with_time(&it.what), brief: with_time(&brief), evidence: Vec::new() }
 }
 
 /// The most instructive node to lose: an etcd member if quorum has no margin, otherwise the node whose loss does most damage.
@@ -82,7 +82,7 @@ fn node(cluster: &Cluster) -> Option<String> {
     if let Some(it) = member {
         return Some(it.node.clone());
     }
-    let worst = (cluster.nodes.len() <= SMALL).then(|| single_points(cluster).0.into_iter().find(|it| it.failure.what == What::Power));
+    let worst = (cluster.nodes.len() <= MAX_RANKED_NODES).then(|| single_points(cluster).0.into_iter().find(|it| it.failure.what == What::Power));
     let busy = || cluster.nodes.values().find(|it| it.answers() && !it.is_control_plane() && cluster.pods_on(&it.id.name).next().is_some());
     worst.flatten().map(|it| it.failure.of).or_else(|| Some(busy()?.id.name.clone()))
 }

@@ -20,11 +20,11 @@ use crate::report::Report;
 use crate::teach::lesson::case::Case;
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::steps::rows::rows;
-use crate::teach::lesson::steps::{LINES, joined, needs, outage, placed, sentence, step, told};
+use crate::teach::lesson::steps::{MAX_LINES, joined, needs, outage, placed, sentence, step, article_step};
 use crate::teach::lesson::{Covered, Question, Step, every_question};
 
 /// Maximum number of flags or findings in one step.
-const MOST: usize = 5;
+const MAX_ITEMS: usize = 5;
 
 /// The questions that the class answers together, in this order.
 pub(in crate::teach::lesson) const TOGETHER: [&str; 6] =
@@ -34,7 +34,7 @@ pub(in crate::teach::lesson) const TOGETHER: [&str; 6] =
 pub fn steps(report: &Report) -> Vec<Step> {
     let mut steps: Vec<Step> = [way(report), flags(report)].into_iter().flatten().collect();
     let questions = every_question(report, 0);
-    steps.extend(TOGETHER.iter().filter_map(|id| asked(report, questions.iter().find(|it| it.id == *id)?)));
+    steps.extend(TOGETHER.iter().filter_map(|id| vote_step(report, questions.iter().find(|it| it.id == *id)?)));
     steps.extend(incident(report));
     steps.extend(outage::steps(report));
     steps.extend(overlooked(report));
@@ -43,18 +43,18 @@ pub fn steps(report: &Report) -> Vec<Step> {
 }
 
 /// The preferred homework questions, best first. The lesson prepares for them without answering them.
-const OWN: [&str; 8] = ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
+const HOMEWORK: [&str; 8] = ["own-etcd", "delete-static", "two-lost", "power-cut", "service-pods", "crash-loop", "node-cordoned", "completed"];
 
 /// The final step: questions that each learner answers alone.
 fn homework(questions: &[Question]) -> Option<Step> {
     let mut step = step("homework", Case::new(), Vec::new())?;
-    let fresh = OWN.iter().filter_map(|kind| questions.iter().find(|it| it.kind() == *kind));
-    let others = questions.iter().filter(|it| !TOGETHER.contains(&it.kind()) && !OWN.contains(&it.kind()));
+    let fresh = HOMEWORK.iter().filter_map(|kind| questions.iter().find(|it| it.kind() == *kind));
+    let others = questions.iter().filter(|it| !TOGETHER.contains(&it.kind()) && !HOMEWORK.contains(&it.kind()));
     let own = fresh.chain(others).take(2);
     for (at, question) in own.enumerate() {
         let right = question.choices.get(question.correct)?;
         step.screen.push(numbered(at + 1, &question.ask));
-        step.covered.push(Covered::new(numbered(at + 1, &right.text), question.evidence.iter().take(LINES).cloned().collect()));
+        step.covered.push(Covered::new(numbered(at + 1, &right.text), question.evidence.iter().take(MAX_LINES).cloned().collect()));
         if !step.read_on.contains(&question.read_on) {
             step.read_on.push(question.read_on.clone());
         }
@@ -70,7 +70,7 @@ fn numbered(mark: impl std::fmt::Display, text: &Phrase) -> Phrase {
 /// The step on `kubectl cluster-info`.
 fn way(report: &Report) -> Option<Step> {
     let about = explain(report, &PartId::Endpoint);
-    let mut way = told("cluster-info", article("load-balancer-endpoint")?, &about, vec![PartId::Kubectl, PartId::Endpoint])?;
+    let mut way = article_step("cluster-info", article("load-balancer-endpoint")?, &about, vec![PartId::Kubectl, PartId::Endpoint])?;
     // Keep the first lines, which show the address; the rest show the API servers.
     for it in &mut way.covered {
         it.evidence.truncate(2);
@@ -91,7 +91,7 @@ fn flags(report: &Report) -> Option<Step> {
     }
     let good = |it: &&FlagNote| it.verdict != Verdict::Plain;
     let plain = notes.iter().filter(|it| !good(it));
-    step.covered = notes.iter().filter(good).chain(plain).take(MOST).map(flag).collect();
+    step.covered = notes.iter().filter(good).chain(plain).take(MAX_ITEMS).map(flag).collect();
     // The class needs to see the settings before it can judge them.
     let settings: Vec<&str> = step.covered.iter().map(|it| it.brief.en.as_str()).collect();
     step.screen.push(Phrase::untranslated(settings.join(" ")));
@@ -108,7 +108,7 @@ fn flag(note: &FlagNote) -> Covered {
 }
 
 /// Turns a homework question into a step for the whole class.
-fn asked(report: &Report, question: &Question) -> Option<Step> {
+fn vote_step(report: &Report, question: &Question) -> Option<Step> {
     let right = question.choices.get(question.correct)?;
     let lit = match question.kind() {
         "api-server-ha" | "why-kubectl-answers" => parts(&report.cluster, "kube-apiserver"),
@@ -149,11 +149,11 @@ fn named(cluster: &Cluster, ask: &Phrase) -> Vec<PartId> {
 /// The diagram parts for the first few objects.
 fn lit<'a>(objects: impl Iterator<Item = &'a ObjectRef>) -> Vec<PartId> {
     let part = |id: &ObjectRef| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) };
-    objects.take(LINES).map(part).collect()
+    objects.take(MAX_LINES).map(part).collect()
 }
 
 fn lines(finding: &Finding) -> Vec<Evidence> {
-    finding.evidence.iter().take(LINES).cloned().collect()
+    finding.evidence.iter().take(MAX_LINES).cloned().collect()
 }
 
 /// The first incident with an effect, as cause and effect.
@@ -164,7 +164,7 @@ fn incident(report: &Report) -> Option<Step> {
     let mut step = step("incident", Case::new(), lit(root.objects()))?;
     let title = sentence(&root.title);
     step.covered.push(Covered { text: joined([&title, &root.why].into_iter()), brief: title, evidence: lines(root) });
-    for effect in incident.effects.iter().take(MOST) {
+    for effect in incident.effects.iter().take(MAX_ITEMS) {
         let Some(finding) = findings.get(effect.finding) else { continue };
         step.covered.push(Covered::new(sentence(&finding.title), lines(finding)));
     }
@@ -175,7 +175,7 @@ fn incident(report: &Report) -> Option<Step> {
 /// The step on findings that belong to no incident.
 fn overlooked(report: &Report) -> Option<Step> {
     let (posture, notes) = report.diagnosis.of_no_incident();
-    let findings: Vec<&Finding> = notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MOST - 1).collect();
+    let findings: Vec<&Finding> = notes.iter().chain(&posture).filter_map(|at| report.diagnosis.findings.get(*at)).take(MAX_ITEMS - 1).collect();
     let first = findings.first()?;
     let mut step = step("overlooked", Case::new(), lit(first.objects()))?;
     step.covered = findings.iter().map(|it| Covered::new(sentence(&it.title), lines(it))).collect();

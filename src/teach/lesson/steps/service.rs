@@ -13,10 +13,10 @@ use crate::model::pod::Pod;
 use crate::model::query::pods::{on_lost_node, pod_line, pod_names, pods_of};
 use crate::phrase;
 use crate::report::Report;
-use crate::teach::lesson::case::{Case, Look};
+use crate::teach::lesson::case::{Case, Input};
 use crate::teach::lesson::parts::parts;
 use crate::teach::lesson::questions::services::{behind, is_headless};
-use crate::teach::lesson::steps::{LINES, step};
+use crate::teach::lesson::steps::{MAX_LINES, step};
 use crate::teach::lesson::{Covered, Step};
 
 /// A Service, the line that shows it, and its ready pods.
@@ -37,7 +37,7 @@ pub fn steps(report: &Report) -> Option<Step> {
     }
     if let Some(it) = own.or_else(|| names(cluster)) {
         service.covered.push(answers(&it));
-        service.lit = it.pods.iter().take(LINES).map(|pod| PartId::Pod(pod.id.clone())).collect();
+        service.lit = it.pods.iter().take(MAX_LINES).map(|pod| PartId::Pod(pod.id.clone())).collect();
         // Pods of one product may be drawn as one.
         let product = it.pods.first().and_then(|pod| pod.component.as_ref());
         service.lit.extend(product.into_iter().flat_map(|it| parts(cluster, &it.product)).filter(|it| matches!(it, PartId::Product(_))));
@@ -75,7 +75,7 @@ fn answers(it: &Known<'_>) -> Covered {
         ),
     };
     let case = Case::new().show(it.line, Phrase::untranslated(name));
-    let case = it.pods.iter().take(LINES - 1).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)));
+    let case = it.pods.iter().take(MAX_LINES - 1).fold(case, |case, pod| case.show(pod_line(pod), Phrase::untranslated(&pod.id.name)));
     Covered::new(text, case.evidence)
 }
 
@@ -86,9 +86,9 @@ fn ready(cluster: &Cluster, pod: &Pod) -> bool {
 /// The best example Service. Prefers one with several pods, then an application over a cluster component.
 fn own(report: &Report) -> Option<Known<'_>> {
     let cluster = &report.cluster;
-    let look = Look { report, cluster, seed: 0 };
+    let input = Input { report, cluster, seed: 0 };
     let known = cluster.others_of(&Kind::Service).filter(|it| !is_headless(it)).filter_map(|it| {
-        let pods: Vec<&Pod> = behind(&look, it).into_iter().filter(|pod| ready(cluster, pod)).collect();
+        let pods: Vec<&Pod> = behind(&input, it).into_iter().filter(|pod| ready(cluster, pod)).collect();
         (!pods.is_empty()).then_some(Known { id: it.id.clone(), line: *it.sightings.first()?, pods })
     });
     known.max_by_key(|it| (it.pods.len() > 1, it.pods.iter().all(|pod| pod.component.is_none())))
@@ -98,9 +98,9 @@ fn own(report: &Report) -> Option<Known<'_>> {
 fn names(cluster: &Cluster) -> Option<Known<'_>> {
     // Source: kubernetes/kubernetes cluster/addons/dns/coredns: the Service `kube-dns` selects the pods of CoreDNS.
     const NAME: &str = "kube-dns";
-    let told = cluster.endpoints.iter().find(|it| it.value.url.contains("/services/kube-dns")).map(|it| it.span);
+    let from_cluster_info = cluster.endpoints.iter().find(|it| it.value.url.contains("/services/kube-dns")).map(|it| it.span);
     let listed = || cluster.others_of(&Kind::Service).find(|it| it.id.name == NAME)?.sightings.first().copied();
-    let line = told.or_else(listed)?;
+    let line = from_cluster_info.or_else(listed)?;
     let own = |pod: &&Pod| pod.component.as_ref().is_some_and(|it| it.product == "coredns") && ready(cluster, pod);
     let pods: Vec<&Pod> = pods_of(cluster, Role::Dns).filter(own).collect();
     let id = ObjectRef { kind: Kind::Service, namespace: Some("kube-system".to_owned()), name: NAME.to_owned() };

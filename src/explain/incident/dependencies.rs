@@ -18,7 +18,7 @@ use crate::phrase;
 type When = (Stage, bool);
 
 /// The path suffixes of a pod's references, each with the kind referenced and when it is needed.
-const NAMED: &[(&str, Kind, When)] = &[
+const REFERENCES: &[(&str, Kind, When)] = &[
     (".secretKeyRef.name", Kind::Secret, LAST),
     (".configMapKeyRef.name", Kind::ConfigMap, LAST),
     (".secretRef.name", Kind::Secret, (Stage::Configured, false)),
@@ -30,20 +30,20 @@ const NAMED: &[(&str, Kind, When)] = &[
 const LAST: When = (Stage::Configured, true);
 
 /// Exists in every namespace. Source: kube-controller-manager, `rootcacertpublisher`.
-const OWN: &str = "kube-root-ca.crt";
+const ROOT_CA: &str = "kube-root-ca.crt";
 
 /// The distinct objects that a pod references, each with when it is first needed.
 fn named(pod: &Pod) -> Vec<(Kind, String, When)> {
     let mut found: Vec<(Kind, String, When)> = Vec::new();
     for (path, seen) in pod.fields.iter().chain(pod.containers.iter().flat_map(|it| it.fields.iter())) {
         // The format in a description: `<set to the key 'password' in secret 'smtp'>`, `… of config map 'web'>`.
-        let told = [("in secret '", Kind::Secret), ("of config map '", Kind::ConfigMap)].into_iter().find_map(|(before, kind)| {
+        let described = [("in secret '", Kind::Secret), ("of config map '", Kind::ConfigMap)].into_iter().find_map(|(before, kind)| {
             let (_, rest) = seen.value.split_once(before).filter(|_| path.starts_with("env."))?;
             Some((kind, rest.split('\'').next()?.to_owned(), LAST))
         });
         let of_api =
-            || NAMED.iter().find(|(end, ..)| path.ends_with(end)).map(|(_, kind, stage)| (kind.clone(), seen.value.clone(), *stage));
-        let Some((kind, name, when)) = told.or_else(of_api).filter(|(_, name, _)| name != OWN && !name.is_empty()) else { continue };
+            || REFERENCES.iter().find(|(end, ..)| path.ends_with(end)).map(|(_, kind, stage)| (kind.clone(), seen.value.clone(), *stage));
+        let Some((kind, name, when)) = described.or_else(of_api).filter(|(_, name, _)| name != ROOT_CA && !name.is_empty()) else { continue };
         match found.iter_mut().find(|it| it.0 == kind && it.1 == name) {
             Some(it) => it.2 = it.2.min(when),
             None => found.push((kind, name, when)),
@@ -66,9 +66,9 @@ fn missing(text: &str) -> Option<(Kind, &str, Option<&str>)> {
 }
 
 /// The "Depends on" and "Needed by" groups, if not empty. `failed` is the stage at which startup fails, with its error message.
-pub fn parts_of_answer(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
-    let (stage, said) = failed.map_or((None, ""), |(stage, said)| (Some(stage), said));
-    let gone = missing(said);
+pub fn groups(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, failed: Option<(Stage, &str)>) -> Vec<Group> {
+    let (stage, message) = failed.map_or((None, ""), |(stage, message)| (Some(stage), message));
+    let gone = missing(message);
     let mut parts = pod.map(named).unwrap_or_default();
     let is_gone = |it: &(Kind, String, When)| gone.as_ref().is_some_and(|(kind, name, _)| it.0 == *kind && it.1 == *name);
     // Everything that is needed before the missing object must have existed.
@@ -89,7 +89,7 @@ pub fn parts_of_answer(cluster: &Cluster, id: &ObjectRef, pod: Option<&Pod>, fai
         };
         items.push(Item::new(state, Phrase::untranslated(image.value.as_str())).note(phrase!("image", "镜像")));
     }
-    let image = said.split_once("image \"").and_then(|(_, rest)| rest.split('"').next());
+    let image = message.split_once("image \"").and_then(|(_, rest)| rest.split('"').next());
     if let Some(image) = image.filter(|_| items.is_empty() && stage == Some(Stage::Image)) {
         items.push(Item::new(State::Failed, Phrase::untranslated(image)).note(phrase!("image", "镜像")));
     }

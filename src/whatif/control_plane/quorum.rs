@@ -27,7 +27,7 @@ pub fn why(s: &Situation<'_>) -> Phrase {
 }
 
 /// Adds the moments for a control plane without quorum or without an API server.
-pub fn stands_still(s: &Situation<'_>, course: &mut Course) {
+pub fn describe_outage(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let lost: Vec<&str> =
         s.known.cluster.topology.control_plane.iter().map(|it| it.node.as_str()).filter(|it| lost_member(s, it)).collect();
@@ -81,7 +81,7 @@ fn lost_member(s: &Situation<'_>, node: &str) -> bool {
 }
 
 /// Adds the moments for a control plane that keeps quorum and at least one API server.
-pub fn goes_on(s: &Situation<'_>, course: &mut Course) {
+pub fn describe_degraded(s: &Situation<'_>, course: &mut Course) {
     let control = &s.control;
     let topology = &s.known.cluster.topology;
     let hit = s.off.iter().chain(&s.cut).any(|node| topology.control_plane.iter().any(|it| it.node == *node));
