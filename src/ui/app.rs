@@ -61,7 +61,7 @@ fn first_state(services: &Services) -> AppState {
     let state = restored_session(&services.vault);
     let fresh = state.inputs.is_empty();
     let lang = route.lang.unwrap_or_else(|| if fresh { preferred_lang() } else { state.lang });
-    let says = fresh || route.view.is_some() || route.selection.is_some() || route.reference.is_some();
-    let state = if says { update(&state, Msg::Routed(route)) } else { state };
+    let route_applies = fresh || route.view.is_some() || route.selection.is_some() || route.reference.is_some();
+    let state = if route_applies { update(&state, Msg::Routed(route)) } else { state };
     AppState { lang, ..state }
 }

@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_input_holds_what_lies_in_it() {
+    fn an_archive_contains_its_files() {
         let input = Input { id: 0, name: "dump.tar".to_owned(), bytes: 0, origin: Origin::File };
         for (source, holds) in [("dump.tar", true), ("dump.tar/nodes.json", true), ("dump.tar.gz", false), ("other", false)] {
             assert_eq!(input.contains_source(source), holds, "{source}");

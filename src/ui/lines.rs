@@ -12,7 +12,7 @@ pub struct Lines {
 }
 
 /// The cache is cleared beyond this size, which is enough for a long scroll.
-const KEPT: usize = 20_000;
+const MAX_LINES: usize = 20_000;
 
 impl Lines {
     pub fn get(&self, source: u32, line: u32) -> Option<&Rc<str>> {
@@ -21,7 +21,7 @@ impl Lines {
 
     /// Adds consecutive lines, starting at line number `from`.
     pub fn add(&mut self, source: u32, from: u32, lines: Vec<String>) {
-        if self.by_place.len() + lines.len() > KEPT {
+        if self.by_place.len() + lines.len() > MAX_LINES {
             self.by_place.clear();
         }
         for (line, text) in (from..).zip(lines) {
@@ -60,7 +60,7 @@ mod tests {
         for start in 0..30 {
             lines.add(0, start * 1_000 + 1, vec![String::new(); 1_000]);
         }
-        assert!(lines.by_place.len() <= KEPT);
+        assert!(lines.by_place.len() <= MAX_LINES);
         assert!(lines.get(0, 29_500).is_some());
     }
 }

@@ -194,10 +194,10 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         Msg::Clear => next.remove(|_| true),
         Msg::Undo if next.can_undo() => next.bring_back(),
         Msg::Undo => {}
-        Msg::Keep(msg) => next.keep(msg),
+        Msg::Keep(msg) => next.update_saved(msg),
         Msg::Compare(inputs) => next.compare(inputs),
-        Msg::Older(older) => next.look_again(|wish| wish.older = older),
-        Msg::Turn => next.look_again(|wish| wish.turned = !wish.turned),
+        Msg::Older(older) => next.change_options(|options| options.older = older),
+        Msg::Turn => next.change_options(|options| options.turned = !options.turned),
         Msg::DismissRefusals => next.refused.clear(),
         Msg::Hide(hide) => next.hide = hide,
         Msg::Secrets(run, secrets) if next.analysis.as_ref().is_some_and(|it| it.run == run) => next.secrets = secrets.into(),
@@ -209,13 +209,13 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
         }
         Msg::Cancel => {}
         Msg::Again => next.start(),
-        Msg::Cluster(cluster) => next.look_again(|wish| wish.cluster = cluster),
+        Msg::Cluster(cluster) => next.change_options(|options| options.cluster = cluster),
         Msg::Correct(correction) => next.correct(correction),
         Msg::Dismissing(finding) => next.dismissing = finding,
         Msg::Dismiss(dismissal) => next.dismiss(dismissal),
         Msg::Restore(place) => next.restore(place),
-        Msg::Analysed(analysis, told) => next.receive(analysis, told),
-        Msg::Told(run, told) => next.receive_answer(run, told),
+        Msg::Analysed(analysis, answers) => next.receive(analysis, answers),
+        Msg::Told(run, answers) => next.receive_answer(run, answers),
         Msg::Failed(run, fault) if run == next.run_no => next.run = Run::Failed(fault),
         Msg::Failed(..) => {}
         Msg::View(view) => {
@@ -253,10 +253,10 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
                 }
             }
         }
-        Msg::Homework(msg) => next.work(msg),
-        Msg::Class(msg) => next.teach(msg),
-        Msg::WhatIf(msg) => next.play(msg),
-        Msg::Drill(msg) => next.investigate(*msg),
+        Msg::Homework(msg) => next.update_homework(msg),
+        Msg::Class(msg) => next.update_class(msg),
+        Msg::WhatIf(msg) => next.update_whatif(msg),
+        Msg::Drill(msg) => next.update_drill(*msg),
         Msg::Fold(column, index) => next.fold(column, index),
         Msg::Copied(command) => {
             next.asked = Some(command.clone());
@@ -267,7 +267,7 @@ pub fn update(state: &AppState, msg: Msg) -> AppState {
                 next.copied = None;
             }
         }
-        Msg::Exported(said) => next.exported = Some(said),
+        Msg::Exported(outcome) => next.exported = Some(outcome),
         Msg::Overlay(overlay) => next.overlay = overlay,
         Msg::Dropping(dropping) => next.dropping = dropping,
         Msg::Printing(printing) => next.printing = printing,
@@ -301,7 +301,7 @@ impl AppState {
         }
     }
 
-    fn receive(&mut self, analysis: Rc<Analysis>, told: Answers) {
+    fn receive(&mut self, analysis: Rc<Analysis>, answers: Answers) {
         if analysis.run != self.run_no || self.run != Run::Busy {
             return;
         }
@@ -327,7 +327,7 @@ impl AppState {
         self.analysis = Some(analysis);
         // The fetched details refer to the previous result.
         self.told = Answers::default();
-        self.receive_answer(run, told);
+        self.receive_answer(run, answers);
     }
 
     /// Selects a part. Selecting one outside the highlighted incident ends the highlighting.

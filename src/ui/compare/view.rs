@@ -20,9 +20,9 @@ use crate::ui::widgets::prose::prose;
 use crate::ui::widgets::severity::trend_class;
 
 /// Maximum number of changed objects in the full list.
-const LISTED: usize = 60;
+const MAX_LISTED: usize = 60;
 /// How many incidents, and how many objects, are listed outside the fold.
-const UNFOLDED: usize = 5;
+const MAX_UNFOLDED: usize = 5;
 
 /// The comparison card, or the button that starts a comparison.
 pub fn compared(app: &App) -> Html {
@@ -38,7 +38,7 @@ pub fn compared(app: &App) -> Html {
         <section class={classes!("verdict-card", "compared", tone)} aria-label={app.t(strings::HEADING)}>
             <div class="verdict-title"><h3>{ app.p(&tally) }</h3></div>
             { match comparison {
-                Some(it) => told(app, it),
+                Some(it) => comparison_body(app, it),
                 // While the worker reads the second output, the state still holds the previous result.
                 None if app.state.run == Run::Idle => html! { <p>{ app.t(strings::UNKNOWN) }</p> },
                 None => Html::default(),
@@ -54,26 +54,26 @@ pub fn compared(app: &App) -> Html {
     }
 }
 
-fn told(app: &App, it: &Comparison) -> Html {
+fn comparison_body(app: &App, it: &Comparison) -> Html {
     let names = (name(&app.state.inputs), name(&app.state.beside));
     let names = if it.swapped { (names.1, names.0) } else { names };
     let side = |text, older: bool| {
         let pressed = app.state.wish.older == older;
         html! { <button type="button" aria-pressed={pressed.to_string()} onclick={app.on(Msg::Older(older))}>{ app.t(text) }</button> }
     };
-    let unlisted = it.story.len().saturating_sub(UNFOLDED) + it.differences.len().saturating_sub(UNFOLDED);
+    let unlisted = it.story.len().saturating_sub(MAX_UNFOLDED) + it.differences.len().saturating_sub(MAX_UNFOLDED);
     html! {
         <>
             <p class="compared-headline" role="status">{ prose(&app.p(&it.headline)) }</p>
             // The first chapter is the headline.
-            { for it.story.iter().take(UNFOLDED).skip(1).map(|it| chapter(app, it)) }
+            { for it.story.iter().take(MAX_UNFOLDED).skip(1).map(|it| chapter(app, it)) }
             <div class="grouping" role="group" aria-label={app.t(strings::SHOWN)}>
                 <span aria-hidden="true">{ app.t(strings::SHOWN) }</span>{ side(strings::BEFORE, true) }{ side(strings::AFTER, false) }
             </div>
             if !it.differences.is_empty() {
                 <h4>{ app.p(&strings::changes(it.differences.len())) }</h4>
                 <ul class="compared-changes">
-                    { for it.differences.iter().take(UNFOLDED).map(|it| html! {
+                    { for it.differences.iter().take(MAX_UNFOLDED).map(|it| html! {
                         <li>{ trend_word(app, it.trend) }{ app.p(&it.phrase()) }</li>
                     }) }
                 </ul>
@@ -84,10 +84,10 @@ fn told(app: &App, it: &Comparison) -> Html {
                     { for it.story.iter().enumerate().map(|(at, it)| html! {
                         <div class="compared-chapter">
                             if at > 0 { { chapter(app, it) } }
-                            { for it.points.iter().map(|it| point(app, it)) }
+                            { for it.points.iter().map(|entry| point(app, entry)) }
                         </div>
                     }) }
-                    { for it.differences.iter().take(LISTED).map(|it| difference(app, it)) }
+                    { for it.differences.iter().take(MAX_LISTED).map(|it| difference(app, it)) }
                 </details>
             }
             <dl class="compared-order">

@@ -12,7 +12,7 @@ use crate::ui::lines::ranges;
 use crate::ui::state::msg::Msg;
 
 /// Number of ranges fetched between two renders.
-const AT_ONCE: usize = 64;
+const BATCH_SIZE: usize = 64;
 
 /// The lines of one run that are queued or in flight. Clones share the queue.
 #[derive(Clone, Default)]
@@ -23,8 +23,8 @@ pub struct LineFetcher {
 #[derive(Default)]
 struct Wanted {
     run: u32,
-    waiting: Vec<(u32, u32)>,
-    coming: Vec<(u32, u32)>,
+    queued: Vec<(u32, u32)>,
+    in_flight: Vec<(u32, u32)>,
 }
 
 impl PartialEq for LineFetcher {
@@ -40,14 +40,14 @@ impl LineFetcher {
         if wanted.run != run {
             *wanted = Wanted { run, ..Wanted::default() };
         }
-        let idle = wanted.waiting.is_empty();
+        let idle = wanted.queued.is_empty();
         for line in lines {
             let place = (source, line);
-            if app.state.lines.get(source, line).is_none() && !wanted.coming.contains(&place) && !wanted.waiting.contains(&place) {
-                wanted.waiting.push(place);
+            if app.state.lines.get(source, line).is_none() && !wanted.in_flight.contains(&place) && !wanted.queued.contains(&place) {
+                wanted.queued.push(place);
             }
         }
-        if idle && !wanted.waiting.is_empty() {
+        if idle && !wanted.queued.is_empty() {
             let (fetcher, app) = (self.clone(), app.clone());
             Timeout::new(0, move || spawn_local(fetcher.fetch(app, run))).forget();
         }
@@ -59,12 +59,12 @@ impl LineFetcher {
             if wanted.run != run {
                 return;
             }
-            let batch = std::mem::take(&mut wanted.waiting);
-            wanted.coming.extend_from_slice(&batch);
+            let batch = std::mem::take(&mut wanted.queued);
+            wanted.in_flight.extend_from_slice(&batch);
             batch
         };
         // Each message renders the page again, and a hundred incidents quote hundreds of lines.
-        for some in ranges(batch).chunks(AT_ONCE) {
+        for some in ranges(batch).chunks(BATCH_SIZE) {
             let (mut came, mut settled) = (Vec::new(), Vec::new());
             for &(source, from, to) in some {
                 // A stopped worker returns an error, which the failed run already reports.
@@ -81,7 +81,7 @@ impl LineFetcher {
             app.send(Msg::Lines { run, came });
             self.wanted
                 .borrow_mut()
-                .coming
+                .in_flight
                 .retain(|(of, line)| !settled.iter().any(|(source, lines)| source == of && lines.contains(line)));
         }
     }

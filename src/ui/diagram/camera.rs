@@ -4,13 +4,13 @@ use crate::layout::geometry::{Point, Rect, Size};
 use crate::ui::diagram::decimal::hundredths;
 use crate::ui::route::Look;
 
-const NEAREST: f32 = 3.0;
+const MAX_SCALE: f32 = 3.0;
 /// The largest initial scale, so that a small cluster is not blown up to fill the screen.
-const START_MAX: f32 = 1.3;
+const MAX_START_SCALE: f32 = 1.3;
 /// The smallest initial scale: the smallest text, 10.5 units, is then 12 pixels high.
-const START_MIN: f32 = 12.0 / 10.5;
+const MIN_START_SCALE: f32 = 12.0 / 10.5;
 /// Margin before an anchor that is larger than the viewport.
-const AROUND: f32 = 10.0;
+const ANCHOR_MARGIN: f32 = 10.0;
 
 /// The visible region of a scene.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -26,7 +26,7 @@ pub struct Camera {
 impl Camera {
     /// Fits the whole scene into the viewport, centred horizontally.
     pub fn fit(scene: Size, window: Size) -> Self {
-        let scale = scale_of(window.w, scene.w).min(scale_of(window.h, scene.h)).min(START_MAX);
+        let scale = scale_of(window.w, scene.w).min(scale_of(window.h, scene.h)).min(MAX_START_SCALE);
         Self::centered(scene, window, scale)
     }
 
@@ -38,16 +38,16 @@ impl Camera {
         let Some(anchor) = anchor else { return Self::fit(scene, window) };
         let width = scale_of(window.w, scene.w);
         let all = width.min(scale_of(window.h, scene.h));
-        let preferred = if all >= START_MIN { all } else { width };
-        let scale = preferred.clamp(START_MIN, START_MAX);
+        let preferred = if all >= MIN_START_SCALE { all } else { width };
+        let scale = preferred.clamp(MIN_START_SCALE, MAX_START_SCALE);
         let mut camera = Self::centered(scene, window, scale);
         let seen = window.h / scale;
         // An anchor taller than the viewport is shown from its top, where its name is.
-        let top = if anchor.h > seen { anchor.y - AROUND } else { anchor.center().y - seen / 2.0 };
+        let top = if anchor.h > seen { anchor.y - ANCHOR_MARGIN } else { anchor.center().y - seen / 2.0 };
         camera.corner.y = clamp(top, 0.0, (scene.h - seen).max(0.0));
         if scene.w * scale > window.w {
             let seen = window.w / scale;
-            let from = if anchor.w > seen { anchor.x - AROUND } else { anchor.center().x - seen / 2.0 };
+            let from = if anchor.w > seen { anchor.x - ANCHOR_MARGIN } else { anchor.center().x - seen / 2.0 };
             camera.corner.x = clamp(from, 0.0, scene.w - seen);
         }
         camera
@@ -61,15 +61,15 @@ impl Camera {
     /// Zooms by `factor` around the pixel `at`.
     #[must_use]
     pub fn zoomed(self, scene: Size, at: Point, factor: f32) -> Self {
-        let farthest = Self::fit(scene, self.window).scale.min(1.0) * 0.5;
-        let scale = clamp(self.scale * factor, farthest, NEAREST);
+        let min_scale = Self::fit(scene, self.window).scale.min(1.0) * 0.5;
+        let scale = clamp(self.scale * factor, min_scale, MAX_SCALE);
         let under = self.to_scene(at);
-        Self { corner: Point { x: under.x - at.x / scale, y: under.y - at.y / scale }, scale, ..self }.kept(scene)
+        Self { corner: Point { x: under.x - at.x / scale, y: under.y - at.y / scale }, scale, ..self }.clamped(scene)
     }
 
     /// Restores a camera from its position in the URL.
     pub fn of_look(scene: Size, window: Size, look: Look) -> Self {
-        let camera = Self { corner: Point::default(), scale: (look.permille as f32 / 1000.0).clamp(0.01, NEAREST), window };
+        let camera = Self { corner: Point::default(), scale: (look.permille as f32 / 1000.0).clamp(0.01, MAX_SCALE), window };
         camera.around(scene, Point { x: look.x as f32, y: look.y as f32 })
     }
 
@@ -85,7 +85,7 @@ impl Camera {
     #[must_use]
     pub fn panned(self, scene: Size, dx: f32, dy: f32) -> Self {
         let corner = Point { x: self.corner.x - dx / self.scale, y: self.corner.y - dy / self.scale };
-        Self { corner, ..self }.kept(scene)
+        Self { corner, ..self }.clamped(scene)
     }
 
     /// Adapts to a new viewport size. A camera that the user has not moved is reset to the initial one for that size.
@@ -94,7 +94,7 @@ impl Camera {
         if self == Self::start(scene, self.window, anchor) {
             return Self::start(scene, window, anchor);
         }
-        Self { window, ..self }.kept(scene)
+        Self { window, ..self }.clamped(scene)
     }
 
     /// Pans as little as needed to show `rect` with a margin.
@@ -105,7 +105,7 @@ impl Camera {
             x: shifted(self.corner.x, self.window.w / self.scale, rect.x - room, rect.right() + room),
             y: shifted(self.corner.y, self.window.h / self.scale, rect.y - room, rect.bottom() + room),
         };
-        Self { corner, ..self }.kept(scene)
+        Self { corner, ..self }.clamped(scene)
     }
 
     /// Like [`Self::showing`], but does not move if `rect` is already fully visible.
@@ -119,7 +119,7 @@ impl Camera {
     #[must_use]
     pub fn around(self, scene: Size, middle: Point) -> Self {
         let corner = Point { x: middle.x - self.window.w / self.scale / 2.0, y: middle.y - self.window.h / self.scale / 2.0 };
-        Self { corner, ..self }.kept(scene)
+        Self { corner, ..self }.clamped(scene)
     }
 
     /// Whether any part of `rect` is visible.
@@ -140,7 +140,7 @@ impl Camera {
     }
 
     /// Keeps the centre of the viewport over the scene, so that the user cannot pan the scene out of sight.
-    fn kept(self, scene: Size) -> Self {
+    fn clamped(self, scene: Size) -> Self {
         let half = (self.window.w / self.scale / 2.0, self.window.h / self.scale / 2.0);
         let corner = Point {
             x: clamp(self.corner.x, -half.0, (scene.w - half.0).max(-half.0)),
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_window_of_another_size_shows_all_again_unless_the_reader_has_moved() {
+    fn resizing_resets_the_camera_unless_the_user_has_moved_it() {
         let (wide, narrower) = (Size { w: 1_000.0, h: 800.0 }, Size { w: 700.0, h: 800.0 });
         let first = Camera::start(SCENE, wide, Some(at(0.0, 0.0)));
         assert_eq!(first.resized(SCENE, narrower, Some(at(0.0, 0.0))), Camera::start(SCENE, narrower, Some(at(0.0, 0.0))));
@@ -208,9 +208,9 @@ mod tests {
     }
 
     #[test]
-    fn zoom_and_pan_have_ends() {
+    fn zoom_and_pan_are_limited() {
         let camera = Camera::fit(SCENE, WINDOW);
-        assert!((camera.zoomed(SCENE, Point::default(), 1e9).scale - NEAREST).abs() < 1e-6);
+        assert!((camera.zoomed(SCENE, Point::default(), 1e9).scale - MAX_SCALE).abs() < 1e-6);
         assert!((camera.zoomed(SCENE, Point::default(), 1e-9).scale - 0.25).abs() < 1e-6);
         let away = camera.panned(SCENE, -1e9, 1e9);
         let middle = away.to_scene(Point { x: 250.0, y: 450.0 });
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn a_look_comes_back() {
+    fn a_camera_round_trips_through_the_url() {
         let camera = Camera::fit(SCENE, WINDOW).zoomed(SCENE, Point { x: 100.0, y: 40.0 }, 2.3);
         let back = Camera::of_look(SCENE, WINDOW, camera.look());
         assert!((back.corner.x - camera.corner.x).abs() < 1.0 && (back.scale - camera.scale).abs() < 0.001);
@@ -228,7 +228,7 @@ mod tests {
     #[test]
     fn a_phone_starts_readable() {
         let phone = Camera::start(SCENE, Size { w: 390.0, h: 500.0 }, Some(at(450.0, 100.0)));
-        assert!((phone.scale - START_MIN).abs() < 1e-6);
+        assert!((phone.scale - MIN_START_SCALE).abs() < 1e-6);
         assert!((phone.to_scene(Point { x: 195.0, y: 0.0 }).x - 500.0).abs() < 0.01);
     }
 

@@ -11,7 +11,7 @@ use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::locate::Located;
 
 /// Maximum number of markers for one step, which may cover hundreds of similar pods.
-const MOST: usize = 6;
+const MAX_MARKERS: usize = 6;
 /// Radius of a number's circle, in pixels.
 pub const RADIUS: f32 = 11.0;
 /// How far a number moves down to leave the heading above its part readable.
@@ -28,7 +28,7 @@ pub struct Step {
 
 /// The markers, as pairs of step index and location. A step that the scene does not show has none.
 pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
-    let wanted = steps.iter().flat_map(|it| it.about.iter().take(MOST * 4)).flatten();
+    let wanted = steps.iter().flat_map(|it| it.about.iter().take(MAX_MARKERS * 4)).flatten();
     let mut found: BTreeMap<&ObjectRef, Option<(usize, Located)>> = wanted.map(|object| (object, None)).collect();
     if found.is_empty() {
         return Vec::new();
@@ -71,7 +71,7 @@ pub fn places(scene: &Scene, steps: &[Step]) -> Vec<(usize, Located)> {
         let before = places.len();
         for located in step.about.iter().filter_map(place_of) {
             let place = (at, kubelet_at_fault(scene, located).filter(|_| step.after.is_none()).unwrap_or(located));
-            if places.len() - before < MOST && !places.contains(&place) {
+            if places.len() - before < MAX_MARKERS && !places.contains(&place) {
                 places.push(place);
             }
         }
@@ -168,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_stand_at_parts_and_squares_and_arrows_pass_over_what_is_not_drawn() {
+    fn steps_are_placed_on_parts_and_squares_and_arrows_skip_undrawn_steps() {
         let steps = steps(&[(None, &["a"]), (Some(0), &["nowhere"]), (Some(1), &["b", "c"])]);
         let places = places(&scene(), &steps);
         let at: Vec<_> = places.iter().map(|(step, it)| (*step, it.part, it.cell)).collect();
@@ -193,12 +193,12 @@ mod tests {
     }
 
     #[test]
-    fn many_alike_have_few_numbers_and_none_lies_on_another() {
+    fn the_markers_of_a_step_are_limited_and_do_not_overlap() {
         let names: Vec<String> = (0..10).map(|i| format!("p{i}")).collect();
         let steps = steps(&[(None, &names.iter().map(String::as_str).collect::<Vec<_>>())]);
         let scene = scene();
         let places = places(&scene, &steps);
-        assert_eq!(places.len(), MOST);
+        assert_eq!(places.len(), MAX_MARKERS);
         let numbers = numbers(&scene, &places, Camera::fit(scene.size, Size { w: 300.0, h: 200.0 }));
         for (i, a) in numbers.iter().enumerate() {
             assert!(numbers.iter().skip(i + 1).all(|b| (a.x - b.x).abs() >= 2.0 * RADIUS || (a.y - b.y).abs() >= 2.0 * RADIUS));

@@ -108,7 +108,7 @@ mod tests {
     use crate::model::part::PartId;
 
     #[test]
-    fn a_part_tells_the_worst_of_its_objects() {
+    fn a_mark_shows_the_worst_change_of_a_part() {
         let pod = |name: &str| ObjectRef::pod(Some("a"), name);
         let difference = |name: &str, fate, trend| Difference {
             fate,
@@ -126,7 +126,7 @@ mod tests {
             difference("moved", ObjectChange::Changed, Trend::Neutral),
             difference("slow", ObjectChange::Changed, Trend::Worse),
         ];
-        let told_by = |ahead: bool, names: &[&str]| {
+        let labels_for = |ahead: bool, names: &[&str]| {
             let marks = Marks::new(&differences, ahead);
             let mut canvas = Canvas::default();
             let rect = Rect { x: 0.0, y: 0.0, w: 90.0, h: 90.0 };
@@ -134,13 +134,13 @@ mod tests {
             canvas.add(None, rect, Shape::Card, &Card { objects, ..Card::new(PartId::Quorum, Vec::new()) });
             canvas.finish().parts.first().and_then(|part| marks.mark_of(part)).map(|it| (it.label(Lang::En), it.label(Lang::Zh)))
         };
-        let told = |names: &[&str]| told_by(false, names);
-        let said = |en: &str, zh: &str| Some((en.to_owned(), zh.to_owned()));
-        assert_eq!(told(&["well"]), None);
-        assert_eq!(told(&["back"]), said("▲ back", "▲ 回来了"));
-        assert_eq!(told_by(true, &["back"]), said("▲ then back", "▲ 后来回来了"));
-        assert_eq!(told(&["moved", "well"]), said("≠ changed", "≠ 有变化"));
-        assert_eq!(told(&["back", "ill", "moved", "slow"]), said("▼ 2 worse", "▼ 2 个变差"));
+        let labels = |names: &[&str]| labels_for(false, names);
+        let expected = |en: &str, zh: &str| Some((en.to_owned(), zh.to_owned()));
+        assert_eq!(labels(&["well"]), None);
+        assert_eq!(labels(&["back"]), expected("▲ back", "▲ 回来了"));
+        assert_eq!(labels_for(true, &["back"]), expected("▲ then back", "▲ 后来回来了"));
+        assert_eq!(labels(&["moved", "well"]), expected("≠ changed", "≠ 有变化"));
+        assert_eq!(labels(&["back", "ill", "moved", "slow"]), expected("▼ 2 worse", "▼ 2 个变差"));
     }
 
     #[test]

@@ -78,7 +78,7 @@ impl Fates {
         if part.id == PartId::Quorum {
             let (trend, sign, words) = match self.of_quorum()? {
                 Fate::Stuck => (Trend::Worse, "▼", text!("quorum lost", "失去法定人数")),
-                fate => told(fate, false),
+                fate => mark_style(fate, false),
             };
             return Some(Mark { trend, sign, words: words.phrase(), low: true });
         }
@@ -96,7 +96,7 @@ impl Fates {
             return None;
         }
         let are_nodes = members.iter().all(|id| id.kind == Kind::Node);
-        let (trend, sign, what) = told(fate, are_nodes);
+        let (trend, sign, what) = mark_style(fate, are_nodes);
         let arrived: usize = members.iter().filter_map(|id| self.arrivals.get(id)).sum();
         let words = match (fate, arrived) {
             (Fate::Gets, 1) => phrase!("e.g. +1 pod", "例如 +1 个 Pod"),
@@ -134,7 +134,7 @@ fn is_lost(fate: Fate) -> bool {
     matches!(fate, Fate::Stopped | Fate::CutOff | Fate::Out)
 }
 
-fn told(fate: Fate, of_node: bool) -> (Trend, &'static str, Text) {
+fn mark_style(fate: Fate, of_node: bool) -> (Trend, &'static str, Text) {
     match fate {
         Fate::Stopped if of_node => (Trend::Worse, "▼", text!("no power", "已断电")),
         Fate::Out if of_node => (Trend::Worse, "▼", text!("NotReady", "NotReady")),

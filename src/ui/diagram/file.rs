@@ -34,8 +34,8 @@ pub fn scene_elements(scene: &Scene, view: &str, lang: Lang) -> Html {
         these.map(move |part| {
             let class =
                 classes!("dg-part", shape_class(part.shape), paint::health_class(part.health), paint::presence_class(part.presence));
-            let said = part.focusable.then(|| label(scene, part, lang));
-            html! { <g {class}>if let Some(said) = said { <title>{ said }</title> }{ paint::content(scene, part, lang) }</g> }
+            let tooltip = part.focusable.then(|| label(scene, part, lang));
+            html! { <g {class}>if let Some(tooltip) = tooltip { <title>{ tooltip }</title> }{ paint::content(scene, part, lang) }</g> }
         })
     };
     html! {

@@ -11,7 +11,7 @@ use crate::ui::diagram::camera::Camera;
 use crate::ui::diagram::decimal::tenths;
 
 /// A gesture counts as paused after this long without movement.
-const PAUSE: u32 = 150;
+const PAUSE_MS: u32 = 150;
 
 /// The CSS class of a diagram during a gesture.
 pub(super) const GLIDING: &str = "is-gliding";
@@ -26,7 +26,7 @@ pub(super) fn use_glide() -> (Option<Camera>, Callback<Camera>) {
     let on_move = Callback::from(move |before: Camera| {
         start.borrow_mut().get_or_insert(before);
         let (start, render) = (start.clone(), render.clone());
-        *timer.borrow_mut() = Some(Timeout::new(PAUSE, move || {
+        *timer.borrow_mut() = Some(Timeout::new(PAUSE_MS, move || {
             start.take();
             render.force_update();
         }));

@@ -16,10 +16,10 @@ use crate::text;
 /// Voice control users say what they see, and the viewport may cut off the right side, so right-aligned text comes last.
 pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
     let tile = part.shape == Shape::Tile;
-    let (mut said, mut unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
+    let (mut pieces, mut unseen): (Vec<&Caption>, Vec<&Caption>) = part.captions.iter().partition(|it| **it != Caption::PlacedByCounting);
     // A tile shows its ready pods as `3/4`. The visible form comes first, and the spelled-out form follows.
     unseen.extend(part.captions.iter().filter(|it| tile && matches!(it, Caption::PodsReady(..))));
-    let title = (!said.is_empty()).then(|| said.remove(0)).map(|it| match &part.id {
+    let title = (!pieces.is_empty()).then(|| pieces.remove(0)).map(|it| match &part.id {
         // A tile may show only the end of a long name.
         PartId::Node(name) if part.shape == Shape::Tile => reveal_for_page(name),
         _ => title(it, lang),
@@ -32,7 +32,7 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
         Shape::Group => matches!(it, Caption::Verbatim(_)),
         _ => false,
     };
-    let (right, left): (Vec<_>, Vec<_>) = said.into_iter().partition(at_the_end);
+    let (right, left): (Vec<_>, Vec<_>) = pieces.into_iter().partition(at_the_end);
     let details = left.into_iter().chain(right).map(|it| match it {
         Caption::PodsReady(ready, all) if tile => format!("{ready}/{all}"),
         _ => caption_text(it, lang),
@@ -42,14 +42,14 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
         Shape::Tile => ", ",
         _ => " ",
     });
-    let mut said: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();
-    said.extend(whole);
-    said.extend(unseen.into_iter().map(|it| caption_text(it, lang)));
+    let mut pieces: Vec<String> = title.into_iter().chain((!details.is_empty()).then_some(details)).collect();
+    pieces.extend(whole);
+    pieces.extend(unseen.into_iter().map(|it| caption_text(it, lang)));
     if part.shape == Shape::Mark {
         let lane = part.parent.and_then(|at| scene.parts.get(at)).and_then(|it| it.captions.first()).map(|it| caption_text(it, lang));
-        said.extend(lane);
-        said.push(grade(part.health).get(lang).to_owned());
-        return said.join(", ");
+        pieces.extend(lane);
+        pieces.push(grade(part.health).get(lang).to_owned());
+        return pieces.join(", ");
     }
     if let Some(node) = node_of(scene, part).filter(|_| part.shape != Shape::Lane) {
         let node = reveal_for_page(node);
@@ -57,16 +57,16 @@ pub fn label(scene: &Scene, part: &Part, lang: Lang) -> String {
             Lang::En => format!("on {node}"),
             Lang::Zh => format!("在 {node} 上"),
         };
-        said.push(on);
+        pieces.push(on);
     }
     if let Some(presence) = presence(part.presence) {
-        said.push(presence.get(lang).to_owned());
+        pieces.push(presence.get(lang).to_owned());
     }
     // An area around other parts has no state of its own.
     if part.presence != Drawn::NotShown && (part.shape != Shape::Band || matches!(part.id, PartId::Node(_))) {
-        said.push(health(part.health).get(lang).to_owned());
+        pieces.push(health(part.health).get(lang).to_owned());
     }
-    said.join(", ")
+    pieces.join(", ")
 }
 
 /// The first caption as text. For the etcd ring, this includes both of its lines and whether the quorum holds.

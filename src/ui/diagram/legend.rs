@@ -38,7 +38,7 @@ pub fn legend(scene: &Scene, lang: Lang) -> Html {
             if squares(Health::Unknown) {
                 { entry(path("dg-legend-hollow", "M8 6h8v8h-8z"), text!("state unknown", "状态未知"), lang) }
             }
-            if !scene.is_fitted() && scene.parts.iter().any(|it| it.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
+            if !scene.is_fitted() && scene.parts.iter().any(|part| part.captions.iter().any(|it| matches!(it, Caption::Restarts(..)))) {
                 { entry(icon::restarts(12.0, 10.0), text!("restarts", "重启次数"), lang) }
             }
         </ul>

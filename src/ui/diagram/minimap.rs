@@ -14,7 +14,7 @@ use crate::ui::diagram::decimal::tenths;
 use crate::ui::diagram::paint::health_class;
 use crate::ui::diagram::paint::svg::n;
 
-const MOST: usize = 150;
+const MAX_FAULTS: usize = 150;
 
 /// The minimap, or nothing if the whole scene is visible. `on_go` receives the scene point to centre on.
 pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point>) -> Html {
@@ -25,7 +25,7 @@ pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point
     let Size { w, h } = scene.size;
     let size = scene.size;
     let areas = scene.parts.iter().filter(|part| part.parent.is_none());
-    let faults = scene.parts.iter().filter(|part| part.health == Health::Broken && part.parent.is_some()).take(MOST);
+    let faults = scene.parts.iter().filter(|part| part.health == Health::Broken && part.parent.is_some()).take(MAX_FAULTS);
     let rect = |at: Rect, class: String| html! { <rect {class} x={n(at.x)} y={n(at.y)} width={n(at.w)} height={n(at.h)} /> };
     let on_go = on_go.clone();
     let go = Callback::from(move |event: PointerEvent| {
@@ -43,7 +43,7 @@ pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point
         });
     });
     // A minimum size keeps faults visible in a large scene.
-    let least = w.max(h) / 60.0;
+    let min_size = w.max(h) / 60.0;
     let window = Rect {
         x: clamp(seen.x, 0.0, w),
         y: clamp(seen.y, 0.0, h),
@@ -55,7 +55,7 @@ pub fn minimap(scene: &Scene, camera: Camera, lang: Lang, on_go: &Callback<Point
         <svg class="dg-minimap" viewBox={format!("0 0 {} {}", tenths(w), tenths(h))} width={n(width)} height={n(height.max(24.0))} preserveAspectRatio="none"
             role="img" aria-label={text!("Diagram overview", "全图缩略").get(lang)} onpointerdown={go.clone()} onpointermove={go}>
             { for areas.map(|part| rect(part.rect, format!("dg-mini {}", health_class(part.health)))) }
-            { for faults.map(|part| rect(Rect { w: part.rect.w.max(least), h: part.rect.h.max(least), ..part.rect }, "dg-mini-fault".to_owned())) }
+            { for faults.map(|part| rect(Rect { w: part.rect.w.max(min_size), h: part.rect.h.max(min_size), ..part.rect }, "dg-mini-fault".to_owned())) }
             { rect(window, "dg-mini-window".to_owned()) }
         </svg>
     }

@@ -13,7 +13,7 @@ use crate::text;
 use crate::ui::diagram::labels::label;
 
 /// The table view lists the rest.
-const MOST: usize = 200;
+const MAX_ROWS: usize = 200;
 
 /// The tree. Enter, Space or a click on a row calls `on_pick`.
 pub fn mirror(scene: &Scene, lang: Lang, active: usize, on_pick: &Callback<usize>) -> Html {
@@ -44,7 +44,7 @@ fn rows(scene: &Scene) -> Vec<(usize, u8)> {
     let group = |shape: Shape| matches!(shape, Shape::Group | Shape::Band | Shape::Lane);
     let focusable = scene.parts.iter().enumerate().filter(|(_, part)| part.focusable);
     let wanted = focusable.filter(|(_, part)| group(part.shape) || part.health >= Health::Look);
-    wanted.map(|(at, part)| (at, if part.parent.is_some() { 2 } else { 1 })).take(MOST).collect()
+    wanted.map(|(at, part)| (at, if part.parent.is_some() { 2 } else { 1 })).take(MAX_ROWS).collect()
 }
 
 fn keys(event: &KeyboardEvent, on_pick: &Callback<usize>, at: usize) {

@@ -24,9 +24,9 @@ use crate::ui::diagram::steer::Direction;
 const NAME_END: f32 = 110.0;
 
 /// Maximum number of broken nodes that get a label when the scene is zoomed out.
-const NAMED: usize = 6;
+const MAX_NAMED_NODES: usize = 6;
 /// Below this scale, the name in a tile is unreadable.
-const READABLE: f32 = 0.8;
+const MIN_READABLE_SCALE: f32 = 0.8;
 /// Space reserved for a label at the right edge of the viewport, in pixels.
 const NAME_WIDTH: f32 = 130.0;
 
@@ -62,7 +62,7 @@ pub fn lane_names(scene: &Scene, camera: Camera, lang: Lang) -> Html {
     let hidden = |it: &&Part| it.shape == Shape::Lane && it.rect.x + NAME_END < camera.corner.x && camera.sees(it.rect);
     let name = |it: &Part| {
         let top = (it.rect.y - camera.corner.y) * camera.scale;
-        html! { <span class="dg-stuck" style={format!("top:{}px", tenths(top))}>{ it.captions.first().map(|it| caption_text(it, lang)) }</span> }
+        html! { <span class="dg-stuck" style={format!("top:{}px", tenths(top))}>{ it.captions.first().map(|caption| caption_text(caption, lang)) }</span> }
     };
     html! { <div aria-hidden="true">{ for scene.parts.iter().filter(hidden).map(name) }</div> }
 }
@@ -122,7 +122,7 @@ fn curve(from: Point, to: Point) -> Option<String> {
 
 /// Labels for broken nodes whose tiles are too small to show a name. Clicking one selects the node.
 pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback<usize>) -> Html {
-    if camera.scale >= READABLE || scene.is_fitted() {
+    if camera.scale >= MIN_READABLE_SCALE || scene.is_fitted() {
         return Html::default();
     }
     let broken = |(_, it): &(usize, &Part)| is_fault(it) && matches!(it.id, PartId::Node(_)) && camera.sees(it.rect);
@@ -132,10 +132,10 @@ pub fn fault_names(scene: &Scene, camera: Camera, lang: Lang, on_pick: &Callback
         let on_pick = on_pick.clone();
         html! {
             <button type="button" class="dg-named" style={format!("left:{}px;top:{}px", tenths(left), tenths(top))}
-                onclick={Callback::from(move |_: MouseEvent| on_pick.emit(at))}>{ it.captions.first().map(|it| caption_text(it, lang)) }</button>
+                onclick={Callback::from(move |_: MouseEvent| on_pick.emit(at))}>{ it.captions.first().map(|caption| caption_text(caption, lang)) }</button>
         }
     };
-    html! { { for scene.parts.iter().enumerate().filter(broken).take(NAMED).map(name) } }
+    html! { { for scene.parts.iter().enumerate().filter(broken).take(MAX_NAMED_NODES).map(name) } }
 }
 
 /// A button on each side that has off-screen faults, with their count. Clicking it selects the nearest.

@@ -18,9 +18,9 @@ use crate::ui::diagram::emphasis::Emphasis;
 use crate::ui::diagram::raster::{Bitmap, Color, Dimmed, Palette, paint};
 
 /// Names smaller than this are not drawn, in CSS pixels.
-const SMALLEST_PRINT: f32 = 12.0;
+const MIN_FONT_SIZE: f32 = 12.0;
 /// Font size of a heading, at any zoom.
-const HEADING: f32 = 12.5;
+const HEADING_SIZE: f32 = 12.5;
 
 thread_local! {
     static BITMAP: RefCell<Bitmap> = RefCell::default();
@@ -109,23 +109,23 @@ impl Pixels<'_> {
                     context.set_fill_style_str(soft);
                     context.set_font("700 12.5px system-ui, sans-serif");
                     // The heading stays visible when its area scrolls out to the left.
-                    let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING + 2.0));
-                    let said = self.said(part);
-                    if self.free(part) > r.right() && x + ems(&said) * HEADING > r.right() {
+                    let (x, y) = (r.x.max(0.0) + 10.0, r.y + (20.0 * scale).max(HEADING_SIZE + 2.0));
+                    let title = self.title(part);
+                    if self.heading_limit(part) > r.right() && x + ems(&title) * HEADING_SIZE > r.right() {
                         // Erase the area's border where the heading crosses it.
-                        context.clear_rect(f64::from(r.right() - 3.0), f64::from(y - HEADING), 6.0, f64::from(HEADING + 4.0));
+                        context.clear_rect(f64::from(r.right() - 3.0), f64::from(y - HEADING_SIZE), 6.0, f64::from(HEADING_SIZE + 4.0));
                     }
-                    write(context, &said, x, y, self.free(part) - x - 8.0, HEADING * 0.6)?;
+                    write(context, &title, x, y, self.heading_limit(part) - x - 8.0, HEADING_SIZE * 0.6)?;
                 }
                 Shape::Tile | Shape::Card => {
                     let level = Level::of_pitch(part.cells.as_ref().map_or(12.0, |it| it.pitch));
                     let size = (level.name * scale).min(16.0);
-                    if size >= SMALLEST_PRINT {
+                    if size >= MIN_FONT_SIZE {
                         context.set_fill_style_str(text);
                         context.set_font(&format!("600 {}px ui-monospace, monospace", tenths(size)));
                         write(
                             context,
-                            &self.said(part),
+                            &self.title(part),
                             r.x + level.pad * scale,
                             r.y + level.head * scale * 0.5 + size * 0.35,
                             r.w - 2.0 * level.pad * scale,
@@ -140,7 +140,7 @@ impl Pixels<'_> {
     }
 
     /// The x coordinate up to which a heading may extend. That of a top-level area may overflow up to the next area.
-    fn free(&self, of: &Part) -> f32 {
+    fn heading_limit(&self, of: &Part) -> f32 {
         if of.parent.is_some() {
             return self.on_page(of.rect).right();
         }
@@ -149,7 +149,7 @@ impl Pixels<'_> {
         areas.filter(beside).map(|it| self.on_page(it).x).fold(self.camera.window.w, f32::min)
     }
 
-    fn said(&self, part: &Part) -> String {
+    fn title(&self, part: &Part) -> String {
         part.captions.iter().take(2).map(|it| caption_text(it, self.lang)).collect::<Vec<_>>().join("  ")
     }
 }

@@ -4,7 +4,7 @@ use crate::layout::geometry::{Point, Size};
 use crate::ui::diagram::camera::Camera;
 
 /// Distance in pixels that a press may move and still count as a click.
-const SLACK: f32 = 5.0;
+const MAX_CLICK_DISTANCE: f32 = 5.0;
 
 /// The pointers that are down.
 #[derive(Clone, Debug, Default)]
@@ -51,7 +51,7 @@ impl Pointers {
             let panned = camera.panned(scene, (to.x - from.x) / 2.0, (to.y - from.y) / 2.0);
             return Some(panned.zoomed(scene, middle, spread(to) / spread(from)));
         }
-        self.dragged |= (to.x - self.start.x).abs().max((to.y - self.start.y).abs()) > SLACK;
+        self.dragged |= (to.x - self.start.x).abs().max((to.y - self.start.y).abs()) > MAX_CLICK_DISTANCE;
         if !self.dragged {
             return None;
         }
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn a_small_tremble_is_a_click_and_a_move_is_a_drag() {
+    fn a_tiny_move_is_a_click_and_a_larger_one_is_a_drag() {
         let camera = Camera::fit(SCENE, Size { w: 500.0, h: 500.0 });
         let mut pointers = Pointers::default();
         pointers.press(1, at(100.0, 100.0));
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn two_fingers_apart_come_nearer() {
+    fn spreading_two_fingers_zooms_in() {
         let camera = Camera::fit(SCENE, Size { w: 500.0, h: 500.0 });
         let mut pointers = Pointers::default();
         pointers.press(1, at(200.0, 250.0));

@@ -340,7 +340,7 @@ mod tests {
     }
 
     #[test]
-    fn ranks_differ_in_form() {
+    fn each_health_has_its_own_shape() {
         let forms: Vec<usize> = [Health::Ok, Health::Unknown, Health::Look, Health::Broken]
             .into_iter()
             .map(|health| {

@@ -167,10 +167,10 @@ fn the_layout_reserves_room_for_the_words() {
     let mut too_wide = Vec::new();
     for caption in samples() {
         for lang in Lang::ALL {
-            let said = caption_text(&caption, lang);
-            assert!(!said.is_empty());
-            if ems(&said) > caption_ems(&caption) + 0.01 {
-                too_wide.push(format!("{said:?} is {} wide, {} reserved", ems(&said), caption_ems(&caption)));
+            let text = caption_text(&caption, lang);
+            assert!(!text.is_empty());
+            if ems(&text) > caption_ems(&caption) + 0.01 {
+                too_wide.push(format!("{text:?} is {} wide, {} reserved", ems(&text), caption_ems(&caption)));
             }
         }
     }
@@ -192,10 +192,10 @@ fn numbers_and_plurals() {
 fn both_languages_break_into_lines() {
     let caption = Caption::OnlyNamespaces(vec!["kube-system".into()]);
     for lang in Lang::ALL {
-        let said = caption_text(&caption, lang);
-        let lines = wrap(&said, 14.0);
+        let text = caption_text(&caption, lang);
+        let lines = wrap(&text, 14.0);
         assert!(lines.len() > 1 && lines.iter().all(|it| ems(it) <= 14.5), "{lines:?}");
-        assert_eq!(lines.concat(), said);
+        assert_eq!(lines.concat(), text);
     }
 }
 

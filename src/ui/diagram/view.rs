@@ -34,9 +34,9 @@ use crate::ui::widgets::focus::is_focus_lost;
 use crate::ui::widgets::resize::ResizeListener;
 use crate::ui::widgets::scroll::page_scrolls;
 
-const STEP: f32 = 1.25;
+const ZOOM_STEP: f32 = 1.25;
 /// The camera position is reported after it has been still for this long.
-const RESTS: u32 = 300;
+const SETTLE_MS: u32 = 300;
 
 #[component]
 pub fn View(props: &ViewProps) -> Html {
@@ -61,18 +61,18 @@ pub fn View(props: &ViewProps) -> Html {
     let latest = use_mut_ref(|| None::<Camera>);
 
     let (glide_start, glide) = use_glide();
-    let resting = use_mut_ref(|| None::<Timeout>);
-    let told = use_mut_ref(|| *look);
+    let settle_timer = use_mut_ref(|| None::<Timeout>);
+    let reported = use_mut_ref(|| *look);
     let set = {
         let (camera, latest, scene, on_look) = (camera.clone(), latest.clone(), scene.clone(), on_look.clone());
         Callback::from(move |next: Camera| {
             *latest.borrow_mut() = Some(next);
             camera.set(Some(next));
             let look = Some(next.look()).filter(|_| next != first_camera(&scene, next.window));
-            let (on_look, told) = (on_look.clone(), told.clone());
+            let (on_look, reported) = (on_look.clone(), reported.clone());
             // Debounced, because browsers rate-limit changes to the URL.
-            *resting.borrow_mut() = Some(Timeout::new(RESTS, move || {
-                if told.replace(look) != look {
+            *settle_timer.borrow_mut() = Some(Timeout::new(SETTLE_MS, move || {
+                if reported.replace(look) != look {
                     on_look.emit(look);
                 }
             }));
@@ -128,8 +128,8 @@ pub fn View(props: &ViewProps) -> Html {
             let Some(now) = *latest.borrow() else { return };
             let middle = Point { x: now.window.w / 2.0, y: now.window.h / 2.0 };
             set.emit(match which {
-                Move::In => now.zoomed(size, middle, STEP),
-                Move::Out => now.zoomed(size, middle, 1.0 / STEP),
+                Move::In => now.zoomed(size, middle, ZOOM_STEP),
+                Move::Out => now.zoomed(size, middle, 1.0 / ZOOM_STEP),
                 Move::Fit if scene.is_fitted() => first_camera(&scene, now.window),
                 Move::Fit => Camera::fit(size, now.window),
             });
@@ -274,7 +274,7 @@ pub fn View(props: &ViewProps) -> Html {
         // Repaint the canvas after every render.
         use_effect(move || {
             if let (true, Some(camera), Some(element)) = (large, camera, canvas.cast::<HtmlCanvasElement>()) {
-                let rings = rings.map(|it| it.and_then(|it| it.rect(&scene)));
+                let rings = rings.map(|ring| ring.and_then(|it| it.rect(&scene)));
                 let pixels = Pixels { scene: &scene, camera, emphasis: &emphasis, lifted: &lifted, rings, lang };
                 // Without a canvas, the accessible tree and the table still work.
                 let _ = pixels.paint(&element);
@@ -304,12 +304,12 @@ pub fn View(props: &ViewProps) -> Html {
         if large { mirror(scene, *lang, *active, &pick) } else { Html::default() }
     });
     let surface = if large {
-        let told = scene.parts.get(*active).map(|part| label(scene, part, *lang)).unwrap_or_default();
+        let announcement = scene.parts.get(*active).map(|part| label(scene, part, *lang)).unwrap_or_default();
         html! {
             <>
                 <canvas key="pixels" ref={canvas} class="dg-canvas" role="application" data-view-box={camera.map(Camera::view_box)} tabindex="0" aria-label={name.get(*lang)} aria-describedby="dg-told"
                     {onwheel} {onpointerdown} {onpointermove} {onpointerleave} onpointerup={onpointerup.clone()} onpointercancel={onpointerup} {onkeydown} {onclick} />
-                <p id="dg-told" class="sr-only" aria-live="polite">{ told }</p>
+                <p id="dg-told" class="sr-only" aria-live="polite">{ announcement }</p>
                 { (*mirrored).clone() }
             </>
         }

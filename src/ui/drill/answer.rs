@@ -11,7 +11,7 @@ use crate::ui::context::App;
 use crate::ui::drill::effects::{diagnose, of};
 use crate::ui::drill::gallery::{ending, open_next};
 use crate::ui::drill::state::{DrillMsg, Drilling};
-use crate::ui::drill::strings as words;
+use crate::ui::drill::strings;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::{DRILL_CHOICES, DRILL_PROMPT, DRILL_SOLUTION};
 use crate::ui::shell::strings as page;
@@ -27,7 +27,7 @@ pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
         <>
             if it.hints > 0 {
                 <section>
-                    <h2>{ app.t(words::HINTS) }</h2>
+                    <h2>{ app.t(strings::HINTS) }</h2>
                     <ol class="drill-hints" aria-live="polite">{ for sheet.hints.iter().take(it.hints).map(|hint| html! { <li>{ prose(&app.p(hint)) }</li> }) }</ol>
                 </section>
             }
@@ -37,13 +37,13 @@ pub fn drill_answer(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
                 <div class="drill-buttons">
                     { onwards(app, it, sheet) }
                     <button type="button" class="button" onclick={copies(app, result(app, it, sheet).into())}>{ icon(Glyph::Copy) }{ copied(app, it, sheet) }</button>
-                    <button type="button" class="button" onclick={send(DrillMsg::Again)}>{ app.t(words::AGAIN) }</button>
+                    <button type="button" class="button" onclick={send(DrillMsg::Again)}>{ app.t(strings::AGAIN) }</button>
                 </div>
             } else {
                 <div class="drill-buttons">
-                    if !it.answering { <button type="button" class="button is-primary" onclick={send(DrillMsg::Answering)}>{ app.t(words::ANSWER) }</button> }
-                    if it.hints < hints { <button type="button" class="button" onclick={send(DrillMsg::Hint)}>{ app.p(&words::hint(it.hints + 1, hints)) }</button> }
-                    <button type="button" class="button is-quiet" onclick={send(DrillMsg::GiveUp)}>{ app.t(words::GIVE_UP) }</button>
+                    if !it.answering { <button type="button" class="button is-primary" onclick={send(DrillMsg::Answering)}>{ app.t(strings::ANSWER) }</button> }
+                    if it.hints < hints { <button type="button" class="button" onclick={send(DrillMsg::Hint)}>{ app.p(&strings::hint(it.hints + 1, hints)) }</button> }
+                    <button type="button" class="button is-quiet" onclick={send(DrillMsg::GiveUp)}>{ app.t(strings::GIVE_UP) }</button>
                 </div>
             }
         </>
@@ -62,8 +62,8 @@ fn onwards(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
     };
     html! {
         <>
-            <button type="button" class="button is-primary" onclick={next}>{ app.t(words::NEXT) }</button>
-            <button type="button" class="button" onclick={see}>{ app.t(words::SEE_PICTURE) }</button>
+            <button type="button" class="button is-primary" onclick={next}>{ app.t(strings::NEXT) }</button>
+            <button type="button" class="button" onclick={see}>{ app.t(strings::SEE_PICTURE) }</button>
         </>
     }
 }
@@ -98,14 +98,14 @@ fn choices(app: &App, it: &Drilling, sheet: &Sheet) -> Html {
         <section>
             if !sheet.places.is_empty() {
                 <label class="drill-place">
-                    <span>{ app.t(words::WHERE) }</span>
+                    <span>{ app.t(strings::WHERE) }</span>
                     <input type="text" autocomplete="off" autocapitalize="off" spellcheck="false" readonly={it.is_over()} oninput={place} value={it.place.clone()} />
-                    <span role="status" class={(!named).then_some("soft")}>if named { { icon(Glyph::Ok) }{ app.t(words::THERE) } } else if sheet.is_elsewhere(&it.place) { { app.t(words::ELSEWHERE) } }</span>
+                    <span role="status" class={(!named).then_some("soft")}>if named { { icon(Glyph::Ok) }{ app.t(strings::THERE) } } else if sheet.is_elsewhere(&it.place) { { app.t(strings::ELSEWHERE) } }</span>
                 </label>
             }
-            <h2 id={DRILL_CHOICES} tabindex="-1">{ app.t(words::CHOOSE) }</h2>
+            <h2 id={DRILL_CHOICES} tabindex="-1">{ app.t(strings::CHOOSE) }</h2>
             <div class="choices" role="group" aria-labelledby={DRILL_CHOICES}>{ for sheet.briefing.choices.iter().enumerate().map(choice) }</div>
-            <p class="drill-verdict" role="status">if let Some(judged) = it.judgement() { { app.t(if it.is_explained() && !it.is_over() { words::RIGHT_BUT_WHERE } else { judged.text() }) } }</p>
+            <p class="drill-verdict" role="status">if let Some(judged) = it.judgement() { { app.t(if it.is_explained() && !it.is_over() { strings::RIGHT_BUT_WHERE } else { judged.text() }) } }</p>
         </section>
     }
 }
@@ -115,18 +115,18 @@ pub fn solution(app: &App, it: &Solution, played: Option<&Drilling>) -> Html {
     let story = played.and_then(|played| ending(&played.sheet.as_ref()?.briefing));
     html! {
         <section class="drill-solution">
-            <h2 id={DRILL_SOLUTION} tabindex="-1">{ app.t(words::SOLUTION) }</h2>
+            <h2 id={DRILL_SOLUTION} tabindex="-1">{ app.t(strings::SOLUTION) }</h2>
             <p><strong>{ prose(&app.p(&it.cause)) }</strong></p>
             <p>{ prose(&app.p(&it.why)) }</p>
-            if let Some(story) = story { <h3>{ app.t(words::ENDING) }</h3><p class="drill-ending">{ prose(&app.p(&story)) }</p> }
+            if let Some(story) = story { <h3>{ app.t(strings::ENDING) }</h3><p class="drill-ending">{ prose(&app.p(&story)) }</p> }
             if !it.proof.is_empty() {
-                <h3>{ app.t(words::PROOF) }</h3>
+                <h3>{ app.t(strings::PROOF) }</h3>
                 <ul class="plain-list">{ for it.proof.iter().map(|(line, note)| html! { <li><code class="quoted">{ line }</code><span class="soft">{ app.p(note) }</span></li> }) }</ul>
             }
-            if !it.fix.en.is_empty() { <h3>{ app.t(words::FIX) }</h3><p>{ prose(&app.p(&it.fix)) }</p> }
-            if let Some(played) = played.filter(|_| !it.proof.is_empty()) { <h3>{ app.t(words::YOURS) }</h3><p>{ prose(&app.p(&found(played))) }</p> }
+            if !it.fix.en.is_empty() { <h3>{ app.t(strings::FIX) }</h3><p>{ prose(&app.p(&it.fix)) }</p> }
+            if let Some(played) = played.filter(|_| !it.proof.is_empty()) { <h3>{ app.t(strings::YOURS) }</h3><p>{ prose(&app.p(&found(played))) }</p> }
             if !it.way.is_empty() {
-                <h3>{ app.t(words::WAY) }</h3>
+                <h3>{ app.t(strings::WAY) }</h3>
                 <ul class="plain-list">{ for it.way.iter().map(|command| step(app, command, played.is_some())) }</ul>
             }
         </section>
@@ -148,16 +148,16 @@ fn step(app: &App, command: &str, runs: bool) -> Html {
 }
 
 fn found(it: &Drilling) -> Phrase {
-    let command = |number: usize| it.entries.get(number - 1).map(|entry| words::found(number, it.entries.len(), &entry.command));
-    it.found_by().and_then(command).unwrap_or_else(|| words::NOT_FOUND.phrase())
+    let command = |number: usize| it.entries.get(number - 1).map(|entry| strings::found(number, it.entries.len(), &entry.command));
+    it.found_by().and_then(command).unwrap_or_else(|| strings::NOT_FOUND.phrase())
 }
 
 /// The result that a trainee copies for the trainer.
 fn result(app: &App, it: &Drilling, sheet: &Sheet) -> String {
-    let said = it.judgement().map_or_else(String::new, |it| app.t(it.text()).to_owned());
-    let said = if it.given_up { app.t(words::GIVE_UP).to_owned() } else { said };
-    let hints = app.p(&words::hints_used(it.hints, it.tries.len()));
-    let mut lines = vec![app.p(&sheet.briefing.title).to_string(), said, hints.to_string(), app.p(&found(it)).to_string()];
+    let outcome = it.judgement().map_or_else(String::new, |it| app.t(it.text()).to_owned());
+    let outcome = if it.given_up { app.t(strings::GIVE_UP).to_owned() } else { outcome };
+    let hints = app.p(&strings::hints_used(it.hints, it.tries.len()));
+    let mut lines = vec![app.p(&sheet.briefing.title).to_string(), outcome, hints.to_string(), app.p(&found(it)).to_string()];
     lines.extend(it.entries.iter().map(|entry| format!("$ {}", entry.command)));
     lines.join("\n")
 }

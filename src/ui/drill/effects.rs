@@ -13,7 +13,7 @@ use crate::teach::drill::exercise::Reply;
 use crate::teach::drill::sheet::Opened;
 use crate::ui::context::App;
 use crate::ui::drill::state::{DrillMsg, Drilling, PASTED};
-use crate::ui::drill::strings as words;
+use crate::ui::drill::strings;
 use crate::ui::ids::{DRILL_CHOICES, DRILL_LOG, DRILL_PROMPT, DRILL_SOLUTION};
 use crate::ui::input::Origin;
 use crate::ui::state::msg::Msg;
@@ -65,7 +65,7 @@ pub fn use_drill(app: &App) {
     use_effect_with(drill.filter(|it| it.sheet.is_none() && it.flaw.is_none()).map(|it| it.payload.clone()), move |payload| {
         if let Some(payload) = payload.clone() {
             spawn_local(async move {
-                let opened = reading.services.client.drill(&payload).await.unwrap_or_else(|_fault| Opened::flawed(words::UNREAD.phrase()));
+                let opened = reading.services.client.drill(&payload).await.unwrap_or_else(|_fault| Opened::flawed(strings::UNREAD.phrase()));
                 reading.send(of(DrillMsg::Read(payload, Box::new(opened))));
             });
         }
@@ -77,12 +77,12 @@ pub fn use_drill(app: &App) {
         if let Some((payload, command)) = waiting.clone() {
             spawn_local(async move {
                 let reply = asking.services.client.drill_ask(&payload, &command).await;
-                let reply = reply.unwrap_or_else(|_fault| Reply { note: words::UNANSWERED.phrase(), failed: true, ..Reply::default() });
+                let reply = reply.unwrap_or_else(|_fault| Reply { note: strings::UNANSWERED.phrase(), failed: true, ..Reply::default() });
                 asking.send(of(DrillMsg::Answered(payload, reply)));
             });
         }
     });
-    use_effect_with(answered, |_| to_the_end());
+    use_effect_with(answered, |_| scroll_log_to_end());
     // The clicked button disappears, so move the focus to what replaces it.
     use_effect_with(drill.map(|it| (it.answering, it.is_over())), |now| match now {
         Some((_, true)) => focus(DRILL_SOLUTION),
@@ -97,7 +97,7 @@ pub fn use_drill(app: &App) {
 }
 
 /// Scrolls the terminal, not the page.
-fn to_the_end() {
+fn scroll_log_to_end() {
     if let Some(log) = element(DRILL_LOG) {
         log.set_scroll_top(log.scroll_height());
     }

@@ -13,7 +13,7 @@ use crate::ui::context::App;
 use crate::ui::drill::answer::solution;
 use crate::ui::drill::effects::{of, play_payload};
 use crate::ui::drill::state::DrillMsg;
-use crate::ui::drill::strings as words;
+use crate::ui::drill::strings;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::route::Route;
 use crate::ui::share::export::saves_drill;
@@ -31,17 +31,17 @@ pub fn drill_overlay(app: &App) -> Html {
     let typed = app.state.drill_question.typed.as_deref().unwrap_or_default();
     let content = html! {
         <>
-            <p>{ app.t(words::MAKE_WHY) }</p>
+            <p>{ app.t(strings::MAKE_WHY) }</p>
             if let Some((_, made)) = made { { question(app, made) } }
             { match made.filter(|(question, _)| question == typed) {
                 Some((_, made)) => html! {
                     <>
                         { link(app, made) }
                         <div class="share-files">
-                            { file(app, made, true, words::PAGE, share::PAGE_WHY) }
-                            { file(app, made, false, words::FILE, share::FILE_WHY) }
+                            { file(app, made, true, strings::PAGE, share::PAGE_WHY) }
+                            { file(app, made, false, strings::FILE, share::FILE_WHY) }
                         </div>
-                        <p class="export-said" role="status">if let Some(said) = &app.state.exported { { app.p(said) } }</p>
+                        <p class="export-said" role="status">if let Some(outcome) = &app.state.exported { { app.p(outcome) } }</p>
                         { for_trainer(app, made) }
                     </>
                 },
@@ -49,7 +49,7 @@ pub fn drill_overlay(app: &App) -> Html {
             } }
         </>
     };
-    modal(app, "drill", words::MAKE, content)
+    modal(app, "drill", strings::MAKE, content)
 }
 
 fn question(app: &App, made: &Made) -> Html {
@@ -63,7 +63,7 @@ fn question(app: &App, made: &Made) -> Html {
     });
     html! {
         <label class="drill-question">
-            { app.t(words::QUESTION) }
+            { app.t(strings::QUESTION) }
             <textarea rows="3" {oninput} value={app.state.drill_question.typed.clone().unwrap_or_else(|| own.to_owned())} />
         </label>
     }
@@ -72,7 +72,7 @@ fn question(app: &App, made: &Made) -> Html {
 fn link(app: &App, made: &Made) -> Html {
     // No language in the link: recipients get their own.
     let address = whole(&Route { payload: Some(made.payload.as_str().into()), ..Route::default() });
-    link_field(app, &address, words::LINK, words::FROM_FILE, Html::default())
+    link_field(app, &address, strings::LINK, strings::FROM_FILE, Html::default())
 }
 
 fn file(app: &App, made: &Rc<Made>, as_page: bool, name: Text, why: Text) -> Html {
@@ -90,13 +90,13 @@ fn for_trainer(app: &App, made: &Rc<Made>) -> Html {
     let sheet = &made.sheet;
     html! {
         <>
-            if sheet.solution.way.is_empty() { <p class="soft">{ app.t(words::SOUND) }</p> }
+            if sheet.solution.way.is_empty() { <p class="soft">{ app.t(strings::SOUND) }</p> }
             <details class="share-replaced">
-                <summary>{ app.t(words::FOR_TRAINER) }</summary>
+                <summary>{ app.t(strings::FOR_TRAINER) }</summary>
                 { solution(app, &sheet.solution, None) }
                 <ol class="drill-hints">{ for sheet.hints.iter().map(|it| html! { <li>{ prose(&app.p(it)) }</li> }) }</ol>
             </details>
-            <p><button type="button" class="button" onclick={play}>{ app.t(words::TRY) }</button></p>
+            <p><button type="button" class="button" onclick={play}>{ app.t(strings::TRY) }</button></p>
         </>
     }
 }

@@ -126,7 +126,7 @@ impl Drilling {
 
     /// The 1-based number of the first command whose output showed the key evidence.
     pub fn found_by(&self) -> Option<usize> {
-        self.entries.iter().position(|it| it.reply.as_ref().is_some_and(|it| it.found)).map(|it| it + 1)
+        self.entries.iter().position(|entry| entry.reply.as_ref().is_some_and(|reply| reply.found)).map(|it| it + 1)
     }
 
     fn recall(&mut self, back: bool) {
@@ -217,14 +217,14 @@ impl Drilling {
 
 impl AppState {
     /// Applies a drill message.
-    pub(crate) fn investigate(&mut self, msg: DrillMsg) {
+    pub(crate) fn update_drill(&mut self, msg: DrillMsg) {
         match msg {
             DrillMsg::Question(typed) => self.drill_question.typed = Some(typed),
             DrillMsg::Settled(question) if self.drill_question.typed.as_ref() == Some(&question) => self.drill_question.settled = question,
             DrillMsg::Taken(input, payload) => {
                 self.inputs.retain(|it| it.id != input);
                 self.start();
-                self.investigate(DrillMsg::Play(payload));
+                self.update_drill(DrillMsg::Play(payload));
             }
             // Back and Forward can revisit the URL of the current drill.
             DrillMsg::Play(payload) if self.drill.as_ref().is_some_and(|it| it.payload == payload) => {}

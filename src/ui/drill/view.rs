@@ -9,33 +9,33 @@ use crate::ui::context::App;
 use crate::ui::drill::answer::drill_answer;
 use crate::ui::drill::effects::{complete, is_text_marked, of};
 use crate::ui::drill::state::{DrillMsg, Drilling, Entry};
-use crate::ui::drill::strings as words;
+use crate::ui::drill::strings;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::{DRILL_LOG, DRILL_PROMPT};
 use crate::ui::widgets::focus::focus;
 use crate::ui::widgets::prose::prose;
 
 /// The placeholder of the prompt before the first command.
-const FIRST: &str = "kubectl get pods -A";
+const PLACEHOLDER: &str = "kubectl get pods -A";
 pub fn drill_screen(app: &App, it: &Drilling) -> Html {
     if let Some(why) = &it.flaw {
         return html! {
             <main key="drill" class="start" id="main" tabindex="-1">
-                <h1>{ app.t(words::BROKEN) }</h1>
+                <h1>{ app.t(strings::BROKEN) }</h1>
                 <p role="alert">{ prose(&app.p(why)) }</p>
-                <p><button type="button" class="button" onclick={app.on(of(DrillMsg::End))}>{ app.t(words::END) }</button></p>
+                <p><button type="button" class="button" onclick={app.on(of(DrillMsg::End))}>{ app.t(strings::END) }</button></p>
             </main>
         };
     }
     let Some(sheet) = &it.sheet else {
-        return html! { <main key="drill" class="waiting" id="main" tabindex="-1"><p class="no-picture soft" role="status">{ app.t(words::READING) }</p></main> };
+        return html! { <main key="drill" class="waiting" id="main" tabindex="-1"><p class="no-picture soft" role="status">{ app.t(strings::READING) }</p></main> };
     };
     html! {
         <main key="drill" class="drill" id="main" tabindex="-1">
             <header class="drill-asks">
                 <p class="drill-head">
-                    <span class="soft">{ app.t(words::DRILL) }</span>
-                    <button type="button" class="link-button" onclick={app.on(of(DrillMsg::End))}>{ icon(Glyph::Close) }{ app.t(words::END) }</button>
+                    <span class="soft">{ app.t(strings::DRILL) }</span>
+                    <button type="button" class="link-button" onclick={app.on(of(DrillMsg::End))}>{ icon(Glyph::Close) }{ app.t(strings::END) }</button>
                 </p>
                 <h1>{ app.p(&sheet.briefing.title) }</h1>
                 <p class="drill-situation">{ prose(&app.p(&sheet.briefing.situation)) }</p>
@@ -54,16 +54,16 @@ fn terminal(app: &App, it: &Drilling) -> Html {
         }
     });
     html! {
-        <section class="terminal" aria-label={app.t(words::TERMINAL)}>
-            <div id={DRILL_LOG} class="terminal-log" role="log" aria-label={app.t(words::PRINTED)} tabindex="0" onclick={to_prompt}>
-                <p class="terminal-note">{ prose(app.t(words::HOW)) }</p>
+        <section class="terminal" aria-label={app.t(strings::TERMINAL)}>
+            <div id={DRILL_LOG} class="terminal-log" role="log" aria-label={app.t(strings::PRINTED)} tabindex="0" onclick={to_prompt}>
+                <p class="terminal-note">{ prose(app.t(strings::HOW)) }</p>
                 { for it.entries.iter().enumerate().skip(it.cleared).map(|(at, entry)| printed(app, it, at, entry)) }
             </div>
             if !it.offers.is_empty() {
-                <ul class="terminal-offers" aria-label={app.t(words::OFFERS)}>{ for it.offers.iter().map(|word| offer(app, it, word)) }</ul>
+                <ul class="terminal-offers" aria-label={app.t(strings::OFFERS)}>{ for it.offers.iter().map(|word| offer(app, it, word)) }</ul>
             }
             { prompt(app, it) }
-            <p class="terminal-keys">{ app.t(words::KEYS) }</p>
+            <p class="terminal-keys">{ app.t(strings::KEYS) }</p>
         </section>
     }
 }
@@ -152,11 +152,11 @@ fn prompt(app: &App, it: &Drilling) -> Html {
     let (line, run) = (it.line.clone(), it.line.clone());
     html! {
         <div class="terminal-prompt">
-            <label for={DRILL_PROMPT}><span aria-hidden="true">{ "$" }</span><span class="sr-only">{ app.t(words::PROMPT) }</span></label>
+            <label for={DRILL_PROMPT}><span aria-hidden="true">{ "$" }</span><span class="sr-only">{ app.t(strings::PROMPT) }</span></label>
             <input id={DRILL_PROMPT} type="text" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="go"
-                placeholder={if it.entries.is_empty() { FIRST } else { "" }} value={it.line.clone()} {onkeydown} {oninput} {onpaste} />
-            <button type="button" onclick={Callback::from(move |_: MouseEvent| { completes(line.clone()); focus(DRILL_PROMPT); })}>{ app.t(words::COMPLETE) }</button>
-            <button type="button" onclick={app.on(of(DrillMsg::Run(run)))}>{ app.t(words::RUN) }</button>
+                placeholder={if it.entries.is_empty() { PLACEHOLDER } else { "" }} value={it.line.clone()} {onkeydown} {oninput} {onpaste} />
+            <button type="button" onclick={Callback::from(move |_: MouseEvent| { completes(line.clone()); focus(DRILL_PROMPT); })}>{ app.t(strings::COMPLETE) }</button>
+            <button type="button" onclick={app.on(of(DrillMsg::Run(run)))}>{ app.t(strings::RUN) }</button>
         </div>
     }
 }

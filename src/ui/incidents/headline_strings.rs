@@ -65,6 +65,6 @@ pub fn snapshot(time: Option<&str>) -> Phrase {
 
 /// The title of the browser tab.
 pub fn title(headline: &Phrase) -> Phrase {
-    let of = |said: &str| [said, " · Porthole"].concat().replace('`', "");
+    let of = |summary: &str| [summary, " · Porthole"].concat().replace('`', "");
     Phrase { en: of(&headline.en), zh: of(&headline.zh) }
 }

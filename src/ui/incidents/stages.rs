@@ -67,17 +67,17 @@ struct StepsProps {
 /// A sequence of steps. The failing step shows its reason, and the others unfold on a click.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
-    let asked = use_state(|| None::<usize>);
+    let unfolded = use_state(|| None::<usize>);
     let steps = props.items.iter().enumerate().map(|(at, it)| {
-        let open = *asked == Some(at);
-        let asked = asked.clone();
-        item(&props.app, it, Some((open, Callback::from(move |_: MouseEvent| asked.set((!open).then_some(at))))))
+        let open = *unfolded == Some(at);
+        let unfolded = unfolded.clone();
+        item(&props.app, it, Some((open, Callback::from(move |_: MouseEvent| unfolded.set((!open).then_some(at))))))
     });
     html! { <ol class="fault-items">{ for steps }</ol> }
 }
 
 /// One item. `toggle` holds whether it is unfolded, and the callback that switches that.
-fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Html {
+fn item(app: &App, it: &Item, toggle: Option<(bool, Callback<MouseEvent>)>) -> Html {
     let (class, glyph) = match it.state {
         State::Done => ("is-done", Some(Glyph::Ok)),
         State::Failed => ("is-failed", Some(Glyph::Broken)),
@@ -88,23 +88,23 @@ fn item(app: &App, it: &Item, asked: Option<(bool, Callback<MouseEvent>)>) -> Ht
     let name = prose(&app.p(&it.name));
     let part = it.about.as_ref().map(|id| if id.kind == Kind::Node { PartId::Node(id.name.clone()) } else { PartId::Pod(id.clone()) });
     let part = part.filter(|it| Some(it) != app.state.selected.as_ref());
-    let told = it.line.is_some() || !it.run.is_empty();
-    let asked = asked.filter(|_| !told && !it.why.en.is_empty());
-    let open = asked.as_ref().is_some_and(|(open, _)| *open);
+    let has_details = it.line.is_some() || !it.run.is_empty();
+    let toggle = toggle.filter(|_| !has_details && !it.why.en.is_empty());
+    let open = toggle.as_ref().is_some_and(|(open, _)| *open);
     html! {
         <li class={classes!("fault-item", class)}>
             <div class="fault-head">
                 <span class="fault-sign">{ glyph.map(icon).unwrap_or_default() }<span class="sr-only">{ app.t(stage_strings::state(it.state)) }</span></span>
                 if let Some(part) = part {
                     <button type="button" class="fault-name" onclick={select_part(app, part)}>{ name }</button>
-                } else if let Some((open, ask)) = asked {
+                } else if let Some((open, ask)) = toggle {
                     <button type="button" class="fault-name" aria-expanded={open.to_string()} onclick={ask}>{ name }</button>
                 } else {
                     <span class="fault-name">{ name }</span>
                 }
                 { for it.notes.iter().map(|it| html! { <span class="fault-note">{ app.p(it) }</span> }) }
             </div>
-            if told || open {
+            if has_details || open {
                 <div class={classes!("fault-why", open.then_some("is-asked"))}>
                     if !it.why.en.is_empty() { <p>{ prose(&app.p(&it.why)) }</p> }
                     { for it.line.map(|span| evidence_line(app, &Evidence { span, note: Phrase::default() }, false)) }

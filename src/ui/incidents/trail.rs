@@ -8,7 +8,7 @@ use crate::diagnose::follow_up::{Answer, Outcome, Round};
 use crate::report::SourceReport;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
-use crate::ui::incidents::{answer_strings, headline_strings as words};
+use crate::ui::incidents::{answer_strings, headline_strings};
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::evidence::evidence_line;
 use crate::ui::widgets::prose::prose;
@@ -20,7 +20,7 @@ pub fn trail(app: &App) -> Html {
     let sources: &[SourceReport] = &analysis.brief.sources;
     let is_foldable = !earlier.is_empty() || newest.answers.iter().any(|it| !is_by_hand(it));
     html! {
-        <section class="trail" aria-label={app.t(words::TRAIL)} role="status">
+        <section class="trail" aria-label={app.t(headline_strings::TRAIL)} role="status">
             if is_foldable {
                 <details>
                     <summary class="trail-line">{ result(app, newest, sources) }</summary>
@@ -44,11 +44,11 @@ const fn is_by_hand(answer: &Answer) -> bool {
 /// The CSS class, icon and label of an outcome.
 fn sign(outcome: Outcome) -> (&'static str, Glyph, Text) {
     match outcome {
-        Outcome::Confirmed => ("is-broken", Glyph::Ok, words::CONFIRMED),
-        Outcome::Explained => ("is-look", Glyph::Ok, words::EXPLAINED),
-        Outcome::Refuted => ("is-ok", Glyph::Close, words::REFUTED),
-        Outcome::Over => ("is-ok", Glyph::Ok, words::RECOVERED),
-        Outcome::Found => ("is-broken", Glyph::Look, words::FOUND),
+        Outcome::Confirmed => ("is-broken", Glyph::Ok, headline_strings::CONFIRMED),
+        Outcome::Explained => ("is-look", Glyph::Ok, headline_strings::EXPLAINED),
+        Outcome::Refuted => ("is-ok", Glyph::Close, headline_strings::REFUTED),
+        Outcome::Over => ("is-ok", Glyph::Ok, headline_strings::RECOVERED),
+        Outcome::Found => ("is-broken", Glyph::Look, headline_strings::FOUND),
         Outcome::Seen => ("is-info", Glyph::Info, answer_strings::SAID_YES),
         Outcome::Unseen => ("is-info", Glyph::Info, answer_strings::SAID_NO),
     }
@@ -60,7 +60,7 @@ fn result(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
     let command = source.and_then(|source| source.blocks.iter().find_map(|block| block.command.as_deref()));
     let name = reveal_for_page(command.map_or_else(|| source.map_or("", |it| &it.name), |it| it.strip_prefix("kubectl ").unwrap_or(it)));
     let Some(first) = it.answers.first() else {
-        return html! { <>{ icon(Glyph::Text) }<code>{ name }</code>{ " · " }<span class="soft">{ app.t(words::NOTHING) }</span></> };
+        return html! { <>{ icon(Glyph::Text) }<code>{ name }</code>{ " · " }<span class="soft">{ app.t(headline_strings::NOTHING) }</span></> };
     };
     let (class, glyph, word) = sign(first.outcome);
     if is_by_hand(first) {
@@ -72,12 +72,12 @@ fn result(app: &App, it: &Round, sources: &[SourceReport]) -> Html {
             </>
         };
     }
-    let word = if first.outcome == Outcome::Explained { words::EXPLAINS } else { word };
-    let said = first.now.as_ref().filter(|_| matches!(first.outcome, Outcome::Confirmed | Outcome::Explained)).unwrap_or(&first.was);
+    let word = if first.outcome == Outcome::Explained { headline_strings::EXPLAINS } else { word };
+    let statement = first.now.as_ref().filter(|_| matches!(first.outcome, Outcome::Confirmed | Outcome::Explained)).unwrap_or(&first.was);
     html! {
         <>
             <span class={classes!("answer-word", class)}>{ icon(glyph) }</span><code>{ name }</code>{ " · " }
-            <span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(said)) }
+            <span class={classes!("answer-word", class)}>{ app.t(word) }{ app.t(page::COLON) }</span>{ prose(&app.p(statement)) }
         </>
     }
 }

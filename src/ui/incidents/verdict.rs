@@ -12,7 +12,7 @@ use crate::ui::ids::incident_heading;
 use crate::ui::incidents::impact::{Rows, impact, impact_rows};
 use crate::ui::incidents::list::visible_rows;
 use crate::ui::incidents::reply::reply;
-use crate::ui::incidents::{headline_strings as words, strings as incidents};
+use crate::ui::incidents::{headline_strings, strings as incidents};
 use crate::ui::share::export::copies_summary;
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::command::steps;
@@ -32,24 +32,24 @@ const COPIED: &str = "summary";
 
 /// The verdict on the open incident, or on the whole text if there is none.
 pub fn verdict(app: &App) -> Html {
-    let Some(said) = app.state.headline() else { return Html::default() };
+    let Some(headline) = app.state.headline() else { return Html::default() };
     let shown = app.state.shown_incident();
-    let (tone, mark) = match (said.severity, said.verdict) {
+    let (tone, mark) = match (headline.severity, headline.verdict) {
         (Some(severity), _) => (severity_class(severity), severity_mark(app, severity)),
         (None, Verdict::Healthy) => ("is-ok", icon(Glyph::Ok)),
         _ => ("is-unknown", icon(Glyph::Unknown)),
     };
     let step = app.state.next_steps().first().copied();
     let crowded = shown.is_some_and(|(_, incident)| is_crowded(app, incident, step));
-    let long = (said.title.en.len() > LONG_HEADLINE).then_some("is-long");
+    let long = (headline.title.en.len() > LONG_HEADLINE).then_some("is-long");
     html! {
         <div class={classes!("verdict-card", tone, shown.is_some().then_some("has-reasons"), crowded.then_some("is-crowded"))}>
             <div class="verdict-title">
                 { mark }
-                <h3 id={incident_heading(shown.map_or(0, |(at, _)| at))} class={classes!(long)}>{ prose(&app.p(&said.title)) }</h3>
+                <h3 id={incident_heading(shown.map_or(0, |(at, _)| at))} class={classes!(long)}>{ prose(&app.p(&headline.title)) }</h3>
             </div>
             if let Some((index, incident)) = shown { { meta(app, index, incident) } }
-            if let Some(why) = said.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }
+            if let Some(why) = headline.why { <p class="verdict-why">{ prose(app.t(why)) }</p> }
             if let Some((_, incident)) = shown { { impact(app, incident, Rows::First) } }
             { next(app, step) }
             if shown.is_none() { { copy_summary(app) } }
@@ -73,7 +73,7 @@ pub fn meta(app: &App, index: usize, incident: &Incident) -> Html {
     html! {
         <p class="verdict-meta">
             { app.t(severity_text(incident.severity)) }{ " · " }{ app.t(confidence_text(incident.confidence)) }
-            if let Some(secs) = app.state.incident_age(index) { { " · " }{ app.p(&words::lasting(secs)) } }
+            if let Some(secs) = app.state.incident_age(index) { { " · " }{ app.p(&headline_strings::lasting(secs)) } }
         </p>
     }
 }
@@ -84,7 +84,7 @@ pub fn copy_summary(app: &App) -> Html {
     html! {
         <button type="button" class="link-button verdict-copy" onclick={copies_summary(app, COPIED)}>
             { icon(if copied { Glyph::Ok } else { Glyph::Copy }) }
-            <span aria-live="polite">{ app.t(if copied { page::COPIED } else { words::COPY_SUMMARY }) }</span>
+            <span aria-live="polite">{ app.t(if copied { page::COPIED } else { headline_strings::COPY_SUMMARY }) }</span>
         </button>
     }
 }

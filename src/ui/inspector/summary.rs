@@ -74,11 +74,11 @@ fn article(app: &App, article: &Article, seen: &Seen) -> Html {
 
 /// The purposes of the part's edges, for users who cannot hover over them.
 fn lines(app: &App, part: &PartId) -> Html {
-    let said = app.state.scene().map(|scene| lines_of(&scene, part, app.lang())).unwrap_or_default();
+    let connections = app.state.scene().map(|scene| lines_of(&scene, part, app.lang())).unwrap_or_default();
     html! {
-        if !said.is_empty() {
+        if !connections.is_empty() {
             <h3>{ app.t(details::LINES) }</h3>
-            <ul class="plain-list">{ for said.into_iter().map(|it| html! { <li>{ it }</li> }) }</ul>
+            <ul class="plain-list">{ for connections.into_iter().map(|it| html! { <li>{ it }</li> }) }</ul>
         }
     }
 }

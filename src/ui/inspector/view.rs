@@ -28,15 +28,15 @@ pub fn details(app: &App) -> Html {
             <aside class="column details is-open" aria-label={app.t(REFERENCE)}>{ back(app, Msg::Refer(None)) }{ reference(app) }</aside>
         };
     }
-    let untold = app.state.run != Run::Idle && app.state.wanted().part.is_some();
-    let explanation = app.state.told.explanation.as_ref().filter(|_| !untold);
-    let open = untold || explanation.is_some();
+    let is_pending = app.state.run != Run::Idle && app.state.wanted().part.is_some();
+    let explanation = app.state.told.explanation.as_ref().filter(|_| !is_pending);
+    let open = is_pending || explanation.is_some();
     html! {
         <aside id={INSPECTOR} tabindex="-1" class={classes!("column", "details", open.then_some("is-open"))} aria-label={app.t(details::COLUMN)}>
             if open { { back(app, Msg::Select(None)) } }
             { match explanation {
                 Some(it) => html! { <Inspector key={part_word(&it.part)} app={app.clone()} explanation={Rc::clone(it)} /> },
-                None if untold => html! { <p class="soft">{ app.t(notice_strings::UNTOLD) }</p> },
+                None if is_pending => html! { <p class="soft">{ app.t(notice_strings::UNTOLD) }</p> },
                 None => Html::default(),
             } }
         </aside>

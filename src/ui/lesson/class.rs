@@ -21,7 +21,7 @@ use crate::ui::lesson::class_notes::{NotesWindow, remarks};
 use crate::ui::lesson::class_rows::rows;
 use crate::ui::lesson::class_state::board::Board;
 use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
-use crate::ui::lesson::class_strings as words;
+use crate::ui::lesson::class_strings;
 use crate::ui::lesson::pointer::Ring;
 use crate::ui::reference::view::open_entry;
 use crate::ui::shell::notice_strings;
@@ -33,7 +33,7 @@ use crate::ui::widgets::prose::link;
 use crate::ui::widgets::room::Room;
 
 /// Maximum number of evidence lines per answer.
-const MOST_LINES: usize = 3;
+const MAX_EVIDENCE_LINES: usize = 3;
 
 const SWITCHES: [(Switch, &str); 5] =
     [(Switch::Whole, "W"), (Switch::States, "S"), (Switch::Pointer, "P"), (Switch::Notes, "N"), (Switch::Both, "L")];
@@ -43,14 +43,14 @@ pub fn class_screen(app: &App) -> Html {
     let Some(class) = &app.state.class else { return Html::default() };
     let steps = app.state.told.steps.as_deref().unwrap_or_default();
     // After a mouse click on a button, take the focus back so that Space advances the lesson. Keyboard users keep their focus.
-    let free = Callback::from(|event: MouseEvent| {
+    let refocus = Callback::from(|event: MouseEvent| {
         let on_button = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok()).and_then(|it| it.closest("button").ok()?);
         if event.detail() > 0 && on_button.is_some() {
             focus(CLASS);
         }
     });
     html! {
-        <div id={CLASS} class="class" role="dialog" aria-modal="true" aria-label={app.t(words::CLASS)} tabindex="-1" onclick={free}>
+        <div id={CLASS} class="class" role="dialog" aria-modal="true" aria-label={app.t(class_strings::CLASS)} tabindex="-1" onclick={refocus}>
             { match steps.get(class.at) {
                 Some(step) => html! { <>{ head(app, class, step, steps) }{ body(app, class, step, steps) }</> },
                 None => html! { <p class="soft" role="status">{ app.t(notice_strings::DRAWING) }</p> },
@@ -67,9 +67,9 @@ fn head(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     html! {
         <header class="class-head">
             <h2 aria-live="polite">{ say(app, class, &step.title) }</h2>
-            <p class="class-place">{ app.t(step.chapter.name()) }{ " · " }{ app.p(&words::place(class.at + 1, steps.len(), until, minutes(steps))) }</p>
+            <p class="class-place">{ app.t(step.chapter.name()) }{ " · " }{ app.p(&class_strings::place(class.at + 1, steps.len(), until, minutes(steps))) }</p>
             <progress max={steps.len().to_string()} value={(class.at + 1).to_string()} aria-hidden="true"></progress>
-            <button type="button" class="button class-end" onclick={app.on(Msg::Class(ClassMsg::End))}>{ icon(Glyph::Close) }{ app.t(words::END) }</button>
+            <button type="button" class="button class-end" onclick={app.on(Msg::Class(ClassMsg::End))}>{ icon(Glyph::Close) }{ app.t(class_strings::END) }</button>
         </header>
     }
 }
@@ -82,7 +82,7 @@ fn body(app: &App, class: &Class, step: &Step, steps: &[Step]) -> Html {
     html! {
         <div class={classes!("class-body", listed.then_some("has-rows"))}>
             <div class="class-shown">{ list.unwrap_or_else(|| board(app, class, steps)) }</div>
-            { if app.state.reference.is_some() { looked_up(app) } else { told(app, class, step, (class.at + 1 == steps.len(), listed)) } }
+            { if app.state.reference.is_some() { reference_panel(app) } else { step_panel(app, class, step, (class.at + 1 == steps.len(), listed)) } }
         </div>
     }
 }
@@ -97,10 +97,10 @@ fn board(app: &App, class: &Class, steps: &[Step]) -> Html {
 }
 
 /// A reference entry beside the diagram, with a button back to the lesson.
-fn looked_up(app: &App) -> Html {
+fn reference_panel(app: &App) -> Html {
     html! {
         <div key="entry" class="class-side class-entry">
-            <button type="button" class="button" onclick={app.on(Msg::Refer(None))}>{ app.t(words::RETURN) }</button>
+            <button type="button" class="button" onclick={app.on(Msg::Refer(None))}>{ app.t(class_strings::RETURN) }</button>
             { open_entry(app) }
         </div>
     }
@@ -108,18 +108,18 @@ fn looked_up(app: &App) -> Html {
 
 /// The panel with a step's text, question and revealed answers. `last` marks the final step, and `listed` means that a table
 /// beside the panel already shows the evidence.
-fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> Html {
+fn step_panel(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> Html {
     let left = step.covered.len().saturating_sub(class.uncovered);
     let names = step.read_on.iter().filter_map(|id| Some((id, entry(id)?.name)));
     // Once an answer is revealed, there is room for either the text or the question.
-    let (reads, asked) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !step.has_questions());
+    let (shows_text, shows_question) = (class.uncovered == 0 || step.has_questions(), class.uncovered == 0 || !step.has_questions());
     // In bilingual mode, only one answer fits.
     let before = if class.both { class.uncovered.saturating_sub(1) } else { 0 };
     html! {
         <div key="step" class="class-side" aria-live="polite">
-            if reads { { for step.screen.iter().map(|it| html! { <p>{ say(app, class, it) }</p> }) } }
-            if asked && !step.covered.is_empty() {
-                <section class="class-ask"><h3>{ app.t(if step.is_vote() { words::HINT } else { words::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
+            if shows_text { { for step.screen.iter().map(|it| html! { <p>{ say(app, class, it) }</p> }) } }
+            if shows_question && !step.covered.is_empty() {
+                <section class="class-ask"><h3>{ app.t(if step.is_vote() { class_strings::HINT } else { class_strings::ASK }) }</h3><p>{ say(app, class, &step.notes.ask) }</p></section>
             }
             { for step.covered.iter().enumerate().take(class.uncovered).skip(before).map(|(at, it)| {
                 // Only the newest answer shows its evidence, so that the class follows one thing at a time.
@@ -128,16 +128,16 @@ fn told(app: &App, class: &Class, step: &Step, (last, listed): (bool, bool)) -> 
                 html! {
                     <section class={classes!("class-answer", newest.then_some("is-new"))}>
                         <p>{ say(app, class, text) }</p>
-                        if newest && !listed { { for it.evidence.iter().filter(|line| it.brief.en.is_empty() || line.note != it.brief).take(MOST_LINES).map(|it| quoted(app, it)) } }
+                        if newest && !listed { { for it.evidence.iter().filter(|line| it.brief.en.is_empty() || line.note != it.brief).take(MAX_EVIDENCE_LINES).map(|it| quoted(app, it)) } }
                     </section>
                 }
             }) }
             if left > 0 {
-                <button type="button" class="button is-primary" onclick={app.on(Msg::Class(ClassMsg::Onwards))}>{ app.t(words::REVEAL) }</button>
+                <button type="button" class="button is-primary" onclick={app.on(Msg::Class(ClassMsg::Onwards))}>{ app.t(class_strings::REVEAL) }</button>
             } else {
                 { for step.run.iter().map(|it| run(app, it, step.covered.is_empty())) }
-                <p class="class-links"><strong>{ app.t(words::READ_ON) }</strong>{ for names.map(|(id, name)| link(id, app.p(&name).trim_start_matches("kube-apiserver ").trim())) }</p>
-                if last { <button type="button" class="button" onclick={app.on(Msg::Class(ClassMsg::End))}>{ app.t(words::QUESTIONS) }</button> }
+                <p class="class-links"><strong>{ app.t(class_strings::READ_ON) }</strong>{ for names.map(|(id, name)| link(id, app.p(&name).trim_start_matches("kube-apiserver ").trim())) }</p>
+                if last { <button type="button" class="button" onclick={app.on(Msg::Class(ClassMsg::End))}>{ app.t(class_strings::QUESTIONS) }</button> }
             }
             if class.notes { <section class="class-notes">{ remarks(app, class, step) }</section> }
         </div>
@@ -152,25 +152,25 @@ fn run(app: &App, step: &finding::Step, lacks: bool) -> Html {
     };
     if lacks {
         return html! {
-            <section><h3>{ app.t(words::RUN) }</h3>{ command_line(app, &step.command) }<p>{ app.p(&step.purpose) }</p></section>
+            <section><h3>{ app.t(class_strings::RUN) }</h3>{ command_line(app, &step.command) }<p>{ app.p(&step.purpose) }</p></section>
         };
     }
-    html! { <p>{ app.t(words::MORE) }{ " " }{ for place.map(|it| html! { <>{ it }{ " " }</> }) }<code class="name">{ reveal_for_page(&step.command) }</code></p> }
+    html! { <p>{ app.t(class_strings::MORE) }{ " " }{ for place.map(|it| html! { <>{ it }{ " " }</> }) }<code class="name">{ reveal_for_page(&step.command) }</code></p> }
 }
 
 fn bar(app: &App, class: &Class, steps: &[Step]) -> Html {
     let turn = |(switch, key): &(Switch, &'static str)| {
         html! {
             <button type="button" class="button" aria-pressed={class.is_on(*switch).to_string()} onclick={app.on(Msg::Class(ClassMsg::Turn(*switch)))}>
-                { app.t(words::switch(*switch)) }<kbd>{ *key }</kbd>
+                { app.t(class_strings::switch(*switch)) }<kbd>{ *key }</kbd>
             </button>
         }
     };
     let last = class.at + 1 >= steps.len();
     html! {
-        <nav class="class-bar" aria-label={app.t(words::CLASS)}>
-            <button type="button" class="button" disabled={class.at == 0} onclick={app.on(Msg::Class(ClassMsg::Back))}>{ app.t(words::BACK) }</button>
-            <button type="button" class="button is-primary" disabled={last} onclick={app.on(Msg::Class(ClassMsg::Go(class.at + 1)))}>{ app.t(words::NEXT) }</button>
+        <nav class="class-bar" aria-label={app.t(class_strings::CLASS)}>
+            <button type="button" class="button" disabled={class.at == 0} onclick={app.on(Msg::Class(ClassMsg::Back))}>{ app.t(class_strings::BACK) }</button>
+            <button type="button" class="button is-primary" disabled={last} onclick={app.on(Msg::Class(ClassMsg::Go(class.at + 1)))}>{ app.t(class_strings::NEXT) }</button>
             { for SWITCHES.iter().map(turn) }
             <NotesWindow app={app.clone()} />
         </nav>
@@ -188,8 +188,8 @@ pub fn begin(app: &App) -> Html {
     });
     html! {
         <section class="class-begin">
-            <button type="button" class="button is-primary" {onclick}>{ icon(Glyph::Target) }<span>{ app.t(words::BEGIN) }</span></button>
-            <p class="soft">{ app.t(words::BEGIN_WHY) }</p>
+            <button type="button" class="button is-primary" {onclick}>{ icon(Glyph::Target) }<span>{ app.t(class_strings::BEGIN) }</span></button>
+            <p class="soft">{ app.t(class_strings::BEGIN_WHY) }</p>
         </section>
     }
 }

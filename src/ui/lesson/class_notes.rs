@@ -9,7 +9,7 @@ use crate::teach::lesson::Step;
 use crate::ui::context::App;
 use crate::ui::lesson::bilingual::say;
 use crate::ui::lesson::class_state::{Class, ClassMsg, Switch};
-use crate::ui::lesson::class_strings as words;
+use crate::ui::lesson::class_strings;
 use crate::ui::lesson::effects::listen;
 use crate::ui::lesson::second_window::SecondWindow;
 use crate::ui::state::msg::Msg;
@@ -59,7 +59,7 @@ pub fn NotesWindow(props: &NotesWindowProps) -> Html {
     };
     html! {
         <>
-            if beside.is_none() { <button type="button" class="button" {onclick}>{ app.t(words::SECOND_SCREEN) }</button> }
+            if beside.is_none() { <button type="button" class="button" {onclick}>{ app.t(class_strings::SECOND_SCREEN) }</button> }
             if let Some(it) = &*beside { { create_portal(speaker(app, *minutes), it.body.clone()) } }
         </>
     }
@@ -75,29 +75,29 @@ fn speaker(app: &App, minutes: u32) -> Html {
     let next = steps.get(class.at + 1);
     html! {
         <main class="speaker">
-            <p class="soft">{ app.p(&words::passed(minutes, planned)) }</p>
+            <p class="soft">{ app.p(&class_strings::passed(minutes, planned)) }</p>
             <h1>{ say(app, class, &step.title) }</h1>
-            <h2>{ app.t(words::ASK) }</h2>
+            <h2>{ app.t(class_strings::ASK) }</h2>
             <p class="speaker-ask">{ say(app, class, &step.notes.ask) }</p>
             if !step.covered.is_empty() {
-                <h2>{ app.t(words::ANSWERS) }</h2>
+                <h2>{ app.t(class_strings::ANSWERS) }</h2>
                 <ol>{ for step.covered.iter().enumerate().map(|(at, it)| answer(app, class, at, &it.text)) }</ol>
             }
             { remarks(app, class, step) }
-            if let Some(next) = next { <p class="speaker-next"><strong>{ app.t(words::NEXT) }</strong>{ " " }{ say(app, class, &next.title) }</p> }
-            <p class="soft">{ app.t(words::KEYS_HERE) }</p>
+            if let Some(next) = next { <p class="speaker-next"><strong>{ app.t(class_strings::NEXT) }</strong>{ " " }{ say(app, class, &next.title) }</p> }
+            <p class="soft">{ app.t(class_strings::KEYS_HERE) }</p>
         </main>
     }
 }
 
 fn answer(app: &App, class: &Class, at: usize, text: &Phrase) -> Html {
     let shown = at < class.uncovered;
-    html! { <li class={shown.then_some("is-shown")}>{ say(app, class, text) }if shown { <span class="soft">{ " " }{ app.t(words::SHOWN) }</span> }</li> }
+    html! { <li class={shown.then_some("is-shown")}>{ say(app, class, text) }if shown { <span class="soft">{ " " }{ app.t(class_strings::SHOWN) }</span> }</li> }
 }
 
 /// The common wrong answer, and what to point at.
 pub fn remarks(app: &App, class: &Class, step: &Step) -> Html {
-    let remarks = [(words::MISTAKE, &step.notes.mistake), (words::POINT_AT, &step.notes.point_at)];
+    let remarks = [(class_strings::MISTAKE, &step.notes.mistake), (class_strings::POINT_AT, &step.notes.point_at)];
     let remarks = remarks.into_iter().filter(|(_, it)| !it.en.is_empty());
     html! { <>{ for remarks.map(|(name, it)| html! { <p><strong>{ app.t(name) }</strong>{ " " }{ say(app, class, it) }</p> }) }</> }
 }

@@ -14,12 +14,12 @@ use crate::ui::widgets::evidence::cells;
 const COLUMNS: usize = 5;
 
 /// The CSS class for a column that the step's title mentions.
-fn asked(title: &str, column: &str) -> Option<&'static str> {
+fn column_class(title: &str, column: &str) -> Option<&'static str> {
     title.split([' ', '`', ':']).any(|it| it == column).then_some("is-asked")
 }
 
 /// The table; `None` if the input has none. Columns that the title mentions are marked, and so are faulty rows once `revealed`.
-pub fn rows(app: &App, list: &Rows, title: &str, told: bool) -> Option<Html> {
+pub fn rows(app: &App, list: &Rows, title: &str, revealed: bool) -> Option<Html> {
     let head = list.head?;
     let line = |source: u32, at: u32| {
         want_lines(app, source, at, at + 1);
@@ -35,13 +35,13 @@ pub fn rows(app: &App, list: &Rows, title: &str, told: bool) -> Option<Html> {
         return None;
     }
     let row = |text: &str| {
-        let faulty = told && !highlights(text).is_empty();
-        let cell = |(name, it): (&&str, &str)| html! { <td class={asked(title, name)}>{ reveal_for_page(it) }</td> };
+        let faulty = revealed && !highlights(text).is_empty();
+        let cell = |(name, it): (&&str, &str)| html! { <td class={column_class(title, name)}>{ reveal_for_page(it) }</td> };
         html! { <tr class={faulty.then_some("is-proof")}>{ for names.iter().zip(cells(text)).take(wide).map(cell) }</tr> }
     };
     Some(html! {
         <table class="class-rows">
-            <thead><tr>{ for names.iter().take(wide).map(|it| html! { <th scope="col" class={asked(title, it)}>{ *it }</th> }) }</tr></thead>
+            <thead><tr>{ for names.iter().take(wide).map(|it| html! { <th scope="col" class={column_class(title, it)}>{ *it }</th> }) }</tr></thead>
             <tbody>{ for rows.iter().map(|it| row(it)) }</tbody>
             if list.more > 0 { <caption>{ app.p(&class_strings::more_rows(list.more)) }</caption> }
         </table>

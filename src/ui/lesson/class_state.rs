@@ -159,7 +159,7 @@ impl AppState {
     }
 
     /// Applies a class message. While a reference entry is open, the navigation keys only close it.
-    pub(crate) fn teach(&mut self, msg: ClassMsg) {
+    pub(crate) fn update_class(&mut self, msg: ClassMsg) {
         let leaves = matches!(msg, ClassMsg::Onwards | ClassMsg::Back | ClassMsg::End);
         if self.class.is_some() && self.reference.is_some() && leaves {
             self.reference = None;
@@ -213,14 +213,14 @@ mod tests {
     }
 
     #[test]
-    fn an_entry_lies_over_the_step_and_the_keys_lead_back_to_it() {
+    fn navigation_keys_first_close_a_reference_entry() {
         let class = Class { at: 5, uncovered: 2, ..Class::default() };
         for key in [ClassMsg::Onwards, ClassMsg::Back, ClassMsg::End] {
             let mut state = AppState { class: Some(class.clone()), reference: Some("etcd".to_owned()), ..AppState::default() };
             state.told.steps = Some(course().into());
-            state.teach(key);
+            state.update_class(key);
             assert_eq!((state.reference.as_deref(), state.class.as_ref()), (None, Some(&class)), "{key:?}");
-            state.teach(key);
+            state.update_class(key);
             assert_ne!(state.class.as_ref(), Some(&class), "{key:?}");
         }
     }
@@ -230,7 +230,7 @@ mod tests {
         let drawn = |width, height| Some((DiagramRequest { width, height, ..DiagramRequest::default() }, Sheet(Scene::default().into())));
         let mut state = AppState { room: Some((1000, 650)), ..AppState::default() };
         state.told.diagram = drawn(1000, 650);
-        state.teach(ClassMsg::Begin);
+        state.update_class(ClassMsg::Begin);
         assert!(state.board_scene().is_none() && state.diagram_request().is_none());
         state.room = Some((612, 448));
         // A response for the stage can still be in flight.
@@ -238,7 +238,7 @@ mod tests {
         assert!(state.board_scene().is_none());
         state.told.diagram = drawn(612, 448);
         assert!(state.board_scene().is_some());
-        state.teach(ClassMsg::End);
+        state.update_class(ClassMsg::End);
         assert!(state.room.is_none() && state.told.diagram.is_none());
     }
 
@@ -254,7 +254,7 @@ mod tests {
     }
 
     #[test]
-    fn a_state_is_told_once_its_step_is_uncovered_and_stays_so() {
+    fn a_state_is_shown_from_the_step_that_reveals_it() {
         let steps = course();
         let (at, step) = steps.iter().enumerate().find(|(_, it)| !it.lit.is_empty() && !it.covered.is_empty()).expect("a step with parts");
         let part = &step.lit[0];

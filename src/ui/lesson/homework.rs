@@ -10,7 +10,7 @@ use crate::ui::state::AppState;
 use crate::ui::state::view::View;
 
 /// Maximum number of attempts per question.
-const TRIES: usize = 2;
+const MAX_TRIES: usize = 2;
 
 /// The letters of the choices, on screen and on paper.
 pub const LETTERS: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
@@ -70,14 +70,14 @@ impl Homework {
         let tries: Vec<usize> = self.answers.iter().filter(|(id, _)| *id == question.id).map(|(_, choice)| *choice).collect();
         let solved = tries.last().is_some_and(|it| question.is_right(*it));
         // With only two choices, a second attempt could not be wrong.
-        let over = solved || tries.len() >= TRIES.min(question.choices.len() - 1);
+        let over = solved || tries.len() >= MAX_TRIES.min(question.choices.len() - 1);
         Standing { tries, solved, over }
     }
 }
 
 impl AppState {
     /// Applies a homework message.
-    pub(crate) fn work(&mut self, msg: HomeworkMsg) {
+    pub(crate) fn update_homework(&mut self, msg: HomeworkMsg) {
         let homework = &mut self.homework;
         match msg {
             HomeworkMsg::Set(set) => {
@@ -95,9 +95,9 @@ impl AppState {
     }
 
     /// Switches to the question set from the URL, if there is one.
-    pub(crate) fn take_up_set(&mut self, set: Option<u32>) {
+    pub(crate) fn follow_set(&mut self, set: Option<u32>) {
         if let Some(set) = set.filter(|it| *it != self.homework.set) {
-            self.work(HomeworkMsg::Set(set));
+            self.update_homework(HomeworkMsg::Set(set));
         }
     }
 
@@ -106,7 +106,7 @@ impl AppState {
         let Some(id) = self.homework.pointing.clone().filter(|_| self.view == View::Lesson) else { return self.select(part) };
         // A click that matches no choice does not count as an attempt.
         if let Some(choice) = part.and_then(|part| self.clicked_choice(&part)) {
-            self.work(HomeworkMsg::Answer(id, choice));
+            self.update_homework(HomeworkMsg::Answer(id, choice));
         }
     }
 
@@ -217,7 +217,7 @@ mod tests {
     fn a_click_on_the_picture_answers_the_question_that_waits_for_it() {
         let mut state = AppState { view: View::Lesson, ..AppState::default() };
         state.told.questions = Some(vec![question(3)].into());
-        state.work(HomeworkMsg::Point(Some("q".to_owned())));
+        state.update_homework(HomeworkMsg::Point(Some("q".to_owned())));
         state.point_at(Some(PartId::Quorum));
         assert!(state.homework.answers.is_empty() && state.homework.pointing.is_some(), "the ring is no choice");
         state.point_at(Some(PartId::Node("1".to_owned())));

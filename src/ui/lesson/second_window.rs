@@ -3,7 +3,7 @@
 use web_sys::{Element, Window};
 
 use crate::base::i18n::Lang;
-use crate::ui::lesson::strings as words;
+use crate::ui::lesson::strings;
 
 /// The attributes of the root element that the style sheet depends on.
 const OF_ROOT: [&str; 2] = ["lang", "data-theme"];
@@ -21,7 +21,7 @@ impl SecondWindow {
         let page = web_sys::window()?.document()?;
         let window = web_sys::window()?.open_with_url_and_target_and_features("", "_blank", "popup,width=820,height=760").ok()??;
         let document = window.document()?;
-        document.set_title(words::NOTES_FOR.get(lang));
+        document.set_title(strings::NOTES_FOR.get(lang));
         for name in OF_ROOT {
             if let Some((value, root)) = page.document_element()?.get_attribute(name).zip(document.document_element()) {
                 root.set_attribute(name, &value).ok()?;

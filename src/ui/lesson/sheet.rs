@@ -7,21 +7,21 @@ use crate::teach::lesson::{Question, Step};
 use crate::ui::context::App;
 use crate::ui::context::fetch_lines::want_lines;
 use crate::ui::lesson::homework::{LETTERS, Paper};
-use crate::ui::lesson::{class_strings, strings as words};
+use crate::ui::lesson::{class_strings, strings};
 use crate::ui::shell::strings as page;
 use crate::ui::widgets::prose::prose;
 
 /// Longer input is not printed.
-const MOST_LINES: u32 = 200;
+const MAX_PRINTED_LINES: u32 = 200;
 
 /// Maximum number of evidence lines per answer.
-const PROOF: usize = 2;
+const MAX_EVIDENCE_LINES: usize = 2;
 
 /// The index and line count of each source; empty if the input is too long to print.
 fn texts(app: &App) -> Vec<(u32, u32)> {
     let sources = app.state.analysis.as_ref().map_or(&[][..], |it| &*it.brief.sources);
     let all: Vec<(u32, u32)> = (0..).zip(sources.iter().map(|it| it.lines)).collect();
-    if all.iter().map(|(_, lines)| lines).sum::<u32>() > MOST_LINES { Vec::new() } else { all }
+    if all.iter().map(|(_, lines)| lines).sum::<u32>() > MAX_PRINTED_LINES { Vec::new() } else { all }
 }
 
 /// Fetches the lines that a printout needs, because the browser does not wait for them when printing.
@@ -29,7 +29,7 @@ pub fn prepare(app: &App, questions: &[Question]) {
     for (source, lines) in texts(app) {
         want_lines(app, source, 1, lines + 1);
     }
-    for it in questions.iter().flat_map(|it| it.evidence.iter().take(PROOF)) {
+    for it in questions.iter().flat_map(|it| it.evidence.iter().take(MAX_EVIDENCE_LINES)) {
         want_lines(app, it.span.source.0, it.span.line, it.span.line + 1);
     }
 }
@@ -44,10 +44,10 @@ pub fn sheet(app: &App) -> Html {
     let questions = app.state.told.questions.as_deref().unwrap_or_default();
     html! {
         <article key="handout" class="handout">
-            <h1>{ app.t(words::HEADING) }</h1>
+            <h1>{ app.t(strings::HEADING) }</h1>
             <p class="sheet-head">
-                <span>{ app.t(if solutions { words::KEY } else { words::NAME_AND_DATE }) }</span>
-                <span>{ app.p(&words::set(homework.set + 1)) }</span>
+                <span>{ app.t(if solutions { strings::KEY } else { strings::NAME_AND_DATE }) }</span>
+                <span>{ app.p(&strings::set(homework.set + 1)) }</span>
             </p>
             <ol class="sheet">{ for questions.iter().map(|it| item(app, it, solutions)) }</ol>
             if !solutions { { outputs(app) } }
@@ -68,7 +68,7 @@ fn notes(app: &App) -> Html {
         ];
         html! {
             <li>
-                <p><strong>{ prose(&app.p(&step.title)) }</strong>{ " · " }{ app.p(&words::minutes(begins, minute)) }</p>
+                <p><strong>{ prose(&app.p(&step.title)) }</strong>{ " · " }{ app.p(&strings::minutes(begins, minute)) }</p>
                 { for asides.iter().filter(|(_, it)| !it.en.is_empty()).map(|(name, it)| html! { <p><em>{ app.t(*name) }</em>{ app.t(page::COLON) }{ prose(&app.p(it)) }</p> }) }
                 <ul>{ for step.covered.iter().map(|it| html! { <li>{ prose(&app.p(&it.text)) }</li> }) }</ul>
             </li>
@@ -76,7 +76,7 @@ fn notes(app: &App) -> Html {
     };
     html! {
         <article key="handout" class="handout">
-            <h1>{ app.t(words::NOTES_FOR) }</h1>
+            <h1>{ app.t(strings::NOTES_FOR) }</h1>
             <ol class="sheet">{ for app.state.told.steps.iter().flat_map(|it| it.iter()).map(step) }</ol>
         </article>
     }
@@ -90,7 +90,7 @@ fn item(app: &App, question: &Question, solutions: bool) -> Html {
             <ol class="sheet-choices">{ for question.choices.iter().enumerate().map(|(at, it)| html! { <li class={right(at)}>{ prose(&app.p(&it.text)) }</li> }) }</ol>
             if solutions {
                 <p class="sheet-why"><strong>{ LETTERS.get(question.correct).copied() }</strong>{ app.t(page::COLON) }{ prose(&app.p(&question.because)) }</p>
-                { for question.evidence.iter().take(PROOF).filter_map(|it| app.state.lines.get(it.span.source.0, it.span.line)).map(|it| line(it.trim())) }
+                { for question.evidence.iter().take(MAX_EVIDENCE_LINES).filter_map(|it| app.state.lines.get(it.span.source.0, it.span.line)).map(|it| line(it.trim())) }
             }
         </li>
     }
@@ -103,9 +103,9 @@ fn line(text: &str) -> Html {
 /// The kubectl output that the questions are about.
 fn outputs(app: &App) -> Html {
     let lines = texts(app).into_iter().flat_map(|(source, lines)| (1..=lines).map(move |at| (source, at)));
-    let told: Vec<_> = lines.filter_map(|(source, at)| app.state.lines.get(source, at)).filter(|it| !it.trim().is_empty()).collect();
-    if told.is_empty() {
+    let printed: Vec<_> = lines.filter_map(|(source, at)| app.state.lines.get(source, at)).filter(|it| !it.trim().is_empty()).collect();
+    if printed.is_empty() {
         return Html::default();
     }
-    html! { <><h2>{ app.t(words::OUTPUTS) }</h2><div class="sheet-text">{ for told.iter().map(|it| line(it.trim_end())) }</div></> }
+    html! { <><h2>{ app.t(strings::OUTPUTS) }</h2><div class="sheet-text">{ for printed.iter().map(|it| line(it.trim_end())) }</div></> }
 }

@@ -11,7 +11,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::lesson::class::begin;
 use crate::ui::lesson::homework::{HomeworkMsg, LETTERS, Paper, Standing};
 use crate::ui::lesson::sheet::prepare;
-use crate::ui::lesson::strings as words;
+use crate::ui::lesson::strings;
 use crate::ui::shell::{notice_strings, strings as page};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::{Overlay, Run};
@@ -20,23 +20,23 @@ use crate::ui::widgets::evidence::evidence_list;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
 pub fn lesson(app: &App) -> Html {
-    let told = app.state.told.questions.as_deref();
-    let questions = told.unwrap_or_default();
-    let intro = match told {
+    let loaded = app.state.told.questions.as_deref();
+    let questions = loaded.unwrap_or_default();
+    let intro = match loaded {
         None if app.state.run != Run::Idle => notice_strings::UNTOLD,
-        Some([]) => words::NONE,
-        _ => words::INTRO,
+        Some([]) => strings::NONE,
+        _ => strings::INTRO,
     };
     prepare(app, questions);
     let standings: Vec<Standing> = questions.iter().map(|it| app.state.homework.standing(it)).collect();
     let over = standings.iter().filter(|it| it.over).count();
     let right = |tries: usize| standings.iter().filter(|it| it.solved && it.tries.len() == tries).count();
-    let score = (over > 0).then(|| words::score(right(1), right(2), over, questions.len()));
+    let score = (over > 0).then(|| strings::score(right(1), right(2), over, questions.len()));
     html! {
         <section key="lesson" class="column lesson" aria-label={app.t(page::LESSON)}>
             <div class="lesson-inner">
                 if !is_pupil(app) { { begin(app) } }
-                <h2>{ app.t(words::HEADING) }</h2>
+                <h2>{ app.t(strings::HEADING) }</h2>
                 <p class="soft">{ app.t(intro) }</p>
                 if !questions.is_empty() { { tools(app) } }
                 if let Some(score) = score {
@@ -65,7 +65,7 @@ fn copy_result(app: &App, result: Rc<str>) -> Html {
 
 /// The result that a trainee copies for the trainer. Its numbering matches the answer key.
 fn result(app: &App, score: &Phrase, questions: &[Question], standings: &[Standing]) -> Rc<str> {
-    let mut lines = vec![format!("Porthole · {}", app.p(&words::set(app.state.homework.set + 1))), app.p(score).to_string()];
+    let mut lines = vec![format!("Porthole · {}", app.p(&strings::set(app.state.homework.set + 1))), app.p(score).to_string()];
     for (at, (question, standing)) in questions.iter().zip(standings).enumerate().filter(|(_, it)| it.1.over) {
         let letters: Vec<&str> = standing.tries.iter().filter_map(|it| LETTERS.get(*it).copied()).collect();
         let sign = if standing.solved { "✓" } else { "✗" };
@@ -86,15 +86,15 @@ fn tools(app: &App) -> Html {
         })
     };
     let states = html! {
-        <label><input type="checkbox" checked={homework.states} onchange={app.on(Msg::Homework(HomeworkMsg::States(!homework.states)))} />{ app.t(words::STATES) }</label>
+        <label><input type="checkbox" checked={homework.states} onchange={app.on(Msg::Homework(HomeworkMsg::States(!homework.states)))} />{ app.t(strings::STATES) }</label>
     };
-    let sheet = html! { <button type="button" class="link-button" onclick={prints(Paper::Sheet)}>{ app.t(words::SHEET) }</button> };
+    let sheet = html! { <button type="button" class="link-button" onclick={prints(Paper::Sheet)}>{ app.t(strings::SHEET) }</button> };
     let for_trainer = html! {
         <>
-            <button type="button" class="link-button" onclick={app.on(Msg::Homework(HomeworkMsg::Set(homework.set + 1)))}>{ app.t(words::OTHER_SET) }</button>
-            <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Share)))}>{ app.t(words::FOR_ALL) }</button>
-            <button type="button" class="link-button" onclick={prints(Paper::Solutions)}>{ app.t(words::SOLUTIONS) }</button>
-            <button type="button" class="link-button" onclick={prints(Paper::Notes)}>{ app.t(words::NOTES) }</button>
+            <button type="button" class="link-button" onclick={app.on(Msg::Homework(HomeworkMsg::Set(homework.set + 1)))}>{ app.t(strings::OTHER_SET) }</button>
+            <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Share)))}>{ app.t(strings::FOR_ALL) }</button>
+            <button type="button" class="link-button" onclick={prints(Paper::Solutions)}>{ app.t(strings::SOLUTIONS) }</button>
+            <button type="button" class="link-button" onclick={prints(Paper::Notes)}>{ app.t(strings::NOTES) }</button>
         </>
     };
     if !is_pupil(app) {
@@ -104,7 +104,7 @@ fn tools(app: &App) -> Html {
         <div class="lesson-tools">
             { sheet }
             <details class="lesson-trainer">
-                <summary>{ app.t(words::FOR_TRAINER) }</summary>
+                <summary>{ app.t(strings::FOR_TRAINER) }</summary>
                 { begin(app) }
                 <div class="lesson-tools">{ states }{ for_trainer }</div>
             </details>
@@ -124,7 +124,7 @@ fn card(app: &App, index: usize, question: &Question, standing: &Standing) -> Ht
             </div>
             if question.is_clickable() && !standing.over {
                 <button type="button" class="link-button" aria-pressed={pointing.to_string()} onclick={app.on(point)}>
-                    { icon(Glyph::Target) }{ app.t(if pointing { words::POINTING } else { words::POINT }) }
+                    { icon(Glyph::Target) }{ app.t(if pointing { strings::POINTING } else { strings::POINT }) }
                 </button>
             }
             <div class="answer" aria-live="polite">{ answer(app, question, standing) }</div>
@@ -136,9 +136,9 @@ fn card(app: &App, index: usize, question: &Question, standing: &Standing) -> Ht
 fn answer(app: &App, question: &Question, standing: &Standing) -> Html {
     let Some(last) = standing.tries.last().and_then(|it| question.choices.get(*it)) else { return Html::default() };
     let word = match (standing.solved, standing.over) {
-        (true, _) => words::RIGHT,
-        (_, true) => words::WRONG,
-        _ => words::AGAIN,
+        (true, _) => strings::RIGHT,
+        (_, true) => strings::WRONG,
+        _ => strings::AGAIN,
     };
     html! {
         <>
@@ -146,7 +146,7 @@ fn answer(app: &App, question: &Question, standing: &Standing) -> Html {
             if standing.over {
                 <p>{ linked(&app.p(&question.because), &Seen::default()) }</p>
                 { evidence_list(app, &question.evidence, 4, true) }
-                if !question.read_on.is_empty() { <p>{ link(&question.read_on, app.t(words::READ_ON)) }</p> }
+                if !question.read_on.is_empty() { <p>{ link(&question.read_on, app.t(strings::READ_ON)) }</p> }
             }
         </>
     }
@@ -155,8 +155,8 @@ fn answer(app: &App, question: &Question, standing: &Standing) -> Html {
 fn choice_button(app: &App, question: &Question, (at, choice): (usize, &Choice), standing: &Standing) -> Html {
     let chosen = standing.tries.contains(&at);
     let mark = match (question.is_right(at) && standing.over, chosen) {
-        (true, _) => Some(("is-ok", Glyph::Ok, words::RIGHT_CHOICE)),
-        (false, true) => Some(("is-broken", Glyph::Broken, words::YOUR_CHOICE)),
+        (true, _) => Some(("is-ok", Glyph::Ok, strings::RIGHT_CHOICE)),
+        (false, true) => Some(("is-broken", Glyph::Broken, strings::YOUR_CHOICE)),
         (false, false) => None,
     };
     html! {

@@ -13,7 +13,7 @@ use crate::ui::reference::strings::REFERENCE;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::focus::focus;
 
-const MOST: usize = 6;
+const MAX_HITS: usize = 6;
 
 /// The field, the number of matching objects, and the matching reference entries.
 pub fn search(app: &App) -> Html {
@@ -21,7 +21,7 @@ pub fn search(app: &App) -> Html {
         |event: &Event| event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).map(|it| it.value()).unwrap_or_default();
     let oninput = app.on_with(move |event: InputEvent| Msg::Find(value(&event)));
     let count = app.state.found().map(|found| app.p(&search_strings::found(&found.len())));
-    let hits = find(&app.state.find, MOST);
+    let hits = find(&app.state.find, MAX_HITS);
     html! {
         <search class="find" onkeydown={move_focus(app)}>
             <input id={SEARCH_FIELD} type="search" placeholder={app.t(search_strings::FIND)} aria-label={app.t(search_strings::FIND)} title={app.t(search_strings::HOW)}

@@ -8,7 +8,7 @@ use crate::base::i18n::Phrase;
 use crate::base::visible::reveal_for_page;
 use crate::explain::reference::entry::{CHECK, Entry, Note, SAMPLE, SHOWN_BY, WITHOUT, entry};
 use crate::explain::reference::{Group, Topic, matching, near, search as find, topic, topics};
-use crate::export::captions::caption_text as words_of;
+use crate::export::captions::caption_text;
 use crate::export::edge_purposes::node_of;
 use crate::layout::scene::Part;
 use crate::model::part::PartId;
@@ -16,7 +16,7 @@ use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::ids::REFERENCE_HEADING;
 use crate::ui::reference::search::search;
-use crate::ui::reference::strings as words;
+use crate::ui::reference::strings;
 use crate::ui::shell::strings as page;
 use crate::ui::state::AppState;
 use crate::ui::state::msg::Msg;
@@ -26,15 +26,15 @@ use crate::ui::widgets::buttons::close_button;
 use crate::ui::widgets::prose::{Seen, link, linked, prose};
 
 /// Maximum number of the cluster's parts that an entry lists.
-const MOST_PARTS: usize = 5;
+const MAX_PARTS: usize = 5;
 /// Maximum number of related or suggested entries.
-const MOST_RELATED: usize = 8;
+const MAX_RELATED: usize = 8;
 /// The entries that the start page suggests.
 const SUGGESTED: [&str; 5] = ["etcd", "crashloopbackoff", "oomkilled", "exit-137", "taint"];
 
 /// The title of the browser tab while the reference is open.
 pub fn document_title(state: &AppState) -> Option<Phrase> {
-    Some(entry(state.reference.as_ref()?).map_or_else(|| words::REFERENCE.phrase(), |it| it.name))
+    Some(entry(state.reference.as_ref()?).map_or_else(|| strings::REFERENCE.phrase(), |it| it.name))
 }
 
 /// The reference as a full page.
@@ -49,10 +49,10 @@ pub fn start_section(app: &App) -> Html {
     let first = SUGGESTED.iter().filter_map(|id| topic(id)).map(|it| html! { <li>{ link(&it.id, it.name.get(app.lang())) }</li> });
     html! {
         <section class="reference" aria-labelledby="reference">
-            <h2 id="reference">{ app.t(words::DOOR) }</h2>
+            <h2 id="reference">{ app.t(strings::DOOR) }</h2>
             { search(app) }
             { no_match(app) }
-            <ul class="reference-list">{ for first }<li>{ link("", app.t(words::ALL)) }</li></ul>
+            <ul class="reference-list">{ for first }<li>{ link("", app.t(strings::ALL)) }</li></ul>
         </section>
     }
 }
@@ -63,7 +63,7 @@ pub fn reference(app: &App) -> Html {
     let found = entry(name);
     html! {
         <div class="reference">
-            if !name.is_empty() { <p class="reference-home">{ icon(Glyph::Book) }{ link("", app.t(words::REFERENCE)) }</p> }
+            if !name.is_empty() { <p class="reference-home">{ icon(Glyph::Book) }{ link("", app.t(strings::REFERENCE)) }</p> }
             { search(app) }
             { no_match(app) }
             { found.map_or_else(|| topic_list(app, name), |it| entry_article(app, &it)) }
@@ -82,7 +82,7 @@ fn no_match(app: &App) -> Html {
     let is_unknown = !query.is_empty() && find(query, 1).is_empty();
     html! {
         <div class="reference-none" role="status">
-            if is_unknown { <p>{ app.p(&words::unknown(query)) }</p>{ suggestions(app, near(query)) } }
+            if is_unknown { <p>{ app.p(&strings::unknown(query)) }</p>{ suggestions(app, near(query)) } }
         </div>
     }
 }
@@ -91,17 +91,17 @@ fn suggestions(app: &App, topics: Vec<&'static Topic>) -> Html {
     if topics.is_empty() {
         return Html::default();
     }
-    html! { <><p class="soft">{ app.t(words::NEAR) }</p>{ topic_links(app, topics.into_iter().take(MOST_RELATED)) }</> }
+    html! { <><p class="soft">{ app.t(strings::NEAR) }</p>{ topic_links(app, topics.into_iter().take(MAX_RELATED)) }</> }
 }
 
 fn topic_list(app: &App, name: &str) -> Html {
-    let heading = if name.is_empty() { words::REFERENCE.phrase() } else { words::unknown(name) };
+    let heading = if name.is_empty() { strings::REFERENCE.phrase() } else { strings::unknown(name) };
     let similar = Some(matching(name)).filter(|it| !it.is_empty()).unwrap_or_else(|| near(name));
     html! {
         <div key="list">
             <h1 id={REFERENCE_HEADING} tabindex="-1">{ app.p(&heading) }</h1>
             { suggestions(app, similar) }
-            <p class="soft">{ app.t(words::INTRO) }</p>
+            <p class="soft">{ app.t(strings::INTRO) }</p>
             { for Group::LISTED.map(|group| {
                 let of = topics().iter().filter(|it| it.group == group);
                 html! {
@@ -125,7 +125,7 @@ fn entry_article(app: &App, entry: &Entry) -> Html {
     let seen = Seen::new(vec![entry.id]);
     let say = |text: &str| html! { <p>{ linked(text, &seen) }</p> };
     let other = |it: &&Topic| it.id != entry.id && !matches!(it.group, Group::Flags | Group::OtherFlags);
-    let related: Vec<&Topic> = matching(&entry.name.en).into_iter().filter(other).take(MOST_RELATED).collect();
+    let related: Vec<&Topic> = matching(&entry.name.en).into_iter().filter(other).take(MAX_RELATED).collect();
     html! {
         <article key={entry.name.en.clone()}>
             <h1 id={REFERENCE_HEADING} tabindex="-1">{ prose(&app.p(&entry.name)) }</h1>
@@ -145,7 +145,7 @@ fn entry_article(app: &App, entry: &Entry) -> Html {
                 <pre class="reference-sample">{ sample }</pre>
             }
             { for entry.notes.iter().map(|it| entry_note(app, entry, it, &seen)) }
-            if !related.is_empty() { <h2>{ app.t(words::RELATED) }</h2>{ topic_links(app, related.into_iter()) } }
+            if !related.is_empty() { <h2>{ app.t(strings::RELATED) }</h2>{ topic_links(app, related.into_iter()) } }
         </article>
     }
 }
@@ -153,7 +153,7 @@ fn entry_article(app: &App, entry: &Entry) -> Html {
 fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
     html! {
         <>
-            if let Some(sort) = note.sort { <h2 class="reference-sort">{ app.t(sort) }</h2> } else { <h2><code>{ &note.name }</code></h2> }
+            if let Some(category) = note.sort { <h2 class="reference-sort">{ app.t(category) }</h2> } else { <h2><code>{ &note.name }</code></h2> }
             // Skip a paragraph that repeats the title.
             { for note.text.iter().filter(|it| **it != entry.name).map(|it| html! { <p>{ linked(&app.p(it), seen) }</p> }) }
             if !note.shown_by.is_empty() {
@@ -168,7 +168,7 @@ fn entry_note(app: &App, entry: &Entry, note: &Note, seen: &Seen) -> Html {
 fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
     // A class already shows the diagram beside the entry.
     let Some(analysis) = app.state.analysis.as_ref().filter(|_| app.state.class.is_none()) else { return Html::default() };
-    let lines = |part: &Part| part.captions.iter().map(|it| words_of(it, app.lang())).collect::<Vec<_>>();
+    let lines = |part: &Part| part.captions.iter().map(|it| caption_text(it, app.lang())).collect::<Vec<_>>();
     let named = |line: &String| line.split('·').any(|it| it.trim().eq_ignore_ascii_case(entry.name.get(app.lang())));
     let is_it = |part: &Part| {
         let kind = part.objects.iter().any(|it| it.kind.name() == entry.name.en);
@@ -186,13 +186,13 @@ fn parts_in_cluster(app: &App, entry: &Entry) -> Html {
             sender.send(Msg::Select(Some(id.clone())));
         });
         let node = node_of(&analysis.scene, part).map(reveal_for_page);
-        let said = lines(part).into_iter().chain(node).collect::<Vec<_>>().join(" · ");
-        html! { <li><button type="button" class="link-button" title={app.t(words::SHOW)} onclick={show}>{ state(app, Some(part.health)) }{ app.t(page::COLON) }{ said }</button></li> }
+        let label = lines(part).into_iter().chain(node).collect::<Vec<_>>().join(" · ");
+        html! { <li><button type="button" class="link-button" title={app.t(strings::SHOW)} onclick={show}>{ state(app, Some(part.health)) }{ app.t(page::COLON) }{ label }</button></li> }
     };
     html! {
         <>
-            <h2>{ app.t(words::HERE) }<span class="count">{ parts.len() }</span></h2>
-            <ul>{ for parts.iter().take(MOST_PARTS).map(item) }</ul>
+            <h2>{ app.t(strings::HERE) }<span class="count">{ parts.len() }</span></h2>
+            <ul>{ for parts.iter().take(MAX_PARTS).map(item) }</ul>
         </>
     }
 }

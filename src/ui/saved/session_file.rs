@@ -81,8 +81,8 @@ pub fn write(state: &AppState) -> String {
         }
         for Correction { source, line: at, told } in &state.wish.corrections {
             let stamp = told.at.map(|it| it.0.to_string());
-            let said = [&told.resource, &told.namespace, &told.cluster, &stamp].map(|it| it.as_deref().unwrap_or_default());
-            line("correct", &[source, &at.to_string(), said[0], said[1], said[2], said[3], flag(told.ignored)]);
+            let values = [&told.resource, &told.namespace, &told.cluster, &stamp].map(|it| it.as_deref().unwrap_or_default());
+            line("correct", &[source, &at.to_string(), values[0], values[1], values[2], values[3], flag(told.ignored)]);
         }
         for Dismissal { rule, subject, reason } in &state.wish.dismissals {
             let subject = subject.clone().map(|it| part_word(&PartId::Pod(it))).unwrap_or_default();
@@ -154,7 +154,7 @@ pub fn read(memo: &str, first: u32) -> AppState {
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         since |= words == ["since"];
         // Malformed lines are skipped.
-        let _ = state.take_line(&words, first);
+        let _ = state.parse_line(&words, first);
     }
     if !before.is_empty() {
         let run_no = if since { LONG_AGO } else { JUST_NOW };
@@ -164,7 +164,7 @@ pub fn read(memo: &str, first: u32) -> AppState {
 }
 
 impl AppState {
-    fn take_line(&mut self, words: &[&str], first: u32) -> Option<()> {
+    fn parse_line(&mut self, words: &[&str], first: u32) -> Option<()> {
         match words {
             ["theme", theme] => self.theme = meaning(&THEMES, theme)?,
             ["input", id, origin, bytes, name] => self.inputs.push(read_input([id, origin, bytes, name], first)?),
@@ -172,12 +172,12 @@ impl AppState {
             ["compared", older, turned] => (self.wish.older, self.wish.turned) = (!older.is_empty(), !turned.is_empty()),
             ["round", id] => self.rounds.push(id.parse::<u32>().ok()?.checked_add(first)?),
             ["correct", source, line, resource, namespace, cluster, at, ignored] => {
-                let said = |it: &str| Some(it.to_owned()).filter(|it| !it.is_empty());
+                let non_empty = |field: &str| Some(field.to_owned()).filter(|it| !it.is_empty());
                 let told = CorrectedFields {
-                    resource: said(resource),
-                    namespace: said(namespace),
+                    resource: non_empty(resource),
+                    namespace: non_empty(namespace),
                     at: at.parse().ok().map(Stamp),
-                    cluster: said(cluster),
+                    cluster: non_empty(cluster),
                     ignored: !ignored.is_empty(),
                 };
                 self.wish.corrections.push(Correction { source: (*source).to_owned(), line: line.parse().ok()?, told });

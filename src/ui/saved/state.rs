@@ -50,7 +50,7 @@ pub enum KeepMsg {
 }
 
 impl AppState {
-    pub(crate) fn keep(&mut self, msg: KeepMsg) {
+    pub(crate) fn update_saved(&mut self, msg: KeepMsg) {
         match msg {
             KeepMsg::Listed(saved) => self.keeping.saved = Some(saved),
             KeepMsg::Done(outcome) => self.keeping.outcome = Some(outcome),
@@ -63,8 +63,8 @@ impl AppState {
             KeepMsg::UnkeptRead => self.keeping.unkept = None,
             KeepMsg::Open(memo, first) => {
                 let opened = session_file::read(&memo, first);
-                let before = (!self.inputs.is_empty()).then(|| Rc::new(self.remembered()));
-                self.become_session(opened);
+                let before = (!self.inputs.is_empty()).then(|| Rc::new(self.snapshot()));
+                self.replace_session(opened);
                 self.before = before;
                 self.start();
             }
@@ -72,20 +72,20 @@ impl AppState {
     }
 
     /// Replaces the session, but keeps the page's own settings.
-    fn become_session(&mut self, other: Self) {
+    fn replace_session(&mut self, other: Self) {
         let Self { lang, theme, run_no, keeping, .. } = std::mem::take(self);
         *self = Self { lang, theme, keeping, run_no, ..other };
     }
 
     /// A copy of the session for undo, without anything that a new analysis recomputes.
-    pub(crate) fn remembered(&self) -> Self {
+    pub(crate) fn snapshot(&self) -> Self {
         Self { analysis: None, told: Answers::default(), lines: Lines::default(), run: Run::Idle, overlay: None, ..self.clone() }
     }
 
     /// Clears the session, but keeps the undo history.
-    pub(crate) fn leave(&mut self) {
+    pub(crate) fn clear_session(&mut self) {
         let before = self.before.take();
-        self.become_session(Self { before, ..Self::default() });
+        self.replace_session(Self { before, ..Self::default() });
     }
 
     /// Whether no analysis has started since the last removal, so that undo restores the exact previous state.
@@ -100,14 +100,14 @@ impl AppState {
         let present = |id: u32| self.inputs.iter().any(|it| it.id == id);
         let replaced = !before.inputs.iter().any(|it| present(it.id));
         if replaced && before.run_no.wrapping_add(1) == self.run_no {
-            self.become_session((*before).clone());
+            self.replace_session((*before).clone());
         } else {
             for input in before.inputs.iter().filter(|it| !present(it.id)).cloned().collect::<Vec<_>>() {
                 let name = self.free_name(&input.name);
                 // Corrections refer to a source by name, so a renamed input loses them.
-                let said = before.wish.corrections.iter().filter(|it| name == input.name && input.contains_source(&it.source));
+                let corrections = before.wish.corrections.iter().filter(|it| name == input.name && input.contains_source(&it.source));
                 self.wish.corrections.retain(|it| !input.contains_source(&it.source));
-                self.wish.corrections.extend(said.cloned());
+                self.wish.corrections.extend(corrections.cloned());
                 self.inputs.push(Input { name, ..input });
             }
             if replaced {
@@ -116,11 +116,11 @@ impl AppState {
             self.inputs.sort_by_key(|input| input.id);
             self.before = before.before.clone();
         }
-        self.go_on(before.can_undo());
+        self.restart(before.can_undo());
     }
 
     /// Starts an analysis. With `undo`, the next older removal remains undoable.
-    fn go_on(&mut self, undo: bool) {
+    fn restart(&mut self, undo: bool) {
         self.start();
         if let Some(before) = self.before.as_mut().filter(|_| undo) {
             Rc::make_mut(before).run_no = self.run_no.wrapping_sub(1);
@@ -132,7 +132,7 @@ impl AppState {
         let mut state = session_file::read(memo, 0);
         state.inputs.retain(|it| is_held(it.id));
         state.beside.retain(|it| is_held(it.id));
-        state.go_on(state.can_undo());
+        state.restart(state.can_undo());
         state
     }
 }

@@ -9,7 +9,7 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::input::{Input, human_size};
 use crate::ui::saved::effects::{SavedAction, act};
 use crate::ui::saved::state::{KeepMsg, Saved};
-use crate::ui::saved::strings as keep;
+use crate::ui::saved::strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::widgets::modal::modal;
 
@@ -23,19 +23,19 @@ pub fn saved_overlay(app: &App) -> Html {
             <p role="status">{ keeping.outcome.map(|it| app.t(it)) }</p>
             { removed_earlier(app) }
             if saved.is_empty() {
-                if keeping.saved.is_some() { <p class="soft">{ app.t(keep::NONE) }</p> }
+                if keeping.saved.is_some() { <p class="soft">{ app.t(strings::NONE) }</p> }
             } else {
                 <ul class="saved-list">{ for saved.iter().map(|it| saved_row(app, it)) }</ul>
             }
             <div>
-                <h3>{ app.t(keep::WHERE) }</h3>
-                <p class="soft">{ app.t(keep::WHERE_WHY) }</p>
-                <p class="soft">{ app.t(if from_file { keep::WHERE_FILE } else { keep::WHERE_SITE }) }</p>
+                <h3>{ app.t(strings::WHERE) }</h3>
+                <p class="soft">{ app.t(strings::WHERE_WHY) }</p>
+                <p class="soft">{ app.t(if from_file { strings::WHERE_FILE } else { strings::WHERE_SITE }) }</p>
             </div>
-            <button type="button" class="button" onclick={does(app, SavedAction::Wipe)}>{ icon(Glyph::Bin) }{ app.t(keep::WIPE) }</button>
+            <button type="button" class="button" onclick={does(app, SavedAction::Wipe)}>{ icon(Glyph::Bin) }{ app.t(strings::WIPE) }</button>
         </>
     };
-    modal(app, "saved", keep::SAVED_SESSIONS, content)
+    modal(app, "saved", strings::SAVED_SESSIONS, content)
 }
 
 fn does(app: &App, what: SavedAction) -> Callback<MouseEvent> {
@@ -62,8 +62,8 @@ fn save_form(app: &App) -> Html {
     };
     html! {
         <form class="save-form" {onsubmit}>
-            <label>{ app.t(keep::NAME) }<input ~defaultValue={name} required=true maxlength="80" autocomplete="off" /></label>
-            <button type="submit" class="button is-primary">{ app.t(keep::SAVE) }</button>
+            <label>{ app.t(strings::NAME) }<input ~defaultValue={name} required=true maxlength="80" autocomplete="off" /></label>
+            <button type="submit" class="button is-primary">{ app.t(strings::SAVE) }</button>
         </form>
     }
 }
@@ -76,8 +76,8 @@ fn saved_row(app: &App, saved: &Saved) -> Html {
     html! {
         <li key={saved.key.clone()}>
             <div><strong>{ &saved.name }</strong><p class="soft">{ format!("{} · {}", saved.made, human_size(saved.bytes)) }</p></div>
-            { button(keep::OPEN, SavedAction::Open(saved.key.clone())) }
-            { button(keep::DELETE, SavedAction::Delete(saved.key.clone())) }
+            { button(strings::OPEN, SavedAction::Open(saved.key.clone())) }
+            { button(strings::DELETE, SavedAction::Delete(saved.key.clone())) }
         </li>
     }
 }
@@ -90,8 +90,8 @@ fn removed_earlier(app: &App) -> Html {
     html! {
         <ul class="saved-list">
             <li>
-                <div><strong>{ app.t(keep::EARLIER) }</strong><p class="soft">{ names.join(" · ") }</p></div>
-                <button type="button" class="button" onclick={app.on(Msg::Keep(KeepMsg::BringBack))}>{ app.t(keep::BRING_BACK) }</button>
+                <div><strong>{ app.t(strings::EARLIER) }</strong><p class="soft">{ names.join(" · ") }</p></div>
+                <button type="button" class="button" onclick={app.on(Msg::Keep(KeepMsg::BringBack))}>{ app.t(strings::BRING_BACK) }</button>
             </li>
         </ul>
     }

@@ -138,25 +138,25 @@ pub fn copies_summary(app: &App, name: &'static str) -> Callback<MouseEvent> {
 }
 
 /// A callback that runs an export and reports its outcome.
-pub fn exports(app: &App, format: Format, take: ExportTarget) -> Callback<MouseEvent> {
+pub fn exports(app: &App, format: Format, target: ExportTarget) -> Callback<MouseEvent> {
     let app = app.clone();
     Callback::from(move |_| {
         let app = app.clone();
         spawn_local(async move {
-            let said = hand_on(&app, format, take).await.unwrap_or_else(Text::phrase);
-            app.send(Msg::Exported(said));
+            let outcome = run_export(&app, format, target).await.unwrap_or_else(Text::phrase);
+            app.send(Msg::Exported(outcome));
         });
     })
 }
 
 /// Renders the export, and downloads or copies it. Returns the message to show.
-async fn hand_on(app: &App, format: Format, take: ExportTarget) -> Result<Phrase, Text> {
-    let mut text = text_of(app, format, take).await.ok_or(strings::NO_REPORT)?;
+async fn run_export(app: &App, format: Format, target: ExportTarget) -> Result<Phrase, Text> {
+    let mut text = text_of(app, format, target).await.ok_or(strings::NO_REPORT)?;
     let hide = app.state.hide;
     if hide != HideOptions::default() {
         text = app.services.client.disguise(&text, hide).await.or(Err(strings::NO_REPORT))?;
     }
-    if take == ExportTarget::Copy {
+    if target == ExportTarget::Copy {
         let clipboard = web_sys::window().map(|it| it.navigator().clipboard()).filter(|it| !it.is_undefined());
         let promise = clipboard.ok_or(strings::NOT_COPIED)?.write_text(&text);
         return JsFuture::from(promise).await.map(|_| strings::copied(format.name())).or(Err(strings::NOT_COPIED));
@@ -172,13 +172,13 @@ async fn hand_on(app: &App, format: Format, take: ExportTarget) -> Result<Phrase
     Ok(strings::saved(&name))
 }
 
-async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String> {
+async fn text_of(app: &App, format: Format, target: ExportTarget) -> Option<String> {
     let lang = app.lang();
     if matches!(format, Format::Markdown | Format::Json) {
         return app.services.client.report(format == Format::Json, lang).await.ok();
     }
     // The architecture in the page is folded to fit. A file has room for all of it.
-    let is_folded = take != ExportTarget::Seen && app.state.layout_request().is_none() && !app.state.hides_states();
+    let is_folded = target != ExportTarget::Seen && app.state.layout_request().is_none() && !app.state.hides_states();
     let whole = app.state.analysis.as_ref().filter(|_| is_folded && app.state.namespace().is_none()).map(|it| it.scene.clone());
     let scene = whole.or_else(|| app.state.scene().map(|it| it.0))?;
     let say = |caption: &_| caption_text(caption, lang);
@@ -186,7 +186,7 @@ async fn text_of(app: &App, format: Format, take: ExportTarget) -> Option<String
         Format::Mermaid => mermaid(&scene, &say, lang),
         Format::Drawio => drawio(&scene, &say, lang),
         _ => {
-            let view = if take == ExportTarget::Seen { seen() } else { String::new() };
+            let view = if target == ExportTarget::Seen { seen() } else { String::new() };
             svg(&with_long_names_hidden(app, &scene).await?, &view, &picture_style(), lang)
         }
     };

@@ -26,7 +26,7 @@ pub fn export_panel(app: &App) -> Html {
             </div>
             <p class="soft">{ app.t(strings::NOTE) }</p>
             <p class="export-said" role="status">
-                if let Some(said) = &app.state.exported { { app.p(said) } }
+                if let Some(message) = &app.state.exported { { app.p(message) } }
             </p>
         </div>
     }
@@ -37,16 +37,16 @@ fn row(app: &App, of: Text, buttons: &[(Format, ExportTarget)]) -> Html {
     html! {
         <div class="export-row" role="group" aria-label={of}>
             <span aria-hidden="true">{ of }</span>
-            { for buttons.iter().map(|(format, take)| button(app, of, *format, *take)) }
+            { for buttons.iter().map(|(format, target)| button(app, of, *format, *target)) }
         </div>
     }
 }
 
-fn button(app: &App, of: &str, format: Format, take: ExportTarget) -> Html {
-    let onclick = exports(app, format, take);
-    if take == ExportTarget::Copy {
-        let said = app.p(&strings::copy(format.name()));
-        return html! { <button type="button" class="icon-button" aria-label={said.clone()} title={said} {onclick}>{ icon(Glyph::Copy) }</button> };
+fn button(app: &App, of: &str, format: Format, target: ExportTarget) -> Html {
+    let onclick = exports(app, format, target);
+    if target == ExportTarget::Copy {
+        let message = app.p(&strings::copy(format.name()));
+        return html! { <button type="button" class="icon-button" aria-label={message.clone()} title={message} {onclick}>{ icon(Glyph::Copy) }</button> };
     }
     html! { <button type="button" class="button" aria-label={format!("{of}: {}", format.name())} {onclick}>{ format.name() }</button> }
 }

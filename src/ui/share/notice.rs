@@ -10,16 +10,16 @@ use crate::ui::share::strings as share;
 
 /// The notice; nothing if no input was shared.
 pub fn shared_notice(app: &App) -> Html {
-    let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
-    let Some(((version, _), brief)) = app.state.shared_by.as_ref().zip(brief) else { return Html::default() };
+    let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| it.understood());
+    let Some(((version, _), summary)) = app.state.shared_by.as_ref().zip(summary) else { return Html::default() };
     // Output that the user has added can be newer than the snapshot.
-    let time = brief.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
+    let time = summary.newest_time.as_deref().filter(|_| app.state.inputs.len() == 1);
     html! {
         <p class="shared-notice">
             { icon(Glyph::Share) }
             <span>
                 { app.p(&headline_strings::snapshot(time)) }{ " " }
-                if let Some(lines) = cut_lines(&brief.sources) { <strong>{ app.p(&share::excerpt(lines)) }</strong>{ " " } }
+                if let Some(lines) = cut_lines(&summary.sources) { <strong>{ app.p(&share::excerpt(lines)) }</strong>{ " " } }
                 <span class="soft">{ app.p(&share::shared_by(version)) }</span>
             </span>
         </p>

@@ -21,7 +21,7 @@ use crate::ui::widgets::link_field::link_field;
 use crate::ui::widgets::modal::modal;
 
 /// Maximum number of replacements listed. The most frequent come first.
-const MOST_REPLACED: usize = 200;
+const MAX_REPLACEMENTS: usize = 200;
 
 pub fn share_overlay(app: &App) -> Html {
     // While an analysis runs, the link in the state may lack a mask that was just added.
@@ -45,7 +45,7 @@ pub fn share_overlay(app: &App) -> Html {
             </div>
             <button type="button" class="link-button" onclick={app.on(Msg::Overlay(Some(Overlay::Drill)))}>{ icon(Glyph::Target) }{ app.t(drill::INSTEAD) }</button>
             <p class="export-said" role="status">
-                if let Some(said) = &app.state.exported { { app.p(said) } }
+                if let Some(outcome) = &app.state.exported { { app.p(outcome) } }
             </p>
         </>
     };
@@ -93,7 +93,7 @@ fn replaced(app: &App) -> Html {
     html! {
         <details class="share-replaced">
             <summary>{ app.t(share::REPLACED) }<span class="count">{ shared.replaced.len() }</span></summary>
-            <div><table><tbody>{ for shared.replaced.iter().take(MOST_REPLACED).map(row) }</tbody></table></div>
+            <div><table><tbody>{ for shared.replaced.iter().take(MAX_REPLACEMENTS).map(row) }</tbody></table></div>
         </details>
     }
 }

@@ -74,9 +74,9 @@ fn picture(app: &App, scene: &Sheet) -> Html {
 
 /// Fetches the lines that a printout quotes, because the browser does not wait for them when printing.
 pub fn want_proofs(app: &App) {
-    const MOST: usize = 300;
+    const MAX_FINDINGS: usize = 300;
     let Some(analysis) = app.state.analysis.clone() else { return };
-    let all = analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).take(MOST);
+    let all = analysis.brief.diagnosis.incidents.iter().flat_map(Incident::findings).take(MAX_FINDINGS);
     for span in all.filter_map(|at| analysis.finding(at)?.evidence.iter().next().map(|it| it.span)) {
         if let Some((first, _)) = analysis.lines_of(span) {
             want_lines(app, span.source.0, first, first + 1);

@@ -56,8 +56,8 @@ fn tab(app: &App, view: View, text: Text, current: bool) -> Html {
 
 /// Whether a view has something to show. Scenes are laid out on demand, so this is judged from the report.
 fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool {
-    let brief = &analysis.brief;
-    let blocks = || brief.sources.iter().flat_map(|it| &it.blocks);
+    let summary = &analysis.brief;
+    let blocks = || summary.sources.iter().flat_map(|it| &it.blocks);
     let lists_objects = || blocks().any(|it| matches!(it.format.as_str(), "table" | "describe" | "objects"));
     // A block of several kinds names none, but the architecture draws its objects.
     let has = |kinds: &[Kind]| {
@@ -66,14 +66,14 @@ fn has_content(analysis: &Analysis, view: View, namespace: Option<&str>) -> bool
     };
     match view {
         View::Fault | View::Architecture => true,
-        View::Nodes | View::Lesson => !brief.empty,
+        View::Nodes | View::Lesson => !summary.empty,
         View::Traffic => has(&[Kind::Service, Kind::Ingress]),
         View::Workloads => {
-            (!brief.empty && has(&[Kind::Pod]))
+            (!summary.empty && has(&[Kind::Pod]))
                 || has(&[Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::ReplicaSet, Kind::Job, Kind::CronJob])
         }
-        View::Timeline => brief.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),
-        View::Table => !brief.empty || lists_objects(),
+        View::Timeline => summary.timeline_namespaces.iter().any(|it| namespace.is_none() || it.as_deref() == namespace),
+        View::Table => !summary.empty || lists_objects(),
     }
 }
 

@@ -8,7 +8,7 @@ use crate::ui::context::App;
 use crate::ui::drill::strings as drill;
 use crate::ui::icons::{Glyph, icon, logo};
 use crate::ui::reference::strings as reference;
-use crate::ui::saved::strings as keep;
+use crate::ui::saved::strings as saved;
 use crate::ui::share::export_menu::export_panel;
 use crate::ui::share::strings as share;
 use crate::ui::shell::strings as page;
@@ -26,7 +26,7 @@ pub fn top_bar(app: &App) -> Html {
     // A drill hides the user's own inputs.
     let plays = app.state.drill.is_some();
     let has_input = !plays && !app.state.inputs.is_empty();
-    let brief = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| has_input && it.understood());
+    let summary = app.state.analysis.as_ref().map(|it| &it.brief).filter(|it| has_input && it.understood());
     html! {
         <header class="top-bar">
             <span class="brand">{ logo() }<span>{ app.t(page::HOME) }</span></span>
@@ -37,8 +37,8 @@ pub fn top_bar(app: &App) -> Html {
                 </button>
             }
             <span class="top-gap"></span>
-            if brief.is_some() { { share_menu(app) } }
-            if !plays { { learn_menu(app, brief.is_some_and(|it| !it.empty)) } }
+            if summary.is_some() { { share_menu(app) } }
+            if !plays { { learn_menu(app, summary.is_some_and(|it| !it.empty)) } }
             <a class="button is-quiet" href="#ref=" title={app.t(reference::REFERENCE)}>
                 { icon(Glyph::Book) }<span class="label">{ app.t(reference::REFERENCE) }</span>
             </a>
@@ -100,7 +100,7 @@ fn more_menu(app: &App) -> Html {
     };
     html! {
         <Menu id="more-menu" glyph={Glyph::Dots} label={app.t(page::MORE_MENU)}>
-            { item(Glyph::Bookmark, app.t(keep::SAVED_SESSIONS), open(app, Overlay::Saved)) }
+            { item(Glyph::Bookmark, app.t(saved::SAVED_SESSIONS), open(app, Overlay::Saved)) }
             // The menu stays open, because reaching a theme can take two clicks.
             <div class="keeps-menu">{ item(glyph, app.t(theme), app.on(Msg::Theme(app.state.theme.next()))) }</div>
             { item(Glyph::Keys, app.t(page::KEYS), open(app, Overlay::Keys)) }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::ui::context::App;
 use crate::ui::icons::{Glyph, icon};
 use crate::ui::saved::state::KeepMsg;
-use crate::ui::saved::strings as keep;
+use crate::ui::saved::strings as saved;
 use crate::ui::shell::strings as page;
 use crate::ui::state::msg::Msg;
 
@@ -15,8 +15,8 @@ pub fn undo(app: &App) -> Html {
     let left = |id: u32| app.state.inputs.iter().any(|it| it.id == id);
     let what = match before.inputs.iter().any(|it| left(it.id)) {
         true => page::REMOVED,
-        false if app.state.inputs.is_empty() => keep::ALL_REMOVED,
-        false => keep::REPLACED,
+        false if app.state.inputs.is_empty() => saved::ALL_REMOVED,
+        false => saved::REPLACED,
     };
     html! {
         <div class="toast" role="status">

@@ -13,7 +13,7 @@ use crate::ui::state::Run;
 use crate::ui::state::msg::Msg;
 
 /// An input with more blocks than this is shown as a single chip.
-const BLOCKS_APART: usize = 4;
+const MAX_BLOCK_CHIPS: usize = 4;
 
 /// The number of recognised outputs, but at least the number of inputs.
 pub fn output_count(app: &App) -> usize {
@@ -66,7 +66,7 @@ fn files_chip(app: &App, first: usize, files: &[(usize, &SourceReport)], name: &
 fn source_chips(app: &App, index: usize, source: &SourceReport) -> Html {
     let index = u32::try_from(index).unwrap_or(u32::MAX);
     let known: Vec<&BlockReport> = source.blocks.iter().filter(|block| block.format != "unknown").collect();
-    if known.is_empty() || known.len() > BLOCKS_APART {
+    if known.is_empty() || known.len() > MAX_BLOCK_CHIPS {
         let what = if known.is_empty() { AttrValue::from(app.t(sources::UNKNOWN)) } else { app.p(&sources::outputs(&known.len())) };
         return chip(app, Msg::Open(index, None), None, &source.name, &what, known.is_empty());
     }

@@ -58,31 +58,31 @@ pub fn correction_of_block<'a>(app: &'a App, source: &str, block: &BlockReport) 
 /// The setter and getter of a form field. Empty text clears the correction.
 type Field = (fn(&mut CorrectedFields, &str), fn(&CorrectedFields) -> Option<String>);
 
-const KIND: Field = (|told, text| told.resource = Some(text).filter(|it| !it.is_empty()).map(plural), |told| told.resource.clone());
+const KIND: Field = (|fields, text| fields.resource = Some(text).filter(|it| !it.is_empty()).map(plural), |fields| fields.resource.clone());
 const NAMESPACE: Field =
-    (|told, text| told.namespace = Some(text).filter(|it| is_name(it)).map(str::to_owned), |told| told.namespace.clone());
+    (|fields, text| fields.namespace = Some(text).filter(|it| is_name(it)).map(str::to_owned), |fields| fields.namespace.clone());
 const PRINTED: Field = (
-    |told, text| told.at = Stamp::parse(&format!("{text}:00Z")),
-    |told| told.at.map(|it| it.utc().replace(' ', "T").chars().take(16).collect()),
+    |fields, text| fields.at = Stamp::parse(&format!("{text}:00Z")),
+    |fields| fields.at.map(|it| it.utc().replace(' ', "T").chars().take(16).collect()),
 );
-const CLUSTER: Field = (|told, text| told.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |told| told.cluster.clone());
+const CLUSTER: Field = (|fields, text| fields.cluster = Some(text).filter(|it| !it.is_empty()).map(str::to_owned), |fields| fields.cluster.clone());
 
 /// The form. Its fields use `defaultValue`, because Yew would reset `value` on every render and discard what is being typed.
 pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
-    let have = correction_of_block(app, source, block);
-    let say = {
+    let current = correction_of_block(app, source, block);
+    let on_correct = {
         let (source, line) = (source.to_owned(), block.lines.0);
-        app.on_with(move |told| Msg::Correct(Correction { source: source.clone(), line, told }))
+        app.on_with(move |fields| Msg::Correct(Correction { source: source.clone(), line, told: fields }))
     };
     let field = |label: Text, kind: &'static str, list: Option<&'static str>, read: Option<&str>, (set, get): Field| {
-        let (say, have) = (say.clone(), have.cloned().unwrap_or_default());
-        let value = get(&have).unwrap_or_default();
+        let (on_correct, current) = (on_correct.clone(), current.cloned().unwrap_or_default());
+        let value = get(&current).unwrap_or_default();
         let onchange = Callback::from(move |event: Event| {
             let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-            let mut told = have.clone();
-            set(&mut told, input.value().trim());
-            input.set_value(&get(&told).unwrap_or_default());
-            say.emit(told);
+            let mut fields = current.clone();
+            set(&mut fields, input.value().trim());
+            input.set_value(&get(&fields).unwrap_or_default());
+            on_correct.emit(fields);
         });
         html! {
             <label>
@@ -92,26 +92,26 @@ pub fn correction(app: &App, source: &str, block: &BlockReport) -> Html {
         }
     };
     let leave_out = {
-        let (say, have) = (say.clone(), have.cloned().unwrap_or_default());
-        Callback::from(move |_: Event| say.emit(CorrectedFields { ignored: !have.ignored, ..have.clone() }))
+        let (on_correct, current) = (on_correct.clone(), current.cloned().unwrap_or_default());
+        Callback::from(move |_: Event| on_correct.emit(CorrectedFields { ignored: !current.ignored, ..current.clone() }))
     };
     let take_back = {
-        let say = say.clone();
-        Callback::from(move |_: Event| say.emit(CorrectedFields::default()))
+        let on_correct = on_correct.clone();
+        Callback::from(move |_: Event| on_correct.emit(CorrectedFields::default()))
     };
     html! {
         <details class="correction">
-            <summary>{ app.t(if have.is_some() { correction_strings::CORRECTED } else { correction_strings::CORRECT }) }</summary>
+            <summary>{ app.t(if current.is_some() { correction_strings::CORRECTED } else { correction_strings::CORRECT }) }</summary>
             <form onreset={take_back}>
                 { field(correction_strings::KIND, "text", Some("told-kinds"), block.resource.as_deref(), KIND) }
                 { field(correction_strings::NAMESPACE, "text", None, block.namespace.as_deref().filter(|it| *it != "*"), NAMESPACE) }
                 { field(correction_strings::PRINTED, "datetime-local", None, None, PRINTED) }
                 { field(correction_strings::CLUSTER, "text", Some("told-clusters"), None, CLUSTER) }
                 <label class="correction-check">
-                    <input type="checkbox" checked={have.is_some_and(|it| it.ignored)} onchange={leave_out} />
+                    <input type="checkbox" checked={current.is_some_and(|it| it.ignored)} onchange={leave_out} />
                     <span>{ app.t(correction_strings::IGNORE) }</span>
                 </label>
-                if have.is_some() { <button type="reset" class="link-button">{ app.t(correction_strings::TAKE_BACK) }</button> }
+                if current.is_some() { <button type="reset" class="link-button">{ app.t(correction_strings::TAKE_BACK) }</button> }
             </form>
         </details>
     }

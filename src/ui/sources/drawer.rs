@@ -13,8 +13,8 @@ use crate::ui::sources::text_viewer::TextViewer;
 use crate::ui::state::msg::Msg;
 
 /// With more sources than this, only the chosen one shows its blocks.
-const CARDS: usize = 8;
-const MOST: usize = 1_000;
+const MAX_CARDS: usize = 8;
+const MAX_SOURCES: usize = 1_000;
 
 /// The drawer; nothing while it is closed.
 pub fn drawer(app: &App) -> Html {
@@ -33,10 +33,10 @@ pub fn drawer(app: &App) -> Html {
             <div class="drawer-body">
                 <div class="drawer-sources">
                     { correction_lists(app) }
-                    { for analysis.brief.sources.iter().enumerate().take(MOST).map(|(at, it)| {
-                        if all.len() <= CARDS || usize::try_from(place.source) == Ok(at) { source_card(app, at) } else { source_row(app, at, it) }
+                    { for analysis.brief.sources.iter().enumerate().take(MAX_SOURCES).map(|(at, it)| {
+                        if all.len() <= MAX_CARDS || usize::try_from(place.source) == Ok(at) { source_card(app, at) } else { source_row(app, at, it) }
                     }) }
-                    if all.len() > MOST { <p class="soft">{ app.p(&sources::more_files(all.len() - MOST)) }</p> }
+                    if all.len() > MAX_SOURCES { <p class="soft">{ app.p(&sources::more_files(all.len() - MAX_SOURCES)) }</p> }
                 </div>
                 if let Some(source) = source { <TextViewer key={place.source} app={app.clone()} {place} lines={source.lines} /> }
             </div>

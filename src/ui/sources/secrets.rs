@@ -11,7 +11,7 @@ use crate::ui::sources::secret_strings;
 use crate::ui::state::msg::Msg;
 
 /// Maximum number of sources whose lines are listed.
-const SHOWN: usize = 12;
+const MAX_SOURCES: usize = 12;
 
 /// The notice; nothing if there are no secrets or the user has acknowledged them.
 pub fn secrets_card(app: &App) -> Html {
@@ -21,7 +21,7 @@ pub fn secrets_card(app: &App) -> Html {
     if count <= app.state.secrets_known {
         return Html::default();
     }
-    let holding = found.iter().zip(0..).filter(|(found, _)| grave(found).next().is_some()).take(SHOWN);
+    let holding = found.iter().zip(0..).filter(|(found, _)| usable_secrets(found).next().is_some()).take(MAX_SOURCES);
     let named = |index: u32| analysis.brief.sources.get(index as usize).map_or("", |it| it.name.as_str());
     html! {
         <section class="answers" aria-label={app.t(secret_strings::HEADING)} role="status">
@@ -38,25 +38,25 @@ pub fn secrets_card(app: &App) -> Html {
 }
 
 /// The secrets that an attacker could use. The others are masked without a notice.
-#[expect(clippy::ptr_arg, reason = "what it is given to hands out references to such")]
-fn grave(found: &Vec<Tally>) -> impl Iterator<Item = &Tally> {
+#[expect(clippy::ptr_arg, reason = "passed to `flat_map`, which yields `&Vec`")]
+fn usable_secrets(found: &Vec<Tally>) -> impl Iterator<Item = &Tally> {
     found.iter().filter(|it| it.kind.grave())
 }
 
 fn count(found: &[Vec<Tally>]) -> u32 {
-    found.iter().flat_map(grave).map(|it| it.count).sum()
+    found.iter().flat_map(usable_secrets).map(|it| it.count).sum()
 }
 
 /// `2 passwords, 1 token`.
 fn kinds(found: &[Vec<Tally>]) -> Phrase {
-    let words: Vec<Phrase> = totals(found.iter().flat_map(grave)).iter().map(|(kind, count)| kind.count_phrase(*count)).collect();
+    let words: Vec<Phrase> = totals(found.iter().flat_map(usable_secrets)).iter().map(|(kind, count)| kind.count_phrase(*count)).collect();
     let joined = |part: fn(&Phrase) -> &str, comma: &str| words.iter().map(part).collect::<Vec<_>>().join(comma);
     Phrase { en: joined(|it| &it.en, ", "), zh: joined(|it| &it.zh, "、") }
 }
 
 /// The line numbers of one source's secrets, each of which opens the text.
 fn lines(app: &App, index: u32, name: &str, found: &Vec<Tally>) -> Html {
-    let mut lines: Vec<u32> = grave(found).flat_map(|it| it.lines.iter().copied()).collect();
+    let mut lines: Vec<u32> = usable_secrets(found).flat_map(|it| it.lines.iter().copied()).collect();
     lines.sort();
     lines.dedup();
     let to = |line: &u32| {

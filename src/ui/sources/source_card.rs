@@ -15,16 +15,16 @@ use crate::ui::state::msg::Msg;
 use crate::ui::widgets::prose::prose;
 
 /// Maximum number of issues listed per block.
-const ISSUES_SHOWN: usize = 12;
+const MAX_ISSUES: usize = 12;
 
 /// An unrecognised block with at most this many issues shows them unfolded.
-const ISSUES_OPEN: usize = 3;
+const MAX_UNFOLDED_ISSUES: usize = 3;
 /// Maximum number of blocks listed per source.
-const BLOCKS_SHOWN: usize = 60;
+const MAX_BLOCKS: usize = 60;
 /// Maximum number of unrecognised blocks that get a preview.
-const QUOTED_BLOCKS: usize = 12;
+const MAX_PREVIEWS: usize = 12;
 /// Number of lines in a preview.
-const QUOTED: u32 = 4;
+const PREVIEW_LINES: u32 = 4;
 
 /// A source on one line, for long lists: what it contains, or why it was not read.
 pub fn source_row(app: &App, place: usize, source: &SourceReport) -> Html {
@@ -50,9 +50,9 @@ pub fn source_card(app: &App, place: usize) -> Html {
     let Some(source) = analysis.brief.sources.get(place) else { return Html::default() };
     let index = u32::try_from(place).unwrap_or(u32::MAX);
     let mut quoted = 0;
-    let entries = source.blocks.iter().take(BLOCKS_SHOWN).map(|block| {
+    let entries = source.blocks.iter().take(MAX_BLOCKS).map(|block| {
         quoted += usize::from(block.format == "unknown");
-        html! { <li key={block.lines.0}>{ block_entry(app, index, &source.name, block, quoted <= QUOTED_BLOCKS) }</li> }
+        html! { <li key={block.lines.0}>{ block_entry(app, index, &source.name, block, quoted <= MAX_PREVIEWS) }</li> }
     });
     html! {
         <article key={place} class="source">
@@ -64,8 +64,8 @@ pub fn source_card(app: &App, place: usize) -> Html {
                 <p class="source-problem">{ icon(Glyph::Look) }<span>{ prose(&app.p(problem)) }</span></p>
             }
             <ul class="plain-list">{ for entries }</ul>
-            if source.blocks.len() > BLOCKS_SHOWN {
-                <p class="soft">{ app.p(&sources::more_blocks(source.blocks.len() - BLOCKS_SHOWN)) }</p>
+            if source.blocks.len() > MAX_BLOCKS {
+                <p class="soft">{ app.p(&sources::more_blocks(source.blocks.len() - MAX_BLOCKS)) }</p>
             }
         </article>
     }
@@ -76,7 +76,7 @@ fn block_entry(app: &App, source: u32, name: &str, block: &BlockReport, quote: b
     let (first, last) = block.lines;
     let namespace =
         block.namespace.as_deref().map(|it| if it == "*" { app.t(sources::ALL_NAMESPACES).to_owned() } else { format!("-n {it}") });
-    let ignored = correction_of_block(app, name, block).is_some_and(|told| told.ignored);
+    let ignored = correction_of_block(app, name, block).is_some_and(|fields| fields.ignored);
     let doubt = match block.sure {
         _ if ignored => Some(correction_strings::IGNORED),
         MatchCertainty::Likely => Some(correction_strings::LIKELY),
@@ -100,10 +100,10 @@ fn block_entry(app: &App, source: u32, name: &str, block: &BlockReport, quote: b
                 { preview(app, source, block.lines) }
             }
             if !block.issues.is_empty() {
-                <details class="issues" open={unknown && block.issues.len() <= ISSUES_OPEN}>
+                <details class="issues" open={unknown && block.issues.len() <= MAX_UNFOLDED_ISSUES}>
                     <summary>{ app.t(sources::ISSUES) }<span class="count">{ block.issues.len() }</span></summary>
                     <ul class="plain-list">
-                        { for block.issues.iter().take(ISSUES_SHOWN).map(|issue| html! {
+                        { for block.issues.iter().take(MAX_ISSUES).map(|issue| html! {
                             <li>
                                 <button type="button" class="link-button" onclick={app.on(Msg::Open(source, Some((issue.line, issue.line))))}>
                                     { app.p(&sources::lines(&issue.line, &issue.line)) }
@@ -121,7 +121,7 @@ fn block_entry(app: &App, source: u32, name: &str, block: &BlockReport, quote: b
 
 /// The first lines of a block, verbatim.
 fn preview(app: &App, source: u32, (first, last): (u32, u32)) -> Html {
-    let end = last.saturating_add(1).min(first.saturating_add(QUOTED));
+    let end = last.saturating_add(1).min(first.saturating_add(PREVIEW_LINES));
     want_lines(app, source, first, end);
     let row = |line: u32| {
         let text = app.state.lines.get(source, line).map(|text| AttrValue::from(text.to_string()));

@@ -54,10 +54,10 @@ pub fn open_link(app: &App, payload: &Rc<str>) {
 }
 
 /// Applies the corrections and dismissals of a shared payload, after its input has been added.
-pub fn note(app: &App, input: u32, parcel: Result<Payload, Flaw>) {
-    let Ok(parcel) = parcel else { return };
+pub fn note(app: &App, input: u32, payload: Result<Payload, Flaw>) {
+    let Ok(payload) = payload else { return };
     let app = app.clone();
-    spawn_local(async move { app.send(Msg::Noted(input, Box::new(Notes::read(&parcel.notes, NAME)))) });
+    spawn_local(async move { app.send(Msg::Noted(input, Box::new(Notes::read(&payload.notes, NAME)))) });
 }
 
 /// Like [`note`], for a `.porthole` file. If the file is a drill, opens the drill instead.
@@ -69,8 +69,8 @@ pub fn note_file(app: &App, input: u32, file: File) {
         if let Some(drill) = drill_of_file(&bytes) {
             return app.send(of(DrillMsg::Taken(input, drill.into())));
         }
-        if let Ok(parcel) = Payload::of_file(&bytes) {
-            app.send(Msg::Noted(input, Box::new(Notes::read(&parcel.notes, &file.name()))));
+        if let Ok(payload) = Payload::of_file(&bytes) {
+            app.send(Msg::Noted(input, Box::new(Notes::read(&payload.notes, &file.name()))));
         }
     });
 }

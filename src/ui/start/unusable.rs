@@ -16,7 +16,7 @@ use crate::ui::start::input_area::InputArea;
 use crate::ui::start::view::command_list;
 use crate::ui::widgets::stop_notice::stop_notice;
 
-const MOST: usize = 12;
+const MAX_SOURCES: usize = 12;
 
 pub fn unusable(app: &App) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
@@ -33,8 +33,8 @@ pub fn unusable(app: &App) -> Html {
                     <h2>{ app.t(notice_strings::SEEN) }</h2>
                     { secrets_card(app) }
                     { correction_lists(app) }
-                    { for (0..analysis.brief.sources.len().min(MOST)).map(|index| source_card(app, index)) }
-                    if analysis.brief.sources.len() > MOST { <p class="soft">{ app.p(&sources::more_files(analysis.brief.sources.len() - MOST)) }</p> }
+                    { for (0..analysis.brief.sources.len().min(MAX_SOURCES)).map(|index| source_card(app, index)) }
+                    if analysis.brief.sources.len() > MAX_SOURCES { <p class="soft">{ app.p(&sources::more_files(analysis.brief.sources.len() - MAX_SOURCES)) }</p> }
                 </section>
                 <section>
                     <h2>{ app.t(notice_strings::INSTEAD) }</h2>

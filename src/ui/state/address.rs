@@ -49,7 +49,7 @@ impl AppState {
         self.grouping = route.grouping.unwrap_or_default();
         self.find = route.find.unwrap_or_default();
         self.look = route.look;
-        self.take_up_set(route.set);
+        self.follow_set(route.set);
         self.toggled = route.toggled;
         self.follow_failures(route.failures);
         let table = route.table.unwrap_or_default();

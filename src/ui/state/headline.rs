@@ -72,15 +72,15 @@ impl AppState {
 
     /// The commands to run next, without those that the user has already run.
     pub fn next_steps(&self) -> Vec<&Step> {
-        let Some(brief) = self.analysis.as_ref().map(|it| &it.brief) else { return Vec::new() };
-        let diagnosis = &*brief.diagnosis;
+        let Some(summary) = self.analysis.as_ref().map(|it| &it.brief) else { return Vec::new() };
+        let diagnosis = &*summary.diagnosis;
         let done = |command: &str| {
-            answered(&brief.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
+            answered(&summary.sources, command) || self.ran.iter().any(|(id, it)| **it == *command && self.fits(*id, command))
         };
         if let Some((_, incident)) = self.shown_incident() {
             // A user who has confirmed the cause needs the fix, not more commands.
-            let seen = |it: &&SourceReport| it.blocks.iter().any(|it| it.format == ANSWER && it.rows > 0);
-            let seen: Vec<SourceReport> = brief.sources.iter().filter(seen).cloned().collect();
+            let seen = |source: &&SourceReport| source.blocks.iter().any(|block| block.format == ANSWER && block.rows > 0);
+            let seen: Vec<SourceReport> = summary.sources.iter().filter(seen).cloned().collect();
             let found = incident.settle.iter().any(|it| answered(&seen, &it.command));
             return if found { Vec::new() } else { glance::next_steps(diagnosis, incident, &done) };
         }

@@ -25,11 +25,11 @@ impl AppState {
             }
             return;
         }
-        self.before = (!self.inputs.is_empty()).then(|| Rc::new(self.remembered()));
+        self.before = (!self.inputs.is_empty()).then(|| Rc::new(self.snapshot()));
         self.inputs = vec![opened.input];
-        let by = self.look_as(opened.notes);
+        let by = self.apply_notes(opened.notes);
         let view = (self.view, self.selected.take(), self.find.clone());
-        self.forget();
+        self.clear_result();
         (self.view, self.selected, self.find) = view;
         self.start();
         self.payload = opened.payload.clone();
@@ -39,14 +39,14 @@ impl AppState {
     /// Applies the notes of a shared input, unless the session also has other inputs.
     pub(super) fn take_notes(&mut self, input: u32, notes: Notes) {
         if self.inputs.iter().all(|it| it.id == input) {
-            let by = self.look_as(notes);
+            let by = self.apply_notes(notes);
             self.start();
             self.shared_by = Some((by, None));
         }
     }
 
     /// Adopts the analysis options in `notes`. Returns the version of Porthole that wrote them.
-    fn look_as(&mut self, notes: Notes) -> String {
+    fn apply_notes(&mut self, notes: Notes) -> String {
         let Notes { version, corrections, dismissals, cluster } = notes;
         self.wish = AnalysisOptions { corrections, dismissals, cluster, ..AnalysisOptions::default() };
         version
@@ -108,7 +108,7 @@ impl AppState {
     }
 
     /// Changes the analysis options and starts an analysis.
-    pub(super) fn look_again(&mut self, change: impl FnOnce(&mut AnalysisOptions)) {
+    pub(super) fn change_options(&mut self, change: impl FnOnce(&mut AnalysisOptions)) {
         change(&mut self.wish);
         self.start();
     }
@@ -128,11 +128,11 @@ impl AppState {
     pub(super) fn remove(&mut self, gone: impl Fn(&Input) -> bool) {
         let (removed, kept): (Vec<_>, Vec<_>) = self.inputs.iter().cloned().partition(gone);
         if !removed.is_empty() {
-            self.before = Some(Rc::new(self.remembered()));
+            self.before = Some(Rc::new(self.snapshot()));
             self.inputs = kept;
             self.wish.cluster = 0;
             if self.inputs.is_empty() {
-                self.leave();
+                self.clear_session();
             }
             self.start();
         }
@@ -173,14 +173,14 @@ impl AppState {
         }
         if self.inputs.is_empty() {
             self.run = Run::Idle;
-            self.forget();
+            self.clear_result();
         } else {
             self.run = Run::Busy;
         }
     }
 
     /// Drops everything that belongs to the current result.
-    pub(super) fn forget(&mut self) {
+    pub(super) fn clear_result(&mut self) {
         self.analysis = None;
         self.told = Answers::default();
         self.selected = None;

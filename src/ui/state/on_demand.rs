@@ -81,9 +81,9 @@ pub struct Queries {
 impl AppState {
     /// The details that are still missing.
     pub fn wanted(&self) -> Queries {
-        let told = self.told.explanation.as_ref().map(|it| &it.part);
+        let explained = self.told.explanation.as_ref().map(|it| &it.part);
         Queries {
-            part: self.selected.clone().filter(|part| told != Some(part)),
+            part: self.selected.clone().filter(|part| explained != Some(part)),
             fault: self.fault_wanted().filter(|it| self.told.fault.as_ref().is_none_or(|(of, _)| of != it)),
             course: self.whatif.as_ref().map(|it| it.failures.clone()).filter(|it| !it.is_empty() && self.course().is_none()),
             lesson: Some(self.homework.set).filter(|_| self.view == View::Lesson && self.told.questions.is_none()),
@@ -150,32 +150,32 @@ impl AppState {
     }
 
     /// Stores fetched details, unless they belong to another run or, for an explanation, to another selection.
-    pub(super) fn receive_answer(&mut self, run: u32, told: Answers) {
+    pub(super) fn receive_answer(&mut self, run: u32, answers: Answers) {
         if self.analysis.as_ref().is_none_or(|analysis| analysis.run != run) {
             return;
         }
-        if let Some(it) = told.explanation.filter(|it| Some(&it.part) == self.selected.as_ref()) {
+        if let Some(it) = answers.explanation.filter(|it| Some(&it.part) == self.selected.as_ref()) {
             self.told.explanation = Some(it);
         }
-        if told.found.is_some() {
-            self.told.found = told.found;
+        if answers.found.is_some() {
+            self.told.found = answers.found;
         }
-        if told.picture.is_some() {
-            self.told.picture = told.picture;
+        if answers.picture.is_some() {
+            self.told.picture = answers.picture;
         }
-        if let Some((request, scene)) = told.diagram {
+        if let Some((request, scene)) = answers.diagram {
             self.told.quiet_diagram = Some(Sheet(without_states(&scene)));
             self.told.diagram = Some((request, scene));
         }
-        if told.rows.is_some() {
-            self.told.rows = told.rows;
+        if answers.rows.is_some() {
+            self.told.rows = answers.rows;
         }
-        self.told.shared = told.shared.or(self.told.shared.take());
-        self.told.drill = told.drill.or(self.told.drill.take());
-        self.told.fault = told.fault.or(self.told.fault.take());
-        self.told.course = told.course.or(self.told.course.take());
-        self.told.steps = told.steps.or(self.told.steps.take());
-        self.told.questions = told.questions.or(self.told.questions.take());
+        self.told.shared = answers.shared.or(self.told.shared.take());
+        self.told.drill = answers.drill.or(self.told.drill.take());
+        self.told.fault = answers.fault.or(self.told.fault.take());
+        self.told.course = answers.course.or(self.told.course.take());
+        self.told.steps = answers.steps.or(self.told.steps.take());
+        self.told.questions = answers.questions.or(self.told.questions.take());
     }
 }
 

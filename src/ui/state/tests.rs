@@ -53,7 +53,7 @@ pub fn analysed() -> AppState {
 }
 
 #[test]
-fn an_object_that_is_not_drawn_can_be_told_of() {
+fn an_object_that_is_not_drawn_can_be_selected() {
     let about = |subject: ObjectRef| Finding {
         rule: "deploy-rollout-stuck".to_owned(),
         severity: Severity::Warning,
@@ -158,7 +158,7 @@ fn the_drawer_stays_open_while_the_text_stays_the_same() {
 }
 
 #[test]
-fn an_older_run_says_nothing() {
+fn results_of_an_older_run_are_dropped() {
     let state = with_inputs();
     let old = state.run_no;
     let state = state_after(&state, [Msg::Offered(vec![input(3, "more", 1)])]);
@@ -195,7 +195,7 @@ fn a_selection_that_is_not_drawn_is_dropped() {
 }
 
 #[test]
-fn the_address_says_what_is_shown_and_is_followed() {
+fn the_state_and_the_url_follow_each_other() {
     let state = state_after(&analysed(), [Msg::Lang(Lang::Zh), Msg::Select(Some(PartId::Node("a".to_owned()))), Msg::View(View::Lesson)]);
     assert_eq!(state.route().fragment(), "#v=lesson&s=node/a&l=zh");
     let back = state_after(&state, [Msg::Routed(Route { lang: Some(Lang::En), ..Route::default() })]);
@@ -203,7 +203,7 @@ fn the_address_says_what_is_shown_and_is_followed() {
 }
 
 #[test]
-fn an_entry_of_the_reference_lies_over_what_is_shown() {
+fn a_reference_entry_keeps_the_view_and_the_selection() {
     let node = Some(PartId::Node("a".to_owned()));
     let state = state_after(&analysed(), [Msg::Select(node.clone()), Msg::View(View::Lesson), Msg::Find("web".to_owned())]);
     let open = state_after(&state, [Msg::Routed(Route::parse("#ref=etcd"))]);
@@ -245,7 +245,7 @@ fn lines_of_another_run_are_dropped() {
 }
 
 #[test]
-fn walking_points_an_incident_out_until_the_reader_turns_away() {
+fn walking_highlights_an_incident_until_another_part_is_selected() {
     let state = state_after(&with_incidents(), [Msg::View(View::Nodes)]);
     assert_eq!((state.incident, state.highlighted()), (Some(0), Vec::new()));
     let state = state_after(&state, [Msg::Walk(Turn::Next)]);

@@ -4,7 +4,7 @@ use crate::base::kind::Kind;
 use crate::layout::table::RowsRequest;
 
 /// Number of rows requested before the viewport has been measured.
-const FIRST: u32 = 60;
+const INITIAL_ROWS: u32 = 60;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableState {
@@ -24,7 +24,7 @@ pub struct TableState {
 impl Default for TableState {
     /// Sorts by state, worst first.
     fn default() -> Self {
-        Self { kind: None, sort: 0, descending: true, filter: String::new(), sight: (0, FIRST), active: 0 }
+        Self { kind: None, sort: 0, descending: true, filter: String::new(), sight: (0, INITIAL_ROWS), active: 0 }
     }
 }
 
@@ -60,7 +60,7 @@ impl TableState {
 
     /// The settings that a link preserves: everything but the scroll position and the cursor.
     pub fn chosen(&self) -> Self {
-        Self { sight: (0, FIRST), active: 0, ..self.clone() }
+        Self { sight: (0, INITIAL_ROWS), active: 0, ..self.clone() }
     }
 
     pub fn request(&self) -> RowsRequest {
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_heading_sorts_and_turns_and_another_kind_begins_anew() {
+    fn a_heading_sorts_then_reverses_and_a_new_kind_resets_the_order() {
         let mut state = TableState::default();
         state.apply(TableMsg::Sort(3));
         assert_eq!((state.sort, state.descending), (3, false));

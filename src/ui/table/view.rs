@@ -16,17 +16,17 @@ use crate::ui::icons::{Glyph, icon};
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::table::state::TableMsg;
-use crate::ui::table::strings as words;
+use crate::ui::table::strings;
 
 /// Height of a row, as in `table.css`.
-const ROW: i32 = 30;
+const ROW_HEIGHT: i32 = 30;
 /// Number of extra rows rendered above and below the visible ones.
-const SPARE: u32 = 20;
+const OVERSCAN: u32 = 20;
 /// Browsers limit an element's height to some tens of millions of pixels.
-const MOST: u32 = 500_000;
+const MAX_ROWS: u32 = 500_000;
 /// Widths of the state and finding columns, in characters.
-const STATE: u32 = 17;
-const FINDING: u32 = 60;
+const STATE_WIDTH: u32 = 17;
+const FINDING_WIDTH: u32 = 60;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct TableProps {
@@ -49,7 +49,7 @@ pub fn Table(props: &TableProps) -> Html {
         move |_| {
             if let Some(element) = node.cast::<HtmlElement>() {
                 element.set_scroll_top(0);
-                look(&app, &element);
+                report_viewport(&app, &element);
             }
         }
     });
@@ -65,7 +65,7 @@ pub fn Table(props: &TableProps) -> Html {
         let (node, app) = (node.clone(), app.clone());
         Callback::from(move |_: Event| {
             if let Some(element) = node.cast::<HtmlElement>() {
-                look(&app, &element);
+                report_viewport(&app, &element);
             }
         })
     };
@@ -74,19 +74,19 @@ pub fn Table(props: &TableProps) -> Html {
     };
     // The old rows stay until the new ones arrive.
     let fresh = of.is_like(&request);
-    let total = rows.total.min(MOST);
+    let total = rows.total.min(MAX_ROWS);
     let on_key = {
         let (app, rows, page) = (app.clone(), rows.clone(), node.clone());
         Callback::from(move |event: KeyboardEvent| {
             let page =
-                page.cast::<HtmlElement>().map_or(1, |it| u32::try_from(it.client_height() / ROW).unwrap_or(1).saturating_sub(2).max(1));
+                page.cast::<HtmlElement>().map_or(1, |it| u32::try_from(it.client_height() / ROW_HEIGHT).unwrap_or(1).saturating_sub(2).max(1));
             key(&app, &rows, page, total, &event);
         })
     };
-    let width: u32 = rows.columns.iter().map(|it| it.width + 3).sum::<u32>() + STATE + FINDING;
+    let width: u32 = rows.columns.iter().map(|it| it.width + 3).sum::<u32>() + STATE_WIDTH + FINDING_WIDTH;
     let columns = u32::try_from(rows.columns.len()).unwrap_or(0);
     let order = order(&rows.columns);
-    let height = |rows: u32| i64::from(rows) * i64::from(ROW);
+    let height = |rows: u32| i64::from(rows) * i64::from(ROW_HEIGHT);
     let below = total.saturating_sub(rows.from.saturating_add(u32::try_from(rows.rows.len()).unwrap_or(0)));
     let space = |rows: u32| {
         html! { if rows > 0 { <tr class="table-space" aria-hidden="true"><td colspan={(columns + 2).to_string()} style={format!("height: {}px", height(rows))}></td></tr> } }
@@ -95,18 +95,18 @@ pub fn Table(props: &TableProps) -> Html {
         <div class="table-view">
             { bar(app, rows) }
             <div ref={node} class={classes!("table-scroll", (!fresh).then_some("is-old"))} onscroll={on_scroll}>
-                <table role="grid" class="table" tabindex="0" aria-label={app.t(words::NAME)} aria-rowcount={(total + 1).to_string()}
+                <table role="grid" class="table" tabindex="0" aria-label={app.t(strings::NAME)} aria-rowcount={(total + 1).to_string()}
                     aria-activedescendant={(total > 0).then(|| row_id(state.active))} onkeydown={on_key} style={format!("width: {width}ch")}>
                     <colgroup>
-                        <col style={format!("width: {STATE}ch")} />
+                        <col style={format!("width: {STATE_WIDTH}ch")} />
                         { for order.iter().filter_map(|at| rows.columns.get(*at)).map(|it| html! { <col style={format!("width: {}ch", it.width + 3)} /> }) }
-                        <col style={format!("width: {FINDING}ch")} />
+                        <col style={format!("width: {FINDING_WIDTH}ch")} />
                     </colgroup>
                     <thead>
                         <tr aria-rowindex="1">
-                            { heading(app, 0, app.t(words::STATE)) }
+                            { heading(app, 0, app.t(strings::STATE)) }
                             { for order.iter().filter_map(|at| rows.columns.get(*at).zip(u32::try_from(*at).ok())).map(|(it, at)| heading(app, at + 1, &it.title)) }
-                            { heading(app, columns + 1, app.t(words::FINDING)) }
+                            { heading(app, columns + 1, app.t(strings::FINDING)) }
                         </tr>
                     </thead>
                     <tbody>
@@ -115,7 +115,7 @@ pub fn Table(props: &TableProps) -> Html {
                         { space(below) }
                     </tbody>
                 </table>
-                if total == 0 { <p class="table-nothing">{ app.t(words::NOTHING) }</p> }
+                if total == 0 { <p class="table-nothing">{ app.t(strings::NOTHING) }</p> }
             </div>
         </div>
     }
@@ -130,7 +130,7 @@ fn bar(app: &App, rows: &Rows) -> Html {
     html! {
         <div class="table-bar">
             <label>
-                <span>{ app.t(words::KIND) }</span>
+                <span>{ app.t(strings::KIND) }</span>
                 <select id="table-kind" onchange={on_kind}>
                     { for rows.kinds.iter().map(|(kind, count)| {
                         let selected = rows.kind.as_ref() == Some(kind);
@@ -139,11 +139,11 @@ fn bar(app: &App, rows: &Rows) -> Html {
                 </select>
             </label>
             <label class="table-filter">
-                <span>{ app.t(words::FILTER) }</span>
-                <input id="table-filter" type="search" value={app.state.table.filter.clone()} placeholder={app.t(words::FILTER_HINT)} spellcheck="false" autocomplete="off"
+                <span>{ app.t(strings::FILTER) }</span>
+                <input id="table-filter" type="search" value={app.state.table.filter.clone()} placeholder={app.t(strings::FILTER_HINT)} spellcheck="false" autocomplete="off"
                     oninput={on_filter} />
             </label>
-            <p class="soft" role="status">{ app.p(&words::rows_shown(rows.total, all)) }</p>
+            <p class="soft" role="status">{ app.p(&strings::rows_shown(rows.total, all)) }</p>
         </div>
     }
 }
@@ -203,7 +203,7 @@ fn row(app: &App, row: &Row, order: &[usize], at: u32) -> Html {
 
 /// The icon and label of a health.
 pub fn state(app: &App, health: Option<Health>) -> Html {
-    let Some(health) = health else { return html! { <span class="soft">{ app.t(words::NO_FINDING) }</span> } };
+    let Some(health) = health else { return html! { <span class="soft">{ app.t(strings::NO_FINDING) }</span> } };
     let glyph = match health {
         Health::Ok => Glyph::Ok,
         Health::Unknown => Glyph::Unknown,
@@ -248,11 +248,11 @@ fn key(app: &App, rows: &Rows, page: u32, total: u32, event: &KeyboardEvent) {
 }
 
 /// Reports the visible rows, rounded to steps so that a small scroll requests nothing.
-fn look(app: &App, element: &HtmlElement) {
-    let row = |pixels: i32| u32::try_from(pixels / ROW).unwrap_or(0);
+fn report_viewport(app: &App, element: &HtmlElement) {
+    let row = |pixels: i32| u32::try_from(pixels / ROW_HEIGHT).unwrap_or(0);
     let top = row(element.scroll_top());
-    let from = top.saturating_sub(SPARE) / SPARE * SPARE;
-    let to = (top + row(element.client_height()) + 2 * SPARE) / SPARE * SPARE;
+    let from = top.saturating_sub(OVERSCAN) / OVERSCAN * OVERSCAN;
+    let to = (top + row(element.client_height()) + 2 * OVERSCAN) / OVERSCAN * OVERSCAN;
     if app.state.table.sight != (from, to) {
         app.send(Msg::Table(TableMsg::Sight(from, to)));
     }
@@ -260,11 +260,11 @@ fn look(app: &App, element: &HtmlElement) {
 
 /// Scrolls as little as needed to show a row below the header.
 fn show(element: &HtmlElement, row: u32) {
-    let top = i32::try_from(row.min(MOST)).unwrap_or(0) * ROW;
-    let (from, height) = (element.scroll_top(), element.client_height() - ROW);
-    if height > ROW && top < from {
+    let top = i32::try_from(row.min(MAX_ROWS)).unwrap_or(0) * ROW_HEIGHT;
+    let (from, height) = (element.scroll_top(), element.client_height() - ROW_HEIGHT);
+    if height > ROW_HEIGHT && top < from {
         element.set_scroll_top(top);
-    } else if height > ROW && top + ROW > from + height {
-        element.set_scroll_top(top + ROW - height);
+    } else if height > ROW_HEIGHT && top + ROW_HEIGHT > from + height {
+        element.set_scroll_top(top + ROW_HEIGHT - height);
     }
 }

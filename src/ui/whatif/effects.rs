@@ -10,7 +10,7 @@ use crate::ui::whatif::state::{WhatIfMsg, begun};
 use crate::ui::widgets::scroll::{page_scrolls, scroll_near};
 
 /// The duration of a tick, slow enough to read each moment.
-const TICK: u32 = 300;
+const TICK_MS: u32 = 300;
 
 /// Scrolls the current moment into view, unless that would scroll the whole page and hide the diagram.
 #[hook]
@@ -28,7 +28,7 @@ pub fn use_moment_in_view(app: &App) {
 pub fn use_clock(app: &App) {
     let dispatcher = app.dispatcher.clone();
     use_effect_with(app.state.whatif.as_ref().is_some_and(|it| it.runs), move |runs| {
-        let ticking = runs.then(|| Interval::new(TICK, move || dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::Tick))));
+        let ticking = runs.then(|| Interval::new(TICK_MS, move || dispatcher.dispatch(Msg::WhatIf(WhatIfMsg::Tick))));
         move || drop(ticking)
     });
 }

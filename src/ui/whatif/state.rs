@@ -14,9 +14,9 @@ use crate::whatif::failure::Failure;
 use crate::whatif::{Course, Fate, Moment};
 
 /// Number of ticks between two moments, regardless of the simulated time between them.
-const TICKS: u32 = 16;
+const TICKS_PER_MOMENT: u32 = 16;
 /// The simulated time that the clock covers after the last moment.
-const AFTER: u32 = 3_600;
+const TAIL_SECS: u32 = 3_600;
 /// Number of objects that the diagram unfolds for a failure.
 const MAX_UNFOLDED: usize = 40;
 
@@ -66,29 +66,29 @@ pub enum WhatIfMsg {
 /// The times in seconds at which moments begin, plus one after the last.
 fn stops(course: &Course) -> Vec<u32> {
     let mut stops: Vec<u32> = std::iter::once(0).chain(course.moments.iter().map(|it| it.from)).collect();
-    stops.push(stops.iter().max().copied().unwrap_or_default() + AFTER);
+    stops.push(stops.iter().max().copied().unwrap_or_default() + TAIL_SECS);
     stops.sort();
     stops.dedup();
     stops
 }
 
 pub fn last_tick(course: &Course) -> u32 {
-    u32::try_from(stops(course).len().saturating_sub(1)).unwrap_or_default() * TICKS
+    u32::try_from(stops(course).len().saturating_sub(1)).unwrap_or_default() * TICKS_PER_MOMENT
 }
 
 /// The seconds since the failure at a tick, interpolated between moments.
 pub fn seconds(course: &Course, tick: u32) -> u32 {
     let stops = stops(course);
-    let at = (tick / TICKS) as usize;
+    let at = (tick / TICKS_PER_MOMENT) as usize;
     let from = stops.get(at).or(stops.last()).copied().unwrap_or_default();
     let to = stops.get(at + 1).copied().unwrap_or(from);
-    from + (to - from) * (tick % TICKS) / TICKS
+    from + (to - from) * (tick % TICKS_PER_MOMENT) / TICKS_PER_MOMENT
 }
 
 /// The tick at which a moment begins.
 pub fn tick_of(course: &Course, moment: &Moment) -> u32 {
     let at = stops(course).iter().position(|it| *it == moment.from).unwrap_or_default();
-    u32::try_from(at).unwrap_or_default() * TICKS
+    u32::try_from(at).unwrap_or_default() * TICKS_PER_MOMENT
 }
 
 /// How many moments have begun at a tick.
@@ -128,7 +128,7 @@ impl AppState {
     }
 
     /// Applies a what-if message.
-    pub(crate) fn play(&mut self, msg: WhatIfMsg) {
+    pub(crate) fn update_whatif(&mut self, msg: WhatIfMsg) {
         let course = self.course().unwrap_or_default();
         let last = last_tick(&course);
         let mut it = self.whatif.take().unwrap_or_default();
@@ -149,8 +149,8 @@ impl AppState {
             WhatIfMsg::Only(failure) => it = WhatIf { failures: vec![failure], ..WhatIf::default() },
             WhatIfMsg::To(tick) => (it.at, it.runs) = (tick.min(last), false),
             WhatIfMsg::Step(onwards) => {
-                let at = it.at / TICKS * TICKS;
-                it.at = if onwards { (at + TICKS).min(last) } else { it.at.saturating_sub(1) / TICKS * TICKS };
+                let at = it.at / TICKS_PER_MOMENT * TICKS_PER_MOMENT;
+                it.at = if onwards { (at + TICKS_PER_MOMENT).min(last) } else { it.at.saturating_sub(1) / TICKS_PER_MOMENT * TICKS_PER_MOMENT };
                 it.runs = false;
             }
             // Playing from the end restarts the clock.
@@ -215,10 +215,10 @@ mod tests {
     #[test]
     fn the_clock_stops_at_each_moment_and_goes_on_after_the_last() {
         let course = course();
-        assert_eq!(last_tick(&course), 3 * TICKS);
-        let told: Vec<(u32, usize)> =
-            [0, TICKS / 2, TICKS, 2 * TICKS, 3 * TICKS, 9 * TICKS].map(|tick| (seconds(&course, tick), begun(&course, tick))).into();
-        assert_eq!(told, [(0, 2), (20, 2), (40, 3), (340, 4), (3_940, 4), (3_940, 4)]);
+        assert_eq!(last_tick(&course), 3 * TICKS_PER_MOMENT);
+        let readings: Vec<(u32, usize)> =
+            [0, TICKS_PER_MOMENT / 2, TICKS_PER_MOMENT, 2 * TICKS_PER_MOMENT, 3 * TICKS_PER_MOMENT, 9 * TICKS_PER_MOMENT].map(|tick| (seconds(&course, tick), begun(&course, tick))).into();
+        assert_eq!(readings, [(0, 2), (20, 2), (40, 3), (340, 4), (3_940, 4), (3_940, 4)]);
         for moment in &course.moments {
             assert_eq!(seconds(&course, tick_of(&course, moment)), moment.from);
         }

@@ -13,16 +13,16 @@ use crate::ui::ids::WHATIF_NOW;
 use crate::ui::shell::notice_strings;
 use crate::ui::state::msg::Msg;
 use crate::ui::whatif::state::{WhatIf, WhatIfMsg, begun, last_tick, seconds, tick_of};
-use crate::ui::whatif::strings as words;
+use crate::ui::whatif::strings;
 use crate::ui::widgets::command::steps;
 use crate::ui::widgets::prose::prose;
 use crate::whatif::failure::{Failure, What};
 use crate::whatif::{Course, Moment, clock};
 
 /// Maximum number of nodes offered by name. The others can be selected in the diagram.
-const NODES: usize = 12;
+const MAX_NODES: usize = 12;
 /// Maximum number of single points of failure listed.
-const POINTS: usize = 8;
+const MAX_WEAK_POINTS: usize = 8;
 
 fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
     app.on(Msg::WhatIf(msg))
@@ -32,19 +32,19 @@ fn send(app: &App, msg: WhatIfMsg) -> Callback<MouseEvent> {
 pub fn whatif(app: &App, it: &WhatIf) -> Html {
     let course = app.state.course();
     let chooses = it.failures.is_empty();
-    let title = course.as_ref().filter(|_| !chooses).map_or_else(|| app.t(words::HEADING).into(), |course| app.p(&course.title));
+    let title = course.as_ref().filter(|_| !chooses).map_or_else(|| app.t(strings::HEADING).into(), |course| app.p(&course.title));
     html! {
-        <section key="whatif" class={classes!("column", "whatif", chooses.then_some("is-choosing"))} aria-label={app.t(words::HEADING)}>
+        <section key="whatif" class={classes!("column", "whatif", chooses.then_some("is-choosing"))} aria-label={app.t(strings::HEADING)}>
             <div class="whatif-head">
                 if !chooses {
-                    <div class="whatif-buttons"><button type="button" class="button" onclick={send(app, WhatIfMsg::Undo)}>{ app.t(words::UNDO) }</button></div>
+                    <div class="whatif-buttons"><button type="button" class="button" onclick={send(app, WhatIfMsg::Undo)}>{ app.t(strings::UNDO) }</button></div>
                 }
                 <h2>{ title }</h2>
                 if let Some(course) = course.as_ref().filter(|_| !chooses) { <p class="whatif-outcome">{ prose(&app.p(&course.outcome)) }</p> }
                 { selected_part(app, it) }
             </div>
             { match &course {
-                _ if chooses => html! { <div class="whatif-rest"><FailureList app={app.clone()} /><section><h3>{ app.t(words::WEAK) }</h3>{ weak(app, POINTS) }</section></div> },
+                _ if chooses => html! { <div class="whatif-rest"><FailureList app={app.clone()} /><section><h3>{ app.t(strings::WEAK) }</h3>{ weak(app, MAX_WEAK_POINTS) }</section></div> },
                 Some(course) => played(app, it, course),
                 None => html! { <p class="whatif-rest soft" role="status">{ app.t(notice_strings::DRAWING) }</p> },
             } }
@@ -54,7 +54,7 @@ pub fn whatif(app: &App, it: &WhatIf) -> Html {
 
 fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
     let (now, last) = (begun(course, it.at), last_tick(course));
-    let said = app.p(&words::after(&clock(seconds(course, it.at))));
+    let elapsed = app.p(&strings::after(&clock(seconds(course, it.at))));
     let newest = course.moments.get(..now).and_then(|it| it.last()).map_or(0, |it| it.from);
     let oninput = app.on_with(|event: InputEvent| {
         let value = event.target().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()).and_then(|it| it.value().parse().ok());
@@ -68,24 +68,24 @@ fn played(app: &App, it: &WhatIf, course: &Course) -> Html {
         <>
             if !course.moments.is_empty() {
                 <div class="whatif-clock">
-                    <output>{ said.clone() }</output>
-                    { step(false, words::BACK, "◀", it.at == 0) }
-                    <button type="button" class="button is-primary" onclick={send(app, WhatIfMsg::Run(!it.runs))}>{ app.t(if it.runs { words::PAUSE } else { words::RUN }) }</button>
-                    { step(true, words::NEXT, "▶", it.at >= last) }
-                    <input type="range" min="0" max={last.to_string()} value={it.at.to_string()} aria-label={app.t(words::CLOCK)} aria-valuetext={said} {oninput} />
+                    <output>{ elapsed.clone() }</output>
+                    { step(false, strings::BACK, "◀", it.at == 0) }
+                    <button type="button" class="button is-primary" onclick={send(app, WhatIfMsg::Run(!it.runs))}>{ app.t(if it.runs { strings::PAUSE } else { strings::RUN }) }</button>
+                    { step(true, strings::NEXT, "▶", it.at >= last) }
+                    <input type="range" min="0" max={last.to_string()} value={it.at.to_string()} aria-label={app.t(strings::CLOCK)} aria-valuetext={elapsed} {oninput} />
                 </div>
             }
             <div class="whatif-rest">
-                <ol class="whatif-moments" aria-label={app.t(words::MOMENTS)}>
+                <ol class="whatif-moments" aria-label={app.t(strings::MOMENTS)}>
                     { for course.moments.iter().enumerate().map(|(at, it)| {
                         moment(app, course, it, Phase::of(at < now, it, newest), (first == Some(at)).then_some(WHATIF_NOW))
                     }) }
                 </ol>
                 // Announce the current moment to screen readers.
                 <p class="sr-only" role="status">{ for course.moments.iter().take(now).filter(|it| it.from == newest).map(|it| html! { <>{ app.p(&it.what) }{ " " }</> }) }</p>
-                { list(app, words::WORKS, &course.works) }
-                { list(app, words::ASSUMED, &course.assumptions) }
-                if !course.ask.is_empty() { <section><h3>{ app.t(words::ASK) }</h3>{ steps(app, &course.ask) }</section> }
+                { list(app, strings::WORKS, &course.works) }
+                { list(app, strings::ASSUMED, &course.assumptions) }
+                if !course.ask.is_empty() { <section><h3>{ app.t(strings::ASK) }</h3>{ steps(app, &course.ask) }</section> }
                 <FailureList app={app.clone()} />
             </div>
         </>
@@ -118,8 +118,8 @@ fn moment(app: &App, course: &Course, it: &Moment, phase: Phase, id: Option<&'st
         <li {id} class={classes!("whatif-moment", new.then_some("is-new"), (phase == Phase::Ahead).then_some("is-ahead"), acts.then_some("is-act"))} aria-current={new.then_some("step")}>
             <button type="button" class="whatif-when" onclick={send(app, WhatIfMsg::To(tick_of(course, it)))}>{ app.p(&it.when()) }</button>
             <p>{ prose(&app.p(&it.what)) }</p>
-            if moves_pods { <p class="whatif-rule">{ app.t(words::PLACEMENT) }</p> }
-            if acts { <p class="whatif-act"><strong>{ app.t(words::ACT) }</strong>{ " " }{ prose(&app.p(&it.act)) }</p> }
+            if moves_pods { <p class="whatif-rule">{ app.t(strings::PLACEMENT) }</p> }
+            if acts { <p class="whatif-act"><strong>{ app.t(strings::ACT) }</strong>{ " " }{ prose(&app.p(&it.act)) }</p> }
             if !it.run.is_empty() { { steps(app, &it.run) } }
             <p class="whatif-rule">{ prose(&app.p(&it.rule)) }{ " " }<a href={it.source.clone()} target="_blank" rel="noreferrer">{ source(&it.source) }</a></p>
         </li>
@@ -164,24 +164,24 @@ fn FailureList(props: &FailureListProps) -> Html {
                 sender.send(Msg::WhatIf(WhatIfMsg::Toggle(old.clone())));
             }
         });
-        html! { <button type="button" aria-pressed={(what == current).to_string()} {onclick}>{ app.t(words::act(what)) }</button> }
+        html! { <button type="button" aria-pressed={(what == current).to_string()} {onclick}>{ app.t(strings::act(what)) }</button> }
     };
     let parts = app.state.analysis.iter().flat_map(|it| &it.scene.parts);
     let names = parts.filter_map(|part| if let PartId::Node(name) = &part.id { Some(name) } else { None });
-    let nodes: Vec<Html> = names.take(NODES).map(|name| toggle(app, chosen, Failure::new(current, name), name.clone().into())).collect();
+    let nodes: Vec<Html> = names.take(MAX_NODES).map(|name| toggle(app, chosen, Failure::new(current, name), name.clone().into())).collect();
     let has_nodes = !nodes.is_empty();
     let components = [What::Balancer, What::Dns, What::Scheduler, What::Controllers]
-        .map(|what| toggle(app, chosen, Failure::new(what, ""), app.t(words::part(what)).into()));
+        .map(|what| toggle(app, chosen, Failure::new(what, ""), app.t(strings::part(what)).into()));
     html! {
         <section class="whatif-list">
-            <h3>{ app.t(words::CHOOSE) }</h3>
+            <h3>{ app.t(strings::CHOOSE) }</h3>
             if has_nodes {
-                <div class="whatif-action" role="group" aria-label={app.t(words::NODE_ACTION)}>{ action_button(What::Power) }{ action_button(What::Drain) }</div>
+                <div class="whatif-action" role="group" aria-label={app.t(strings::NODE_ACTION)}>{ action_button(What::Power) }{ action_button(What::Drain) }</div>
                 <div class="whatif-buttons">{ for nodes }</div>
-                <p class="soft">{ app.t(words::OR_STOP) }</p>
+                <p class="soft">{ app.t(strings::OR_STOP) }</p>
             }
             <div class="whatif-buttons">{ for components }</div>
-            <p class="soft">{ app.t(words::CHOOSE_MORE) }</p>
+            <p class="soft">{ app.t(strings::CHOOSE_MORE) }</p>
         </section>
     }
 }
@@ -195,26 +195,26 @@ fn toggle(app: &App, chosen: &[Failure], failure: Failure, name: AttrValue) -> H
 fn selected_part(app: &App, it: &WhatIf) -> Html {
     let all = app.state.selected.as_ref().map(Failure::of_part).unwrap_or_default();
     let Some(first) = all.first() else { return Html::default() };
-    let name: AttrValue = if first.of.is_empty() { app.t(words::part(first.what)).into() } else { first.of.clone().into() };
+    let name: AttrValue = if first.of.is_empty() { app.t(strings::part(first.what)).into() } else { first.of.clone().into() };
     html! {
-        <div class="whatif-choices whatif-buttons" role="group" aria-label={app.t(words::THIS)}>
+        <div class="whatif-choices whatif-buttons" role="group" aria-label={app.t(strings::THIS)}>
             <strong>{ name }</strong>
-            { for all.iter().map(|one| toggle(app, &it.failures, one.clone(), app.t(words::act(one.what)).into())) }
+            { for all.iter().map(|one| toggle(app, &it.failures, one.clone(), app.t(strings::act(one.what)).into())) }
         </div>
     }
 }
 
 /// The single points of failure, worst first.
-fn weak(app: &App, most: usize) -> Html {
+fn weak(app: &App, limit: usize) -> Html {
     let Some(analysis) = app.state.analysis.clone() else { return Html::default() };
     let points = &analysis.brief.weak;
     html! {
         <>
-            if points.is_empty() { <p>{ app.t(words::NONE) }</p> }
+            if points.is_empty() { <p>{ app.t(strings::NONE) }</p> }
             <ul class="whatif-weak">
-                { for points.iter().take(most).map(|it| html! {
+                { for points.iter().take(limit).map(|it| html! {
                     <li>
-                        <button type="button" class="link-button" onclick={send(app, WhatIfMsg::Only(it.failure.clone()))}>{ app.p(&words::if_it(&it.failure.phrase())) }</button>
+                        <button type="button" class="link-button" onclick={send(app, WhatIfMsg::Only(it.failure.clone()))}>{ app.p(&strings::if_it(&it.failure.phrase())) }</button>
                         <p>{ prose(&app.p(&it.outcome)) }</p>
                         if !it.enough.is_empty() { <p class="soft">{ prose(&app.p(&enough(it))) }</p> }
                     </li>
@@ -232,9 +232,9 @@ pub fn weak_points(app: &App) -> Html {
     }
     html! {
         <details class="gaps">
-            <summary><h3>{ icon(Glyph::Info) }{ app.t(words::WEAK) }</h3></summary>
+            <summary><h3>{ icon(Glyph::Info) }{ app.t(strings::WEAK) }</h3></summary>
             { weak(app, 3) }
-            <button type="button" class="button" onclick={send(app, WhatIfMsg::Open)}>{ app.t(words::TRY) }</button>
+            <button type="button" class="button" onclick={send(app, WhatIfMsg::Open)}>{ app.t(strings::TRY) }</button>
         </details>
     }
 }
@@ -246,12 +246,12 @@ pub fn what_can_happen(app: &App, part: &PartId) -> Html {
         return Html::default();
     }
     let button = |failure: Failure| {
-        let name = app.t(words::act(failure.what)).into();
+        let name = app.t(strings::act(failure.what)).into();
         toggle(app, &[], failure, name)
     };
     html! {
         <section class="whatif-buttons">
-            <h3>{ app.t(words::THIS) }</h3>
+            <h3>{ app.t(strings::THIS) }</h3>
             { for all.into_iter().map(button) }
         </section>
     }
@@ -261,5 +261,5 @@ pub fn what_can_happen(app: &App, part: &PartId) -> Html {
 pub fn way_in(app: &App) -> Html {
     let open = app.state.whatif.is_some();
     let msg = if open { WhatIfMsg::End } else { WhatIfMsg::Open };
-    html! { <button type="button" id="tab-whatif" aria-pressed={open.to_string()} onclick={send(app, msg)}>{ app.t(words::TAB) }</button> }
+    html! { <button type="button" id="tab-whatif" aria-pressed={open.to_string()} onclick={send(app, msg)}>{ app.t(strings::TAB) }</button> }
 }

@@ -42,7 +42,7 @@ pub fn evidence_line(app: &App, evidence: &Evidence, with_note: bool) -> Html {
 
 /// The most informative of these lines as a plain quote, with its note.
 pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
-    let Some(evidence) = evidence.iter().find(|it| tells(app, it)).or_else(|| evidence.first()) else { return Html::default() };
+    let Some(evidence) = evidence.iter().find(|it| has_highlights(app, it)).or_else(|| evidence.first()) else { return Html::default() };
     let note = app.p(&evidence.note);
     let quote = match first_line(app, evidence).1.map(str::trim) {
         None => html! { <code>{ app.t(sources::LOADING) }</code> },
@@ -59,10 +59,10 @@ pub fn proof(app: &App, evidence: &[Evidence]) -> Html {
 }
 
 /// A shorter line is probably a single field of an object.
-const SHORT: usize = 40;
+const MAX_FIELD_LEN: usize = 40;
 
 /// A row with more columns than this comes from `-o wide`.
-const WIDE: usize = 8;
+const MAX_NARROW_COLUMNS: usize = 8;
 
 /// The line without its number, for a class.
 pub fn quoted(app: &App, evidence: &Evidence) -> Html {
@@ -73,19 +73,19 @@ pub fn quoted(app: &App, evidence: &Evidence) -> Html {
     }
     // `Restart Count: 31` does not name its container, but the note does.
     let whose = app.p(&evidence.note);
-    let alone = text.len() < SHORT && !text.contains(&*whose);
+    let alone = text.len() < MAX_FIELD_LEN && !text.contains(&*whose);
     // There is no room for the extra columns of `-o wide`.
     let cells = cells(text);
-    let told = if cells.len() > WIDE { cells.get(..6).unwrap_or_default().join("  ") } else { text.trim().to_owned() };
-    html! { <code class="quoted">if alone { <span class="soft">{ whose }{ app.t(page::COLON) }</span> }{ marked(&told) }</code> }
+    let row = if cells.len() > MAX_NARROW_COLUMNS { cells.get(..6).unwrap_or_default().join("  ") } else { text.trim().to_owned() };
+    html! { <code class="quoted">if alone { <span class="soft">{ whose }{ app.t(page::COLON) }</span> }{ marked(&row) }</code> }
 }
 
 /// A line with its decisive words highlighted.
 fn marked(line: &str) -> Html {
     pieces(line)
         .into_iter()
-        .map(|(text, telling)| {
-            if telling {
+        .map(|(text, is_highlighted)| {
+            if is_highlighted {
                 html! { <mark>{ text }</mark> }
             } else {
                 html! { { text } }
@@ -95,7 +95,7 @@ fn marked(line: &str) -> Html {
 }
 
 /// Whether the line has been fetched and contains words to highlight.
-fn tells(app: &App, evidence: &Evidence) -> bool {
+fn has_highlights(app: &App, evidence: &Evidence) -> bool {
     app.state.lines.get(evidence.span.source.0, evidence.span.line).is_some_and(|it| !highlights(it).is_empty())
 }
 
@@ -103,7 +103,7 @@ fn tells(app: &App, evidence: &Evidence) -> bool {
 pub fn evidence_list(app: &App, evidence: &[Evidence], shown: usize, with_notes: bool) -> Html {
     // If all lines with highlights would be folded away, move the first one to the top.
     let mut evidence = evidence.to_vec();
-    if let Some(at) = evidence.iter().position(|it| tells(app, it)).filter(|at| *at >= shown) {
+    if let Some(at) = evidence.iter().position(|it| has_highlights(app, it)).filter(|at| *at >= shown) {
         evidence.get_mut(..=at).unwrap_or_default().rotate_right(1);
     }
     let line = |evidence: &Evidence| html! { <li>{ evidence_line(app, evidence, with_notes) }</li> };

@@ -17,9 +17,9 @@ use crate::ui::shell::strings as page;
 use crate::ui::widgets::clipboard::copies;
 
 /// A longer QR code is too dense for a phone camera.
-const MOST_QR: usize = 1_200;
+const MAX_QR_LEN: usize = 1_200;
 /// The lowest limit among email clients: classic Outlook truncates longer links.
-const MOST_MAIL: usize = 2_000;
+const MAX_MAIL_LEN: usize = 2_000;
 
 /// A link, and whether it is a full URL that others can open.
 pub type Address = (Rc<str>, bool);
@@ -58,12 +58,12 @@ pub fn link_field(app: &App, (address, opens): &Address, name: Text, without: Te
             { detail }
             <div class="share-meter" role="group" aria-label={app.t(share::SURVIVES)}>
                 <strong>{ app.p(&share::length(length)) }</strong>
-                { place(app, share::QR, length <= MOST_QR) }
-                { place(app, share::MAIL, length <= MOST_MAIL) }
+                { place(app, share::QR, length <= MAX_QR_LEN) }
+                { place(app, share::MAIL, length <= MAX_MAIL_LEN) }
                 { place(app, share::CHAT, length <= COMFORTABLE) }
             </div>
             if length > COMFORTABLE { <p class="source-problem">{ icon(Glyph::Look) }<span>{ app.t(share::TAKE_FILE) }</span></p> }
-            if let Some(code) = Some(address).filter(|_| length <= MOST_QR).and_then(|it| qr(it)) {
+            if let Some(code) = Some(address).filter(|_| length <= MAX_QR_LEN).and_then(|it| qr(it)) {
                 <details class="share-qr">
                     <summary>{ app.t(share::QR) }</summary>
                     <svg viewBox={format!("0 0 {0} {0}", code.side)} role="img" aria-label={app.t(share::QR)} shape-rendering="crispEdges">

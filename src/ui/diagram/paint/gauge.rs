@@ -20,19 +20,19 @@ const ONE_LINE: f32 = 44.0;
 /// The state of an etcd member.
 #[derive(Clone, Copy, PartialEq)]
 enum Member {
-    Lives,
+    Alive,
     /// Its node has stopped reporting, so its status may be stale.
-    Unheard,
-    Gone,
+    Silent,
+    Down,
 }
 
 impl Member {
     /// The CSS classes of its bead and of the symbol in the bead.
     fn classes(self) -> (&'static str, &'static str) {
         match self {
-            Self::Lives => ("dg-bead", "dg-bead-mark"),
-            Self::Unheard => ("dg-bead is-unheard", "dg-bead-mark is-unheard"),
-            Self::Gone => ("dg-bead is-gone", "dg-bead-mark is-gone"),
+            Self::Alive => ("dg-bead", "dg-bead-mark"),
+            Self::Silent => ("dg-bead is-unheard", "dg-bead-mark is-unheard"),
+            Self::Down => ("dg-bead is-gone", "dg-bead-mark is-gone"),
         }
     }
 }
@@ -78,9 +78,9 @@ pub fn gauge(scene: &Scene, part: &Part, counts: (u32, u32, u32), lang: Lang) ->
 /// A member's state, from the health of its edge to the ring. If all members count as alive, none is shown as unknown.
 fn member(health: Health, (members, alive, _): (u32, u32, u32)) -> Member {
     match health {
-        Health::Broken => Member::Gone,
-        Health::Unknown if alive < members => Member::Unheard,
-        _ => Member::Lives,
+        Health::Broken => Member::Down,
+        Health::Unknown if alive < members => Member::Silent,
+        _ => Member::Alive,
     }
 }
 
@@ -91,7 +91,7 @@ fn ring(r: Rect, members: &[(Point, Member)]) -> Vec<Html> {
     let mut arcs: Vec<Html> = members
         .windows(2)
         .filter_map(|pair| match pair {
-            [a, b] => Some(path(class(a.1 == Member::Lives && b.1 == Member::Lives), format!("M{} {}H{}", n(a.0.x), n(r.y), n(b.0.x)))),
+            [a, b] => Some(path(class(a.1 == Member::Alive && b.1 == Member::Alive), format!("M{} {}H{}", n(a.0.x), n(r.y), n(b.0.x)))),
             _ => None,
         })
         .collect();
@@ -100,8 +100,8 @@ fn ring(r: Rect, members: &[(Point, Member)]) -> Vec<Html> {
     let half = |from: &Point, turn: &str, sweep: u8| {
         format!("M{} {}H{turn}A{radius} {radius} 0 0 {sweep} {turn} {}H{middle}", n(from.x), n(r.y), n(r.bottom()))
     };
-    arcs.push(path(class(first.1 == Member::Lives), half(&first.0, &left, 0)));
-    arcs.push(path(class(last.1 == Member::Lives), half(&last.0, &right, 1)));
+    arcs.push(path(class(first.1 == Member::Alive), half(&first.0, &left, 0)));
+    arcs.push(path(class(last.1 == Member::Alive), half(&last.0, &right, 1)));
     arcs
 }
 
@@ -113,9 +113,9 @@ fn is_tight(members: &[(Point, Member)]) -> bool {
 fn bead(at: Point, member: Member) -> Html {
     let (x, y) = (at.x, at.y);
     let mark = match member {
-        Member::Lives => format!("M{} {}l2.3 2.4 4.5-5", n(x - 3.4), n(y + 0.3)),
-        Member::Unheard => format!("M{} {}a2.4 2.4 0 1 1 3.4 2.2c-.8 .4-1.1 .8-1.1 1.6M{} {}v.2", n(x - 2.3), n(y - 1.8), n(x), n(y + 4.1)),
-        Member::Gone => format!("M{} {}l5.4 5.4m0-5.4l-5.4 5.4", n(x - 2.7), n(y - 2.7)),
+        Member::Alive => format!("M{} {}l2.3 2.4 4.5-5", n(x - 3.4), n(y + 0.3)),
+        Member::Silent => format!("M{} {}a2.4 2.4 0 1 1 3.4 2.2c-.8 .4-1.1 .8-1.1 1.6M{} {}v.2", n(x - 2.3), n(y - 1.8), n(x), n(y + 4.1)),
+        Member::Down => format!("M{} {}l5.4 5.4m0-5.4l-5.4 5.4", n(x - 2.7), n(y - 2.7)),
     };
     let (class, mark_class) = member.classes();
     html! { <>{ circle(class, x, y, 7.5) }{ path(mark_class, mark) }</> }

@@ -44,8 +44,8 @@ pub fn mark(part: &Part) -> Html {
 /// Paints a vertical line with its label: centred for an axis tick, to one side for the first sign of an incident.
 pub fn tick(part: &Part, lang: Lang) -> Html {
     let r = part.rect;
-    let mut said = part.captions.iter().map(|it| caption_text(it, lang));
-    let first = said.next().unwrap_or_default();
+    let mut texts = part.captions.iter().map(|it| caption_text(it, lang));
+    let first = texts.next().unwrap_or_default();
     if let Some(Caption::FirstSign { before, .. }) = part.captions.first() {
         let x = if *before { r.right() } else { r.x };
         let (write, at) = if *before { (text_to as fn(_, _, _, _) -> _, x - 6.0) } else { (text as fn(_, _, _, _) -> _, x + 6.0) };
@@ -61,7 +61,7 @@ pub fn tick(part: &Part, lang: Lang) -> Html {
         <>
             { path("dg-tick-line", format!("M{} {}V{}", n(middle), n(r.y + 32.0), n(r.bottom()))) }
             { text_at("dg-detail", middle, r.y + 12.0, first) }
-            { for said.map(|it| text_at("dg-tick-clock dg-mono", middle, r.y + 26.0, it)) }
+            { for texts.map(|it| text_at("dg-tick-clock dg-mono", middle, r.y + 26.0, it)) }
         </>
     }
 }

@@ -27,12 +27,12 @@ impl Board {
         // The effects of a power failure are the answer to the step's question.
         let all_states = class.states || !step.lost.is_empty() && class.uncovered > 0;
         let done = class.at + usize::from(class.uncovered >= step.covered.len());
-        let told = |part: &Part| all_states || step.lost.is_empty() && steps.iter().take(done).any(|it| is_among(part, &it.lit));
-        for (shown, part) in scene.parts.iter_mut().zip(&full.parts).filter(|(_, part)| told(part)) {
+        let is_revealed = |part: &Part| all_states || step.lost.is_empty() && steps.iter().take(done).any(|it| is_among(part, &it.lit));
+        for (shown, part) in scene.parts.iter_mut().zip(&full.parts).filter(|(_, part)| is_revealed(part)) {
             shown.clone_from(part);
         }
-        let end_told = |id: &PartId| full.parts.iter().any(|part| part.id == *id && told(part));
-        for (shown, edge) in scene.edges.iter_mut().zip(&full.edges).filter(|(_, edge)| end_told(&edge.from) && end_told(&edge.to)) {
+        let is_end_revealed = |id: &PartId| full.parts.iter().any(|part| part.id == *id && is_revealed(part));
+        for (shown, edge) in scene.edges.iter_mut().zip(&full.edges).filter(|(_, edge)| is_end_revealed(&edge.from) && is_end_revealed(&edge.to)) {
             shown.clone_from(edge);
         }
         let mut classes: Vec<&'static str> = Vec::new();

@@ -53,13 +53,13 @@ fn busy_session() -> AppState {
 }
 
 #[test]
-fn a_session_is_taken_up_as_it_was() {
+fn a_session_round_trips() {
     let state = AppState { run: crate::ui::state::Run::Idle, run_no: 0, ..busy_session() };
     assert_eq!(read(&write(&state), 0), state);
 }
 
 #[test]
-fn nothing_is_written_where_there_is_nothing_to_take_up() {
+fn an_empty_session_has_an_empty_memo() {
     assert_eq!(write(&AppState::default()), "");
     assert_eq!(read("", 0), AppState::default());
 }
@@ -99,14 +99,14 @@ fn undo_leads_back_step_by_step_even_after_a_reload() {
 }
 
 #[test]
-fn lines_of_another_time_are_left_out() {
+fn unknown_and_malformed_lines_are_skipped() {
     let memo = write(&busy_session());
     let noisy = format!("future thing\ninput 1\ninput x paste 5 a\ninput 7 pigeon 5 a\n{memo}dismiss a %zz b\ntheme sepia\ncorrect a\n<\n");
     assert_eq!(AppState { before: None, ..read(&noisy, 0) }, read(&memo, 0));
 }
 
 #[test]
-fn another_sitting_has_numbers_of_its_own() {
+fn input_ids_are_offset_when_a_session_is_opened() {
     let cleared = state_after(&with_inputs(), [Msg::Remove(vec![1])]);
     let state = read(&write(&cleared), 10);
     assert_eq!(state.inputs.iter().map(|it| it.id).collect::<Vec<_>>(), [12]);

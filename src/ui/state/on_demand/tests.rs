@@ -42,9 +42,9 @@ fn a_selection_is_asked_about_until_it_is_explained() {
     assert_eq!(state.question(), None);
     let selected = state_after(&state, [Msg::Select(Some(node()))]);
     assert_eq!(selected.question(), Some((state.run_no, Queries { part: Some(node()), ..Queries::default() })));
-    let told = state_after(&selected, [Msg::Told(state.run_no, explanation(node()))]);
-    assert_eq!((explained(&told), told.question()), (Some(&node()), None));
-    assert_eq!(state_after(&told, [Msg::Lang(Lang::Zh)]).question(), None, "both languages have come");
+    let answered = state_after(&selected, [Msg::Told(state.run_no, explanation(node()))]);
+    assert_eq!((explained(&answered), answered.question()), (Some(&node()), None));
+    assert_eq!(state_after(&answered, [Msg::Lang(Lang::Zh)]).question(), None, "both languages have come");
 }
 
 #[test]
@@ -66,10 +66,10 @@ fn the_last_explanation_stays_until_the_next_has_come() {
 fn the_lesson_is_asked_for_when_it_is_opened_and_once() {
     let state = state_after(&analysed(), [Msg::View(View::Lesson)]);
     assert_eq!(state.question(), Some((state.run_no, Queries { lesson: Some(0), ..Queries::default() })));
-    let told = state_after(&state, [Msg::Told(state.run_no, questions())]);
+    let answered = state_after(&state, [Msg::Told(state.run_no, questions())]);
     // Then the steps, which are printed with the questions.
-    assert_eq!(told.question(), Some((state.run_no, Queries { steps: true, ..Queries::default() })));
-    let back = state_after(&told, [Msg::View(View::Architecture), Msg::View(View::Lesson), Msg::Select(Some(node()))]);
+    assert_eq!(answered.question(), Some((state.run_no, Queries { steps: true, ..Queries::default() })));
+    let back = state_after(&answered, [Msg::View(View::Architecture), Msg::View(View::Lesson), Msg::Select(Some(node()))]);
     assert_eq!(back.question(), Some((state.run_no, Queries { part: Some(node()), steps: true, ..Queries::default() })));
     let both = state_after(&back, [Msg::Told(state.run_no, explanation(node()))]);
     assert!(both.told.questions.is_some() && both.told.explanation.is_some());
@@ -80,8 +80,8 @@ fn a_new_result_comes_with_what_the_panels_need_of_it() {
     let first = state_after(&analysed(), [Msg::Select(Some(node())), Msg::Told(analysed().run_no, explanation(node()))]);
     let busy = state_after(&first, [Msg::Again]);
     assert_eq!((explained(&busy), busy.question()), (Some(&node()), None), "the worker is not asked while it reads");
-    let told = state_after(&busy, [Msg::Analysed(analysis(busy.run_no), explanation(node()))]);
-    assert_eq!((explained(&told), told.question()), (Some(&node()), None));
+    let answered = state_after(&busy, [Msg::Analysed(analysis(busy.run_no), explanation(node()))]);
+    assert_eq!((explained(&answered), answered.question()), (Some(&node()), None));
     let elsewhere = state_after(&busy, [Msg::Select(Some(PartId::Kubectl)), Msg::Analysed(analysis(busy.run_no), explanation(node()))]);
     assert_eq!((elsewhere.selected.clone(), explained(&elsewhere)), (None, None), "this picture draws no such part");
     let without = state_after(&busy, [Msg::Analysed(analysis(busy.run_no), Answers::default())]);
