@@ -39,7 +39,7 @@ use crate::ui::table::state::TableState;
 use crate::ui::theme::Theme;
 use crate::ui::whatif::state::WhatIf;
 use crate::ui::worker::fault::Fault;
-use crate::ui::worker::state::AnalysisOptions;
+use crate::ui::worker::protocol::AnalysisOptions;
 
 /// The whole state of the page.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -12,7 +12,7 @@ use crate::ui::state::msg::Opened;
 use crate::ui::state::on_demand::Answers;
 use crate::ui::state::view::View;
 use crate::ui::state::{AppState, Overlay, Run};
-use crate::ui::worker::state::AnalysisOptions;
+use crate::ui::worker::protocol::AnalysisOptions;
 
 impl AppState {
     /// Replaces the session with a shared one. Undo restores the previous session.

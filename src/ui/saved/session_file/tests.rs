@@ -11,7 +11,7 @@ use crate::ui::saved::state::KeepMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::tests::{input, state_after, with_inputs};
 use crate::ui::state::view::View;
-use crate::ui::worker::state::AnalysisOptions;
+use crate::ui::worker::protocol::AnalysisOptions;
 
 /// A session in which the stored fields differ from their defaults.
 fn busy_session() -> AppState {
